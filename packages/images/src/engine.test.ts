@@ -5,7 +5,7 @@ import { readProgress } from './progress.ts';
 import { sandboxImage } from './sandbox-image.ts';
 
 const lines = (...messages: object[]) => messages.map((message) => `${JSON.stringify(message)}\r\n`).join('');
-/** Byte by byte: a chunk may end anywhere. */
+/** One byte per chunk, to cover every chunk boundary. */
 const streamOf = (text: string) => Readable.from([...Buffer.from(text)].map((byte) => Buffer.of(byte)));
 
 it('readProgress passes on each message, wherever the chunks end', async () => {

@@ -56,7 +56,7 @@ test('a layer shared by two images is in the archive once', async () => {
   expect(two - one).toBeLessThan(10_000);
 });
 
-test('pauseElf has the right words for both machines', () => {
+test('pauseElf has the right instructions for both architectures', () => {
   const arm64 = pauseElf('arm64');
   const words = new Uint32Array(arm64.buffer.slice(120, 120 + 4 * 6));
   // movz x0,#0; adr x1,signals; movz x2,#0; movz x3,#8; movz x8,#135; svc #0

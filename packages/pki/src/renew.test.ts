@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true }));
 
-test('a renewed certificate is the one before with a new key and another end', async () => {
+test('a renewed certificate differs only in its key and expiry', async () => {
   for (const name of ['apiserver', 'clients/admin', 'etcd/server']) {
     const before = await read(name);
     await renew(folder, name, 60_000, nowMs);
@@ -38,13 +38,13 @@ test('a renewed certificate is the one before with a new key and another end', a
     expect(after.publicKey.equals(before.publicKey)).toBe(false);
     expect(Date.parse(after.validTo)).toBe(nowMs + 60_000);
   }
-  // All that is wished for, and soon at its end: so it is made again.
+  // It matches its spec but expires soon, so it is reissued.
   const made = await ensureTree(folder, specs, nowMs);
   expect(made.map(({ name }) => name).sort()).toEqual(['apiserver', 'clients/admin', 'etcd/server']);
   expect(made[0]?.reason).toContain('expires soon');
 });
 
-test('certificates are listed with their ends and signers; authorities are not renewed', async () => {
+test('certificates are listed with expiry and signer; CAs are not renewed', async () => {
   const listed = await listTree(folder);
   expect(listed.find(({ name }) => name === 'etcd/server')?.signedBy).toBe('etcd/ca');
   expect(listed.find(({ name }) => name === 'ca')).toEqual({

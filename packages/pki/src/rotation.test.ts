@@ -11,7 +11,7 @@ const nowMs = Date.parse('2030-01-01T00:00:00Z');
 let folder: string;
 const read = (file: string) => readFile(join(folder, file), 'utf8');
 
-/** What a daemon holds that starts now. */
+/** The files that a daemon starting now would load. */
 async function started(atMs = nowMs) {
   await ensureTree(folder, [clientIdentities.admin], atMs);
   const trusted = (await read('ca.crt')).split(/(?=-----BEGIN)/).map((text) => new X509Certificate(text));

@@ -79,7 +79,7 @@ test.each([
   expect(leaf.verify((await certificate('front-proxy-ca')).publicKey)).toBe(false);
 });
 
-test('a new name or a near end renews that certificate alone, and keeps its authority', async () => {
+test('a new SAN or a close expiry renews only that certificate, and keeps its CA', async () => {
   await ensureTree(folder, specs, nowMs);
   const authority = await readFile(join(folder, 'ca.crt'), 'utf8');
   const moved = controlPlaneCertificates({ ...names, ipAddresses: ['172.31.0.1'] });
@@ -93,7 +93,7 @@ test('a new name or a near end renews that certificate alone, and keeps its auth
   expect(await readFile(join(folder, 'ca.crt'), 'utf8')).toBe(authority);
 });
 
-test('an authority that does not fit is refused, not replaced', async () => {
+test('an unusable CA is an error and is not replaced', async () => {
   await ensureTree(folder, specs, nowMs);
   await writeFile(join(folder, 'ca.key'), await readFile(join(folder, 'apiserver.key'), 'utf8'));
   await expect(ensureTree(folder, specs, nowMs)).rejects.toThrow(
@@ -101,7 +101,7 @@ test('an authority that does not fit is refused, not replaced', async () => {
   );
 });
 
-test('examine names the reason', async () => {
+test('checkCertificate gives the reason', async () => {
   await ensureTree(folder, specs, nowMs);
   const pair = await readPair(folder, 'clients/dns');
   const ca = await readFile(join(folder, 'ca.crt'), 'utf8');

@@ -24,7 +24,7 @@ afterEach(() => rm(root, { recursive: true, force: true }));
 
 const output = (file: string): string => execFileSync(process.execPath, [file], { encoding: 'utf8' }).trim();
 
-test('a bundle is made once and again only when a source changes', async () => {
+test('a bundle is built once, and rebuilt only when a source changes', async () => {
   expect(freshBundle(root, 'x')).toBeUndefined();
   const first = await ensureBundle(root, 'x', 'src/main.ts');
   expect(output(first.file)).toBe('one true');
@@ -44,7 +44,7 @@ test('touching a source changes nothing about the bundle', async () => {
   expect(freshBundle(root, 'x')).toEqual(first);
 });
 
-test('a bundle by another version of the bundler is made anew', async () => {
+test('a bundle from another bundler version is rebuilt', async () => {
   await ensureBundle(root, 'x', 'src/main.ts');
   const path = join(root, bundleFolder, 'x.json');
   const manifest: BundleManifest = JSON.parse(await readFile(path, 'utf8'));
@@ -52,7 +52,7 @@ test('a bundle by another version of the bundler is made anew', async () => {
   expect(freshBundle(root, 'x')).toBeUndefined();
 });
 
-test('parts of Node.js bring nothing along that is not asked for', async () => {
+test('importing a Node.js built-in does not load its lazy exports', async () => {
   const program = [
     "import http, { request } from 'node:http';",
     "import { constants } from 'node:http2';",
@@ -70,7 +70,7 @@ test('parts of Node.js bring nothing along that is not asked for', async () => {
   expect(JSON.parse(output(file))).toEqual([true, 'function', '/', true, '\n', false]);
 });
 
-test('of undici only what the client uses is in a bundle', async () => {
+test('a bundle holds only the part of undici that the client uses', async () => {
   await writeFile(
     join(root, 'src/main.ts'),
     "import { Agent } from 'undici';\nconsole.log(typeof new Agent().request);\n",
@@ -80,13 +80,13 @@ test('of undici only what the client uses is in a bundle', async () => {
   expect((await stat(file)).size).toBeLessThan(450_000);
 });
 
-test('bundles made at the same time agree, and drafts do not stay', async () => {
+test('concurrent builds give the same bundle and leave no temporary files', async () => {
   const both = await Promise.all([1, 2].map(() => ensureBundle(root, 'x', 'src/main.ts')));
   expect(both[0]).toEqual(both[1]);
   expect((await readdir(join(root, bundleFolder))).filter((name) => name.startsWith('draft-'))).toEqual([]);
 });
 
-test('sources that do not compile are refused with the compiler’s words', async () => {
+test('a compile error is reported with the compiler’s message', async () => {
   await writeFile(join(root, 'src/word.ts'), 'export const = 1;\n');
   await expect(ensureBundle(root, 'x', 'src/main.ts')).rejects.toThrow(/word\.ts.*Expected identifier/s);
 });

@@ -4,7 +4,7 @@ import { inAscii } from './lean.ts';
 const ascii = (text: string): string => Buffer.from(inAscii(Buffer.from(text))).toString('latin1');
 
 describe('inAscii', () => {
-  test('leaves ASCII alone, the very same bytes', () => {
+  test('returns ASCII input unchanged', () => {
     const program = Buffer.from('const a = "\\\\";\n');
     expect(inAscii(program)).toBe(program);
   });
@@ -19,7 +19,7 @@ describe('inAscii', () => {
     ['/\\\\\\µ/', '/\\\\\\u00b5/'],
   ])('%s', (program, expected) => expect(ascii(program)).toBe(expected));
 
-  test('means the same', () => {
+  test('preserves the meaning of the program', () => {
     const program = "[/^(us|µs|\\\\é)$/.test('µs'), /^[😀]$/u.test('😀'), `é😀`.length]";
     // biome-ignore lint/security/noGlobalEval: what is compared is what the engine makes of both
     expect(eval(ascii(program))).toEqual(eval(program));

@@ -38,7 +38,7 @@ test('a copy of a release has the listed files, readable by everyone, and the sa
   expect(await releaseDigest(out)).toBe('one');
 });
 
-test('after an upgrade in place, a daemon is no longer the one that should run', async () => {
+test('an in-place upgrade changes the digest of a daemon', async () => {
   const spec = { kind: 'store', flags: [], files: [] };
   const digest = async () =>
     (await desiredDaemon({ root, node: 'node' }, spec, await programFile(root, 'store'))).digest;

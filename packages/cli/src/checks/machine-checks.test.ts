@@ -44,6 +44,6 @@ test.each([
   expect(check.cure === undefined).toBe(verdict === 'ok');
 });
 
-test("a pod's text stays on one line and cannot steer the terminal", () => {
+test('a pod’s output is kept on one line, without control characters', () => {
   expect(describeCheck(fail('service', 'a\n\x1b[2Jb', 'c'))).toBe('a [2Jb. Fix: c');
 });

@@ -19,7 +19,7 @@ test.each([
   expect(forwarded({ path, words, args: ['backup.db'], flags })).toEqual(expected);
 });
 
-test('framesOf reads frames however they are cut', async () => {
+test('demultiplex reads frames across any chunk boundaries', async () => {
   const stream = Buffer.from('\x01\0\0\0\0\0\0\x02ab\x02\0\0\0\0\0\0\0\x02\0\0\0\0\0\0\x01c');
   for (const size of [1, 3, 9, 100]) {
     const chunks = Array.from({ length: Math.ceil(stream.length / size) }, (_, at) =>

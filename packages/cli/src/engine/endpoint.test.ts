@@ -22,7 +22,7 @@ function addContext(name, host) {
 const useContext = (name) => writeFileSync(join(home, '.docker/config.json'), JSON.stringify({ currentContext: name }));
 const find = (environment = {}) => findEndpoint({ environment: { HOME: home, ...environment } });
 
-test('DOCKER_HOST comes before DOCKER_CONTEXT, the current context and the usual socket', () => {
+test('DOCKER_HOST comes before DOCKER_CONTEXT, the current context and the default socket', () => {
   expect(find()).toEqual({ host: 'unix:///var/run/docker.sock' });
   addContext('colima', 'unix:///colima.sock');
   addContext('far', 'ssh://me@far');

@@ -27,7 +27,7 @@ async function install(packages, { canAsk = false, answer = undefined, yes = fal
   return said;
 }
 
-test('it says what it installs before it does, and never removes or upgrades', async () => {
+test('it announces the packages first, and never removes or upgrades one', async () => {
   expect(await install(['nftables'])).toEqual(['installing nftables with apt-get, after: ']);
   expect(calls()).toMatch(/--no-remove --no-upgrade install nftables\n$/);
 });

@@ -24,7 +24,7 @@ test.each([
   { name: 'alone', given: ['CAP_SYS_RESOURCE'], left: [] },
   { name: 'both', given: ['CAP_PERFMON', 'CAP_SYS_RESOURCE', 'CAP_KILL'], left: ['CAP_KILL'] },
   { name: 'none', given: ['CAP_KILL'], left: ['CAP_KILL'] },
-])('the wrapper takes out what is missing: $name', async ({ given, left }) => {
+])('the wrapper removes missing capabilities: $name', async ({ given, left }) => {
   const process = { capabilities: { bounding: given }, oomScoreAdj: -998, env: ['X="CAP_SYS_RESOURCE"'] };
   await writeFile(join(folder, 'config.json'), JSON.stringify({ process }));
   expect(run('--root', '/r', 'create', '--bundle', folder, 'id')).toBe(`--root /r create --bundle ${folder} id`);

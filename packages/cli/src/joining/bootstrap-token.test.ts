@@ -44,7 +44,7 @@ describe('a bootstrap token', () => {
     expect(new Set(made.flatMap((one) => [...one.secret])).size).toBe(36);
   });
 
-  it('is deleted by its id or by itself', () => {
+  it('is deleted by its ID or by the whole token', () => {
     expect([tokenId('abcdef'), tokenId('abcdef.0123456789abcdef')]).toEqual(['abcdef', 'abcdef']);
     expect(() => tokenId('abc')).toThrow('given token "abc" didn\'t match pattern');
   });
@@ -98,7 +98,7 @@ describe('a bootstrap token', () => {
     [3_599_000, '59m'],
     [86_400_000, '1d'],
     [400 * 86_400_000, '1y'],
-  ])('that ends in %i ms', (leftMs, expected) => {
+  ])('that expires in %i ms', (leftMs, expected) => {
     const row = tokenTable([{ ...token, expiresAtMs: 1e12 + leftMs }], 1e12).split('\n')[1];
     expect(row?.split(/\s+/)[1]).toBe(expected);
   });

@@ -18,7 +18,7 @@ let server: Server;
 let authority: string;
 let foreign: string;
 let content: string;
-/** What the server answers, by the number of the request. */
+/** The server's response, by request number. */
 let answer: (turn: number) => { readonly status?: number; readonly data?: object; readonly date?: string };
 let turn: number;
 let authorizations: (string | undefined)[];
@@ -76,7 +76,7 @@ function find(pins: readonly string[], more: { readonly port?: number; readonly 
 const pin = () => authorityHash(authority);
 
 describe('discovery', () => {
-  it('finds the cluster, without ever showing the token', async () => {
+  it('finds the cluster without sending the token', async () => {
     expect(await find([pin()])).toEqual({ server: 'https://192.0.2.1:6443', authority });
     expect(authorizations).toEqual([undefined, undefined]);
   });
@@ -85,7 +85,7 @@ describe('discovery', () => {
     expect((await find([authorityHash(foreign), pin()])).authority).toBe(authority);
   });
 
-  it('asks once only, when no authority is pinned', async () => {
+  it('reads cluster-info only once when no CA is pinned', async () => {
     await find([]);
     expect(turn).toBe(1);
   });
@@ -146,14 +146,14 @@ describe('discovery', () => {
     await expect(find(pins())).rejects.toThrow(words);
   });
 
-  it('says when nobody is there', async () => {
+  it('reports an unreachable server', async () => {
     await expect(find([pin()], { port: 1 })).rejects.toThrow('cannot reach https://127.0.0.1:1: connect ECONNREFUSED');
   });
 
   it.each([
     [-HOUR_MS, "this host's clock is 60 minutes behind the API server's"],
     [HOUR_MS, "this host's clock is 60 minutes ahead of the API server's"],
-  ])('says when the clock is %i ms off', async (offMs, words) => {
+  ])('reports a clock that is %i ms off', async (offMs, words) => {
     await expect(find([pin()], { nowMs: systemClock.now() + offMs })).rejects.toThrow(words);
   });
 });

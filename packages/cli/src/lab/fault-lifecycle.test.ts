@@ -22,7 +22,7 @@ let begun: number;
 const kill = vi.fn<FaultTarget['kill']>();
 const start = vi.fn<FaultTarget['start']>();
 
-/** How often somebody was sent to keep the faults: it leaves a line and does no more. */
+/** How many keepers were started. The fake keeper only appends a line to a file. */
 const keepers = async () => (await readFile(join(home, 'keepers'), 'utf8')).split('\n').length - 1;
 
 beforeEach(async () => {
@@ -57,14 +57,14 @@ afterEach(async () => {
   await rm(home, { recursive: true });
 });
 
-/** Its time is over at once. */
+/** A fault that expires immediately. */
 function begin(...targets: readonly string[]) {
   begun++;
   return beginFault(context, site, { kind: 'kill', targets, forMs: 0 }, owner);
 }
 const started = () => start.mock.calls.flat();
 
-test('a fault is not ended before all of it is there', async () => {
+test('a fault is not ended before all its steps are performed', async () => {
   let ended: Promise<void> | undefined;
   kill.mockImplementationOnce(async () => {
     ended = endAllFaults(context, site, () => undefined);
@@ -77,14 +77,14 @@ test('a fault is not ended before all of it is there', async () => {
   expect(readFaults(site)).toEqual([]);
 });
 
-test('a fault that cannot be made whole is undone, with the step that failed', async () => {
+test('a fault with a failing step is undone, including that step', async () => {
   kill.mockResolvedValueOnce().mockRejectedValueOnce(new Error('half done'));
   await expect(begin('a', 'b', 'c')).rejects.toThrow('half done');
   expect(started()).toEqual(['b', 'a']);
   expect(readFaults(site)).toEqual([]);
 });
 
-test('of keepers and commands at the same moment one ends a fault, and none fails', async () => {
+test('when keepers and commands race, one ends the fault and none fails', async () => {
   const { id } = await begin('a');
   start.mockImplementation(() => systemClock.sleep(50));
   await Promise.all([1, 2, 3].flatMap(() => [keepFaults(context, site), endFault(context, site, id)]));
@@ -108,7 +108,7 @@ test('ending starts nothing when the command that it waited for took the cluster
   expect(started()).toEqual(['a']);
 });
 
-test('ending all goes on past one that cannot end, and comes back to one that needed another', async () => {
+test('ending all faults continues past a failure, and retries one that depended on another', async () => {
   await begin('engine');
   await begin('kubelet');
   const { id } = await begin('hopeless');
@@ -121,7 +121,7 @@ test('ending all goes on past one that cannot end, and comes back to one that ne
   expect(readFaults(site).map((fault) => fault.id)).toEqual([id]);
 });
 
-test('a cluster that is down has no faults: nobody starts its daemons again', async () => {
+test('a stopped cluster has no faults, so its daemons are not restarted', async () => {
   await begin('a');
   await down(context, layout, false, new Progress(context.terminal, systemClock));
   expect(readFaults(layout)).toEqual([]);

@@ -8,7 +8,7 @@ import type { Context } from '../context/context.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { serveLivePage } from './live-page.ts';
 
-test('the page is for those who know its address, and hears what daemons log from then on', async () => {
+test('the page needs its secret URL, and streams new log events', async () => {
   const home = await mkdtemp(join(tmpdir(), 'wherry-live-'));
   const stop = new AbortController();
   try {
@@ -40,7 +40,7 @@ test('the page is for those who know its address, and hears what daemons log fro
           events?: TimelineEvent[];
         };
         told.push(...events);
-        // By now it knows where the log ended.
+        // By now it has recorded the end of the log.
         if (message.startsWith('event: told') && !sent) {
           sent = true;
           const line = (msg: string) => `${JSON.stringify({ time: new Date().toISOString(), level: 30, msg })}\n`;

@@ -56,7 +56,7 @@ test('a published NodePort leads to every node, another port to the ingress cont
   expect(flags('publish-8000')).toEqual(['--listen=127.0.0.1:8000', '--backend=172.30.4.1:80']);
 });
 
-test('changePublished adds, changes and takes back', () => {
+test('changePublished adds, changes and removes ports', () => {
   const recorded = [
     { port: 1, target: 2, health: 9 },
     { port: 3, target: 4, health: 8 },

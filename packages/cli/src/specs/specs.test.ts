@@ -97,13 +97,13 @@ test('all hollow nodes are one process, whose certificates name the address of e
   expect(addresses.slice(254, 256)).toEqual(['127.128.0.255', '127.128.1.0']);
 });
 
-test('surplusNodes names those above the count, and nodes of nobody else', () => {
+test('surplusNodes lists only hollow nodes above the count', () => {
   const names = ['hollow-node-1', 'hollow-node-3', 'hollow-node-20', 'hollow-node-03', 'my-hollow-node-9', 'node-7'];
   expect(surplusNodes(names, { hollowNodes: 2 })).toEqual(['hollow-node-3', 'hollow-node-20']);
   expect(surplusNodes(names, {})).toEqual(['hollow-node-1', 'hollow-node-3', 'hollow-node-20']);
 });
 
-test('every pod network is known to all who must not masquerade it', () => {
+test('every daemon that must not masquerade pod traffic gets all pod CIDRs', () => {
   const wide = daemonSpecs({ ...config, clusterCidr: '10.192.0.0/10' }, layout, host);
   const told = wide.filter(({ flags }) => flags.includes('--cluster-cidr=10.192.0.0/10')).map(({ kind }) => kind);
   expect(told).toEqual(['controller-manager', 'kubelet', 'proxy', 'kubelet', 'proxy']);
@@ -145,7 +145,7 @@ test('a dual-stack cluster has a range of each family, and its nodes an address 
   expect(names('node-2')).toContain('fd00:172:30:4::12');
 });
 
-test('what nodes use is measured where there are nodes, and less often when there are many', () => {
+test('the metrics-server runs if there are nodes, and scrapes large clusters less often', () => {
   const found = (changed: Partial<ClusterConfig>, place = host) =>
     daemonSpecs({ ...config, ...changed }, layout, place).find(({ kind }) => kind === 'metrics-server');
   expect(found({})?.addresses).toEqual(['172.30.4.1:4443']);
@@ -168,7 +168,7 @@ test('a vertical pod autoscaler runs where it is asked for, and only this host r
   expect(found({ verticalPodAutoscaler: true })?.addresses).toEqual(['127.0.0.1:20800']);
 });
 
-test('without nodes there is a control plane and no more', () => {
+test('without nodes only the control plane runs', () => {
   const { subnet: _, ...bare } = config;
   expect(daemonSpecs({ ...bare, nodes: 0 }, layout, host).map((spec) => spec.kind)).toEqual([
     'store',
@@ -188,7 +188,7 @@ test('the API server is advertised where nodes reach it, and never at a loopback
   expect(advertised({ ...bare, nodes: 0 })).toBe('--advertise-address=192.0.2.2');
 });
 
-test('the fast profile shortens what notices dead nodes', () => {
+test('the fast profile shortens the detection of dead nodes', () => {
   const flags = specsOf({ profile: 'fast' }).flatMap((spec) => spec.flags);
   expect(flags).toEqual(
     expect.arrayContaining(['--node-monitor-grace-period=4s', '--default-not-ready-toleration-seconds=2']),
@@ -200,7 +200,7 @@ test('the fast profile shortens what notices dead nodes', () => {
   ).not.toMatch(/node-monitor|toleration/);
 });
 
-describe('several of everything', () => {
+describe('a replicated control plane', () => {
   const several: Partial<ClusterConfig> = {
     stores: 3,
     apiservers: 2,
@@ -263,7 +263,7 @@ describe('several of everything', () => {
     expect(balancer?.addresses).toEqual(['127.0.0.1:7443', '172.30.4.1:7443']);
   });
 
-  test('no two daemons have a door in common', () => {
+  test('no two daemons share a listening address', () => {
     const doors = specsOf(several).flatMap((spec) => spec.addresses);
     expect(new Set(doors).size).toBe(doors.length);
   });
@@ -274,7 +274,7 @@ describe('several of everything', () => {
   });
 });
 
-test('faults can be made in daemons only where that was asked for', () => {
+test('daemons accept injected faults only if that is enabled', () => {
   const doors = (changed: Partial<ClusterConfig>) =>
     specsOf(changed).flatMap(({ flags }) => flags.filter((flag) => flag.startsWith('--enable-fault-injection')));
   expect(doors({})).toEqual([]);

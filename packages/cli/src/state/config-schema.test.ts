@@ -33,9 +33,9 @@ describe('readCheckedConfig', () => {
     expect(() => readCheckedConfig(layout)).toThrow(/hollowNodes must be <= 10000/);
   });
 
-  it('knows nothing of a cluster that does not exist', () => expect(readCheckedConfig(layout)).toBeUndefined());
+  it('returns undefined for a cluster that does not exist', () => expect(readCheckedConfig(layout)).toBeUndefined());
 
-  it('names every mistake of a damaged file', () => {
+  it('lists every error in a damaged file', () => {
     store({ ...good, nodes: -1, stores: 2, runtime: 'podman', ports: { ...defaultPorts, dns: 'x' } });
     expect(() => readCheckedConfig(layout)).toThrow(
       /cluster\/stores must be .*allowed values; cluster\/nodes must be >= 0; cluster\/runtime must be .*allowed values; cluster\/ports\/dns must be integer\. Repair it/,

@@ -14,7 +14,7 @@ const recorded: ClusterConfig = {
   ports: defaultPorts,
 };
 const subnet = { cidr: '172.30.0.0/24', gateway: '172.30.0.1' };
-/** Nothing is asked of this machine. */
+/** Does not probe this machine. */
 const known = { held: new Set<string>(), random: seededRandom(1), isFree: async () => true };
 const noEngine = async () => ({ kind: 'unavailable', reason: 'this is darwin' }) as const;
 
@@ -36,7 +36,7 @@ test.each<{ flags: UpFlags; refused: RegExp }>([
   expect(() => checkFlags(flags, recorded)).toThrow(refused);
 });
 
-test('checkFlags takes what changes nothing, and more nodes', () => {
+test('checkFlags accepts unchanged values, and more nodes', () => {
   for (const flags of [
     {},
     { stores: 1, nodes: 3 },
@@ -85,7 +85,7 @@ test('configure falls back to hollow nodes, and says why, unless Docker was aske
   );
 });
 
-test('configure gives hollow nodes a process of their own and room for pods, and keeps the room', async () => {
+test('configure gives hollow nodes their own process and a wide pod CIDR, which it keeps', async () => {
   const bare = { nodes: 0 } as const;
   const before = await configure('default', bare, undefined, known, noEngine);
   expect(before).not.toHaveProperty('hollowNodes');

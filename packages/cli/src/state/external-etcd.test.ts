@@ -36,6 +36,6 @@ test('keeps what is recorded and changes what flags say', () => {
   expect(chooseEtcd({}, inEtcd, running)).toEqual(etcd);
   const moved = chooseEtcd({ etcdServers: 'https://b:2379, https://c:2379', etcdCafile: here }, inEtcd, running);
   expect(moved).toEqual({ servers: ['https://b:2379', 'https://c:2379'], prefix: '/lab', cafile: here });
-  // With the store at rest its backup can have been brought there.
+  // Allowed once the store is stopped: its backup may have been restored into the etcd.
   expect(chooseEtcd({ etcdServers: 'https://a:2379' }, ownStore, new Set())).toEqual({ servers: ['https://a:2379'] });
 });

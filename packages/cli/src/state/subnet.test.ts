@@ -35,7 +35,7 @@ test('ipv6PodNetwork has the numbers of the IPv4 one', () => {
   expect(ipv6PodNetwork('10.245.0.0/16')).toBe('fd00:10:245::/56');
 });
 
-test('podNetwork is another one for each cluster on a machine, as long as there are any', () => {
+test('podNetwork differs for each cluster on a machine, until none is left', () => {
   const of = (third: number) => podNetwork({ cidr: `172.30.${third}.0/24`, gateway: `172.30.${third}.1` });
   const all = Array.from({ length: 256 }, (_, third) => of(third)).filter((cidr) => cidr !== undefined);
   expect([of(0), of(1), of(12), of(64)]).toEqual([undefined, '10.245.0.0/16', '10.192.0.0/16', undefined]);

@@ -28,7 +28,7 @@ test.each([
   ['store-1 ended: listen EADDRINUSE: address already in use 127.0.0.1:20001', 5],
   ['Pool overlaps with other one on this address space', 5],
   ['a store has 1, 3 or 5 members', 1],
-])('after "%s" there are %i starts, each from nothing', async (message, starts) => {
+])('after "%s" there are %i clean starts', async (message, starts) => {
   const { cluster, calls } = withCommands(message);
   await expect(cluster.serve(start)).rejects.toThrow(message);
   await cluster.remove();

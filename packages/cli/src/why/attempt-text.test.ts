@@ -15,7 +15,7 @@ const base: PlacementAttempt = {
 const refusal = { node: 'n1', plugin: 'NodeResourcesFit', reasons: ['Insufficient cpu'], numbers: 'cpu: 2 needed' };
 
 describe('attemptText', () => {
-  it('tells who refused a pod, with the numbers', () => {
+  it('shows which plugin rejected each node, with the numbers', () => {
     const preemption = { nodeName: 'n1', victims: ['shop/old'] };
     expect(attemptText({ ...base, refusals: [refusal], preemption }, '5s', false)).toEqual([
       'Attempt 2, 5s ago, by default-scheduler in 0.4 ms: none of 2 nodes can take it; it preempts shop/old on n1',

@@ -29,7 +29,7 @@ const asked = (ms: number, verb: string, name: string, revision: string) => ({
   annotations: { 'wherry.io/resource-version': revision },
 });
 
-test('the story begins with the object itself, not with one that had its name a moment before', async () => {
+test('the history starts at the object’s creation, not with an earlier object of the same name', async () => {
   const home = mkdtempSync(join(tmpdir(), 'wherry-history-'));
   const layout = clusterLayout(home, 'lab');
   mkdirSync(layout.logs, { recursive: true });
@@ -38,7 +38,7 @@ test('the story begins with the object itself, not with one that had its name a 
   write('apiserver-1.audit.log', [
     asked(100, 'patch', 'pods/db-0', '8'),
     asked(200, 'patch', 'statefulsets/db', '9'),
-    // Told before the decision that made the pod, which is told when all of it is done.
+    // Logged before the plan that created the pod, because a plan is logged when it completes.
     asked(250, 'patch', 'pods/db-0', '11'),
   ]);
   write('controller-manager-1.jsonl', [plan(300, 'pod 0 is missing', '9', 'create', 'pods/default/db-0', '10')]);

@@ -4,7 +4,7 @@ import { systemClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { differences, WatchHistory } from './watch-history.ts';
 
-/** A server that tells these changes, each under its revision. */
+/** A server that sends these watch events. */
 function telling(name: string, revisions: readonly number[]): WatchHistory<ConfigMap> {
   const fake = {
     list: async () => ({ items: [], metadata: { resourceVersion: '10' } }),

@@ -31,7 +31,7 @@ expect:
     source: https://example.com/
 `;
 
-test('a file becomes an experiment, with what it leaves open filled in', () => {
+test('a file is parsed into an experiment, with defaults', () => {
   const { name, cluster, steps, expect: expectations } = readExperiment('mine', whole);
   expect(name).toBe('mine');
   expect(cluster).toEqual({ stores: 3, apiservers: 1, schedulers: 1, controllerManagers: 1, nodes: 0 });
@@ -61,6 +61,6 @@ test.each([
   ['    delay: 200ms\n', '', 'mine: line 7: A fault "delay" needs --delay'],
   ['says: (.*)labeled', 'says: (labeled', 'mine: line 15: Invalid regular expression'],
   ['from: slow', 'from: fast', 'mine: line 23: no step is called "fast"'],
-])('where %j is %j, line and reason are told', (right, wrong, problem) => {
+])('with %j replaced by %j, the error gives line and reason', (right, wrong, problem) => {
   expect(() => readExperiment('mine', whole.replace(right, wrong))).toThrow(problem);
 });

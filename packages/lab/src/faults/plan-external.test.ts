@@ -33,7 +33,7 @@ test.each([
   expect(inCompose({ kind: 'cut', targets: [first, second], oneWay: true })).toEqual([lose(second, { from })]);
 });
 
-test('a worker loses its power with its container', () => {
+test('kill-node kills the worker’s container', () => {
   expect(inCompose({ kind: 'kill-node', targets: ['worker'] })).toEqual([{ act: 'kill', member: 'worker-1' }]);
 });
 
@@ -41,7 +41,7 @@ test.each([
   [['host', '192.0.2.1,fd00::1'], true, { to: ['192.0.2.1', 'fd00::1'] }],
   [['192.0.2.1', 'host'], true, { from: ['192.0.2.1'] }],
   [['192.0.2.1', 'host'], false, { from: ['192.0.2.1'], to: ['192.0.2.1'] }],
-])('a host sees to both directions itself: %j, one way %s', (targets, oneWay, loss) => {
+])('a host drops both directions itself: %j, one way: %s', (targets, oneWay, loss) => {
   expect(onHost({ kind: 'cut', targets, oneWay })).toEqual([lose('host', loss)]);
 });
 

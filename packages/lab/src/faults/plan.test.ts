@@ -38,7 +38,7 @@ test('processes are found by name, kind, node and role', () => {
 test('a cut concerns the connections that either side has opened', () => {
   const link = { kind: 'link', effect: 'cut' };
   expect(plan({ kind: 'cut', targets: ['store-leader', 'store'] })).toEqual([
-    // One that does not run now may come back meanwhile, and is cut off then by those who stay.
+    // A stopped member may restart during the fault; the running members then cut it off.
     {
       act: 'inject',
       member: 'store-2',
@@ -48,7 +48,7 @@ test('a cut concerns the connections that either side has opened', () => {
   ]);
 });
 
-test('one way is what the first says: out on its own connections, in on those of the other', () => {
+test('a one-way cut affects outgoing traffic of the first target and incoming traffic of the second', () => {
   const steps = plan({ kind: 'delay', targets: ['scheduler', 'apiserver'], delayMs: 5, oneWay: true });
   const fault = { kind: 'link', effect: 'delay', delayMs: 5, jitterMs: 0 };
   expect(steps).toEqual([

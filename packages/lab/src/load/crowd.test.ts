@@ -3,7 +3,7 @@ import { systemClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { Crowd } from './crowd.ts';
 
-test('a crowd asks again and again, and counts what it is told', async () => {
+test('a crowd repeats its request and counts responses by status', async () => {
   const seen: ApiRequest[] = [];
   let closed = false;
   const transport: Transport = {

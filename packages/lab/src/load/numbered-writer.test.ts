@@ -4,7 +4,7 @@ import { systemClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { NumberedWriter } from './numbered-writer.ts';
 
-/** ConfigMaps in memory, with what may go wrong with them. */
+/** In-memory ConfigMaps with injectable failures. */
 class Memory {
   readonly objects = new Map<string, ConfigMap>();
   /** Called before each write is answered; what it throws is the answer. */
@@ -52,7 +52,7 @@ async function written(memory: Memory, more: number): Promise<NumberedWriter> {
   return writer;
 }
 
-it('NumberedWriter is content when everything is there, also what was not answered', async () => {
+it('NumberedWriter reports nothing when all writes are present, including unacknowledged ones', async () => {
   const memory = new Memory();
   memory.beforeAnswer = (count) => {
     if (count % 7 === 0) throw new Error('connection lost');
@@ -62,7 +62,7 @@ it('NumberedWriter is content when everything is there, also what was not answer
   expect(writer.failures.get('connection lost')).toBeGreaterThan(5);
 });
 
-it('NumberedWriter finds what was acknowledged and is gone, and what went back', async () => {
+it('NumberedWriter finds lost and rolled-back writes', async () => {
   const memory = new Memory();
   const writer = await written(memory, 60);
   const [gone = '', back = ''] = memory.objects.keys();

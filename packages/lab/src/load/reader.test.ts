@@ -32,7 +32,7 @@ test.each([
   ['a write that shows, and then does not', [4, 3], ['a read of a found 3, must be 4 to 4']],
   ['what nobody wrote', [5], ['a read of a found 5, must be 3 to 4']],
   ['a lost object', [notFound(resources.configmaps, 'a')], ['a read of a found nothing, must be 3 to 4']],
-])('a reader meets %s', async (_, answers, problems) => {
+])('a reader that sees %s', async (_, answers, problems) => {
   const reader = await read(answers);
   expect([reader.problems(), reader.stepsBack]).toEqual([problems, []]);
 });

@@ -22,7 +22,7 @@ const plan = (time: string, controller: string, read: string, wrote: string) =>
     }),
   );
 
-test('a decision comes of the newest write that it saw, whatever the clocks say', () => {
+test('the cause of a decision is the newest write that it read, regardless of clocks', () => {
   // The second daemon's clock is an hour behind.
   const events = [
     plan('2026-01-01T12:00:00Z', 'deployment', '10', '11'),
@@ -36,7 +36,7 @@ test('a decision comes of the newest write that it saw, whatever the clocks say'
   expect(told.map(({ cause }) => cause)).toEqual([1, undefined]);
 });
 
-test('log lines become events of their kind; what is no line is left out', () => {
+test('log lines become events of the right kind, and other lines are skipped', () => {
   const line = (fields: object) =>
     parseLogEvent('store-1', JSON.stringify({ time: '2026-01-01T12:00:00Z', level: 30, ...fields }));
   expect(line({ msg: 'leader changed', role: 'leader', term: 4 })).toMatchObject({

@@ -8,7 +8,7 @@ import { followLogs } from './follow-logs.ts';
 const line = (msg: string, second: number) =>
   `${JSON.stringify({ time: `2026-01-01T12:00:0${second}Z`, level: 30, msg })}\n`;
 
-test('followLogs tells what is added to all logs, by time, and waits for the rest of a line', async () => {
+test('followLogs yields new lines of all logs in time order, and waits for partial lines', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-follow-'));
   const [one, other] = [join(folder, 'one'), join(folder, 'other')];
   await writeFile(one, line('before', 0));
@@ -16,7 +16,7 @@ test('followLogs tells what is added to all logs, by time, and waits for the res
   const following = Promise.withResolvers<void>();
   let looks = 0;
   const logs = async () => {
-    // At the second look it knows where each log ended at the first.
+    // By the second poll it has recorded the end of each log.
     if (++looks === 2) following.resolve();
     return [one, other].map((path) => ({ member: path.slice(folder.length + 1), path }));
   };

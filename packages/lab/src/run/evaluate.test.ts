@@ -22,7 +22,7 @@ const judged = (
   seen: Partial<Observations> = {},
 ) => evaluateRun({ expect: [{ ...expected, ...change }] }, profile, moments, { ...well, ...seen });
 
-test('a time is held to what the profile allows', () => {
+test('a duration is checked against the bounds of the profile', () => {
   expect(judged()).toMatchObject({
     held: true,
     expectations: [{ observedMs: 500, wanted: 'at most 10s', held: true }],
@@ -32,7 +32,7 @@ test('a time is held to what the profile allows', () => {
   expect(judged({ atLeastMs: 600 }).held).toBe(false);
 });
 
-test('a moment that never came holds nothing', () => {
+test('an expectation fails if one of its steps never completed', () => {
   const [first] = judged({ to: 'never' }).expectations;
   expect(first).toMatchObject({ held: false });
   expect(first).not.toHaveProperty('observedMs');

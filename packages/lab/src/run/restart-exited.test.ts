@@ -11,7 +11,7 @@ const member = (name: string, state: Member['state']): Member => ({
   leader: false,
 });
 
-it('startEnded starts what ended during an experiment, and nothing that was not there before', async () => {
+it('restartExitedDaemons restarts only the daemons that were running before the experiment', async () => {
   const clock = new VirtualClock();
   const started: string[] = [];
   let deposed: Member['state'] = 'running';

@@ -21,7 +21,7 @@ const ready: Partial<Pod> = {
   status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
 };
 
-test('a pod has a lane that tells what it was', () => {
+test('a pod has a lane with its states', () => {
   const ending = { ...ready, metadata: { deletionTimestamp: '2030-01-01T00:00:00Z' } };
   const events = [
     pod('a', 50, {}, 'ADDED'),
@@ -41,7 +41,7 @@ test('a pod has a lane that tells what it was', () => {
   ]);
 });
 
-test('somebody leads until another does, or he is broken', () => {
+test('a leader’s span ends with the next leader or with a fault', () => {
   const leads = (lane: string, atMs: number, text: string): TimelineEvent => ({ lane, atMs, text, kind: 'leader' });
   const events = [
     leads('store-1', 10, 'leader in term 2'),

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withdrawFault } from './injection-client.ts';
 
-test('half an answer is a failure that can be handled', async () => {
+test('a partial response rejects instead of crashing', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-door-'));
   const socket = join(folder, 'daemon.sock');
   const dying = createServer((_, response) => response.end('{"id"')).listen(socket);
