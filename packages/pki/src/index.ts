@@ -1,3 +1,4 @@
+export { parseCertificateRequest } from './certificate-request.ts';
 export {
   type ApiserverNames,
   type AuthorityName,

@@ -100,3 +100,10 @@ function newSerialNumber(): string {
   bytes[0] = ((bytes[0] ?? 0) & 0x7f) | 0x40;
   return Buffer.from(bytes).toString('hex');
 }
+
+/** Decodes a DER PKCS#10 request. It is here because this module, and with it the library, is loaded lazily. */
+export function decodeRequest(der: Uint8Array): x509.Pkcs10CertificateRequest {
+  // The library would take bytes that do not start with a SEQUENCE for PEM, hex or base64 text, and decode them again.
+  if (der[0] !== 0x30) throw new Error("asn1: structure error: tags don't match");
+  return new x509.Pkcs10CertificateRequest(new Uint8Array(der));
+}

@@ -4,6 +4,7 @@ import 'reflect-metadata';
 import { createPrivateKey, webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
 import type { Random } from '@wherry/daemon';
+import { parseCertificateRequest } from '@wherry/pki';
 
 /** notBefore is backdated by this much, for hosts whose clocks are behind. */
 const CLOCK_SKEW_MS = 5 * 60_000;
@@ -42,14 +43,13 @@ export interface RequestedSubject {
 export async function readRequest(
   pem: string,
 ): Promise<{ request: x509.Pkcs10CertificateRequest; subject: RequestedSubject }> {
-  const request = new x509.Pkcs10CertificateRequest(pem);
+  const { request, commonName, organizations } = await parseCertificateRequest(pem);
   if (!(await request.verify())) throw new Error('the signature of the certificate request is not valid');
   const names = alternativeNames(request)?.names.toJSON() ?? [];
   const ofType = (type: string) => names.filter((name) => name.type === type).map((name) => name.value);
-  const field = (name: string) => request.subjectName.getField(name);
   const subject = {
-    commonName: field('CN')[0] ?? '',
-    organizations: field('O'),
+    commonName,
+    organizations,
     dnsNames: ofType('dns'),
     ipAddresses: ofType('ip'),
     emailAddresses: ofType('email'),
