@@ -66,6 +66,7 @@ describe('a bootstrap token', () => {
     ['without further groups', { ...good, 'auth-extra-groups': '' }, 201],
     ['that has expired', { ...good, expiration: '2020-01-01T00:00:00Z' }, 401],
     ['whose end cannot be read', { ...good, expiration: 'soon' }, 401],
+    ['whose expiration is not RFC 3339', { ...good, expiration: '2999-01-01' }, 401],
     ['for signing only', { ...unmarked, 'usage-bootstrap-signing': 'true' }, 401],
     ['with another secret', { ...good, 'token-secret': 'fedcba9876543210' }, 401],
     ['with a longer secret', { ...good, 'token-secret': `${SECRET}0` }, 401],

@@ -1,6 +1,7 @@
 import { timingSafeEqual } from 'node:crypto';
 import { resources, type Secret } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { parseRfc3339 } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { groups, type UserInfo } from './user.ts';
 
@@ -58,7 +59,7 @@ function judge(stored: Secret, id: string, secret: string, nowMs: number): Boots
   }
   const expiration = field(stored, 'expiration');
   // A time that cannot be read counts as past, as upstream.
-  if (expiration !== '' && !(Date.parse(expiration) > nowMs)) {
+  if (expiration !== '' && (parseRfc3339(expiration) ?? nowMs) <= nowMs) {
     return refused(`bootstrap token ${id} has expired`);
   }
   if (field(stored, 'usage-bootstrap-authentication') !== 'true') {

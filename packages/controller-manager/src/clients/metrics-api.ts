@@ -74,7 +74,13 @@ export class MetricsApi {
     if (selectors.objects !== undefined) query.set('labelSelector', selectors.objects);
     if (selectors.metric !== undefined) query.set('metricLabelSelector', formatSelector(selectors.metric));
     const metricPath = objects === '' ? `metrics/${metric}` : `${objects}/${metric}`;
-    const { items = [] } = await this.#custom(`namespaces/${namespace}/${metricPath}?${query}`, signal);
+    const [resource, name] = metricPath.split('/');
+    const described = `${resource}.custom.metrics.k8s.io ${name}`;
+    const { items = [] } = await this.#custom(described, `namespaces/${namespace}/${metricPath}?${query}`, signal);
+    if (name !== '*' && items.length !== 1) {
+      const problem = `the custom metrics API server returned ${items.length} results when we asked for exactly one`;
+      throw new Error(`unable to fetch metrics from custom metrics API: ${problem}`);
+    }
     if (items.length === 0) throw new Error('no metrics returned from custom metrics API');
     return items.map(({ describedObject, timestamp = '', windowSeconds, value }) => ({
       object: describedObject?.name ?? '',
@@ -84,16 +90,11 @@ export class MetricsApi {
     }));
   }
 
-  async #custom(path: string, signal: AbortSignal): Promise<MetricValueList> {
+  async #custom(resource: string, path: string, signal: AbortSignal): Promise<MetricValueList> {
     let problem: unknown;
     for (const version of CUSTOM_VERSIONS) {
       try {
-        return await this.#read(
-          'custom',
-          'custom.metrics.k8s.io',
-          `/apis/custom.metrics.k8s.io/${version}/${path}`,
-          signal,
-        );
+        return await this.#read('custom', resource, `/apis/custom.metrics.k8s.io/${version}/${path}`, signal);
       } catch (error) {
         problem ??= error;
       }

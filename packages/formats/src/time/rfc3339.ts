@@ -13,3 +13,8 @@ export function parseApiTime(text: string | undefined): number | undefined {
   const ms = Date.parse(text ?? '');
   return Number.isNaN(ms) ? undefined : ms;
 }
+
+/** The milliseconds of a timestamp that a user wrote; undefined unless it has a date, a time and a zone. */
+export function parseRfc3339(text: string): number | undefined {
+  return /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/.test(text) ? parseApiTime(text) : undefined;
+}

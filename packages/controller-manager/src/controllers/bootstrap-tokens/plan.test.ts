@@ -8,6 +8,9 @@ it.each([
   ['later', TOKEN_TYPE, '2025-01-01T00:01:00Z', 60_000],
   ['now', TOKEN_TYPE, '2024-12-31T00:00:00Z', 0],
   ['unreadable', TOKEN_TYPE, 'soon', 0],
+  ['a date alone', TOKEN_TYPE, '2999-01-01', 0],
+  ['without a zone', TOKEN_TYPE, '2999-01-01T00:00:00', 0],
+  ['empty', TOKEN_TYPE, '', undefined],
   ['never', TOKEN_TYPE, undefined, undefined],
   ['another kind of secret', 'Opaque', '2024-12-31T00:00:00Z', undefined],
 ])('%s', (_, type, expiration, expected) => {
@@ -30,41 +33,51 @@ describe('planSignatures', () => {
     planSignatures(data, secrets, tools, NOW_MS);
 
   it('signs with each signing token, and drops other signatures', () => {
-    const secrets = [token('a'), token('b', { expiration: '2025-01-01T00:01:00Z' })];
+    const secrets = [token('aaaaaa'), token('bbbbbb', { expiration: '2025-01-01T00:01:00Z' })];
     expect(plan({ kubeconfig: 'k', other: 'o', 'jws-kubeconfig-gone': 'x' }, secrets)).toEqual({
-      data: { kubeconfig: 'k', other: 'o', 'jws-kubeconfig-a': 'k/a/sa', 'jws-kubeconfig-b': 'k/b/sb' },
+      data: {
+        kubeconfig: 'k',
+        other: 'o',
+        'jws-kubeconfig-aaaaaa': 'k/aaaaaa/saaaaaa',
+        'jws-kubeconfig-bbbbbb': 'k/bbbbbb/sbbbbbb',
+      },
       requeueAfterMs: 60_000,
     });
   });
 
   it('changes nothing that is right', () => {
-    expect(plan({ kubeconfig: 'k', 'jws-kubeconfig-a': 'k/a/sa' }, [token('a')]).data).toBeUndefined();
+    expect(
+      plan({ kubeconfig: 'k', 'jws-kubeconfig-aaaaaa': 'k/aaaaaa/saaaaaa' }, [token('aaaaaa')]).data,
+    ).toBeUndefined();
   });
 
   it('keeps a key named __proto__', () => {
-    const { data = {} } = plan({ kubeconfig: 'k', ['__proto__']: 'p' }, [token('a')]);
+    const { data = {} } = plan({ kubeconfig: 'k', ['__proto__']: 'p' }, [token('aaaaaa')]);
     expect(Object.entries(data)).toContainEqual(['__proto__', 'p']);
   });
 
   it('signs changed content again', () => {
-    expect(plan({ kubeconfig: 'new', 'jws-kubeconfig-a': 'k/a/sa' }, [token('a')]).data).toEqual({
+    expect(plan({ kubeconfig: 'new', 'jws-kubeconfig-aaaaaa': 'k/aaaaaa/saaaaaa' }, [token('aaaaaa')]).data).toEqual({
       kubeconfig: 'new',
-      'jws-kubeconfig-a': 'new/a/sa',
+      'jws-kubeconfig-aaaaaa': 'new/aaaaaa/saaaaaa',
     });
   });
 
   it('does nothing where there is nothing to sign', () => {
-    expect(plan({}, [token('a')])).toEqual({ data: undefined, requeueAfterMs: undefined });
+    expect(plan({}, [token('aaaaaa')])).toEqual({ data: undefined, requeueAfterMs: undefined });
   });
 
   it.each([
-    ['expired', token('a', { expiration: '2024-01-01T00:00:00Z' })],
-    ['for authentication only', token('a', { 'usage-bootstrap-signing': 'false' })],
-    ['named otherwise', token('a', {}, { metadata: { name: 'bootstrap-token-b' } })],
-    ['going', token('a', {}, { metadata: { name: 'bootstrap-token-a', deletionTimestamp: 'x' } })],
-    ['no token', token('a', {}, { type: 'Opaque' })],
-    ['without a secret', token('a', { 'token-secret': '' })],
+    ['of an invalid id', token('too-long')],
+    ['expired', token('aaaaaa', { expiration: '2024-01-01T00:00:00Z' })],
+    ['for authentication only', token('aaaaaa', { 'usage-bootstrap-signing': 'false' })],
+    ['named otherwise', token('aaaaaa', {}, { metadata: { name: 'bootstrap-token-bbbbbb' } })],
+    ['going', token('aaaaaa', {}, { metadata: { name: 'bootstrap-token-aaaaaa', deletionTimestamp: 'x' } })],
+    ['no token', token('aaaaaa', {}, { type: 'Opaque' })],
+    ['without a secret', token('aaaaaa', { 'token-secret': '' })],
   ])('leaves out a token that is %s', (_, secret) => {
-    expect(plan({ kubeconfig: 'k', 'jws-kubeconfig-a': 'k/a/sa' }, [secret]).data).toEqual({ kubeconfig: 'k' });
+    expect(plan({ kubeconfig: 'k', 'jws-kubeconfig-aaaaaa': 'k/aaaaaa/saaaaaa' }, [secret]).data).toEqual({
+      kubeconfig: 'k',
+    });
   });
 });

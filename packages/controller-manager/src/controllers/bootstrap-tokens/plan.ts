@@ -1,5 +1,5 @@
 import type { Secret } from '@wherry/api';
-import { timeMs } from '../../pods/readiness.ts';
+import { parseRfc3339 } from '@wherry/formats';
 
 export const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';
 const SECRET_PREFIX = 'bootstrap-token-';
@@ -12,10 +12,10 @@ export type Decode = (base64: string) => string;
 
 /** Milliseconds until a bootstrap token expires, 0 if it has; undefined if it never expires or is not a token. */
 export function expiresInMs(secret: Secret, decode: Decode, nowMs: number): number | undefined {
-  const encoded = secret.data?.['expiration'];
-  if (secret.type !== TOKEN_TYPE || encoded === undefined) return undefined;
+  const encoded = secret.data?.['expiration'] ?? '';
+  if (secret.type !== TOKEN_TYPE || encoded === '') return undefined;
   // An unparsable expiration counts as expired, so that a typo cannot make a token permanent.
-  const expires = timeMs(decode(encoded)) ?? nowMs;
+  const expires = parseRfc3339(decode(encoded)) ?? nowMs;
   return Math.max(0, expires - nowMs);
 }
 
@@ -57,6 +57,6 @@ function signingToken(secret: Secret, decode: Decode): { readonly id: string; re
   if (secret.type !== TOKEN_TYPE || deletionTimestamp !== undefined) return undefined;
   const field = (key: string): string => decode(secret.data?.[key] ?? '');
   const [id, text] = [field('token-id'), field('token-secret')];
-  if (id === '' || text === '' || name !== `${SECRET_PREFIX}${id}`) return undefined;
+  if (!/^[a-z0-9]{6}$/.test(id) || text === '' || name !== `${SECRET_PREFIX}${id}`) return undefined;
   return field('usage-bootstrap-signing') === 'true' ? { id, secret: text } : undefined;
 }

@@ -122,3 +122,39 @@ it.each<[string, MetricSpec, string, () => object, string, number, Partial<Metri
   expect(status?.currentMetrics).toEqual([{ type: metric.type, ...current }]);
   expect(status?.conditions?.map(({ type, reason }) => `${type} ${reason}`)).toContain('AbleToScale SucceededRescale');
 });
+
+const value = { type: 'Value', value: '1' };
+const average = { type: 'AverageValue', averageValue: '1' };
+const noObject = 'unable to get metric hits: Service on ns web/unable to fetch metrics from custom metrics API';
+const selector = { matchLabels: { b: '1', a: '2' }, matchExpressions: [{ key: 'c', operator: 'Exists' }] };
+
+it.each<[MetricSpec, string]>([
+  [
+    { type: 'Object', object: { metric: hits, describedObject: service, target: average } },
+    `failed to get object metric value: failed to get hits object metric: ${noObject}: the custom metrics API server returned 0 results when we asked for exactly one`,
+  ],
+  [
+    { type: 'Object', object: { metric: hits, describedObject: { ...service, kind: 'Absent' }, target: value } },
+    'to resource: no matches for kind "Absent" in group ""',
+  ],
+  [
+    { type: 'External', external: { metric: { name: 'hits', selector }, target: value } },
+    'failed to get external metric hits: unable to get external metric ns/hits/&LabelSelector{MatchLabels:map[string]string{a: 2,b: 1,},MatchExpressions:[]LabelSelectorRequirement{LabelSelectorRequirement{Key:c,Operator:Exists,Values:[],},},}',
+  ],
+  [
+    { type: 'ContainerResource', containerResource: { name: 'cpu', container: 'side', target: average } },
+    'failed to get side container metric value: failed to get cpu usage',
+  ],
+])('reports failed metric %# as upstream does', async (metric, message) => {
+  world = new World('horizontal-pod-autoscaler-controller');
+  world.api.extensions.set(`${custom}/services/web/hits`, () => ({ items: [] }));
+  await world.client.create(resources.deployments, deployment('v1', 2));
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
+  await world.client.create(resources.horizontalpodautoscalers, {
+    metadata: { name: 'web', namespace: 'ns' },
+    spec: { maxReplicas: 9, scaleTargetRef, metrics: [metric] },
+  });
+  await world.run(1_000);
+  const event = world.api.list(resources.events).find(({ reason }) => reason === 'FailedComputeMetricsReplicas');
+  expect(event?.message).toContain(message);
+});

@@ -7,7 +7,6 @@ import {
   type MetricSpec,
   milliValue,
   objectKey,
-  type Pod,
   parseLabelSelector,
   type Resource,
   resources,
@@ -105,11 +104,7 @@ class HorizontalPodAutoscalerReconciler {
     const selector = scale.status?.selector ?? '';
     const isMeasured = needsReadings(autoscaler, scale);
     const pods = isMeasured ? this.#selectPods(key, autoscaler, selector) : [];
-    if (typeof pods === 'string') {
-      await this.#reportSelectorError(autoscaler, pods, now, signal);
-      return;
-    }
-    const specs = isMeasured ? (autoscaler.spec?.metrics ?? []) : [];
+    const specs = isMeasured && !('reason' in pods) ? (autoscaler.spec?.metrics ?? []) : [];
     const readings = await Promise.all(specs.map((spec) => this.#read(autoscaler, spec, selector, signal)));
     const settings = options.autoscaling;
     const history = this.#histories.get(key);
@@ -125,10 +120,7 @@ class HorizontalPodAutoscalerReconciler {
   async #getTarget({ metadata, spec }: HorizontalPodAutoscaler, signal: AbortSignal): Promise<Target> {
     const { apiVersion = '', kind = '', name = '' } = spec?.scaleTargetRef ?? {};
     const resource = await this.#resolveResource(apiVersion, kind, signal);
-    if (resource === undefined)
-      throw new Error(
-        `no matches for kind ${JSON.stringify(kind)} in group ${JSON.stringify(apiVersion.split('/')[0])}`,
-      );
+    if (resource === undefined) throw new Error(noMatches(apiVersion, kind));
     const scalable = resource as unknown as Resource<Scale>;
     const namespace = metadata?.namespace ?? '';
     const scale = await this.#context.client.get(scalable, name, { namespace, subresource: 'scale', signal });
@@ -141,15 +133,15 @@ class HorizontalPodAutoscalerReconciler {
     return known ?? resourceOfKind((await discover(this.#context.client, signal)).resources, apiVersion, kind);
   }
 
-  /** @returns the selected pods, or an error message if the selector is missing, invalid or ambiguous */
-  #selectPods(key: string, { metadata }: HorizontalPodAutoscaler, selector: string): readonly Pod[] | string {
-    if (selector === '') return "the HPA target's scale is missing a selector";
+  /** @returns the selected pods, or the error if the selector is missing, invalid or ambiguous */
+  #selectPods(key: string, { metadata }: HorizontalPodAutoscaler, selector: string): PlanInput['pods'] {
+    if (selector === '') return { reason: 'SelectorRequired', message: 'selector is required' };
     let filter: LabelFilter;
     try {
       filter = parseLabelSelector(selector);
     } catch (error) {
-      const reason = errorMessage(error);
-      return `couldn't convert selector into a corresponding internal selector object: ${reason}`;
+      const message = `couldn't convert selector into a corresponding internal selector object: ${errorMessage(error)}`;
+      return { reason: 'InvalidSelector', message };
     }
     this.#selectors.set(key, filter);
     const namespace = metadata?.namespace ?? '';
@@ -160,8 +152,12 @@ class HorizontalPodAutoscalerReconciler {
         other.startsWith(`${namespace}/`) && pods.some((pod) => labelsMatch(otherFilter, pod.metadata?.labels)),
     );
     if (others.length <= 1) return pods;
-    const named = others.map(([other]) => `{${other.split('/').reverse().join(' ')}}`).join(' ');
-    return `pods by selector ${selector} are controlled by multiple HPAs: [${named}]`;
+    const named = others
+      .map(([other]) => other)
+      .sort()
+      .join(' ');
+    const message = `pods by selector ${selector} are controlled by multiple HPAs: [${named}]`;
+    return { reason: 'AmbiguousSelector', message };
   }
 
   async #read(
@@ -187,16 +183,15 @@ class HorizontalPodAutoscalerReconciler {
       }
       if (object !== undefined) {
         const { metric, describedObject } = object;
-        const path = await this.#objectPath(
-          describedObject.apiVersion ?? '',
-          describedObject.kind,
-          describedObject.name,
-          signal,
-        );
+        const { apiVersion = '', kind, name } = describedObject;
+        const read = async () => {
+          const path = await this.#objectPath(apiVersion, kind, name, signal);
+          return this.#metrics.objectMetrics(namespace, path, metric.name, { metric: metric.selector }, signal);
+        };
         const [found] = await wrapError(
-          `unable to get metric ${metric.name}`,
-          () => this.#metrics.objectMetrics(namespace, path, metric.name, { metric: metric.selector }, signal),
-          ` on ${describedObject.kind} ${namespace}/${describedObject.name}`,
+          `unable to get metric ${metric.name}: ${kind} on ${namespace} ${name}`,
+          read,
+          '/',
         );
         return { kind: 'value', value: found?.value ?? 0 };
       }
@@ -237,7 +232,10 @@ class HorizontalPodAutoscalerReconciler {
   async #objectPath(apiVersion: string, kind: string, name: string, signal: AbortSignal): Promise<string> {
     if (kind === 'Namespace' && !apiVersion.includes('/')) return '';
     const resource = await this.#resolveResource(apiVersion, kind, signal);
-    if (resource === undefined) throw new MetricFailure(`unable to map kind ${kind} to resource`);
+    if (resource === undefined) {
+      const problem = `unable to map kind ${kind} to resource: ${noMatches(apiVersion, kind)}`;
+      throw new Error(`unable to fetch metrics from custom metrics API: ${problem}`);
+    }
     return `${resource.resource}${resource.group === '' ? '' : `.${resource.group}`}/${name}`;
   }
 
@@ -300,21 +298,6 @@ class HorizontalPodAutoscalerReconciler {
     await this.#writeStatus(autoscaler, { desiredReplicas: 0, ...status, conditions }, signal);
   }
 
-  async #reportSelectorError(
-    autoscaler: HorizontalPodAutoscaler,
-    message: string,
-    now: string,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const isMissing = message.endsWith('missing a selector');
-    const reason = message.startsWith('pods by selector') ? 'AmbiguousSelector' : 'InvalidSelector';
-    const event = isMissing ? { reason: 'SelectorRequired', message: 'selector is required' } : { reason, message };
-    this.#recordEvents(autoscaler, { events: [{ type: 'Warning', ...event }] });
-    const { status } = autoscaler;
-    const conditions = withCondition(status?.conditions ?? [], 'ScalingActive', 'False', { reason, message }, now);
-    await this.#writeStatus(autoscaler, { desiredReplicas: 0, ...status, conditions }, signal);
-  }
-
   async #writeStatus(
     autoscaler: HorizontalPodAutoscaler,
     status: NonNullable<HorizontalPodAutoscaler['status']>,
@@ -332,11 +315,16 @@ class HorizontalPodAutoscalerReconciler {
 }
 
 /** Wraps an error in a MetricFailure with upstream's message prefix. */
-async function wrapError<T>(prefix: string, work: () => Promise<T>, suffix = ''): Promise<T> {
+async function wrapError<T>(prefix: string, work: () => Promise<T>, separator = ': '): Promise<T> {
   try {
     return await work();
   } catch (error) {
     const reason = errorMessage(error);
-    throw new MetricFailure(`${prefix}: ${reason}${suffix}`, { cause: error });
+    throw new MetricFailure(`${prefix}${separator}${reason}`, { cause: error });
   }
+}
+
+function noMatches(apiVersion: string, kind: string): string {
+  const group = apiVersion.includes('/') ? apiVersion.split('/')[0] : '';
+  return `no matches for kind ${JSON.stringify(kind)} in group ${JSON.stringify(group)}`;
 }

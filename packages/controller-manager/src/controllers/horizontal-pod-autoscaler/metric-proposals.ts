@@ -26,39 +26,48 @@ export interface FailureText {
   readonly prefix: string;
 }
 
-export function failureText({ type, resource, containerResource, external }: MetricSpec): FailureText {
+export function failureText({ type, resource, containerResource, object, external }: MetricSpec): FailureText {
   switch (type) {
     case 'Resource':
       return { reason: 'FailedGetResourceMetric', prefix: `failed to get ${resource?.name} resource metric value` };
     case 'ContainerResource':
       return {
         reason: 'FailedGetContainerResourceMetric',
-        prefix: `failed to get ${containerResource?.name} container metric value`,
+        prefix: `failed to get ${containerResource?.container} container metric value`,
       };
     case 'Pods':
       return { reason: 'FailedGetPodsMetric', prefix: 'failed to get pods metric value' };
-    case 'Object':
-      return { reason: 'FailedGetObjectMetric', prefix: 'failed to get object metric value' };
-    default:
+    case 'Object': {
+      const inner = object?.target.type === 'AverageValue' ? `: failed to get ${object.metric.name} object metric` : '';
+      return { reason: 'FailedGetObjectMetric', prefix: `failed to get object metric value${inner}` };
+    }
+    default: {
+      const name = external?.metric.name;
+      const inner = external?.target.averageValue === undefined ? `external metric ${name}` : `${name} external metric`;
       return {
         reason: 'FailedGetExternalMetric',
-        prefix: `failed to get ${external?.metric.name} external metric value`,
+        prefix: `failed to get ${name} external metric value: failed to get ${inner}`,
       };
+    }
   }
 }
 
 /** A selector as Go prints it, which upstream's messages contain. */
 export function selectorText(selector: LabelSelector | undefined): string {
   if (selector === undefined) return 'nil';
-  const labels = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => `${key}: ${value},`);
+  const labels = Object.entries(selector.matchLabels ?? {})
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, value]) => `${key}: ${value},`);
   const rules = (selector.matchExpressions ?? []).map(
     ({ key, operator, values = [] }) =>
-      `LabelSelectorRequirement{Key:${key},Operator:${operator},Values:[${values.join(' ')}],}`,
+      `LabelSelectorRequirement{Key:${key},Operator:${operator},Values:[${values.join(' ')}],},`,
   );
-  return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${rules.join(',')}},}`;
+  return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${rules.join('')}},}`;
 }
 
-const average = (usage: number): MetricValueStatus => ({ averageValue: quantityOfMilli(usage) });
+const average = (usage: number, resource?: string): MetricValueStatus => ({
+  averageValue: quantityOfMilli(usage, resource === 'memory' ? 'binarySI' : 'decimalSI'),
+});
 const total = (usage: number): MetricValueStatus => ({ value: quantityOfMilli(usage) });
 
 function podMetrics(reading: Reading): PodMetrics {
@@ -82,7 +91,7 @@ function resourceProposal(
     const proposal = wrapError(`failed to get ${name} usage`, () =>
       byUsage(state, podMetrics(reading), name, milliValue(target.averageValue ?? '0')),
     );
-    return { ...proposal, current: average(proposal.usage), metricName: `${name} ${kind}resource` };
+    return { ...proposal, current: average(proposal.usage, name), metricName: `${name} resource` };
   }
   const wanted = target.averageUtilization;
   if (wanted === undefined) {
@@ -94,7 +103,7 @@ function resourceProposal(
     byUtilization(state, podMetrics(reading), name, container, wanted),
   );
   const { utilization, usage } = proposal;
-  const current = { ...(utilization !== undefined && { averageUtilization: utilization }), ...average(usage) };
+  const current = { ...(utilization !== undefined && { averageUtilization: utilization }), ...average(usage, name) };
   return { ...proposal, current, metricName: `${name} ${kind}resource utilization (percentage of request)` };
 }
 
@@ -140,7 +149,10 @@ export function proposeReplicas(
   if (source === undefined) throw new MetricFailure(`unknown metric source type ${JSON.stringify(type)}`);
   const { metric, target } = source;
   const value = singleValue(reading);
-  const isAverage = target.averageValue !== undefined;
+  // Upstream reads the target's type only for an object metric.
+  const isAverage =
+    target.averageValue !== undefined &&
+    !(object !== undefined && target.type === 'Value' && target.value !== undefined);
   const proposal = isAverage
     ? byAverageValue(state.tolerances, statusReplicas, value, milliValue(target.averageValue))
     : byValue(state, value, milliValue(target.value ?? '0'));

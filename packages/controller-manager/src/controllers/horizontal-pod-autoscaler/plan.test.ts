@@ -106,6 +106,38 @@ describe('planAutoscaler', () => {
     ]);
   });
 
+  it('keeps the place of a failed metric in currentMetrics', () => {
+    const { currentMetrics } = planOf(4, [failed, { kind: 'value', value: 80_000 }]).plan.status;
+    expect(currentMetrics?.map(({ type }) => type)).toEqual(['', 'External']);
+  });
+
+  it('shows memory in binary units', () => {
+    const metrics = [
+      { type: 'Resource', resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '1Gi' } } },
+    ];
+    const { currentMetrics } = planOf(2, [using(150 * 2 ** 20 * 1000, 2)], { metrics }).plan.status;
+    expect(currentMetrics?.[0]?.resource?.current).toEqual({ averageValue: '150Mi' });
+  });
+
+  it('uses the value that the type of an object target names', () => {
+    const target = { type: 'Value', value: '2', averageValue: '1m' };
+    const metrics = [
+      { type: 'Object', object: { describedObject: { kind: 'Service', name: 'a' }, metric: { name: 'm' }, target } },
+    ];
+    expect(planOf(2, [{ kind: 'value', value: 3000 }], { metrics }).plan.rescale?.replicas).toBe(3);
+  });
+
+  it('reports a selector that cannot be used, and keeps the size', () => {
+    const { input } = planOf(4, []);
+    const plan = planAutoscaler({ ...input, pods: { reason: 'AmbiguousSelector', message: 'two' } });
+    expect(plan.events.map(({ reason }) => reason)).toEqual(['AmbiguousSelector', 'FailedComputeMetricsReplicas']);
+    expect(plan).toMatchObject({ rescale: undefined, status: { currentReplicas: 4, desiredReplicas: 7 } });
+    expect(conditionsOf({ input, plan })).toEqual([
+      'AbleToScale True SucceededGetScale',
+      'ScalingActive False AmbiguousSelector',
+    ]);
+  });
+
   it.each([
     ['above its maximum', 12, { replicas: 10, reason: 'Current number of replicas above Spec.MaxReplicas' }],
     ['below its minimum', 1, { replicas: 2, reason: 'Current number of replicas below Spec.MinReplicas' }],

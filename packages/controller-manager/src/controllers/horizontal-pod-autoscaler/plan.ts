@@ -35,7 +35,8 @@ export interface PlanInput {
   readonly scale: Scale;
   /** One for each of spec.metrics, in order; empty unless `needsReadings`. */
   readonly readings: readonly Reading[];
-  readonly pods: readonly Pod[];
+  /** The pods that the target selects, or the event for a selector that cannot be used. */
+  readonly pods: readonly Pod[] | { readonly reason: string; readonly message: string };
   /** Undefined on the first reconcile. */
   readonly history: History | undefined;
   readonly settings: AutoscalerSettings;
@@ -62,6 +63,7 @@ const gotScale = {
   reason: 'SucceededGetScale',
   message: "the HPA controller was able to get the target's current scale",
 };
+const noSelector = { reason: 'InvalidSelector', message: "the HPA target's scale is missing a selector" };
 const disabled = {
   reason: 'ScalingDisabled',
   message: 'scaling is disabled since the replica count of the target is zero',
@@ -99,7 +101,20 @@ export function planAutoscaler(input: PlanInput): AutoscalerPlan {
   if (outside !== undefined) {
     return { ...unchanged, rescale: outside, status: buildStatus(input, conditions, current, outside.replicas, []) };
   }
-  return planByMetrics(input, history, conditions);
+  if (!('reason' in input.pods)) return planByMetrics(input, input.pods, history, conditions);
+  const { reason, message } = input.pods;
+  const inactive = withCondition(
+    conditions,
+    'ScalingActive',
+    'False',
+    reason === 'SelectorRequired' ? noSelector : input.pods,
+    now,
+  );
+  return {
+    ...unchanged,
+    events: [reason, 'FailedComputeMetricsReplicas'].map((reason) => ({ type: 'Warning', reason, message })),
+    status: buildStatus(input, inactive, current, autoscaler.status?.desiredReplicas ?? 0, []),
+  };
 }
 
 function buildStatus(
@@ -125,31 +140,33 @@ function tolerancesOf({ spec }: HorizontalPodAutoscaler, fallback: number): Tole
   return { up: read(scaleUp?.tolerance), down: read(scaleDown?.tolerance) };
 }
 
-function planByMetrics(input: PlanInput, history: History, before: Conditions): AutoscalerPlan {
-  const { autoscaler, scale, settings, pods, nowMs, now } = input;
+function planByMetrics(input: PlanInput, pods: readonly Pod[], history: History, before: Conditions): AutoscalerPlan {
+  const { autoscaler, scale, settings, nowMs, now } = input;
   const current = scale.spec?.replicas ?? 0;
   const specs = autoscaler.spec?.metrics ?? [];
   const tolerances = tolerancesOf(autoscaler, settings.tolerance);
   const state = { currentReplicas: current, pods, tolerances, readiness: settings, nowMs };
   const failures: { readonly reason: string; readonly message: string; readonly detail: string }[] = [];
-  const proposals = specs.flatMap((spec, index) => {
+  const results = specs.map((spec, index) => {
     try {
       const reading = input.readings[index] ?? { kind: 'failed', message: 'the metric was not read' };
-      return [proposeReplicas(spec, reading, state, scale.status?.replicas ?? 0)];
+      return proposeReplicas(spec, reading, state, scale.status?.replicas ?? 0);
     } catch (error) {
       if (!(error instanceof MetricFailure)) throw error;
       const { reason, prefix } = failureText(spec);
       failures.push({ reason, message: error.message, detail: `${prefix}: ${error.message}` });
-      return [];
+      return undefined;
     }
   });
+  const proposals = results.filter((result) => result !== undefined);
   const events = failures.map(({ reason, message }): PlannedEvent => ({ type: 'Warning', reason, message }));
   const highest = proposals.reduce(
     (best, entry) => (entry.replicas > (best?.replicas ?? -1) ? entry : best),
     proposals[0],
   );
   const [failure] = failures;
-  const statuses = proposals.map(({ status }) => status);
+  // kubectl pairs currentMetrics with spec.metrics by index, so a failed metric keeps an empty entry.
+  const statuses = results.map((result) => result?.status ?? { type: '' });
   // A failed metric might have proposed more replicas, so never scale down without it.
   if (highest === undefined || (failure !== undefined && highest.replicas < current)) {
     const { reason = 'InvalidMetricSourceType', message = 'no metrics', detail = message } = failure ?? {};
