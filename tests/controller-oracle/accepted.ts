@@ -5,6 +5,8 @@ export const rewordings: readonly (readonly [RegExp, string])[] = [
     /(0\/(\d+) nodes are available: (?:[^"\\]|\\")*\.) not found"/g,
     '$1 no new claims to deallocate, preemption: 0/$2 nodes are available: $2 Preemption is not helpful for scheduling."',
   ],
+  // Upstream lists the autoscalers of an ambiguous selector in random order.
+  [/\[([\w-]+\/web) ([\w-]+\/second)\]/g, '[$2 $1]'],
   // A selector as Go prints its struct.
   [/ \(selector: &LabelSelector\{[^)]*\)/g, ''],
 ];
@@ -26,7 +28,7 @@ const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^(missing|extra) Event Normal WaitForPodScheduled /,
-    reason: 'It is reported only if the binder looks at the claim between the creation and the scheduling of its pod',
+    reason: 'It is reported only if the binder syncs the claim between the creation and the scheduling of its pod',
   },
   {
     difference: /^missing Event Normal SuccessfulUpdate of StatefulSet /,
@@ -54,8 +56,8 @@ const accepted: readonly AcceptedDifference[] = [
     reason: 'Upstream updates one of the budgets of a pod and says which; Wherry updates all',
   },
   {
-    difference: /\.status\.currentMetrics: official \[\{"type":""\}\] \| wherry \[\]$/,
-    reason: 'Upstream stores an empty entry for a metric that it could not read',
+    difference: /^ConfigMap cluster-info \.data\.jws-kubeconfig-held00: official "/,
+    reason: 'Upstream signs with a deleted token until its finalizers are gone, though it no longer authenticates',
   },
   {
     difference: /\.Namespace(Content|Finalizers)Remaining\.\w+: official "(False|All content|Content)/,

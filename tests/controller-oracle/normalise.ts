@@ -4,7 +4,7 @@ import type { Contents } from './side.ts';
 /** Objects by `Kind name`, and events by their text. Objects with the same generated name are numbered. */
 export type Snapshot = Readonly<Record<string, unknown>>;
 
-/** Whether it is there depends on which changes one write combined. */
+/** Its presence depends on which changes one write combined. */
 const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
 const dropped = new Set(['managedFields', 'resourceVersion', 'generation', TRIGGER_TIME]);
 const unordered = new Set(['endpoints', 'addresses', 'notReadyAddresses', 'subsets', 'active', 'conditions', 'ports']);
@@ -23,9 +23,10 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/(pods \\"[\w.<>:-]+-)[b-z2-9]{5}(\\" is forbidden)/g, '$1*$2'],
 ];
 /** Events that report a lost race, which either side may or may not have. */
-const raced = /the object has been modified|already exists|Precondition failed|StorageError|is being terminated/;
+const raced =
+  /the object has been modified|already exists|Precondition failed|StorageError|is being terminated|CIDRAssignmentFailed/;
 
-/** What a scenario has in one cluster, without what differs from run to run. */
+/** A scenario's objects in one cluster, with the values that differ from run to run masked. */
 export function snapshotOf({ present, seen }: Contents): Snapshot {
   const names = generatedNames([...seen.values()]);
   const masked = (value: unknown): unknown => {

@@ -73,8 +73,13 @@ export function at<T = unknown>(value: unknown, path: string): T | undefined {
   return path.split('.').reduce((inner, name) => (inner as Record<string, unknown> | undefined)?.[name], value) as T;
 }
 
-/** A scenario has the namespace of its name, and cluster-scoped objects named `<scenario>.<anything>`. */
+/** Label of an object in a system namespace: the scenario that it belongs to. */
+export const SCENARIO = 'oracle/scenario';
+
+/** A scenario has the namespace of its name, cluster-scoped objects named `<scenario>.<anything>`, and those it labels. */
 export function scenarioOf(item: Item): string {
+  const labelled = item.metadata.labels?.[SCENARIO];
+  if (labelled !== undefined) return labelled;
   const { name, namespace } = item.kind === 'Event' ? (item['involvedObject'] as Item['metadata']) : item.metadata;
   return namespace ?? (at<string>(item, 'spec.source.persistentVolumeName') ?? name).replace(/\..*/, '');
 }

@@ -7,8 +7,10 @@ import { at, type Item, pathOf, rowOf } from './objects.ts';
 import type { Side } from './side.ts';
 
 export interface Scenario {
-  /** It brings its own nodes, and nothing runs beside it. Others share the node `shared`. */
+  /** It brings its own nodes, and no other scenario runs meanwhile. Others share the node `shared`. */
   readonly alone?: boolean;
+  /** It needs the metrics APIs of `metrics-server.ts`. */
+  readonly metrics?: boolean;
   readonly play: (play: Play) => Promise<void>;
 }
 
@@ -55,7 +57,7 @@ export class Play {
   async create(...items: readonly Item[]): Promise<void> {
     await this.#onBoth(async (side) => {
       for (const item of items) {
-        const path = pathOf(item.kind, this.name);
+        const path = pathOf(item.kind, item.metadata.namespace ?? this.name);
         await side.send('POST', path, await this.#withUids(side, { apiVersion: rowOf(item.kind)[0], ...item }));
         if (item.status === undefined || item.kind === 'Node') continue;
         await side.send('PATCH', `${path}/${item.metadata.name}/status`, { status: item.status });
@@ -63,7 +65,7 @@ export class Play {
     });
   }
 
-  /** @param target `Kind/name`, or `Kind/name/subresource` */
+  /** @param target `Kind/name` or `Kind/name/subresource`, after `namespace:` if that is not the scenario's */
   async patch(target: string, patch: object): Promise<void> {
     await this.#onBoth(async (side) => side.send('PATCH', this.#path(target), await this.#withUids(side, patch)));
   }
@@ -85,7 +87,7 @@ export class Play {
     });
   }
 
-  /** Has the kubelet report another state. */
+  /** Makes the scripted kubelet report another state. */
   setPods(names: RegExp, count: number, state: string): Promise<void> {
     return this.changePods(names, count, { metadata: { annotations: { [STATE]: state } } });
   }
@@ -106,9 +108,9 @@ export class Play {
       if (quietMs < this.#patience.agreedMs && !isLate) continue;
       const step = this.#step(until);
       const isBusy = this.#sides.some((side) => this.#items(side).some(isAwaited));
-      const isShort = step.differences.some((text) => text.startsWith('never'));
+      const isUnreached = step.differences.some((text) => text.startsWith('never'));
       const mayChange = (step.differences.length > 0 || isBusy) && quietMs < this.#patience.differingMs;
-      if ((isShort || mayChange) && !isLate) {
+      if ((isUnreached || mayChange) && !isLate) {
         await sleep(350);
         continue;
       }
@@ -166,8 +168,9 @@ export class Play {
   }
 
   #path(target: string): string {
-    const [kind = '', ...rest] = target.split('/');
-    return [pathOf(kind, this.name), ...rest].join('/');
+    const [namespace, path = ''] = target.includes(':') ? target.split(':') : [this.name, target];
+    const [kind = '', ...rest] = path.split('/');
+    return [pathOf(kind, namespace), ...rest].join('/');
   }
 
   async #onBoth(action: (side: Side) => Promise<unknown>): Promise<void> {

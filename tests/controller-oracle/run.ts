@@ -6,6 +6,7 @@ import { officialApiServerProgram } from '../harness/official-apiserver.ts';
 import { repository } from '../harness/repository.ts';
 import { classesOf, reportText } from '../oracle/report.ts';
 import { startKubelet } from './kubelet.ts';
+import { startMetricsServer } from './metrics-server.ts';
 import { type Patience, Play, type Scenario } from './play.ts';
 import { node } from './scenarios/manifests.ts';
 import { Side } from './side.ts';
@@ -37,16 +38,18 @@ export async function runScenarios(run: Run): Promise<void> {
   mkdirSync(folder, { recursive: true });
   const starts = [Side.start(join(folder, 'official'), run.programs), Side.start(join(folder, 'wherry'))] as const;
   const started = (await Promise.allSettled(starts)).flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
-  const kubelets = started.map(startKubelet);
+  const stops = started.map(startKubelet);
   try {
     const sides = await Promise.all(starts);
+    if (run.scenarios.some(([, { metrics }]) => metrics))
+      stops.push(...(await Promise.all(sides.map(startMetricsServer))));
     for (const entry of run.scenarios.filter(([, { alone }]) => alone)) {
       const play = await playOne(run, sides, entry);
       await report(run, play);
       await play.clear();
     }
     const shared = new Play('shared', sides, run.patience, () => 0);
-    await shared.create(node('shared', { cpu: '1000', pods: '5000' }));
+    await shared.create(node('shared', { cpu: '1000', memory: '1Ti', pods: '5000' }));
     await shared.settle('Node shared:kind=Node', 'Node shared:spec.taints=undefined');
     const waiting = run.scenarios.filter(([, { alone }]) => !alone).values();
     const played: Play[] = [];
@@ -56,7 +59,7 @@ export async function runScenarios(run: Run): Promise<void> {
     await Promise.all(Array.from({ length: AT_ONCE }, worker));
     await Promise.all(played.map((play) => report(run, play)));
   } finally {
-    for (const stop of kubelets) stop();
+    for (const stop of stops) stop();
     await Promise.all(started.map((side) => side.close()));
   }
 }

@@ -26,7 +26,7 @@ const officialFlags = [
   '--kube-api-burst=1000',
 ];
 
-/** What one cluster has of one scenario. */
+/** The objects of one scenario in one cluster. */
 export interface Contents {
   /** By uid. */
   readonly present: Map<string, Item>;
@@ -35,7 +35,7 @@ export interface Contents {
   changes: number;
 }
 
-/** A Wherry store and API server with one make of controllers and scheduler, and a watched copy of its objects. */
+/** A Wherry store and API server with Wherry's or the official controllers and scheduler, and a watched copy of its objects. */
 export class Side {
   /** Called with each object that was added or changed. */
   onChange: (item: Item) => void = () => {};
@@ -60,6 +60,8 @@ export class Side {
       '--cluster-cidr=10.244.0.0/16',
       '--node-monitor-period=1s',
       '--horizontal-pod-autoscaler-sync-period=3s',
+      '--horizontal-pod-autoscaler-downscale-stabilization=5s',
+      '--controllers=*,bootstrapsigner,tokencleaner',
     ];
     if (official !== undefined) managerFlags.push('--pvclaimbinder-sync-period=3s');
     for (const [daemon, flags] of Object.entries({ 'controller-manager': managerFlags, scheduler: [] })) {
@@ -78,6 +80,10 @@ export class Side {
     this.#client = new ApiClient(plane.server, plane.credentials());
   }
 
+  credentials(): ReturnType<ControlPlane['credentials']> {
+    return this.#plane.credentials();
+  }
+
   /** @throws once a daemon, a watch or the kubelet has failed */
   contents(scenario: string): Contents {
     if (this.#failure !== undefined) throw this.#failure;
@@ -86,7 +92,7 @@ export class Side {
     return found;
   }
 
-  /** A PATCH is a merge patch. @param tolerated statuses that are no failure */
+  /** A PATCH is a merge patch. @param tolerated status codes that do not throw */
   async send(method: string, path: string, body?: object, tolerated: readonly number[] = []): Promise<Item> {
     const headers = method === 'PATCH' ? { 'content-type': 'application/merge-patch+json' } : {};
     const answer = await this.#client.send({ method, path, headers, ...(body !== undefined && { body }) });

@@ -1,5 +1,5 @@
-/** What v1.35, which Wherry follows, words differently than the official kubelet at hand: [its text, the newer one]. */
-export const newerWords: readonly (readonly [RegExp, string])[] = [
+/** Messages that changed between the official kubelet 1.34 and v1.35, which Wherry follows: [old, new]. */
+export const newerMessages: readonly (readonly [RegExp, string])[] = [
   [/^Created container: .*/, 'Container created'],
   [/^Started container .*/, 'Container started'],
   [/already present on machine$/, '$& and can be accessed by the pod'],
@@ -31,7 +31,7 @@ const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /OCI runtime (create|exec) failed/,
-    reason: 'Each runtime puts its own words before those of runc',
+    reason: "Each runtime puts its own prefix before runc's message",
   },
   {
     difference: /terminated\.startedAt: official "1970-/,
@@ -44,7 +44,7 @@ const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^event only \w+: Warning BackOff .*restarting failed container/,
-    reason: 'A busy kubelet may look at the pod only when the back-off is over',
+    reason: 'A busy kubelet may sync the pod only when the back-off is over',
   },
   {
     difference: /^status\.(Containers)?Ready\.(reason|message): official "(ContainersNotReady|containers with unready)/,
@@ -75,7 +75,7 @@ const accepted: readonly AcceptedDifference[] = [
     difference:
       /not found in file|cannot load seccomp|[Nn]o command specified|no such file or directory|[Ff]ailed to pull|Back-off pulling/,
     cases: /^(env-file-absent-key|context-seccomp-absent|command-none|unmountable-host-parent|image-absent)$/,
-    reason: 'The same failure, with the paths and words of each runtime and system library',
+    reason: 'The same failure, with the paths and messages of each runtime and system library',
   },
   {
     difference: /CreateContainer(Config)?Error/,

@@ -1,8 +1,8 @@
 import { compare } from '../oracle/differences.ts';
-import { mountStages, newerWords } from './accepted.ts';
+import { mountStages, newerMessages } from './accepted.ts';
 import { type Observation, sortedJson } from './observe.ts';
 
-/** What must differ between two nodes: names, addresses, ids and times. */
+/** Values that always differ between two nodes: names, addresses, ids and times. */
 const variable: readonly (readonly [RegExp, string])[] = [
   [/(node|pods)-[12]\b/g, '$1-N'],
   [/(?<![\da-f])[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g, 'UID'],
@@ -20,18 +20,18 @@ const variable: readonly (readonly [RegExp, string])[] = [
   [/kube-(probe|lifecycle)\/1\.\d+/g, 'kube-$1/VERSION'],
 ];
 
-const plain = (text: string): string => variable.reduce((old, [pattern, word]) => old.replace(pattern, word), text);
+const masked = (text: string): string => variable.reduce((old, [pattern, word]) => old.replace(pattern, word), text);
 
-/** What differs, in words that are the same for equal causes. */
+/** The differences, worded alike for equal causes so that the report can group them. */
 export function differencesOf(official: Observation, wherry: Observation): readonly string[] {
   const outputs = [...new Set([...Object.keys(official.output), ...Object.keys(wherry.output)])];
   return [
-    ...(official.unmet === undefined ? [] : [`official waited in vain for ${JSON.stringify(official.unmet)}`]),
-    ...(wherry.unmet === undefined ? [] : [`wherry waited in vain for ${JSON.stringify(wherry.unmet)}`]),
+    ...(official.unmet === undefined ? [] : [`official timed out waiting for ${JSON.stringify(official.unmet)}`]),
+    ...(wherry.unmet === undefined ? [] : [`wherry timed out waiting for ${JSON.stringify(wherry.unmet)}`]),
     ...compare(statusOf(official), statusOf(wherry), 'status'),
-    ...unshared('event', eventsOf(newlyWorded(official)), eventsOf(wherry)),
+    ...onlyOnOneSide('event', eventsOf(withNewerMessages(official)), eventsOf(wherry)),
     ...outputs.flatMap((name) =>
-      compareOutput(name, plain(official.output[name] ?? ''), plain(withoutReturns(wherry.output[name] ?? ''))),
+      compareOutput(name, masked(official.output[name] ?? ''), masked(withoutReturns(wherry.output[name] ?? ''))),
     ),
   ];
 }
@@ -39,7 +39,7 @@ export function differencesOf(official: Observation, wherry: Observation): reado
 /** Conditions by their type, so that a difference names it. */
 function statusOf({ status }: Observation): unknown {
   const { conditions = [], ...rest } = JSON.parse(sortedJson(status), (_, value) =>
-    typeof value === 'string' ? plain(value) : value,
+    typeof value === 'string' ? masked(value) : value,
   );
   const types = (conditions as { type: string }[]).map(({ type }) => type);
   return { ...rest, ...Object.fromEntries(types.map((type, at) => [type, conditions[at]])), conditions: types.join() };
@@ -48,7 +48,7 @@ function statusOf({ status }: Observation): unknown {
 /** How often an event was repeated depends on timing. */
 const eventsOf = ({ events }: Observation): readonly string[] =>
   events.map(({ type, reason, involvedObject, message, source }) =>
-    plain(
+    masked(
       `${type} ${reason} ${involvedObject.fieldPath ?? 'pod'} by ${source['component']}@${source['host']}: ${JSON.stringify(message.replace(mountStages, 'MOUNT FAILED: '))}`,
     ),
   );
@@ -59,20 +59,20 @@ function compareOutput(name: string, official: string, wherry: string): readonly
     text
       .split(/(?<=\n)/)
       .map((line) => JSON.stringify(line).replace(/(.)\1{40,}/g, (run, one) => `${one}×${run.length}`));
-  const found = unshared(`output ${name.slice(0, 30)}`, lines(official), lines(wherry));
+  const found = onlyOnOneSide(`output ${name.slice(0, 30)}`, lines(official), lines(wherry));
   return found.length > 0 ? found : [`output ${name}: the same lines in another order or number`];
 }
 
-function unshared(what: string, official: readonly string[], wherry: readonly string[]): readonly string[] {
+function onlyOnOneSide(what: string, official: readonly string[], wherry: readonly string[]): readonly string[] {
   const only = (side: string, these: readonly string[], those: readonly string[]) =>
     [...new Set(these).difference(new Set(those))].map((line) => `${what} only ${side}: ${line}`);
   return [...only('official', official, wherry), ...only('wherry', wherry, official)];
 }
 
-function newlyWorded(observation: Observation): Observation {
-  const renewed = (text: string) => newerWords.reduce((old, [words, newer]) => old.replace(words, newer), text);
+function withNewerMessages(observation: Observation): Observation {
+  const renewed = (text: string) => newerMessages.reduce((old, [words, newer]) => old.replace(words, newer), text);
   return { ...observation, events: observation.events.map((event) => ({ ...event, message: renewed(event.message) })) };
 }
 
-/** containerd drops a carriage return at the end of a line of the log. Ours keeps every byte. */
+/** containerd drops a carriage return at the end of a line of the log. Wherry keeps every byte. */
 const withoutReturns = (log: string): string => log.replaceAll('\r\n', '\n');

@@ -29,7 +29,7 @@ export function kept(side: SideName, { name, podCase }: NamedCase): Observation 
   return digest === digestOf(podCase) ? observation : undefined;
 }
 
-/** Without an observation, the earlier one is forgotten. */
+/** Without an observation, the earlier one is deleted. */
 export function keep(side: SideName, { name, podCase }: NamedCase, observation: Observation | undefined): void {
   if (observation === undefined) rmSync(fileOf(side, name), { force: true });
   else writeFileSync(fileOf(side, name), JSON.stringify({ digest: digestOf(podCase), observation }, null, 1));

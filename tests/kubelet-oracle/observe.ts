@@ -39,7 +39,7 @@ interface Pod {
   readonly status: Fields;
 }
 
-const patienceMs = 100_000;
+const stepTimeoutMs = 100_000;
 const pollMs = 1000;
 const quietMs = 2000;
 
@@ -108,7 +108,7 @@ class PodRun {
     this.#path = `/api/v1/namespaces/${side.namespace}/pods/${name}`;
   }
 
-  /** @returns false if the step waited in vain */
+  /** @returns false if the step timed out */
   async take(step: Step): Promise<boolean> {
     if ('status' in step) return matches(step.status, async () => sortedJson((await this.#pod()).status));
     if ('log' in step) return matches(step.log, () => this.#log('container=main'));
@@ -187,7 +187,7 @@ function isSandboxLeft({ status }: Pod): boolean {
 }
 
 async function matches(expression: string, read: () => Promise<string>): Promise<boolean> {
-  for (const endMs = Date.now() + patienceMs; Date.now() < endMs; await sleep(pollMs)) {
+  for (const endMs = Date.now() + stepTimeoutMs; Date.now() < endMs; await sleep(pollMs)) {
     if (new RegExp(expression, 'm').test(await read())) return true;
   }
   return false;

@@ -57,7 +57,7 @@ export async function startOfficialNode(
   return ['nsenter', `--target=${node.pid}`, '--mount', '--net'];
 }
 
-/** Also what a killed run left. Its mounts end with its last process. */
+/** Also removes the leftovers of a killed run. The node's mounts end with its last process. */
 export async function removeOfficialNode(): Promise<void> {
   await endEverythingOf(place);
   if (existsSync(`/run/netns/${place.namespace}`)) await succeed('ip', ['netns', 'delete', place.namespace]);

@@ -43,7 +43,7 @@ export const endedOrStuck: Step = {
   status: '"phase":"(Succeeded|Failed)"|"reason":"(CreateContainer\\w*Error|InvalidImageName|ErrImageNeverPull)"',
 };
 
-/** Runs until SIGTERM, and says when it is prepared for that. */
+/** Runs until SIGTERM, and prints `up` once it handles that signal. */
 export const serve = 'trap "exit 0" TERM; echo up; sleep 3600 & wait';
 export const up: Step = { log: '^up$' };
 
@@ -57,7 +57,12 @@ export const container = (name: string, script: string, fields: Fields = {}): Fi
 });
 
 /** A pod with the one container `main`, which is not restarted. */
-export const pod = (script: string, fields: Fields = {}, spec: Fields = {}, steps = [endedOrStuck]): PodCase => ({
+export const pod = (
+  script: string,
+  fields: Fields = {},
+  spec: Fields = {},
+  steps: readonly Step[] = [endedOrStuck],
+): PodCase => ({
   spec: {
     restartPolicy: 'Never',
     automountServiceAccountToken: false,

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import type { Scenario } from '../play.ts';
-import { node, object, pod } from './manifests.ts';
+import { SCENARIO } from '../objects.ts';
+import type { Play, Scenario } from '../play.ts';
+import { held, node, object, pod } from './manifests.ts';
 
 function certificateRequest(subject: string, ...names: readonly string[]): string {
   const key = 'req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /dev/null'.split(' ');
@@ -8,7 +9,87 @@ function certificateRequest(subject: string, ...names: readonly string[]): strin
   return execFileSync('openssl', [...key, '-subj', subject, ...extensions], { stdio: 'pipe' }).toString('base64');
 }
 
+/** Its id is the end of its name. */
+function bootstrapToken(p: Play, id: string, fields = {}, metadata = {}, type = 'bootstrap.kubernetes.io/token') {
+  const stringData = {
+    'token-id': id,
+    'token-secret': '0123456789abcdef',
+    'usage-bootstrap-signing': 'true',
+    ...fields,
+  };
+  const own = { namespace: 'kube-system', labels: { [SCENARIO]: p.name }, ...metadata };
+  return object('Secret', `bootstrap-token-${id}`, { type, stringData }, own);
+}
+
 export const administration: Record<string, Scenario> = {
+  'bootstrap-signer': {
+    alone: true,
+    async play(p) {
+      const info = 'kube-public:ConfigMap/cluster-info';
+      const data = { kubeconfig: 'clusters: [é]', other: 'kept', 'jws-kubeconfig-stale0': 'x' };
+      await p.create(
+        bootstrapToken(p, 'plain0'),
+        bootstrapToken(p, 'later0', { expiration: '2999-01-01T00:00:00+02:00' }),
+        bootstrapToken(p, 'held00', {}, held),
+        bootstrapToken(p, 'nosign', { 'usage-bootstrap-signing': undefined }),
+        bootstrapToken(p, 'upper0', { 'usage-bootstrap-signing': 'True' }),
+        bootstrapToken(p, 'wrong0', { 'token-id': 'other0' }),
+        bootstrapToken(p, 'empty0', { 'token-secret': '' }),
+        bootstrapToken(p, 'short0', { 'token-secret': 'x' }),
+        bootstrapToken(p, 'too-long'),
+        bootstrapToken(p, 'opaque', {}, {}, 'Opaque'),
+        bootstrapToken(p, 'abroad', {}, { namespace: p.name }),
+        object('ConfigMap', 'cluster-info', { data }, { namespace: 'kube-public', labels: { [SCENARIO]: p.name } }),
+      );
+      await p.settle();
+      await p.patch(info, { data: { kubeconfig: 'changed', 'jws-kubeconfig-later0': null } });
+      for (const id of ['plain0', 'held00']) await p.delete(`kube-system:Secret/bootstrap-token-${id}`);
+      await p.settle();
+      await p.patch('kube-system:Secret/bootstrap-token-later0', {
+        stringData: { 'token-secret': 'fedcba9876543210' },
+      });
+      await p.settle();
+      await p.patch(info, { data: { kubeconfig: null } });
+      await p.delete('kube-system:Secret/bootstrap-token-later0');
+      await p.settle();
+      await p.delete(info);
+    },
+  },
+  'bootstrap-cleaner': {
+    async play(p) {
+      const past = { expiration: '2001-01-01T00:00:00Z' };
+      const expirations = {
+        past00: past.expiration,
+        soon00: new Date(Date.now() + 8000).toISOString(),
+        future: '2999-01-01T00:00:00Z',
+        blank0: '',
+        words0: 'tomorrow',
+        date00: '2999-01-01',
+        nozone: '2999-01-01T00:00:00',
+      };
+      await p.create(
+        ...Object.entries(expirations).map(([id, expiration]) => bootstrapToken(p, id, { expiration })),
+        bootstrapToken(p, 'never0'),
+        bootstrapToken(p, 'misnamed', past),
+        bootstrapToken(p, 'final0', past, held),
+        bootstrapToken(p, 'typed0', past, {}, 'Opaque'),
+        bootstrapToken(p, 'abroad', past, { namespace: p.name }),
+      );
+      await p.settle('Secret bootstrap-token-past00', 'Secret bootstrap-token-soon00');
+      await p.patch('kube-system:Secret/bootstrap-token-future', { stringData: past });
+      await p.settle('Secret bootstrap-token-future');
+    },
+  },
+  'node-ttl': {
+    alone: true,
+    async play(p) {
+      // Upstream's first step is at 101 nodes. It annotates a node only when that node changes.
+      const names = Array.from({ length: 101 }, (_, index) => `${p.name}.${index}.silent`);
+      await p.create(...names.map((name) => node(name)));
+      for (const name of names) await p.patch(`Node/${name}`, { metadata: { labels: { changed: 'true' } } });
+      await p.settle();
+    },
+  },
   'token-secrets': {
     async play(p) {
       const token = (name: string, account: string, annotations = {}, data = {}) =>

@@ -1,5 +1,6 @@
 import type { Scenario } from '../play.ts';
 import { administration } from './administration.ts';
+import { autoscaling } from './autoscaling.ts';
 import { deployments } from './deployments.ts';
 import { jobs } from './jobs.ts';
 import { policies } from './policies.ts';
@@ -17,4 +18,5 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...volumes,
   ...scheduling,
   ...administration,
+  ...autoscaling,
 };

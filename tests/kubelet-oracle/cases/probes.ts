@@ -14,7 +14,7 @@ import {
   up,
 } from '../pod-case.ts';
 
-/** Late and patient, so that a busy machine makes no probe fail. */
+/** A long delay and timeout, so that a busy machine makes no probe fail. */
 const timing = { initialDelaySeconds: 4, periodSeconds: 4, timeoutSeconds: 20 };
 const unhealthy: Step = { event: '^(Unhealthy|ProbeWarning)' };
 const listen = 'exec nc -ll -p 8080 -e /bin/respond';
