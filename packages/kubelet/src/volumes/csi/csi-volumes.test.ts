@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { CSIDriver, PersistentVolume, Pod } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
-import { systemClock, systemRandom } from '@wherry/daemon';
+import { silentLogger, systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { pathForPlugin, realPath } from '../../plugins/node-paths.ts';
 import { FakeApi } from '../../testing/fake-api.ts';
@@ -57,6 +57,7 @@ describe('CsiVolumes', () => {
       },
       tokens,
       run: async () => '',
+      logger: silentLogger,
     });
   };
 
