@@ -144,7 +144,7 @@ describe('a connection', () => {
     });
     here.write('GET / HTTP/1.1\r\n');
     for (let i = 0; i < 5; i++) await turn();
-    expect(errors[0]?.message).toBe('it does not speak HTTP/2');
+    expect(errors[0]?.message).toBe('invalid HTTP/2 connection preface');
   });
 
   it('ends for pings that come too often, and answers the others', async () => {
