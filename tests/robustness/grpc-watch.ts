@@ -1,6 +1,6 @@
+import { ByteReader, ByteWriter } from '@wherry/formats';
 import { GrpcChannel, type OpenCall } from '../../packages/store/src/etcd/client/channel.ts';
 import { watchCall, watchRequest, watchResponse } from '../../packages/store/src/etcd/protocol/codecs.ts';
-import { ByteReader, ByteWriter } from '../../packages/store/src/schema/bytes.ts';
 import { NO_HEADER_FIELDS } from '../../packages/store/src/schema/codec.ts';
 import type { StoreProcesses } from '../harness/store-processes.ts';
 import { type Batch, noted } from './watching.ts';

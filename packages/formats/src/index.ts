@@ -12,6 +12,12 @@ export { isList, isObject, type Json, type JsonObject, jsonEqual } from './json/
 export * from './net/host-port.ts';
 export * from './net/ip.ts';
 export * from './net/ip-numbers.ts';
+export { ByteReader, readFields } from './protobuf/byte-reader.ts';
+export { ByteWriter } from './protobuf/byte-writer.ts';
+export * from './protobuf/grpc.ts';
+export { ReverseWriter } from './protobuf/reverse-writer.ts';
+export { putUnsigned, VARINT_BYTES_MAX, varintLength } from './protobuf/varint.ts';
+export { MalformedBytes, WireReader } from './protobuf/wire-reader.ts';
 export * from './time/age.ts';
 export * from './time/backoff.ts';
 export * from './time/duration.ts';

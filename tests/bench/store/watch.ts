@@ -1,7 +1,7 @@
 import { once } from 'node:events';
+import { ByteReader } from '@wherry/formats';
 import { GrpcChannel } from '../../../packages/store/src/etcd/client/channel.ts';
 import { nothing, watchCall, watchRequest } from '../../../packages/store/src/etcd/protocol/codecs.ts';
-import { ByteReader } from '../../../packages/store/src/schema/bytes.ts';
 import { encode, list, message, nested } from '../../../packages/store/src/schema/codec.ts';
 import { putRequest } from '../../../packages/store/src/schema/kv-codecs.ts';
 import { watchEvent } from '../../../packages/store/src/schema/lease-watch-codecs.ts';

@@ -1,5 +1,6 @@
 // The OpenAPI v2 document in the protobuf form of the openapi.v2 package: the only one that kubectl's client-side
 // validation reads. Field numbers are facts of that format; JSON keys without an entry are not part of it.
+import { putUnsigned, varintLength } from '@wherry/formats';
 
 type Json = unknown;
 type JsonObject = Readonly<Record<string, Json>>;
@@ -189,8 +190,8 @@ function encodeResponses(value: Json): Buffer {
 
 function trueField(number: number): Buffer {
   const tag = number * 8 + VARINT;
-  const field = Buffer.allocUnsafe(varintSize(tag) + 1);
-  writeVarint(field, 1, writeVarint(field, tag, 0));
+  const field = Buffer.allocUnsafe(varintLength(tag) + 1);
+  putUnsigned(field, putUnsigned(field, 0, tag), 1);
   return field;
 }
 
@@ -210,25 +211,7 @@ function bytesField(number: number, bytes: Buffer): Buffer {
 /** Tag and length are there, the contents are to be written: documents have hundreds of thousands of fields. */
 function emptyField(number: number, size: number): Buffer {
   const tag = number * 8 + LENGTH_DELIMITED;
-  const field = Buffer.allocUnsafe(varintSize(tag) + varintSize(size) + size);
-  writeVarint(field, size, writeVarint(field, tag, 0));
+  const field = Buffer.allocUnsafe(varintLength(tag) + varintLength(size) + size);
+  putUnsigned(field, putUnsigned(field, 0, tag), size);
   return field;
-}
-
-function varintSize(value: number): number {
-  let size = 1;
-  for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) size += 1;
-  return size;
-}
-
-/** @returns where it ends */
-function writeVarint(into: Buffer, value: number, start: number): number {
-  let at = start;
-  let rest = value;
-  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) {
-    into[at] = (rest % 0x80) | 0x80;
-    at += 1;
-  }
-  into[at] = rest;
-  return at + 1;
 }

@@ -1,7 +1,7 @@
+import { WireReader } from '@wherry/formats';
 import { mediaTypes } from '../codecs/negotiate.ts';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
-import { Reader } from '../codecs/protobuf/reader.ts';
 import type { Peek, TestResponse, TestServer } from './test-server.ts';
 
 interface ProtobufAnswer {
@@ -64,7 +64,7 @@ function eventOf(frame: Buffer): { type: string; object: Peek } {
 }
 
 function bytesOf(message: Buffer, field: number): Buffer {
-  const reader = new Reader(message);
+  const reader = new WireReader(message);
   while (reader.at < message.length) {
     reader.next(message.length);
     const end = reader.open(message.length);

@@ -1,7 +1,17 @@
 // gRPC probes: one call of grpc.health.v1.Health/Check over HTTP/2 without TLS. Its two messages have one field each, so
 // they are written and read here instead of by a library.
 import { connect, constants } from 'node:http2';
-import { formatHostPort } from '@wherry/formats';
+import {
+  ByteReader,
+  ByteWriter,
+  decodeGrpcStatusText,
+  formatHostPort,
+  GrpcMessageReader,
+  MalformedBytes,
+  RefusedGrpcMessage,
+  readFields,
+  writeGrpcMessage,
+} from '@wherry/formats';
 
 export interface HealthAnswer {
   /** Status of the call by gRPC's numbers; 0 is success. */
@@ -15,36 +25,35 @@ export interface HealthAnswer {
 export const servingNames: readonly string[] = ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN'];
 const unknownCode = 2;
 const answerBytesMax = 64 * 1024;
-/** Bytes before each message: whether it is compressed, and its length. */
-const prefixBytes = 5;
 
-/** `HealthCheckRequest { service = 1 }`, framed. */
-function requestOf(service: string): Buffer {
-  const name = Buffer.from(service, 'utf8');
-  const length: number[] = [];
-  for (let left = name.length; ; left >>>= 7) {
-    length.push(left > 0x7f ? (left & 0x7f) | 0x80 : left);
-    if (left <= 0x7f) break;
-  }
-  const message = name.length === 0 ? name : Buffer.concat([Buffer.from([0x0a, ...length]), name]);
-  const prefix = Buffer.alloc(prefixBytes);
-  prefix.writeUInt32BE(message.length, 1);
-  return Buffer.concat([prefix, message]);
+/** A framed `HealthCheckRequest { service = 1 }`. */
+function encodeRequest(service: string): Buffer {
+  const writer = new ByteWriter();
+  writeGrpcMessage(writer, () => {
+    if (service === '') return;
+    writer.u8(0x0a);
+    writer.string(service);
+  });
+  return writer.finish();
 }
 
-/** `HealthCheckResponse { status = 1 }`: a number below 128 is one byte; absent it is 0. */
-function servingOf(answer: Buffer): number {
-  const message = answer.subarray(prefixBytes);
-  return message[0] === 0x08 ? (message[1] ?? 0) : 0;
-}
-
-/** Percent-encoded, if its server keeps to the rules; what a pod says must never be the kubelet's end. */
-function wordsOf(message: string): string {
+/** The status of a framed `HealthCheckResponse { status = 1 }`; 0 (UNKNOWN) if it is absent or the body is malformed. */
+function decodeServingStatus(body: Buffer): number {
+  let status = 0;
   try {
-    return decodeURIComponent(message);
-  } catch {
-    return message;
+    new GrpcMessageReader(answerBytesMax).push(body, (message) => {
+      const reader = new ByteReader(message);
+      readFields(reader, (number, wire) => {
+        if (number !== 1 || wire !== 0) return false;
+        status = reader.varint();
+        return true;
+      });
+    });
+  } catch (error) {
+    if (!(error instanceof MalformedBytes || error instanceof RefusedGrpcMessage)) throw error;
+    return 0;
   }
+  return status;
 }
 
 /** @throws Error when there is no connection, or the signal aborts */
@@ -79,9 +88,9 @@ export function checkHealth(host: string, port: number, service: string, signal:
     stream.on('end', () => {
       signal.removeEventListener('abort', stop);
       const code = ending['grpc-status'] === undefined ? unknownCode : Number(ending['grpc-status']);
-      const message = wordsOf(String(ending['grpc-message'] ?? ''));
-      resolve({ code, message, serving: servingOf(Buffer.concat(chunks)) });
+      const message = decodeGrpcStatusText(String(ending['grpc-message'] ?? ''));
+      resolve({ code, message, serving: decodeServingStatus(Buffer.concat(chunks)) });
     });
-    stream.end(requestOf(service));
+    stream.end(encodeRequest(service));
   }).finally(() => session.destroy());
 }

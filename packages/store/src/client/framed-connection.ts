@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { ByteReader, ByteWriter } from '../schema/bytes.ts';
+import { ByteReader, ByteWriter } from '@wherry/formats';
 import { encode, NO_HEADER_FIELDS } from '../schema/codec.ts';
 import { StoreError, type StoreErrorKind, storeErrors } from '../schema/errors.ts';
 import { beginFrame, endFrame, FrameReader, requests, responses } from '../schema/frames.ts';

@@ -1,4 +1,4 @@
-import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
+import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId, Revision } from '../schema/messages.ts';
 import type { KeyRow } from './key-table.ts';
@@ -59,7 +59,7 @@ export class SnapshotSource {
     writer.varint(this.#revision);
     writer.varint(this.#compactRevision);
     for (const { id, ttlSeconds } of this.#leases.splice(0, LEASES_PER_CHUNK)) {
-      writer.wide(id);
+      writer.varint(id);
       writer.varint(ttlSeconds);
     }
     return writer.finish();
@@ -119,7 +119,7 @@ export class SnapshotSource {
       writer.varint(versions.sub(version));
       writer.varint(versions.createRevision(version));
       writer.varint(versions.version(version));
-      writer.wide(versions.lease(version));
+      writer.varint(versions.lease(version));
       writer.varint(versions.length(version));
       writer.copy(versions.bytes(version), versions.offset(version), versions.length(version));
     }
@@ -193,8 +193,8 @@ export class SnapshotSink {
         lease: reader.wide() as LeaseId,
       };
       const length = reader.size();
-      const version = this.mvcc.restoreVersion(key, meta, versions.values.placeIn(slab, reader.offset, length));
-      reader.skip(length);
+      const version = this.mvcc.restoreVersion(key, meta, versions.values.placeIn(slab, reader.at, length));
+      reader.advance(length, reader.end);
       valueBytes += length;
       if (meta.modRevision >= this.#compactRevision) this.#remember(meta.modRevision, version);
     }

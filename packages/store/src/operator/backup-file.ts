@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type FileHandle, open } from 'node:fs/promises';
+import { ByteReader, MalformedBytes } from '@wherry/formats';
 import { CHECKSUM_BYTES } from '../etcd/bolt/backup.ts';
 import {
   BUCKETS,
@@ -13,7 +14,6 @@ import {
 import { BoltFile, type ReadAt } from '../etcd/bolt/reader.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { Rebuild } from '../mvcc/rebuild.ts';
-import { ByteReader, MalformedBytes } from '../schema/bytes.ts';
 import { keyValue } from '../schema/kv-codecs.ts';
 import { crc32c } from '../wal/crc32c.ts';
 

@@ -1,7 +1,7 @@
+import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type LogIndex, type Message, type NodeId, type Term, votersOnly } from '../raft/types.ts';
-import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { readMessage, writeMessage } from './peer-codec.ts';
 
 const head = { from: (2 ** 50) as NodeId, to: 3 as NodeId, term: 9 as Term };

@@ -1,5 +1,5 @@
+import { type ByteReader, type ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { Entry, LogIndex, Message, NodeId, SnapshotMeta, Term } from '../raft/types.ts';
-import { type ByteReader, type ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { readConfiguration, writeConfiguration } from '../wal/configuration-codec.ts';
 
 /** The wire number of each message kind. These numbers must never change. */

@@ -1,6 +1,6 @@
+import { ByteReader, ByteWriter } from '@wherry/formats';
 import type { NodeId } from '../raft/types.ts';
 import { readMany, readText, writeMany, writeText } from '../replica/cluster-state.ts';
-import { ByteReader, ByteWriter } from '../schema/bytes.ts';
 import { beginFrame, endFrame } from '../schema/frames.ts';
 
 /** Frame kinds of the peer protocol, in the framing of `schema/frames.ts`. Only `request` and `response` use the id. */

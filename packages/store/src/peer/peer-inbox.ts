@@ -1,8 +1,8 @@
 import type { Duplex } from 'node:stream';
 import type { Clock, Logger } from '@wherry/daemon';
+import { ByteReader, type ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { MessageOf } from '../raft/types.ts';
 import type { PeerEvents } from '../replica/peers.ts';
-import { ByteReader, type ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { feedFrames } from '../transport/feed.ts';
 import { ChunkQueue } from './chunk-queue.ts';
 import { readMessage } from './peer-codec.ts';

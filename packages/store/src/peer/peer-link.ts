@@ -1,10 +1,9 @@
 import { once } from 'node:events';
 import type { TLSSocket } from 'node:tls';
 import type { Clock, Logger, Timer } from '@wherry/daemon';
-import { exponentialBackoffMs } from '@wherry/formats';
+import { ByteWriter, exponentialBackoffMs } from '@wherry/formats';
 import type { Message, MessageOf } from '../raft/types.ts';
 import type { Address } from '../replica/identity.ts';
-import { ByteWriter } from '../schema/bytes.ts';
 import { beginFrame, endFrame } from '../schema/frames.ts';
 import { feedFrames } from '../transport/feed.ts';
 import { writeMessage } from './peer-codec.ts';

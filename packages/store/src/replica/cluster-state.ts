@@ -1,5 +1,5 @@
+import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { NodeId } from '../raft/types.ts';
-import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 
 /** A member and its URLs. Its ID does not change with its name or address. */
 export interface Member {

@@ -1,6 +1,6 @@
+import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import { deleteRange, grantLease, put, revokeLease, txn } from '../mvcc/txn.ts';
-import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { encode } from '../schema/codec.ts';
 import { compactRequest, deleteRangeRequest, putRequest, txnRequest } from '../schema/kv-codecs.ts';
 import { leaseGrantRequest, leaseIdRequest } from '../schema/lease-watch-codecs.ts';

@@ -1,6 +1,6 @@
+import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { Refusal } from '../mvcc/refusal.ts';
 import type { ConfigurationChange, MemberChange, NodeId } from '../raft/types.ts';
-import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { type ClusterState, type Member, readMany, readMember, writeMany, writeMember } from './cluster-state.ts';
 import type { ProposalId } from './command.ts';
 

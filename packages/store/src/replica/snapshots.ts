@@ -1,8 +1,8 @@
 import type { Clock, Logger } from '@wherry/daemon';
+import { ByteWriter } from '@wherry/formats';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
 import type { LogIndex, SnapshotMeta } from '../raft/types.ts';
-import { ByteWriter } from '../schema/bytes.ts';
 import { type Disk, isDiskFull } from '../wal/disk.ts';
 import { removeOldSnapshots, SnapshotWriter } from '../wal/snapshot-file.ts';
 import { SnapshotReader } from '../wal/snapshot-reader.ts';

@@ -1,6 +1,6 @@
+import { ByteReader, MalformedBytes } from '@wherry/formats';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ByteReader, MalformedBytes } from './bytes.ts';
 import { type Codec, encode } from './codec.ts';
 import { putRequest, rangeRequest, rangeResponse, txnRequest, txnResponse } from './kv-codecs.ts';
 import { leaseTimeToLiveResponse, watchBatch, watchRequest } from './lease-watch-codecs.ts';

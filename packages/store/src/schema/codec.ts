@@ -1,4 +1,4 @@
-import { type ByteReader, ByteWriter, MalformedBytes } from './bytes.ts';
+import { type ByteReader, ByteWriter, MalformedBytes, readFields } from '@wherry/formats';
 import { toBuffer } from './keys.ts';
 import type { Bytes, MemberId } from './messages.ts';
 
@@ -47,7 +47,8 @@ export function message<T extends object>(fields: Fields<T>, defaults: Partial<T
     ([name, [number, type]]) => ({ name, number, tag: (number << 3) | type.wire, type }),
   );
   compiled.sort((a, b) => a.number - b.number);
-  const byNumber = new Map(compiled.map((field) => [field.number, field]));
+  const byNumber: (CompiledField | undefined)[] = [];
+  for (const field of compiled) byNumber[field.number] = field;
   return {
     write(writer, value, headerFields) {
       const record = value as Record<string, unknown>;
@@ -60,14 +61,14 @@ export function message<T extends object>(fields: Fields<T>, defaults: Partial<T
     },
     read(reader) {
       const record: Record<string, unknown> = { ...defaults };
-      readFields(reader, (number, wire) => {
-        const field = byNumber.get(number);
-        const read = field === undefined ? undefined : readerOf(field.type, wire);
-        if (field === undefined || read === undefined) return false;
-        const value = read(reader);
-        record[field.name] = field.type.join === undefined ? value : field.type.join(record[field.name], value);
-        return true;
-      });
+      while (!reader.done) {
+        reader.next(reader.end);
+        const field = byNumber[reader.field];
+        const read = field === undefined ? undefined : readerOf(field.type, reader.wire);
+        if (field === undefined || read === undefined) reader.skip(reader.end);
+        else if (field.type.join === undefined) record[field.name] = read(reader);
+        else record[field.name] = field.type.join(record[field.name], read(reader));
+      }
       return record as T;
     },
   };
@@ -75,21 +76,6 @@ export function message<T extends object>(fields: Fields<T>, defaults: Partial<T
 
 function readerOf<V>(type: FieldType<V>, wire: number): ((reader: ByteReader) => V) | undefined {
   return type.wire === wire ? type.read : wire === 2 ? type.readPacked : undefined;
-}
-
-/** Calls `take` for each field; it reads the field and returns true, or returns false to have it skipped. */
-export function readFields(reader: ByteReader, take: (number: number, wire: number) => boolean): void {
-  while (!reader.done) {
-    const tag = reader.varint();
-    if (tag < 8) throw new MalformedBytes(`field tag ${tag} at offset ${reader.offset}`);
-    const wire = tag & 7;
-    if (take(Math.floor(tag / 8), wire)) continue;
-    if (wire === 0) reader.wide();
-    else if (wire === 1) reader.skip(8);
-    else if (wire === 2) reader.skip(reader.size());
-    else if (wire === 5) reader.skip(4);
-    else throw new MalformedBytes(`wire type ${wire} at offset ${reader.offset}`);
-  }
 }
 
 export function int<V extends number = number>(): FieldType<V> {
@@ -112,7 +98,7 @@ export function leaseId<V extends number | bigint = number | bigint>(): FieldTyp
   return {
     wire: 0,
     skip: (value) => value === 0,
-    write: (writer, value) => writer.wide(value),
+    write: (writer, value) => writer.varint(value),
     read: (reader) => reader.wide() as V,
   };
 }
@@ -139,8 +125,8 @@ export function bytes<V extends Bytes = Bytes>(): FieldType<V> {
 export const text: FieldType<string> = {
   wire: 2,
   skip: (value) => value === '',
-  write: (writer, value) => writer.sizedBytes(Buffer.from(value, 'utf8')),
-  read: (reader) => reader.sizedBytes().toString('utf8'),
+  write: (writer, value) => writer.string(value),
+  read: (reader) => reader.string(reader.end),
 };
 
 /**

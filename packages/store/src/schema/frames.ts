@@ -1,4 +1,4 @@
-import { type ByteWriter, MalformedBytes } from './bytes.ts';
+import { type ByteWriter, MalformedBytes } from '@wherry/formats';
 
 /**
  * The framed protocol. A frame is: u32 length of the rest, u8 kind, u32 id, payload. The client chooses one id per

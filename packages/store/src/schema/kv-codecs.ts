@@ -1,5 +1,7 @@
 // Codecs of etcd's KV service. Upstream: etcd, api/etcdserverpb/rpc.proto and api/mvccpb/kv.proto.
-import type { ByteWriter } from './bytes.ts';
+
+import type { ByteWriter } from '@wherry/formats';
+import { readFields } from '@wherry/formats';
 import {
   bool,
   bound,
@@ -14,7 +16,6 @@ import {
   message,
   NO_HEADER_FIELDS,
   nested,
-  readFields,
 } from './codec.ts';
 import type {
   Bytes,

@@ -1,6 +1,6 @@
+import { ByteWriter, MalformedBytes } from '@wherry/formats';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { encode } from '../schema/codec.ts';
 import { beginFrame, endFrame, FrameReader, requests, responses } from '../schema/frames.ts';
 import { rangeRequest } from '../schema/kv-codecs.ts';

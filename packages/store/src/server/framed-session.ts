@@ -1,11 +1,11 @@
 import type { Duplex } from 'node:stream';
 import type { Clock, Logger } from '@wherry/daemon';
+import { ByteReader, MalformedBytes } from '@wherry/formats';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import { checkKey } from '../mvcc/validate.ts';
 import type { Command, CommandResponse } from '../replica/command.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Answer } from '../replica/waiters.ts';
-import { ByteReader, MalformedBytes } from '../schema/bytes.ts';
 import type { Codec, HeaderFields } from '../schema/codec.ts';
 import type { StoreErrorKind } from '../schema/errors.ts';
 import { type OnFrame, requests, responses } from '../schema/frames.ts';

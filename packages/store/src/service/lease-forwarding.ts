@@ -1,8 +1,8 @@
+import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Answer } from '../replica/waiters.ts';
-import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { type Codec, encode, NO_HEADER_FIELDS } from '../schema/codec.ts';
 import { isStoreErrorKind } from '../schema/errors.ts';
 import { requests, responses } from '../schema/frames.ts';

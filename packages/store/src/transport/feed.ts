@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import type { Logger } from '@wherry/daemon';
-import { MalformedBytes } from '../schema/bytes.ts';
+import { MalformedBytes } from '@wherry/formats';
 import { FrameReader, type OnFrame } from '../schema/frames.ts';
 
 /** Splits a stream into frames and destroys it on malformed input. @param after called after each chunk */

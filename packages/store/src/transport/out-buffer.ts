@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { ByteWriter } from '../schema/bytes.ts';
+import { ByteWriter } from '@wherry/formats';
 import { beginFrame, endFrame } from '../schema/frames.ts';
 
 /** Coalesces the frames of one event loop iteration into one write, so that they share a TLS record. */

@@ -1,5 +1,5 @@
+import { type ByteReader, type ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { Configuration, NodeId } from '../raft/types.ts';
-import { type ByteReader, type ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 
 /** Far more members than any cluster has; a larger count means corrupt data. */
 const IDS_MAX = 10_000;

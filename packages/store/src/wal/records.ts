@@ -1,10 +1,9 @@
+import { ByteReader, type ByteWriter, MalformedBytes, VARINT_BYTES_MAX } from '@wherry/formats';
 import type { Entry, HardState, LogIndex, NodeId, Term } from '../raft/types.ts';
-import { ByteReader, type ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { crc32c } from './crc32c.ts';
 
 /** Length, checksum, batch number, type. */
 export const HEADER_BYTES = 13;
-const VARINT_BYTES_MAX = 10;
 /** Larger than any entry; a greater length means corrupt data. */
 export const RECORD_BYTES_MAX = 64 << 20;
 
@@ -104,7 +103,7 @@ export function scanRecord(bytes: Buffer, offset: number): Scanned {
   try {
     const reader = new ByteReader(bytes, offset + HEADER_BYTES, next);
     const type = bytes[offset + 12] ?? 0;
-    const record = decodePayload(type & ~LAST_OF_BATCH, reader, size);
+    const record = decodePayload(type & ~LAST_OF_BATCH, reader);
     const batch = { number: bytes.readUInt32BE(offset + 8), last: (type & LAST_OF_BATCH) !== 0 };
     return { kind: 'record', record, batch, next };
   } catch (error) {
@@ -149,15 +148,14 @@ export function laterBatchExists(bytes: Buffer, offset: number, before: BatchMar
   return false;
 }
 
-function decodePayload(type: number, reader: ByteReader, size: number): WalRecord {
-  const start = reader.offset;
+function decodePayload(type: number, reader: ByteReader): WalRecord {
   switch (type) {
     case types.segment:
       return { kind: 'segment', version: reader.varint(), clusterId: reader.varint(), memberId: reader.varint() };
     case types.entry:
     case types.configuration: {
       const at = { index: reader.varint() as LogIndex, term: reader.varint() as Term };
-      const entry = { ...at, data: reader.bytes(size - (reader.offset - start)) };
+      const entry = { ...at, data: reader.rest() };
       return { kind: 'entry', entry: type === types.entry ? entry : { ...entry, kind: 'configuration' } };
     }
     case types.hardState: {
@@ -168,7 +166,7 @@ function decodePayload(type: number, reader: ByteReader, size: number): WalRecor
     case types.install:
       return { kind: 'install', index: reader.varint() as LogIndex, term: reader.varint() as Term };
     case types.genesis:
-      return { kind: 'genesis', data: reader.bytes(size) };
+      return { kind: 'genesis', data: reader.rest() };
     default:
       throw new MalformedBytes(`unknown record type ${type}`);
   }

@@ -1,5 +1,5 @@
+import { ByteWriter } from '@wherry/formats';
 import type { Entry, HardState, LogIndex, SnapshotMeta } from '../raft/types.ts';
-import { ByteWriter } from '../schema/bytes.ts';
 import { type Disk, type DiskFile, isDiskFull } from './disk.ts';
 import { encodeRecord, recordBytesMax, type WalRecord } from './records.ts';
 import { FORMAT_VERSION, type Recovered, type SegmentInfo, segmentName } from './recovery.ts';

@@ -1,11 +1,11 @@
 import type { Random } from '@wherry/daemon';
+import { ByteReader, ByteWriter } from '@wherry/formats';
 import { readMessage, writeMessage } from '../../../../packages/store/src/peer/peer-codec.ts';
 import { PeerRequests } from '../../../../packages/store/src/peer/peer-requests.ts';
 import type { Message, MessageOf, NodeId } from '../../../../packages/store/src/raft/types.ts';
 import type { ClusterState } from '../../../../packages/store/src/replica/cluster-state.ts';
 import { removedText } from '../../../../packages/store/src/replica/identity.ts';
 import type { PeerEvents, Peers } from '../../../../packages/store/src/replica/peers.ts';
-import { ByteReader, ByteWriter } from '../../../../packages/store/src/schema/bytes.ts';
 import type { Life } from './life.ts';
 import { Link } from './link.ts';
 import type { Timeline } from './timeline.ts';

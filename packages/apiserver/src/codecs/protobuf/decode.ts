@@ -1,9 +1,9 @@
 import type { Json } from '@wherry/formats';
+import { MalformedBytes, WireReader } from '@wherry/formats';
 import { MAGIC } from './encode.ts';
 import { ProtobufError } from './errors.ts';
 import { type Message, messageAt, messageOf } from './messages.ts';
 import { readMessage } from './read-message.ts';
-import { Reader } from './reader.ts';
 
 /** What a body is taken for if it does not name its kind. */
 export interface KindName {
@@ -22,7 +22,7 @@ interface Envelope extends KindName {
  * @throws ProtobufError
  */
 export function decodeProtobuf(body: Buffer, fallback: KindName = { apiVersion: '', kind: '' }): Json {
-  const envelope = readEnvelope(body);
+  const envelope = asProtobufError(() => readEnvelope(body));
   const kind = envelope.kind === '' ? fallback.kind : envelope.kind;
   const apiVersion = envelope.apiVersion === '' ? fallback.apiVersion : envelope.apiVersion;
   const message = messageOf(apiVersion, kind);
@@ -31,16 +31,19 @@ export function decodeProtobuf(body: Buffer, fallback: KindName = { apiVersion: 
     throw new ProtobufError(text, { named: { apiVersion, kind } });
   }
   const into: Record<string, Json> = kind === '' ? {} : { kind, apiVersion };
+  return asProtobufError(() => decodeMessage(message, body, envelope.start, envelope.end, into), { apiVersion, kind });
+}
+
+/** Reports the wire reader's errors as ProtobufError, with the body's kind if that is known. */
+function asProtobufError<T>(decode: () => T, named?: KindName): T {
   try {
-    return decodeMessage(message, body, envelope.start, envelope.end, into);
+    return decode();
   } catch (cause) {
-    throw cause instanceof ProtobufError
-      ? new ProtobufError(cause.message, { cause, named: { apiVersion, kind } })
-      : cause;
+    throw cause instanceof MalformedBytes ? new ProtobufError(cause.message, { cause, named }) : cause;
   }
 }
 
-/** A message without the envelope. @throws ProtobufError */
+/** A message without the envelope. @throws MalformedBytes */
 export function decodeMessage(
   message: Message,
   bytes: Buffer,
@@ -48,7 +51,7 @@ export function decodeMessage(
   end = bytes.length,
   into: Record<string, Json> = {},
 ): Json {
-  return readMessage(new Reader(bytes, start), messageAt(message.line), end, into, 0);
+  return readMessage(new WireReader(bytes, start), messageAt(message.line), end, into, 0);
 }
 
 function readEnvelope(body: Buffer): Envelope {
@@ -64,7 +67,7 @@ function readEnvelope(body: Buffer): Envelope {
   let named: KindName = { apiVersion: '', kind: '' };
   let start = 0;
   let end = 0;
-  const reader = new Reader(body, MAGIC.length);
+  const reader = new WireReader(body, MAGIC.length);
   while (reader.at < body.length) {
     reader.next(body.length);
     if (reader.field === 1 && reader.wire === 2) {
@@ -80,7 +83,7 @@ function readEnvelope(body: Buffer): Envelope {
   return { ...named, start, end };
 }
 
-function readKindName(reader: Reader, end: number): KindName {
+function readKindName(reader: WireReader, end: number): KindName {
   let apiVersion = '';
   let kind = '';
   while (reader.at < end) {

@@ -1,13 +1,13 @@
+import { ReverseWriter, varintLength } from '@wherry/formats';
 import { clearPlans, planOf } from './encode-plan.ts';
 import { type Message, messageOf } from './messages.ts';
 import { type Bag, writeMessage } from './write-message.ts';
-import { Writer } from './writer.ts';
 
 /** Every body in upstream's protobuf form begins with these, then comes a runtime.Unknown message. */
 export const MAGIC = Buffer.from([0x6b, 0x38, 0x73, 0x00]);
 
 /** One for all: encoding is synchronous and leaves it empty. */
-const writer = new Writer();
+const writer = new ReverseWriter();
 
 /**
  * An object's message, without the envelope that names its kind: what stands in lists.
@@ -71,11 +71,7 @@ export function itemStart(length: number): Buffer {
 
 /** Length of what `itemStart` returns. */
 export function itemStartSize(length: number): number {
-  let size = 2;
-  for (let rest = length; rest >= 0x80; rest = Math.floor(rest / 0x80)) {
-    size += 1;
-  }
-  return size;
+  return 1 + varintLength(length);
 }
 
 /** The metadata with which a list's message begins. */
@@ -117,7 +113,7 @@ function taking(write: () => void): Buffer {
   }
 }
 
-function writeEnvelopeStart(to: Writer, apiVersion: string, kind: string, length: number): void {
+function writeEnvelopeStart(to: ReverseWriter, apiVersion: string, kind: string, length: number): void {
   to.unsigned(length);
   to.byte(0x12);
   const before = to.size;

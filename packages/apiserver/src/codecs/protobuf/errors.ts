@@ -1,5 +1,7 @@
+import { MalformedBytes } from '@wherry/formats';
+
 /** Bytes that are no protobuf message. */
-export class ProtobufError extends Error {
+export class ProtobufError extends MalformedBytes {
   override readonly name = 'ProtobufError';
   /** The kind that the body names, as far as it could be read. */
   readonly named: { readonly apiVersion: string; readonly kind: string } | undefined;

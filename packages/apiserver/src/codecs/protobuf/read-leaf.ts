@@ -1,15 +1,14 @@
-import type { Json } from '@wherry/formats';
+import type { Json, WireReader } from '@wherry/formats';
 import { parseJson } from '@wherry/formats';
 import { ProtobufError } from './errors.ts';
 import type { SpecialCode, UnionCode } from './messages.ts';
-import type { Reader } from './reader.ts';
 import { microTimeText, timeText } from './times.ts';
 
 /** Go's zero time in seconds since 1970; JSON says null. */
 const ZERO_TIME = -62_135_596_800;
 
 /** The value of a small message that ends at `end`. */
-export function readLeaf(reader: Reader, code: Exclude<SpecialCode, UnionCode>, end: number): Json {
+export function readLeaf(reader: WireReader, code: Exclude<SpecialCode, UnionCode>, end: number): Json {
   switch (code) {
     case 'q':
       return readText(reader, end) || '0';
@@ -23,7 +22,7 @@ export function readLeaf(reader: Reader, code: Exclude<SpecialCode, UnionCode>, 
 }
 
 /** Field 1, a text. */
-function readText(reader: Reader, end: number): string {
+function readText(reader: WireReader, end: number): string {
   let text = '';
   while (reader.at < end) {
     reader.next(end);
@@ -36,7 +35,7 @@ function readText(reader: Reader, end: number): string {
   return text;
 }
 
-function readTime(reader: Reader, code: 't' | 'm', end: number): Json {
+function readTime(reader: WireReader, code: 't' | 'm', end: number): Json {
   if (reader.at === end) {
     return null;
   }
@@ -62,7 +61,7 @@ function readTime(reader: Reader, code: 't' | 'm', end: number): Json {
   return text;
 }
 
-function readIntOrString(reader: Reader, end: number): Json {
+function readIntOrString(reader: WireReader, end: number): Json {
   let isText = false;
   let integer = 0;
   let text = '';

@@ -1,9 +1,8 @@
-import type { Json } from '@wherry/formats';
+import type { Json, WireReader } from '@wherry/formats';
 import { setOwn } from '@wherry/formats';
 import { ProtobufError } from './errors.ts';
 import { type FieldType, type Message, type MessageField, messageAt, type ScalarCode } from './messages.ts';
 import { readLeaf, wrongWire } from './read-leaf.ts';
-import type { Reader } from './reader.ts';
 
 /** Messages in messages. Go has no limit; ours leaves the stack room. */
 const NESTING_MAX = 250;
@@ -11,7 +10,7 @@ const NESTING_MAX = 250;
 type Bag = Record<string, Json>;
 
 /** The message between the reader's place and `end`, into a given object. */
-export function readMessage(reader: Reader, message: Message, end: number, into: Bag, depth: number): Json {
+export function readMessage(reader: WireReader, message: Message, end: number, into: Bag, depth: number): Json {
   if (depth > NESTING_MAX) {
     throw new ProtobufError(`a message is nested deeper than ${NESTING_MAX} levels`);
   }
@@ -27,7 +26,14 @@ export function readMessage(reader: Reader, message: Message, end: number, into:
   return message.isList ? (into['items'] ?? []) : into;
 }
 
-function readField(reader: Reader, message: Message, field: MessageField, end: number, into: Bag, depth: number): void {
+function readField(
+  reader: WireReader,
+  message: Message,
+  field: MessageField,
+  end: number,
+  into: Bag,
+  depth: number,
+): void {
   const { type, name } = field;
   if (type.kind === 'map') {
     into[name] ??= {};
@@ -52,7 +58,14 @@ function isPlain(type: FieldType): boolean {
   return type.kind === 'scalar' && type.code !== 'x';
 }
 
-function readItem(reader: Reader, message: Message, field: MessageField, end: number, into: Bag, depth: number): void {
+function readItem(
+  reader: WireReader,
+  message: Message,
+  field: MessageField,
+  end: number,
+  into: Bag,
+  depth: number,
+): void {
   const list = (into[field.name] ?? []) as Json[];
   into[field.name] = list;
   const { type } = field;
@@ -68,7 +81,14 @@ function readItem(reader: Reader, message: Message, field: MessageField, end: nu
   }
 }
 
-function readEntry(reader: Reader, message: Message, values: FieldType, end: number, into: Bag, depth: number): void {
+function readEntry(
+  reader: WireReader,
+  message: Message,
+  values: FieldType,
+  end: number,
+  into: Bag,
+  depth: number,
+): void {
   let key = '';
   let value: Json | undefined;
   while (reader.at < end) {
@@ -90,7 +110,14 @@ function emptyScalar(type: FieldType): Json {
   return code === 's' || code === 'y' ? '' : code === 'q' ? '0' : null;
 }
 
-function readValue(reader: Reader, message: Message, type: FieldType, name: string, end: number, depth: number): Json {
+function readValue(
+  reader: WireReader,
+  message: Message,
+  type: FieldType,
+  name: string,
+  end: number,
+  depth: number,
+): Json {
   if (type.kind === 'message') {
     const stop = open(reader, name, end);
     return readMessage(reader, messageAt(type.line), stop, {}, depth + 1);
@@ -99,7 +126,7 @@ function readValue(reader: Reader, message: Message, type: FieldType, name: stri
 }
 
 function readScalar(
-  reader: Reader,
+  reader: WireReader,
   message: Message,
   code: ScalarCode,
   name: string,
@@ -127,7 +154,7 @@ function readScalar(
 }
 
 /** A schema, or a list or a flag in its place. */
-function readUnion(reader: Reader, message: Message, code: 'A' | 'B' | 'S', end: number, depth: number): Json {
+function readUnion(reader: WireReader, message: Message, code: 'A' | 'B' | 'S', end: number, depth: number): Json {
   let schema: Json | undefined;
   let allows = false;
   const list: Json[] = [];
@@ -147,6 +174,6 @@ function readUnion(reader: Reader, message: Message, code: 'A' | 'B' | 'S', end:
   return schema ?? (code === 'B' ? allows : list);
 }
 
-function open(reader: Reader, name: string, end: number): number {
+function open(reader: WireReader, name: string, end: number): number {
   return reader.wire === 2 ? reader.open(end) : wrongWire(reader.wire, name);
 }

@@ -1,12 +1,17 @@
+import type { ReverseWriter } from '@wherry/formats';
 import { goEscaped } from '@wherry/formats';
 import type { Field } from './encode-plan.ts';
 import { EncodeError } from './errors.ts';
 import type { SpecialCode, UnionCode } from './messages.ts';
 import { instantOf } from './times.ts';
-import type { Writer } from './writer.ts';
 
 /** The content of a small message that is a single value in JSON, without its length. */
-export function writeLeaf(to: Writer, field: Field, code: Exclude<SpecialCode, UnionCode>, value: unknown): void {
+export function writeLeaf(
+  to: ReverseWriter,
+  field: Field,
+  code: Exclude<SpecialCode, UnionCode>,
+  value: unknown,
+): void {
   switch (code) {
     case 'q':
       to.string(quantity(field, value));
@@ -31,7 +36,7 @@ function quantity(field: Field, value: unknown): string {
   return String(value);
 }
 
-function writeTime(to: Writer, field: Field, code: 't' | 'm', value: unknown): void {
+function writeTime(to: ReverseWriter, field: Field, code: 't' | 'm', value: unknown): void {
   const instant = typeof value === 'string' ? instantOf(value) : undefined;
   if (instant === undefined) {
     throw wrong(field, 'a time', value);
@@ -43,7 +48,7 @@ function writeTime(to: Writer, field: Field, code: 't' | 'm', value: unknown): v
   to.byte(0x08);
 }
 
-function writeIntOrString(to: Writer, field: Field, value: unknown): void {
+function writeIntOrString(to: ReverseWriter, field: Field, value: unknown): void {
   const isText = typeof value === 'string';
   if (!isText && !Number.isInteger(value)) {
     throw wrong(field, 'an integer or a string', value);

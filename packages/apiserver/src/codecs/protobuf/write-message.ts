@@ -1,8 +1,8 @@
+import type { ReverseWriter } from '@wherry/formats';
 import { isInt64, isJsonNumber } from '@wherry/formats';
 import { emptySlots, type Field, type Plan, planOf } from './encode-plan.ts';
 import type { SpecialCode } from './messages.ts';
 import { writeLeaf, wrong } from './write-leaf.ts';
-import type { Writer } from './writer.ts';
 
 /** Values whose fields are read by name. */
 export type Bag = Readonly<Record<string, unknown>>;
@@ -13,7 +13,7 @@ const nothing: Bag = {};
  * A message without its length. The object's own keys are walked, not the message's many fields: looking a name up in
  * an object that lacks it is the dearest step here.
  */
-export function writeMessage(to: Writer, plan: Plan, value: Bag): void {
+export function writeMessage(to: ReverseWriter, plan: Plan, value: Bag): void {
   const { fields, places, unconditional } = plan;
   const slots = plan.busy ? emptySlots(fields.length) : plan.slots;
   const wasBusy = plan.busy;
@@ -37,7 +37,7 @@ export function writeMessage(to: Writer, plan: Plan, value: Bag): void {
 }
 
 /** What nobody gave: a value that is always there, or a message whose fields stand among those of its owner. */
-function writeAbsent(to: Writer, field: Field, owner: Bag): void {
+function writeAbsent(to: ReverseWriter, field: Field, owner: Bag): void {
   if (field.shape === 'inline') {
     writeNested(to, field.line, owner);
     to.unsigned(field.tag);
@@ -46,7 +46,7 @@ function writeAbsent(to: Writer, field: Field, owner: Bag): void {
   }
 }
 
-function writeField(to: Writer, field: Field, given: unknown): void {
+function writeField(to: ReverseWriter, field: Field, given: unknown): void {
   if (given === null) {
     if (field.always) writeEmpty(to, field);
   } else if (field.shape === 'one') {
@@ -60,7 +60,7 @@ function writeField(to: Writer, field: Field, given: unknown): void {
 }
 
 /** Go's zero value, for a field that has no way to be absent. */
-function writeEmpty(to: Writer, field: Field): void {
+function writeEmpty(to: ReverseWriter, field: Field): void {
   if (field.empty === undefined) {
     const before = to.size;
     makeEmpty(to, field);
@@ -70,7 +70,7 @@ function writeEmpty(to: Writer, field: Field): void {
   }
 }
 
-function makeEmpty(to: Writer, field: Field): void {
+function makeEmpty(to: ReverseWriter, field: Field): void {
   switch (field.code) {
     case 'd':
       to.double(0);
@@ -94,13 +94,13 @@ function makeEmpty(to: Writer, field: Field): void {
   to.unsigned(field.tag);
 }
 
-function writeNested(to: Writer, line: number, value: Bag): void {
+function writeNested(to: ReverseWriter, line: number, value: Bag): void {
   const before = to.size;
   writeMessage(to, planOf(line), value);
   to.unsigned(to.size - before);
 }
 
-function writeList(to: Writer, field: Field, given: unknown): void {
+function writeList(to: ReverseWriter, field: Field, given: unknown): void {
   if (!Array.isArray(given)) {
     throw wrong(field, 'a list', given);
   }
@@ -116,7 +116,7 @@ function writeList(to: Writer, field: Field, given: unknown): void {
 }
 
 /** Entries in the order of their keys, as upstream writes them. */
-function writeMap(to: Writer, field: Field, given: unknown): void {
+function writeMap(to: ReverseWriter, field: Field, given: unknown): void {
   if (!isBag(given)) {
     throw wrong(field, 'a map', given);
   }
@@ -142,7 +142,7 @@ function writeMap(to: Writer, field: Field, given: unknown): void {
   }
 }
 
-function writeValue(to: Writer, field: Field, value: unknown): void {
+function writeValue(to: ReverseWriter, field: Field, value: unknown): void {
   const { code } = field;
   switch (code) {
     case 's':
@@ -181,7 +181,7 @@ function writeValue(to: Writer, field: Field, value: unknown): void {
 }
 
 /** A message; one that merely wraps a list is a list in JSON. */
-function writeStructured(to: Writer, field: Field, value: unknown): void {
+function writeStructured(to: ReverseWriter, field: Field, value: unknown): void {
   const plan = planOf(field.line);
   const before = to.size;
   if (!plan.isList) {
@@ -195,7 +195,7 @@ function writeStructured(to: Writer, field: Field, value: unknown): void {
 }
 
 /** The content of a message that has a JSON form of its own. */
-function writeSpecial(to: Writer, field: Field, code: SpecialCode, value: unknown): void {
+function writeSpecial(to: ReverseWriter, field: Field, code: SpecialCode, value: unknown): void {
   switch (code) {
     case 'A':
     case 'S':
@@ -214,7 +214,7 @@ function writeSpecial(to: Writer, field: Field, code: SpecialCode, value: unknow
   }
 }
 
-function writeSchemaOrList(to: Writer, field: Field, code: 'A' | 'S', value: unknown): void {
+function writeSchemaOrList(to: ReverseWriter, field: Field, code: 'A' | 'S', value: unknown): void {
   if (!Array.isArray(value)) {
     writeSchema(to, field, value);
     to.byte(0x0a);
@@ -233,7 +233,7 @@ function writeSchemaOrList(to: Writer, field: Field, code: 'A' | 'S', value: unk
 }
 
 /** A schema with its length. */
-function writeSchema(to: Writer, field: Field, value: unknown): void {
+function writeSchema(to: ReverseWriter, field: Field, value: unknown): void {
   if (!isBag(value)) {
     throw wrong(field, 'a schema', value);
   }

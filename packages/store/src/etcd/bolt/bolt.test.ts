@@ -1,6 +1,6 @@
+import { MalformedBytes } from '@wherry/formats';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MalformedBytes } from '../../schema/bytes.ts';
 import { PAGE_BYTES } from './pages.ts';
 import { BoltFile } from './reader.ts';
 import { BoltWriter, type BucketSource } from './writer.ts';

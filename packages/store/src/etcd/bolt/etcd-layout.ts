@@ -1,6 +1,7 @@
 // The buckets, keys and values of etcd's bbolt backend. Upstream: etcd, server/storage/schema/bucket.go.
+
+import { ByteReader, ByteWriter, MalformedBytes, varintLength } from '@wherry/formats';
 import type { Version } from '../../mvcc/version.ts';
-import { ByteReader, ByteWriter, MalformedBytes, varintLength } from '../../schema/bytes.ts';
 import { encode, int, leaseId, message } from '../../schema/codec.ts';
 import { keyValue } from '../../schema/kv-codecs.ts';
 import type { LeaseId } from '../../schema/messages.ts';

@@ -1,9 +1,9 @@
+import { ByteWriter } from '@wherry/formats';
 import type { Mvcc } from '../../mvcc/mvcc.ts';
 import { checkRevision } from '../../mvcc/range.ts';
 import type { Refusal } from '../../mvcc/refusal.ts';
 import { RevisionWalk } from '../../mvcc/revision-walk.ts';
 import { NO_VERSION, type VersionRow } from '../../mvcc/version-table.ts';
-import { ByteWriter } from '../../schema/bytes.ts';
 import { crc32c } from '../../wal/crc32c.ts';
 import { KEY_BUCKET, keyOf, storedForm } from './etcd-layout.ts';
 

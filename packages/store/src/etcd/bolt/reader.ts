@@ -1,4 +1,4 @@
-import { MalformedBytes } from '../../schema/bytes.ts';
+import { MalformedBytes } from '@wherry/formats';
 import {
   BUCKET_BYTES,
   BUCKET_FLAG,

@@ -1,10 +1,9 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from 'node:http2';
 import type { Duplex } from 'node:stream';
-import { ByteReader, ByteWriter } from '../../schema/bytes.ts';
+import { ByteReader, ByteWriter, decodeGrpcStatusText, GrpcMessageReader, writeGrpcMessage } from '@wherry/formats';
 import { type Codec, NO_HEADER_FIELDS } from '../../schema/codec.ts';
 import { RESPONSE_BYTES_MAX } from '../../schema/limits.ts';
 import { checkSendable } from '../../transport/request-size.ts';
-import { MessageReader, PREFIX_BYTES } from '../protocol/messages.ts';
 
 /** Receive windows of a call and of the connection. Large lists should not stall on WINDOW_UPDATE. */
 const CALL_WINDOW_BYTES = 4 << 20;
@@ -95,7 +94,7 @@ export class GrpcChannel {
       queueMicrotask(() => events.ended(this.#connectionError(undefined, false)));
       return noCall;
     }
-    const reader = new MessageReader(RESPONSE_BYTES_MAX);
+    const reader = new GrpcMessageReader(RESPONSE_BYTES_MAX);
     let status: { readonly code: number; readonly message: string } | undefined;
     let cause: Error | undefined;
     let isEnded = false;
@@ -249,24 +248,11 @@ const noCall: OpenCall = {
 };
 
 function readStatus(headers: Readonly<Record<string, unknown>>): { readonly code: number; readonly message: string } {
-  return { code: Number(headers['grpc-status']), message: decodedMessage(String(headers['grpc-message'] ?? '')) };
-}
-
-/** Falls back to the raw text if the percent-encoding is invalid. */
-function decodedMessage(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return { code: Number(headers['grpc-status']), message: decodeGrpcStatusText(String(headers['grpc-message'] ?? '')) };
 }
 
 function encodeRequest<Q>(codec: Codec<Q>, value: Q): Buffer {
   const writer = new ByteWriter(64);
-  writer.u8(0);
-  writer.u32(0);
-  codec.write(writer, value, NO_HEADER_FIELDS);
-  checkSendable(writer.length - PREFIX_BYTES);
-  writer.u32At(1, writer.length - PREFIX_BYTES);
+  checkSendable(writeGrpcMessage(writer, (to) => codec.write(to, value, NO_HEADER_FIELDS)));
   return writer.finish();
 }

@@ -1,4 +1,4 @@
-import { ByteReader } from '../../schema/bytes.ts';
+import { ByteReader } from '@wherry/formats';
 import { encode } from '../../schema/codec.ts';
 import { StoreError, storeErrors } from '../../schema/errors.ts';
 import { WATCH_WINDOW_BATCHES } from '../../schema/limits.ts';

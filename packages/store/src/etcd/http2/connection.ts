@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { ByteWriter, MalformedBytes } from '../../schema/bytes.ts';
+import { ByteWriter, MalformedBytes } from '@wherry/formats';
 import { GRPC_CALLS_MAX } from '../../schema/limits.ts';
 import { FrameWriter } from './frame-writer.ts';
 import {

@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { ByteWriter } from '../../schema/bytes.ts';
+import { ByteWriter } from '@wherry/formats';
 import { CONNECTION_OUT_BYTES_MAX } from '../../schema/limits.ts';
 import { FRAME_BYTES_MAX, frameFlags, frameTypes } from './frames.ts';
 

@@ -1,6 +1,6 @@
+import { MalformedBytes } from '@wherry/formats';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MalformedBytes } from '../../schema/bytes.ts';
 import { encodeHeaders, type Field, HeaderReader } from './hpack.ts';
 
 const read = (reader: HeaderReader, hex: string) => [...reader.read(Buffer.from(hex.replaceAll(' ', ''), 'hex'))];

@@ -1,4 +1,4 @@
-import { MalformedBytes } from '../../schema/bytes.ts';
+import { MalformedBytes } from '@wherry/formats';
 import { decodeHuffman } from './huffman.ts';
 
 export type Field = readonly [name: string, value: string];

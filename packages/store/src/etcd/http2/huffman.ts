@@ -1,4 +1,4 @@
-import { MalformedBytes } from '../../schema/bytes.ts';
+import { MalformedBytes } from '@wherry/formats';
 
 /**
  * Bit lengths of HPACK's Huffman codes for bytes 0 to 255 and EOS (RFC 7541, appendix B), as runs of `length×count`.

@@ -1,10 +1,16 @@
 import type { Clock, Logger, Timer } from '@wherry/daemon';
-import { ByteWriter, MalformedBytes } from '../../schema/bytes.ts';
+import {
+  ByteWriter,
+  encodeGrpcStatusText,
+  GrpcMessageReader,
+  MalformedBytes,
+  RefusedGrpcMessage,
+  writeGrpcMessage,
+} from '@wherry/formats';
 import { REQUEST_FRAME_BYTES_MAX } from '../../schema/limits.ts';
 import { encodeHeaders, type Field } from '../http2/hpack.ts';
 import type { Stream } from '../http2/stream.ts';
-import { MessageReader, PREFIX_BYTES, RefusedMessage } from '../protocol/messages.ts';
-import { encodeMessage, type GrpcStatus, grpcCodes, OK, parseTimeout } from './status.ts';
+import { type GrpcStatus, grpcCodes, OK, parseTimeout } from './status.ts';
 
 const RESPONSE_FIELDS: readonly Field[] = [
   [':status', '200'],
@@ -63,7 +69,7 @@ export class GrpcCall {
   /** Starts delivering the call's events to its handler. */
   serve(handler: CallHandler, clock: Clock): void {
     this.#handler = handler;
-    const reader = new MessageReader(REQUEST_FRAME_BYTES_MAX);
+    const reader = new GrpcMessageReader(REQUEST_FRAME_BYTES_MAX);
     const take = (message: Buffer) => {
       if (this.open) handler.message(message);
     };
@@ -98,14 +104,14 @@ export class GrpcCall {
       this.#writer = new ByteWriter(sizeBytes);
       queueMicrotask(() => this.#flush());
     }
-    writeMessage(this.#writer, write);
+    writeGrpcMessage(this.#writer, write);
   }
 
   /** Sends a unary response and the OK status. */
   reply(write: (writer: ByteWriter) => void): void {
     if (!this.open) return;
     const writer = new ByteWriter(128);
-    writeMessage(writer, write);
+    writeGrpcMessage(writer, write);
     this.#respond();
     this.#end();
     this.#stream.sendData(writer.finish());
@@ -158,7 +164,7 @@ export class GrpcCall {
   }
 
   #refuse(error: unknown): void {
-    if (error instanceof RefusedMessage) {
+    if (error instanceof RefusedGrpcMessage) {
       const code = error.why === 'tooLarge' ? grpcCodes.resourceExhausted : grpcCodes.unimplemented;
       this.finish({ code, message: error.message });
     } else if (error instanceof MalformedBytes) {
@@ -168,15 +174,7 @@ export class GrpcCall {
   }
 }
 
-function writeMessage(writer: ByteWriter, write: (writer: ByteWriter) => void): void {
-  const start = writer.length;
-  writer.u8(0);
-  writer.u32(0);
-  write(writer);
-  writer.u32At(start + 1, writer.length - start - PREFIX_BYTES);
-}
-
 function statusFields({ code, message }: GrpcStatus): readonly Field[] {
   const status: Field = ['grpc-status', String(code)];
-  return message === '' ? [status] : [status, ['grpc-message', encodeMessage(message)]];
+  return message === '' ? [status] : [status, ['grpc-message', encodeGrpcStatusText(message)]];
 }

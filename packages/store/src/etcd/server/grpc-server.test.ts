@@ -1,9 +1,9 @@
 import { type ClientHttp2Session, connect, type OutgoingHttpHeaders } from 'node:http2';
 import { duplexPair } from 'node:stream';
 import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { ByteReader, GrpcMessageReader } from '@wherry/formats';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ByteReader } from '../../schema/bytes.ts';
 import { encode } from '../../schema/codec.ts';
 import { putRequest, rangeRequest, rangeResponse, txnRequest } from '../../schema/kv-codecs.ts';
 import { REQUEST_BYTES_MAX, REQUEST_FRAME_BYTES_MAX } from '../../schema/limits.ts';
@@ -11,7 +11,6 @@ import { Requests } from '../../service/requests.ts';
 import { Member } from '../../testing/member.ts';
 import { testCluster } from '../../testing/single-member-cluster.ts';
 import { grpcStatusResponse, type WatchResponse, watchResponse } from '../protocol/codecs.ts';
-import { MessageReader } from '../protocol/messages.ts';
 import { createEtcdApi, type EtcdApi } from './etcd-api.ts';
 import { serveGrpc } from './grpc-server.ts';
 
@@ -67,7 +66,7 @@ function call(path: string, body: Uint8Array, headers: OutgoingHttpHeaders = {})
       te: 'trailers',
       ...headers,
     });
-    const reader = new MessageReader(2 ** 30);
+    const reader = new GrpcMessageReader(2 ** 30);
     const messages: Buffer[] = [];
     let all: Readonly<Record<string, unknown>> = {};
     stream.on('response', (got) => {

@@ -1,8 +1,9 @@
 // Upstream: etcd, server/etcdserver/api/v3rpc/lease.go.
+
+import { ByteReader } from '@wherry/formats';
 import { isRefusal } from '../../mvcc/refusal.ts';
 import type { CommandResponse } from '../../replica/command.ts';
 import type { Answer } from '../../replica/waiters.ts';
-import { ByteReader } from '../../schema/bytes.ts';
 import {
   leaseGrantRequest,
   leaseGrantResponse,

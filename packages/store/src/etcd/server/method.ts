@@ -1,7 +1,7 @@
 import type { Logger } from '@wherry/daemon';
+import { ByteReader } from '@wherry/formats';
 import { isRefusal, type Refusal } from '../../mvcc/refusal.ts';
 import type { Answer } from '../../replica/waiters.ts';
-import { ByteReader } from '../../schema/bytes.ts';
 import type { Codec, HeaderFields } from '../../schema/codec.ts';
 import { REQUEST_BYTES_MAX } from '../../schema/limits.ts';
 import type { CallHandler, GrpcCall } from './call.ts';

@@ -28,17 +28,6 @@ export function toGrpcStatus({ refused, detail }: Refusal): GrpcStatus {
   return { code, message: allowsDetail && detail !== undefined ? `${message}: ${detail}` : message };
 }
 
-/** Percent-encodes `grpc-message`: UTF-8, with "%" and everything but printable ASCII as %XX. */
-export function encodeMessage(message: string): string {
-  if (/^[ -$&-~]*$/.test(message)) return message;
-  let encoded = '';
-  for (const byte of Buffer.from(message, 'utf8')) {
-    const plain = byte >= 0x20 && byte <= 0x7e && byte !== 0x25;
-    encoded += plain ? String.fromCharCode(byte) : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`;
-  }
-  return encoded;
-}
-
 const TIMEOUT_UNITS_MS: Readonly<Record<string, number>> = {
   H: 3_600_000,
   M: 60_000,

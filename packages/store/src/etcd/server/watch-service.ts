@@ -1,5 +1,5 @@
+import { ByteReader } from '@wherry/formats';
 import { NO_MEMBER } from '../../raft/types.ts';
-import { ByteReader } from '../../schema/bytes.ts';
 import { storeErrors } from '../../schema/errors.ts';
 import {
   CONNECTION_WATCHES_MAX,

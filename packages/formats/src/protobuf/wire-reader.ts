@@ -1,14 +1,21 @@
-import { jsonInteger } from '@wherry/formats';
-import { ProtobufError } from './errors.ts';
+import { jsonInteger } from '../json/int64.ts';
 
-/** Nested groups that are stepped over; nothing upstream writes has any. */
+/** Bytes from a wire or a disk do not have the expected format. */
+export class MalformedBytes extends Error {
+  override readonly name: string = 'MalformedBytes';
+}
+
+/** Nesting limit of skipped groups. Neither Kubernetes nor etcd writes any. */
 const GROUPS_MAX = 16;
 
-/** Reads protobuf's wire format from a buffer (protobuf.dev, "Encoding"). Error texts are those of upstream's decoder. */
-export class Reader {
+/**
+ * Reads protobuf's wire format (protobuf.dev, "Encoding"). Each call takes the offset at which the current message ends,
+ * so nested messages allocate nothing. Error messages are those of the gogo/protobuf decoders in Kubernetes and etcd.
+ */
+export class WireReader {
   readonly bytes: Buffer;
   at: number;
-  /** Number and wire type of the field that `next` found. */
+  /** Number and wire type of the tag that `next` read. */
   field = 0;
   wire = 0;
 
@@ -17,20 +24,20 @@ export class Reader {
     this.at = at;
   }
 
-  /** Reads the next tag. @throws ProtobufError for one that cannot be in a message */
+  /** Reads the next tag. @throws MalformedBytes if it is invalid */
   next(end: number): void {
     const tag = this.unsigned(end);
     this.field = Math.floor(tag / 8);
     this.wire = tag % 8;
     if (this.wire === 4) {
-      throw new ProtobufError('proto: wiretype end group for non-group');
+      throw new MalformedBytes('proto: wiretype end group for non-group');
     }
     if (this.field <= 0 || this.field > 0x1fffffff) {
-      throw new ProtobufError(`proto: illegal tag ${this.field} (wire type ${tag})`);
+      throw new MalformedBytes(`proto: illegal tag ${this.field} (wire type ${tag})`);
     }
   }
 
-  /** A varint as a number of at least 0; digits beyond 2^53 are lost. */
+  /** An unsigned varint, rounded beyond 2^53. */
   unsigned(end: number): number {
     const first = this.#byte(end);
     if (first < 0x80) {
@@ -46,15 +53,15 @@ export class Reader {
       }
       factor *= 0x80;
     }
-    throw new ProtobufError('proto: integer overflow');
+    throw new MalformedBytes('proto: integer overflow');
   }
 
-  /** A signed varint of which the nearest number will do. */
+  /** A signed varint, rounded beyond ±2^53. */
   integer(end: number): number {
     return Number(this.int64(end));
   }
 
-  /** A varint as a signed 64-bit integer. */
+  /** An exact int64: a bigint only beyond ±(2^53-1). */
   int64(end: number): number | bigint {
     const start = this.at;
     const value = this.unsigned(end);
@@ -70,27 +77,27 @@ export class Reader {
 
   double(end: number): number {
     const at = this.at;
-    this.#forward(8, end);
+    this.advance(8, end);
     const value = this.bytes.readDoubleLE(at);
     if (!Number.isFinite(value)) {
-      throw new ProtobufError(`json: unsupported value: ${value}`);
+      throw new MalformedBytes(`json: unsupported value: ${value}`);
     }
     return value;
   }
 
-  /** Steps over a length; the content lies between `at` and what is returned. */
+  /** Reads a length prefix. @returns the end of the content, which starts at `at` */
   open(end: number): number {
     const length = this.unsigned(end);
     if (length >= 2 ** 63) {
-      throw new ProtobufError('proto: negative length found during unmarshaling');
+      throw new MalformedBytes('proto: negative length found during unmarshaling');
     }
     if (this.at + length > end) {
-      throw new ProtobufError('unexpected EOF');
+      throw new MalformedBytes('unexpected EOF');
     }
     return this.at + length;
   }
 
-  /** UTF-8 with its length. */
+  /** A length-prefixed UTF-8 string. */
   string(end: number): string {
     const stop = this.open(end);
     const text = this.bytes.toString('utf8', this.at, stop);
@@ -105,14 +112,14 @@ export class Reader {
     return text;
   }
 
-  /** Steps over the value of the field that `next` found. */
+  /** Skips the value of the current field. */
   skip(end: number, depth = 0): void {
     switch (this.wire) {
       case 0:
         this.unsigned(end);
         return;
       case 1:
-        this.#forward(8, end);
+        this.advance(8, end);
         return;
       case 2:
         this.at = this.open(end);
@@ -121,16 +128,16 @@ export class Reader {
         this.#skipGroup(end, depth);
         return;
       case 5:
-        this.#forward(4, end);
+        this.advance(4, end);
         return;
       default:
-        throw new ProtobufError(`proto: illegal wireType ${this.wire}`);
+        throw new MalformedBytes(`proto: illegal wireType ${this.wire}`);
     }
   }
 
   #skipGroup(end: number, depth: number): void {
     if (depth >= GROUPS_MAX) {
-      throw new ProtobufError(`a group is nested deeper than ${GROUPS_MAX} levels`);
+      throw new MalformedBytes(`a group is nested deeper than ${GROUPS_MAX} levels`);
     }
     for (;;) {
       this.wire = this.unsigned(end) % 8;
@@ -143,16 +150,17 @@ export class Reader {
 
   #byte(end: number): number {
     if (this.at >= end) {
-      throw new ProtobufError('unexpected EOF');
+      throw new MalformedBytes('unexpected EOF');
     }
     const byte = this.bytes[this.at] as number;
     this.at += 1;
     return byte;
   }
 
-  #forward(length: number, end: number): void {
+  /** Skips `length` bytes. */
+  advance(length: number, end: number): void {
     if (this.at + length > end) {
-      throw new ProtobufError('unexpected EOF');
+      throw new MalformedBytes('unexpected EOF');
     }
     this.at += length;
   }

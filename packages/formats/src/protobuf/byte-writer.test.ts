@@ -1,6 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ByteReader, ByteWriter, MalformedBytes, varintLength } from './bytes.ts';
+import { ByteReader } from './byte-reader.ts';
+import { ByteWriter } from './byte-writer.ts';
+import { varintLength } from './varint.ts';
+import { MalformedBytes } from './wire-reader.ts';
 
 describe('ByteWriter and ByteReader', () => {
   it('give back every safe integer, negative ones too', () => {
@@ -22,7 +25,7 @@ describe('ByteWriter and ByteReader', () => {
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
         const safe = Number.isSafeInteger(Number(value));
         const writer = new ByteWriter(1);
-        writer.wide(safe ? Number(value) : value);
+        writer.varint(safe ? Number(value) : value);
         const bytes = writer.finish();
         expect(bytes.length).toBe(varintLength(value));
         expect(new ByteReader(bytes).wide()).toBe(safe ? Number(value) : value);
@@ -32,8 +35,8 @@ describe('ByteWriter and ByteReader', () => {
 
   it('refuse to take a wide integer for a number, unless its end will do', () => {
     const writer = new ByteWriter();
-    writer.wide(2n ** 63n - 1n);
-    writer.wide(-(2n ** 63n));
+    writer.varint(2n ** 63n - 1n);
+    writer.varint(-(2n ** 63n));
     expect(() => new ByteReader(writer.finish()).varint()).toThrow(MalformedBytes);
     const reader = new ByteReader(writer.finish());
     expect([reader.varint(true), reader.varint(true)]).toEqual([Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER]);
@@ -51,7 +54,7 @@ describe('ByteWriter and ByteReader', () => {
   });
 
   it('refuse to read past the end or a size beyond what is there', () => {
-    expect(() => new ByteReader(Buffer.from([1])).u32()).toThrow(MalformedBytes);
+    expect(() => new ByteReader(Buffer.from([1]), 1).u8()).toThrow(MalformedBytes);
     expect(() => new ByteReader(Buffer.from([200, 1, 0])).sizedBytes()).toThrow(MalformedBytes);
     expect(() => new ByteReader(Buffer.alloc(11, 0xff)).varint()).toThrow(MalformedBytes);
   });

@@ -1,23 +1,25 @@
+import { putInt64, putUnsigned, varintLength } from './varint.ts';
+
 const START_BYTES = 16 * 1024;
-/** Room that stays for the next message; a larger one was an exception. */
+/** Largest buffer that is kept for the next message. */
 const KEPT_BYTES = 1024 * 1024;
-/** Up to here a loop over characters beats a call into the runtime. */
+/** Up to this length a loop over characters beats a call into the runtime. */
 const SHORT_TEXT = 32;
 
 /**
  * Writes protobuf's wire format (protobuf.dev, "Encoding") from the end to the beginning, so a message's length is
  * known when its header is written, without measuring it first.
  */
-export class Writer {
+export class ReverseWriter {
   #bytes = Buffer.allocUnsafeSlow(START_BYTES);
   #at = START_BYTES;
 
-  /** Bytes written so far. The difference of two of these is the length of what was written between. */
+  /** Bytes written so far. */
   get size(): number {
     return this.#bytes.length - this.#at;
   }
 
-  /** What was written, in memory of its own; the writer is empty again. */
+  /** Returns a copy of the output and resets the writer. */
   take(): Buffer {
     const result = Buffer.allocUnsafeSlow(this.size);
     this.#bytes.copy(result, 0, this.#at);
@@ -32,8 +34,8 @@ export class Writer {
     this.#at = this.#bytes.length;
   }
 
-  /** Position of `length` new bytes. */
-  #room(length: number): number {
+  /** Reserves `length` bytes before the output. @returns their offset */
+  #reserve(length: number): number {
     if (this.#at < length) {
       const { size } = this;
       const larger = Buffer.allocUnsafeSlow(Math.max(this.#bytes.length * 2, (size + length) * 2));
@@ -46,51 +48,33 @@ export class Writer {
   }
 
   byte(value: number): void {
-    this.#bytes[this.#room(1)] = value;
+    this.#bytes[this.#reserve(1)] = value;
   }
 
   /** An integer from 0 to 2^53. */
   unsigned(value: number): void {
     if (value < 0x80) {
-      this.#bytes[this.#room(1)] = value;
+      this.#bytes[this.#reserve(1)] = value;
       return;
     }
-    let length = 1;
-    for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) {
-      length += 1;
-    }
-    let at = this.#room(length);
-    let rest = value;
-    for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) {
-      this.#bytes[at] = (rest % 0x80) | 0x80;
-      at += 1;
-    }
-    this.#bytes[at] = rest;
+    const at = this.#reserve(varintLength(value));
+    putUnsigned(this.#bytes, at, value);
   }
 
   /** A signed 64-bit integer; negative ones take ten bytes. */
   integer(value: number | bigint): void {
-    if (typeof value === 'number' && value >= 0) {
-      this.unsigned(value);
-      return;
-    }
-    let rest = BigInt.asUintN(64, BigInt(value));
-    const length = Math.ceil(rest.toString(2).length / 7);
-    const at = this.#room(length);
-    for (let index = 0; index < length; index += 1) {
-      this.#bytes[at + index] = Number(rest & 0x7fn) | (index < length - 1 ? 0x80 : 0);
-      rest >>= 7n;
-    }
+    const at = this.#reserve(varintLength(value));
+    putInt64(this.#bytes, at, value);
   }
 
   double(value: number): void {
-    const at = this.#room(8);
+    const at = this.#reserve(8);
     this.#bytes.writeDoubleLE(value, at);
   }
 
   raw(bytes: Uint8Array): void {
     const { length } = bytes;
-    const at = this.#room(length);
+    const at = this.#reserve(length);
     if (length > SHORT_TEXT) {
       this.#bytes.set(bytes, at);
       return;
@@ -100,7 +84,7 @@ export class Writer {
     }
   }
 
-  /** The last `length` bytes written, which stay. */
+  /** A copy of the last `length` bytes written. */
   copy(length: number): Uint8Array {
     return Uint8Array.prototype.slice.call(this.#bytes, this.#at, this.#at + length);
   }
@@ -109,7 +93,7 @@ export class Writer {
   text(value: string): void {
     const { length } = value;
     if (length <= SHORT_TEXT) {
-      const at = this.#room(length);
+      const at = this.#reserve(length);
       const bytes = this.#bytes;
       let index = 0;
       for (; index < length; index += 1) {
@@ -123,7 +107,7 @@ export class Writer {
       this.#at += length;
     }
     const size = Buffer.byteLength(value);
-    const at = this.#room(size);
+    const at = this.#reserve(size);
     this.#bytes.write(value, at, size);
   }
 
