@@ -17,10 +17,10 @@ afterEach(async () => {
   for (const end of ends.splice(0).reverse()) await end();
 });
 
-async function door() {
+async function startServer() {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-faults-'));
   ends.push(() => rm(folder, { recursive: true }));
-  const socket = join(folder, 'door.sock');
+  const socket = join(folder, 'faults.sock');
   const registry = new FaultRegistry(systemClock, systemRandom);
   ends.push(() => registry.clearAll());
   ends.push(
@@ -45,8 +45,8 @@ async function door() {
 
 const fault = { kind: 'clock', skewMs: 5, rate: 1 };
 
-test('faults are made, listed, renewed and cleared through the door, which only its owner can open', async () => {
-  const { ask, socket } = await door();
+test('faults are made, listed, renewed and cleared through a socket that only its owner can open', async () => {
+  const { ask, socket } = await startServer();
   expect((await stat(socket)).mode & 0o777).toBe(0o600);
   const made = await ask('POST', '/faults', { fault, owner: 'a test', forMs: 60_000 });
   expect(made.status).toBe(201);
@@ -58,7 +58,7 @@ test('faults are made, listed, renewed and cleared through the door, which only 
 });
 
 test('what a daemon cannot do, and a fault without an end, are refused', async () => {
-  const { ask } = await door();
+  const { ask } = await startServer();
   const disk = await ask('POST', '/faults', { fault: { kind: 'disk', effect: 'full' }, forMs: 1000 });
   expect(disk).toEqual({
     status: 400,
@@ -68,7 +68,7 @@ test('what a daemon cannot do, and a fault without an end, are refused', async (
 });
 
 test('a connection made through faults is silent while its link is cut, and whole afterwards', async () => {
-  const { registry, socket: sockets } = await door();
+  const { registry, socket: sockets } = await startServer();
   const faults = createFaultInjector(registry, sockets, systemClock, systemRandom);
   const accepted: Socket[] = [];
   const echo = createServer((socket) => {
@@ -93,7 +93,7 @@ test('a connection made through faults is silent while its link is cut, and whol
   });
   accepted[0]?.end();
   await systemClock.sleep(20);
-  // Neither the answer nor the end of the other side is heard of.
+  // Neither the response nor the close gets through.
   expect(closed).toBe(false);
   registry.clear(id);
   expect(String((await next)[0])).toBe('two');

@@ -5,7 +5,7 @@ import { addProcessMetrics } from './process-metrics.ts';
 const read = (text: string, name: string): number => Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)?.[1]);
 
 describe('addProcessMetrics', () => {
-  it('says what the process has used, with the names of upstream', async () => {
+  it('reports resource use under the metric names of upstream', async () => {
     const { registry } = createMetrics();
     addProcessMetrics(registry);
     const first = await registry.metrics();

@@ -29,7 +29,7 @@ describe('startOpsServer', () => {
     ['/readyz?verbose', '200 [+]ping ok\n[+]store ok\nreadyz check passed\n'],
   ])('answers %s', async (path, expected) => expect(await get(path)).toBe(expected));
 
-  it('says which check fails, and stays alive while not ready', async () => {
+  it('names the failing check, and stays alive while not ready', async () => {
     problem = 'no leader';
     expect(await get('/readyz')).toBe('500 [+]ping ok\n[-]store failed: no leader\nreadyz check failed\n');
     expect(await get('/livez')).toBe('200 ok');

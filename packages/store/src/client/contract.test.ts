@@ -43,14 +43,14 @@ const implementations: readonly StoreUnderTest[] = [
 
 for (const store of implementations) storeContract(store);
 
-/** Old etcds, on which the same table runs, have no such reports. */
+/** Not in the shared contract, because old etcd versions lack progress notifications. */
 describe.each(implementations)('a store $name', ({ make }) => {
   it('reports no progress from before the revision that a watch begins at', async () => {
     const store = await make();
     const watch = store.watch({ ...all, startRevision: 6 });
     watch.requestProgress();
     for (const value of ['1', '2', '3', '4']) await store.put({ key: 'other', value });
-    // An etcd may drop a question that it cannot answer yet.
+    // etcd may drop a progress request that it cannot answer yet.
     watch.requestProgress();
     for await (const batch of watch) {
       expect(batch).toMatchObject({ revision: 5, progress: true });
@@ -59,14 +59,14 @@ describe.each(implementations)('a store $name', ({ make }) => {
   });
 });
 
-describe.each<Protocol>(['frames', 'grpc'])('a client that speaks %s', (protocol) => {
+describe.each<Protocol>(['frames', 'grpc'])('a client over %s', (protocol) => {
   it('resumes its watches over lost connections and restarts, without gap or duplicate', async () => {
     const member = await running();
     const store = clientOf(member, protocol);
     const watch = store.watch(all);
     await store.put({ key: '/0', value: '' });
     const seen = take(watch, 4);
-    // The first event tells that the watch stands: before, "from now on" is not a revision yet.
+    // Wait until the watch is created; only then is "from now on" a revision.
     await new Promise((resolve) => setTimeout(resolve, 20));
     member.breakConnections();
     await new Promise((resolve) => setTimeout(resolve, 5));
@@ -102,7 +102,7 @@ describe.each<Protocol>(['frames', 'grpc'])('a client that speaks %s', (protocol
   });
 });
 
-describe('the door', () => {
+describe('the framed protocol', () => {
   const frame = (length: number, kind: number, payload: Buffer) => {
     const head = Buffer.alloc(9);
     head.writeUInt32BE(length, 0);

@@ -5,7 +5,7 @@ import { Member } from '../testing/member.ts';
 import { createStoreClient } from './store-client.ts';
 import type { StoreClient } from './types.ts';
 
-/** Below what one endpoint may take to connect: whoever waits for a silent member is late. */
+/** Below the connect timeout, so waiting for a silent member fails the test. */
 const SOON_MS = 2_500;
 
 describe('a store client with several endpoints', () => {
@@ -35,10 +35,10 @@ describe('a store client with several endpoints', () => {
     return client;
   }
 
-  /** A paused process: its kernel accepts, nobody answers. */
+  /** A paused process: the kernel accepts the connection, but no response comes. */
   const silent = (): Duplex => duplexPair()[0];
 
-  it('tells once that nobody is there, however often it tries, and once that somebody is', async () => {
+  it('logs an unreachable endpoint once, and its return once', async () => {
     const told: string[] = [];
     const logger: Logger = {
       ...silentLogger,
@@ -56,7 +56,7 @@ describe('a store client with several endpoints', () => {
     expect(told).toEqual(['store endpoint not usable', 'store endpoint is usable again']);
   });
 
-  it('is not kept waiting by one that accepts and says nothing', async () => {
+  it('does not wait for a member that accepts but never responds', async () => {
     const store = connectTo({ paused: silent, alive: () => member.connect() });
     const startMs = Date.now();
     await store.put({ key: '/a', value: 'x' });
@@ -92,7 +92,7 @@ describe('a store client with several endpoints', () => {
     while (seen.length < 1) await systemClock.sleep(5);
     expect([connections, others]).toEqual([1, 1]);
     muted = true;
-    // In flight when the member went silent: what became of it nobody knows.
+    // In flight when the member went silent: its outcome is unknown.
     const lost = store.put({ key: '/a/lost', value: '' });
     await expect(lost).rejects.toMatchObject({ kind: 'connectionLost', outcome: 'unknown' });
     await store.put({ key: '/a/1', value: '' });
@@ -102,7 +102,7 @@ describe('a store client with several endpoints', () => {
     expect(seen).toEqual(['/a/0', '/a/1']);
   });
 
-  it('does not leave one that has nothing to say', async () => {
+  it('stays with an idle member that answers pings', async () => {
     let connections = 0;
     const counted = (): Duplex => {
       connections += 1;

@@ -24,7 +24,7 @@ function characters(four: number): string {
 }
 
 /** Names of eight characters with one hash: the second half undoes what the first has done. */
-function twins(count: number): string[] {
+function collidingNames(count: number): string[] {
   const lengths = 4 ^ 8;
   return Array.from({ length: count }, (_, i) => {
     const folded = hashName(characters(i ^ lengths));
@@ -56,9 +56,9 @@ describe('KeyIndex', () => {
     );
   });
 
-  it('finds keys whose names were chosen to lie in one place', () => {
+  it('finds keys whose hashes collide', () => {
     const mvcc = new Mvcc();
-    const names = twins(400);
+    const names = collidingNames(400);
     expect(new Set(names.map(hashName)).size).toBe(1);
     const [missing = '', ...others] = names;
     for (const name of others) add(mvcc, name);

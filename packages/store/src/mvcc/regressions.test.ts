@@ -7,7 +7,7 @@ import { SnapshotSink, SnapshotSource } from './snapshot.ts';
 import { deleteRange, grantLease, put, txn } from './txn.ts';
 import type { Watcher } from './watch-hub.ts';
 
-/** What has gone wrong in etcd, by the numbers of its issues, must not go wrong here. */
+/** Regression tests for bugs that etcd has had, named by etcd's issue number. */
 
 const everything = { key: '\0', rangeEnd: '\0' };
 

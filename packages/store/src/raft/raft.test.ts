@@ -34,7 +34,7 @@ describe('one member', () => {
 });
 
 describe('election', () => {
-  it('refuses a pre-vote for a term of the past, and tells its own', () => {
+  it('rejects a PreVote for an old term with the current one', () => {
     const cluster = new TestCluster([1, 2, 3]);
     cluster.disk(2).hardState = { term: 5 as Term, vote: NO_MEMBER, commit: 0 as LogIndex };
     cluster.start(id(2), 12);
@@ -43,7 +43,7 @@ describe('election', () => {
     expect(cluster.transcript()).toContain('2 send preVoteReply to=1 term=5 refused');
   });
 
-  it('asks whether it would win before it opens a term', () => {
+  it('runs a PreVote before it starts a term', () => {
     const cluster = new TestCluster([1, 2, 3]);
     cluster.tick(1, 11);
     expect(cluster.transcript()).toEqual([
@@ -79,7 +79,7 @@ describe('election', () => {
     expect([2, 3].map((n) => cluster.member(n).leader)).toEqual([1, 1]);
   });
 
-  it('does not grant while it hears from a leader, so a member cut off deposes nobody on its return', () => {
+  it('is not granted while the leader is alive, so a rejoining member does not depose it', () => {
     const cluster = ledByOne();
     cluster.cut.add(id(3));
     cluster.tick(3, 60);
@@ -155,7 +155,7 @@ describe('election', () => {
     cluster.settle();
   };
 
-  it('is won by whoever has the longer log, without a second round, when the first in turn has not', () => {
+  it('is won in one round by the member with the longer log, when the lowest ID is behind', () => {
     const cluster = ledByOne();
     meet(cluster, 2, 3);
     cluster.cut.add(id(2));
@@ -176,7 +176,7 @@ describe('election', () => {
     expect([1, 2, 3].map((n) => cluster.member(n).term)).toEqual([1, 1, 1]);
   });
 
-  it('asks for votes before its own is durable, but does not lead', () => {
+  it('sends RequestVote before its own vote is durable, but does not lead yet', () => {
     const cluster = new TestCluster([1, 2, 3]);
     cluster.slowDisk.add(id(1));
     cluster.tick(1, 11);
@@ -187,7 +187,7 @@ describe('election', () => {
     expect(cluster.member(1).role).toBe('leader');
   });
 
-  it('is not split between two that ask at the same moment', () => {
+  it('is not split between two simultaneous pre-candidates', () => {
     const cluster = ledByOne();
     cluster.cut.add(id(1));
     cluster.tick(2, 11);
@@ -198,7 +198,7 @@ describe('election', () => {
     expect(cluster.member(2).term).toBe(2);
   });
 
-  it('asks again what may have been lost', () => {
+  it('repeats vote requests that may have been lost', () => {
     const cluster = ledByOne();
     cluster.cut.add(id(1));
     cluster.tick(3, 10);

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { Script } from '../testing/raft-script.ts';
 
 const folder = join(import.meta.dirname, 'testdata');
-/** `WHERRY_WRITE_TRANSCRIPTS=1` writes what happens into the files, to be read before it is believed. */
+/** `WHERRY_WRITE_TRANSCRIPTS=1` rewrites the expected output; review the diff. */
 const write = process.env['WHERRY_WRITE_TRANSCRIPTS'] === '1';
 
 describe.each(readdirSync(folder).sort())('transcript %s', (name) => {

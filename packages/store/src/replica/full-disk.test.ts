@@ -58,7 +58,7 @@ class Member {
   }
 }
 
-it('a full disk stops what grows, and nothing else, until there is room and the alarm is lifted', async () => {
+it('a full disk blocks only writes that add data, until there is space and the alarm is disarmed', async () => {
   const member = new Member();
   await member.start();
   member.disk.capacityBytes = 10 * MIB;
@@ -69,7 +69,7 @@ it('a full disk stops what grows, and nothing else, until there is room and the 
   expect(member.replica.cluster.alarms).toEqual([{ memberId, alarm: 'NOSPACE' }]);
   expect(await member.delete('a')).toMatchObject({ revision: 4 });
 
-  // There is no room yet: the alarm comes back.
+  // The disk is still full, so the alarm is raised again.
   await member.disarm();
   await member.clock.advance(200);
   expect(member.replica.hasSpace).toBe(false);
@@ -108,7 +108,7 @@ it('a member ends when the reserve of its log is used up too, and has lost nothi
   expect(await member.put('more')).toMatchObject({ revision: 12 });
 });
 
-it('a snapshot that finds no room is given up, and taken when there is some', async () => {
+it('a snapshot is abandoned on a full disk and taken once there is space', async () => {
   const member = new Member();
   await member.start({ snapshotCount: 5 });
   for (let i = 0; i < 4; i++) await member.put(`${i}`, 'x'.repeat(100 << 10));

@@ -13,7 +13,7 @@ const flags = (name: string, ports: number, token?: string) => ({
   initialClusterToken: token,
 });
 
-describe('who a member is', () => {
+describe('member identity', () => {
   it('depends on its name and the token, not on its address', () => {
     const one = bootstrapFromFlags(flags('m1', 2380), undefined);
     expect(bootstrapFromFlags(flags('m1', 9999), undefined).identity).toEqual(one.identity);
@@ -35,8 +35,8 @@ describe('who a member is', () => {
     expect(() => checkDirectory(flags('m1', 2380, 'other'), again)).toThrow('made with the token "etcd-cluster"');
   });
 
-  it('was its address in an earlier version, whose directories are taken over', async () => {
-    // As the earlier version made it: identity from name, address and token, and nothing about the others.
+  it('accepts directories of an earlier version, whose IDs included the address', async () => {
+    // As the earlier version made it: identity from name, address and token, and no cluster state.
     const identity = { clusterId: 0x8ee352d4ef8ad, memberId: 0x828be2f79e043 };
     const disk = new SimulatedDisk({ random: () => 0 });
     await (await Wal.open(disk, identity, await recover(disk))).close();

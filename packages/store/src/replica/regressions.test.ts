@@ -11,7 +11,7 @@ import { replicaDefaults } from './options.ts';
 import { noPeers, type PeerEvents, type Peers } from './peers.ts';
 import type { Replica } from './replica.ts';
 
-/** What has gone wrong in etcd, by the numbers of its issues, must not go wrong here. */
+/** Regression tests for bugs that etcd has had, named by etcd's issue number. */
 
 const memberId = 1 as NodeId;
 
@@ -26,8 +26,8 @@ function start(disk: SimulatedDisk, clock: VirtualClock, peers: Peers = noPeers,
 const propose = (replica: Replica, command: Command) =>
   new Promise((resolve) => replica.propose(command, undefined, resolve));
 
-/** The other members say yes to everything, for as long as they are heard. */
-class YesMen implements Peers {
+/** Peers that grant every vote and acknowledge every entry while connected. */
+class AgreeingPeers implements Peers {
   readonly sent: Message[] = [];
   events: PeerEvents | undefined;
   silent = false;
@@ -64,9 +64,9 @@ class YesMen implements Peers {
   }
 }
 
-it('15247: whoever led before ends no leases that are renewed at the new leader', async () => {
+it('15247: a former leader revokes no leases that are renewed at the new leader', async () => {
   const clock = new VirtualClock();
-  const peers = new YesMen();
+  const peers = new AgreeingPeers();
   const voters = [1, 2, 3] as NodeId[];
   const replica = await start(new SimulatedDisk({ random: () => 0 }), clock, peers, voters);
   await clock.advance(5000);
@@ -92,7 +92,7 @@ it('13766: no crash makes an entry be applied twice, or not at all', async () =>
     let operations = 0;
     const disk = new SimulatedDisk({
       random: () => 0.5,
-      // Everything that reaches the disk is a moment to die at, snapshots and what follows them too.
+      // Every disk operation is a crash point, including those of snapshots.
       delay: async () => void operations++,
     });
     const replica = await start(disk, clock);

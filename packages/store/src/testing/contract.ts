@@ -184,7 +184,7 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
       expect((await store.leaseTimeToLive(id)).ttlSeconds).toBe(-1);
     });
 
-    it('gives up when told to', async () => {
+    it('stops on abort and on close', async () => {
       const store = await make();
       const signal = AbortSignal.abort(new Error('enough'));
       await expect(store.range(all, { signal })).rejects.toThrow('enough');

@@ -31,7 +31,7 @@ async function flip(disk: SimulatedDisk, name: string, text: string): Promise<vo
   disk.corrupt(name, (await disk.read(name)).indexOf(text));
 }
 
-/** What a refusal says first, and that it says what to do. */
+/** The first part of the error; also checks that it includes the remedy. */
 async function refusalOf(work: Promise<unknown>): Promise<string> {
   const error: unknown = await work.then(
     () => new Error('nothing was found to be wrong'),
@@ -83,7 +83,7 @@ describe('a log of which a part is missing', () => {
     await file.write(Buffer.alloc(100), start + kept);
     const recovered = await recover(disk, identity);
     expect(recovered.entries.map(({ data }) => String(data))).toEqual(['first', 'second']);
-    // One byte of a length that begins with zeros is nothing at all.
+    // The leading zero bytes of a length look like unwritten space.
     if (kept > 3) expect(recovered.torn).toMatchObject({ file: `simulated/${segmentName(1)}`, offset: start });
     expect((await recover(disk, identity)).torn).toBeUndefined();
   });

@@ -22,7 +22,7 @@ test('a living holder keeps others out, and may let go', async () => {
 });
 
 test('a holder that has ended is replaced, also while its parent has not taken notice', async () => {
-  // The shell becomes a program that never asks for its child's end, which so stays as a zombie.
+  // The shell execs a program that never reaps its child, which stays a zombie.
   const parent = spawn('sh', ['-c', 'sleep 0.3 & echo $!; exec sleep 60']);
   const child = Number(
     await new Promise<string>((resolve) => parent.stdout.once('data', (text) => resolve(String(text)))),

@@ -53,7 +53,7 @@ test('corruption changes what was written last, and nothing after its end', asyn
   await file.close();
 });
 
-test('a full disk has no room for new files; what has room keeps it', async () => {
+test('a full disk rejects new files but not writes to existing ones', async () => {
   const file = await disk.open('log');
   begin('full');
   await expect(disk.open('next')).rejects.toMatchObject({ code: 'ENOSPC' });

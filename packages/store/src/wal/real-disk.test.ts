@@ -22,7 +22,7 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-/** Every byte tells its place in the whole. */
+/** Each byte is derived from its offset. */
 const pattern = (from: number, length: number): Buffer =>
   Buffer.from(Array.from({ length }, (_, i) => (from + i) % 251));
 

@@ -87,7 +87,7 @@ class RawClient {
   }
 
   /** The code the connection was ended with. */
-  async farewell(...frames: readonly Buffer[]): Promise<number | undefined> {
+  async goAwayCode(...frames: readonly Buffer[]): Promise<number | undefined> {
     const got = await this.send(...frames);
     return got.find(({ type }) => type === frameTypes.goAway)?.payload.readUInt32BE(4);
   }
@@ -130,7 +130,7 @@ describe('a connection', () => {
     ['half a setting', [frame(frameTypes.settings, 0, 0, Buffer.from([0, 4, 0]))], errorCodes.frameSize],
     ['half a ping', [frame(frameTypes.ping, 0, 0, u32(1))], errorCodes.frameSize],
   ])('ends for %s', async (_, frames, code) => {
-    expect(await new RawClient(quiet).farewell(...frames)).toBe(code);
+    expect(await new RawClient(quiet).goAwayCode(...frames)).toBe(code);
   });
 
   it('ends for what is no HTTP/2', async () => {
@@ -164,11 +164,11 @@ describe('a connection', () => {
         request(from + 2 * i, frameFlags.endHeaders),
         frame(frameTypes.reset, 0, from + 2 * i, u32(8)),
       ]).flat();
-    expect(await client.farewell(Buffer.concat(storm(1, 900)))).toBeUndefined();
-    // Time forgives: a hundred a second are nobody's harm.
+    expect(await client.goAwayCode(Buffer.concat(storm(1, 900)))).toBeUndefined();
+    // The allowance refills at 100 resets a second.
     client.nowMs += 5000;
-    expect(await client.farewell(Buffer.concat(storm(5001, 500)))).toBeUndefined();
-    expect(await client.farewell(Buffer.concat(storm(9001, 500)))).toBe(errorCodes.enhanceYourCalm);
+    expect(await client.goAwayCode(Buffer.concat(storm(5001, 500)))).toBeUndefined();
+    expect(await client.goAwayCode(Buffer.concat(storm(9001, 500)))).toBe(errorCodes.enhanceYourCalm);
   });
 
   it('never crashes, whatever comes', async () => {
@@ -210,7 +210,7 @@ describe('a stream', () => {
     expect(client.streams[0]?.closed).toBe(true);
   });
 
-  it('is told when what had to wait is gone', async () => {
+  it('emits drained once buffered data is sent', async () => {
     let drained = 0;
     const client = new RawClient((stream) => {
       quiet(stream);
@@ -233,8 +233,8 @@ describe('a stream', () => {
     });
     const got = await client.send(request(1, frameFlags.endHeaders));
     expect(got.at(-1)).toMatchObject({ type: frameTypes.reset, stream: 1, payload: u32(errorCodes.none) });
-    // What was on its way is of no harm.
-    expect(await client.farewell(frame(frameTypes.data, 1, 1, Buffer.alloc(10)))).toBeUndefined();
+    // Data that was already in flight is ignored.
+    expect(await client.goAwayCode(frame(frameTypes.data, 1, 1, Buffer.alloc(10)))).toBeUndefined();
   });
 
   it('is refused beyond the number that may be open', async () => {

@@ -39,7 +39,7 @@ describe.each([
 });
 
 describe('HeaderReader', () => {
-  it('forgets the oldest when its table is full, and all when told to', () => {
+  it('evicts the oldest entry from a full table, and all on a size update to 0', () => {
     const reader = new HeaderReader();
     // Size 96: three fields of one letter each take 34.
     expect(read(reader, '3f41')).toEqual([]);

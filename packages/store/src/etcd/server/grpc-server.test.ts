@@ -93,7 +93,7 @@ function call(path: string, body: Uint8Array, headers: OutgoingHttpHeaders = {})
 
 const get = (key: string) => framed(encode(rangeRequest, { key }));
 
-describe('the gRPC door', () => {
+describe('the gRPC server', () => {
   it('puts and gets', async () => {
     const put = await call('KV/Put', framed(encode(putRequest, { key: 'a', value: 'b' })));
     expect(put).toMatchObject({ http: 200, code: 0 });
@@ -167,7 +167,7 @@ describe('the gRPC door', () => {
     expect(await call('KV/Put', put(REQUEST_FRAME_BYTES_MAX))).toMatchObject({ code: 8, text: /larger than max/ });
   });
 
-  it('shows pages to who asks with GET', async () => {
+  it('serves the HTTP endpoints on GET', async () => {
     const stream = session.request({ ':path': '/health' });
     const chunks: Buffer[] = [];
     for await (const chunk of stream) chunks.push(chunk as Buffer);
@@ -191,7 +191,7 @@ describe('the gRPC door', () => {
     expect(performance.now() - startedMs).toBeGreaterThan(45);
   });
 
-  it('says a version that clients know what to do with, and whose it is', async () => {
+  it('reports an etcd version followed by its own', async () => {
     const { messages } = await call('Maintenance/Status', framed(Buffer.alloc(0)));
     expect(grpcStatusResponse.read(new ByteReader(messages[0] ?? Buffer.alloc(0))).version).toMatch(
       /^3\.5\.\d+\+wherry\./,
@@ -259,7 +259,7 @@ describe('a watch call', () => {
     expect(got.at(-1)?.revision).toBe(member.replica?.mvcc.revision);
   });
 
-  it('says why it will not watch', async () => {
+  it('gives the reason for a rejected watch', async () => {
     const id = [0x38, 7];
     const emptyRange = [...key('b'), 0x12, 1, 0x61];
     const got = await watch([create([...key('a'), ...id]), create([...key('b'), ...id]), create(emptyRange)]);

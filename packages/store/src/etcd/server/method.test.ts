@@ -5,7 +5,7 @@ import { type Empty, empty, nothing } from '../protocol/codecs.ts';
 import type { GrpcCall } from './call.ts';
 import { type MethodContext, unary } from './method.ts';
 
-/** What a call comes to when its member answers with these, one after the other. */
+/** The outcome of a call whose attempts get these results in order. */
 function outcomeOf(...answers: readonly (Refusal | Empty)[]): string {
   let outcome = 'none';
   const call = {

@@ -3,7 +3,7 @@ import { parseTimeout, toGrpcStatus } from './status.ts';
 import { fragments } from './watch-service.ts';
 
 describe('a status', () => {
-  it("says etcd's words and nothing more, for clients know errors by them", () => {
+  it("has exactly etcd's message, by which clients identify errors", () => {
     expect(toGrpcStatus({ refused: 'compacted', compactRevision: 5 })).toEqual({
       code: 11,
       message: 'etcdserver: mvcc: required revision has been compacted',
