@@ -59,7 +59,7 @@ async function handle(options: FaultServerOptions, request: IncomingMessage): Pr
       if (!options.kinds.has(fault.kind)) {
         throw new Error(`${options.daemon} has no ${fault.kind} to break: it has ${[...options.kinds].join(', ')}`);
       }
-      const faultId = registry.add(fault, String(owner ?? 'somebody'), parseForMs(forMs));
+      const faultId = registry.add(fault, String(owner ?? 'unknown'), parseForMs(forMs));
       logger.warn({ event: { kind: 'fault', id: faultId, fault } }, 'fault begins');
       return { status: 201, body: { id: faultId } };
     }

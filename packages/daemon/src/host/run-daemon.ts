@@ -84,7 +84,7 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
     ending = true;
     logger.info({ reason, code }, 'stopping');
     setTimeout(
-      () => crash(new Error(`still running ${SHUTDOWN_MS_MAX} ms after being told to stop`), 'stop failed'),
+      () => crash(new Error(`still running ${SHUTDOWN_MS_MAX} ms after the stop request`), 'stop failed'),
       SHUTDOWN_MS_MAX,
     ).unref();
     const startedMs = systemClock.monotonicMs();

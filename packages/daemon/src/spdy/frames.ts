@@ -71,7 +71,7 @@ export class FrameReader {
 
 function control(bytes: Buffer): Frame {
   const version = bytes.readUInt16BE(0) & 0x7fff;
-  if (version !== VERSION) throw new SpdyError(`SPDY version ${version}; only ${VERSION} is spoken here`);
+  if (version !== VERSION) throw new SpdyError(`SPDY version ${version}; only ${VERSION} is supported`);
   const fin = ((bytes[4] ?? 0) & FLAG_FIN) !== 0;
   const payload = bytes.subarray(HEAD_BYTES);
   const id = (): number => {

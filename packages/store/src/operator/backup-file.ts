@@ -3,7 +3,6 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { ByteReader, MalformedBytes } from '@wherry/formats';
 import { CHECKSUM_BYTES } from '../etcd/bolt/backup.ts';
 import {
-  BUCKETS,
   KEY_BUCKET,
   LEASE_BUCKET,
   META_BUCKET,
@@ -85,8 +84,9 @@ export class BackupFile implements AsyncDisposable {
   /** Loads the state. @param bumpRevisions see `Rebuild.finish` */
   restore(bumpRevisions: number): Promise<Mvcc> {
     return withPathInErrors(this.#path, async () => {
-      const missing = BUCKETS.filter((name) => name === KEY_BUCKET && !this.#bolt.bucketNames.includes(name));
-      if (missing.length > 0) throw new MalformedBytes(`it has no bucket "${missing[0]}": it is not etcd's`);
+      if (!this.#bolt.bucketNames.includes(KEY_BUCKET)) {
+        throw new MalformedBytes(`it has no bucket "${KEY_BUCKET}": it is not etcd's`);
+      }
       const rebuild = new Rebuild();
       for await (const [, value] of this.#bolt.items(LEASE_BUCKET)) {
         const { id, ttlSeconds } = parseLease(value);

@@ -3,27 +3,28 @@ import type { Entry, LogIndex, Message, NodeId, SnapshotMeta, Term } from '../ra
 import { readConfiguration, writeConfiguration } from '../wal/configuration-codec.ts';
 
 /** The wire number of each message kind. These numbers must never change. */
-const kinds: readonly Message['kind'][] = [
-  'preVote',
-  'requestVote',
-  'preVoteReply',
-  'requestVoteReply',
-  'appendEntries',
-  'appendEntriesReply',
-  'appendEntriesReject',
-  'heartbeat',
-  'heartbeatReply',
-  'installSnapshot',
-  'timeoutNow',
-  'propose',
-  'readIndex',
-  'readIndexReply',
-];
+const wireNumbers: Readonly<Record<Message['kind'], number>> = {
+  preVote: 0,
+  requestVote: 1,
+  preVoteReply: 2,
+  requestVoteReply: 3,
+  appendEntries: 4,
+  appendEntriesReply: 5,
+  appendEntriesReject: 6,
+  heartbeat: 7,
+  heartbeatReply: 8,
+  installSnapshot: 9,
+  timeoutNow: 10,
+  propose: 11,
+  readIndex: 12,
+  readIndexReply: 13,
+};
+const kindsByNumber = new Map(Object.entries(wireNumbers).map(([kind, number]) => [number, kind as Message['kind']]));
 const FIELDS_MAX = 1_000_000;
 
 /** Encodes a Raft message. The format is private to this store. */
 export function writeMessage(writer: ByteWriter, message: Message): void {
-  writer.u8(kinds.indexOf(message.kind));
+  writer.u8(wireNumbers[message.kind]);
   writer.varint(message.from);
   writer.varint(message.to);
   writer.varint(message.term);
@@ -74,12 +75,14 @@ export function writeMessage(writer: ByteWriter, message: Message): void {
     case 'readIndexReply':
       writer.varint(message.context);
       writer.varint(message.index);
+      return;
   }
+  message satisfies never;
 }
 
 /** Copies entry data, which outlives the socket's chunk. @throws MalformedBytes */
 export function readMessage(reader: ByteReader): Message {
-  const kind = kinds[reader.u8()];
+  const kind = kindsByNumber.get(reader.u8());
   const head = { from: reader.varint() as NodeId, to: reader.varint() as NodeId, term: reader.varint() as Term };
   const index = () => reader.varint() as LogIndex;
   const term = () => reader.varint() as Term;
@@ -112,7 +115,7 @@ export function readMessage(reader: ByteReader): Message {
       return { ...head, kind, context: reader.varint() };
     case 'readIndexReply':
       return { ...head, kind, context: reader.varint(), index: index() };
-    default:
+    case undefined:
       throw new MalformedBytes('unknown kind of peer message');
   }
 }

@@ -2,7 +2,7 @@ import { connect, createSecureContext, createServer, type SecureContext, type TL
 import type { Clock, FaultInjector, Logger } from '@wherry/daemon';
 import type { Message, MessageOf, NodeId } from '../raft/types.ts';
 import type { ClusterState } from '../replica/cluster-state.ts';
-import { type Address, addressOf, removedText } from '../replica/identity.ts';
+import { type Address, addressOf, isValidUrl, removedText } from '../replica/identity.ts';
 import type { PeerEvents, Peers } from '../replica/peers.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
 import { type Listener, listen, type TlsFiles } from '../transport/listen.ts';
@@ -237,7 +237,7 @@ export class PeerHub implements Peers {
   }
 
   #recordUrls(id: NodeId, urls: readonly string[]): void {
-    const usable = urls.filter(isAddress);
+    const usable = urls.filter(isValidUrl);
     if (usable.length === 0 || this.#advertised.get(id)?.join() === usable.join()) return;
     this.#advertised.set(id, usable);
     this.#relink();
@@ -260,13 +260,4 @@ export class PeerHub implements Peers {
 function duplicateMember(id: NodeId, subject: string): Rejection {
   const reason = `Member ${id.toString(16)} is ${subject} already: two processes cannot be one member, and a copied data directory makes no second one`;
   return { kind: 'duplicate', reason };
-}
-
-function isAddress(url: string): boolean {
-  try {
-    addressOf(url);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -170,7 +170,9 @@ export class Raft {
         return;
       case 'snapshotTaken':
         state.log.compact(input.snapshot, input.keepFrom);
+        return;
     }
+    input satisfies never;
   }
 
   /** Returns the work that has accumulated since the last call. */
@@ -325,7 +327,9 @@ export class Raft {
         return;
       case 'readIndexReply':
         onReadIndexReply(state, message);
+        return;
     }
+    message satisfies never;
   }
 
   /** Drops the refusals of a forwarded proposal: the follower's request times out or fails when the leader changes. */
@@ -336,7 +340,7 @@ export class Raft {
     refused.length = length;
   }
 
-  #onLeaderMessage(message: MessageOf<'appendEntries'> | MessageOf<'heartbeat'> | MessageOf<'installSnapshot'>): void {
+  #onLeaderMessage(message: MessageOf<'appendEntries' | 'heartbeat' | 'installSnapshot'>): void {
     const state = this.#state;
     assert(state.role !== 'leader', `Members ${message.from} and ${state.config.id} both lead term ${state.term}`);
     // Another candidate has won this term (Raft §5.2).
@@ -393,8 +397,6 @@ export class Raft {
   }
 }
 
-function isFromLeader(
-  message: Message,
-): message is MessageOf<'appendEntries'> | MessageOf<'heartbeat'> | MessageOf<'installSnapshot'> {
+function isFromLeader(message: Message): boolean {
   return message.kind === 'appendEntries' || message.kind === 'heartbeat' || message.kind === 'installSnapshot';
 }

@@ -131,7 +131,7 @@ export function readMember(reader: ByteReader): Member {
 }
 
 export function writeText(writer: ByteWriter, text: string): void {
-  writer.sizedBytes(Buffer.from(text));
+  writer.string(text);
 }
 
 /** @throws MalformedBytes */

@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
-import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
+import type { Refusal } from '../mvcc/refusal.ts';
 import { deleteRange, grantLease, put, revokeLease, txn } from '../mvcc/txn.ts';
 import { encode } from '../schema/codec.ts';
 import { compactRequest, deleteRangeRequest, putRequest, txnRequest } from '../schema/kv-codecs.ts';
@@ -133,7 +133,7 @@ export function applyCommand(state: State, command: Command): CommandResponse | 
     }
     case 'leaseRevoke': {
       const revision = revokeLease(mvcc, toLeaseId(command.request.id));
-      return isRefusalOf(revision) ? revision : { revision };
+      return typeof revision === 'number' ? { revision } : revision;
     }
     case 'memberAttributes': {
       if (state.cluster.member(command.request.id) === undefined) return { refused: 'memberNotFound' };
@@ -176,8 +176,4 @@ function toBytes(write: (writer: ByteWriter) => void): Buffer {
   const writer = new ByteWriter();
   write(writer);
   return writer.finish();
-}
-
-function isRefusalOf(outcome: number | Refusal): outcome is Refusal {
-  return typeof outcome === 'object' && isRefusal(outcome);
 }

@@ -116,3 +116,13 @@ export function addressOf(url: string): Address {
   if (port === '') throw new Error(`Cannot use ${url}: it has no port`);
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) };
 }
+
+/** Whether `addressOf` accepts the URL. */
+export function isValidUrl(url: string): boolean {
+  try {
+    addressOf(url);
+    return true;
+  } catch {
+    return false;
+  }
+}

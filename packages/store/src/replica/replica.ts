@@ -86,7 +86,7 @@ export class Replica {
     const replica = new Replica(options, parts, recovered);
     parts.peers.setMembers(recovered.cluster);
     parts.peers.start({
-      message: (message) => replica.#guard(() => replica.#receive(message)),
+      message: (message) => replica.#guard(() => replica.#step({ kind: 'message', message })),
       connection: (peer, up) => replica.#guard(() => replica.#step({ kind: 'connection', peer, up })),
       snapshot: (message, chunks) => replica.#snapshotTransfers.receive(message, chunks),
       isEmpty: () => replica.#raft.lastIndex === 0,
@@ -300,10 +300,6 @@ export class Replica {
   #step(input: Parameters<Raft['step']>[0]): void {
     this.#raft.step(input);
     this.#pump();
-  }
-
-  #receive(message: Message): void {
-    this.#step({ kind: 'message', message });
   }
 
   /** Processes the core's outputs. Work beyond the per-iteration limits continues in the next event loop iteration. */

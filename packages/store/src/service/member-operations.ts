@@ -4,7 +4,7 @@ import { votersOf } from '../raft/quorum.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import type { Member } from '../replica/cluster-state.ts';
 import type { CommandResponse } from '../replica/command.ts';
-import { addressOf } from '../replica/identity.ts';
+import { isValidUrl } from '../replica/identity.ts';
 import type { Reconfiguration } from '../replica/reconfiguration.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { StatusResponse } from '../schema/messages.ts';
@@ -229,10 +229,5 @@ function singleChange(kind: 'addVoter' | 'addLearner' | 'remove', id: NodeId): R
 }
 
 function areValidPeerUrls(urls: readonly string[]): boolean {
-  try {
-    for (const url of urls) addressOf(url);
-    return urls.length > 0;
-  } catch {
-    return false;
-  }
+  return urls.length > 0 && urls.every(isValidUrl);
 }

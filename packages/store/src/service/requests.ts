@@ -182,7 +182,11 @@ function checkCommand(command: Command): Refusal | undefined {
       return checkKey(command.request);
     case 'txn':
       return checkTxnShape(command.request);
-    default:
+    case 'compact':
+    case 'leaseGrant':
+    case 'leaseRevoke':
+    case 'memberAttributes':
+    case 'alarm':
       return undefined;
   }
 }
