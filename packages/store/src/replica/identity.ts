@@ -112,7 +112,7 @@ export interface Address {
 /** Host and port of a listen or peer URL; https only. @throws Error */
 export function addressOf(url: string): Address {
   const { protocol, hostname, port } = new URL(url);
-  if (protocol !== 'https:') throw new Error(`Cannot use ${url}: the store speaks https only`);
+  if (protocol !== 'https:') throw new Error(`Cannot use ${url}: the store supports only https`);
   if (port === '') throw new Error(`Cannot use ${url}: it has no port`);
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) };
 }

@@ -116,7 +116,7 @@ export class Snapshots {
       if (!isDiskFull(error)) throw error;
       await writer.abandon();
       this.#diskFullRetry = this.#planRetry(state, startedMs);
-      this.#logger.warn({ err: error, index: meta.index, sizeBytes }, 'no room for a snapshot');
+      this.#logger.warn({ err: error, index: meta.index, sizeBytes }, 'no disk space for a snapshot');
       return false;
     } finally {
       this.#taking = false;
