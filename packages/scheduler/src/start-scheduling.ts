@@ -82,7 +82,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   const cluster = new Cluster({
     queue,
     listers: {
-      namespaceLabels: (namespace) => namespaces.get(namespace)?.metadata?.labels,
+      namespaceLabels: (namespace) => namespaces.get(namespace)?.metadata.labels,
       workloadSelector: (pod) => workloadSelector(pod, workloads),
       storage,
     },

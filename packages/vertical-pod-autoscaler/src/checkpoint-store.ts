@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { isNotFound } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
@@ -14,16 +15,16 @@ export class CheckpointStore {
     this.#clock = clock;
   }
 
-  async list(signal: AbortSignal): Promise<readonly Checkpoint[]> {
+  async list(signal: AbortSignal): Promise<readonly Stored<Checkpoint>[]> {
     return (await this.#client.list(checkpoints, { signal })).items;
   }
 
   async save(
-    { metadata }: VerticalPodAutoscaler,
+    { metadata }: Stored<VerticalPodAutoscaler>,
     containers: ReadonlyMap<string, ContainerHistory>,
     signal: AbortSignal,
   ): Promise<void> {
-    const { name: vpaObjectName = '', namespace = '' } = metadata ?? {};
+    const { name: vpaObjectName, namespace = '' } = metadata;
     for (const [containerName, history] of containers) {
       if (history.samples === 0) continue;
       const name = `${vpaObjectName}-${containerName}`;
@@ -41,13 +42,13 @@ export class CheckpointStore {
 
   /** Deletes the checkpoints of deleted autoscalers and of expired containers. */
   async collect(
-    autoscalers: Informer<VerticalPodAutoscaler>,
+    autoscalers: Informer<Stored<VerticalPodAutoscaler>>,
     containersOf: (key: string) => ReadonlyMap<string, ContainerHistory> | undefined,
     signal: AbortSignal,
   ): Promise<void> {
     for (const checkpoint of await this.list(signal)) {
       const { metadata, spec } = checkpoint;
-      const { name = '', namespace = '' } = metadata ?? {};
+      const { name, namespace = '' } = metadata;
       const key = `${namespace}/${spec?.vpaObjectName}`;
       const isKept = autoscalers.get(key) !== undefined && (containersOf(key)?.has(spec?.containerName ?? '') ?? true);
       if (!isKept) await this.#delete(name, namespace, signal);

@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { type Pod, quantityValue } from '@wherry/api';
 import type { Change, Informer } from '@wherry/client';
 
@@ -16,7 +17,7 @@ const waitingMax = 5000;
 export class OomWatch {
   #seen: Oom[] = [];
 
-  constructor(pods: Informer<Pod>) {
+  constructor(pods: Informer<Stored<Pod>>) {
     pods.onChange((change) => {
       this.#seen.push(...newOoms(change));
       if (this.#seen.length > waitingMax) this.#seen = this.#seen.slice(-waitingMax);
@@ -30,14 +31,14 @@ export class OomWatch {
   }
 }
 
-function newOoms({ object, previous }: Change<Pod>): readonly Oom[] {
+function newOoms({ object, previous }: Change<Stored<Pod>>): readonly Oom[] {
   const before = new Map(previous?.status?.containerStatuses?.map(({ name, restartCount }) => [name, restartCount]));
   return (object.status?.containerStatuses ?? []).flatMap(({ name, restartCount, lastState }) => {
     const { reason, finishedAt = '' } = lastState?.terminated ?? {};
     if (reason !== 'OOMKilled' || restartCount <= (before.get(name) ?? restartCount)) return [];
     const memory =
       previous?.spec?.containers.find((container) => container.name === name)?.resources?.requests?.['memory'] ?? '0';
-    const podUid = object.metadata?.uid ?? '';
+    const podUid = object.metadata.uid;
     return [{ podUid, container: name, atMs: Date.parse(finishedAt), requestedBytes: quantityValue(memory) }];
   });
 }

@@ -5,14 +5,14 @@ export const BY_NAMESPACE = 'namespace';
 
 /** Keeps only the pod fields needed for ownership, requests and health. */
 export const podCache: InformerOptions<Pod> = {
-  indexers: { [BY_NAMESPACE]: ({ metadata }) => [metadata?.namespace ?? ''] },
-  project: ({ metadata = {}, spec, status }) => {
-    const { name = '', namespace = '', uid = '', resourceVersion = '', annotations, ownerReferences } = metadata;
-    const { deletionTimestamp } = metadata;
+  indexers: { [BY_NAMESPACE]: ({ metadata }) => [metadata.namespace ?? ''] },
+  project: ({ metadata, spec, status }) => {
+    const { name, namespace = '', uid, resourceVersion, creationTimestamp } = metadata;
+    const { annotations, ownerReferences, deletionTimestamp } = metadata;
     const { phase, conditions, containerStatuses, startTime } = status ?? {};
     return {
       metadata: {
-        ...{ name, namespace, uid, resourceVersion },
+        ...{ name, namespace, uid, resourceVersion, creationTimestamp },
         ...(annotations && { annotations }),
         ...(ownerReferences && { ownerReferences }),
         ...(deletionTimestamp && { deletionTimestamp }),

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Stored } from '@wherry/api';
 import { isPodActive, objectKey, type Pod } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
@@ -17,8 +18,8 @@ import { readUsage } from './usage.ts';
 
 export interface RecommenderOptions {
   readonly client: ApiClient;
-  readonly autoscalers: Informer<VerticalPodAutoscaler>;
-  readonly pods: Informer<Pod>;
+  readonly autoscalers: Informer<Stored<VerticalPodAutoscaler>>;
+  readonly pods: Informer<Stored<Pod>>;
   /** --recommender-name, which autoscalers select in spec.recommenders. */
   readonly name: string;
   readonly intervalMs: number;
@@ -74,7 +75,7 @@ export class Recommender {
 
   async #restore(signal: AbortSignal): Promise<void> {
     for (const { metadata, spec, status } of await this.#checkpoints.list(signal)) {
-      const key = `${metadata?.namespace}/${spec?.vpaObjectName}`;
+      const key = `${metadata.namespace}/${spec?.vpaObjectName}`;
       if (this.#options.autoscalers.get(key) === undefined) continue;
       this.#stateFor(key).containers.set(
         spec?.containerName ?? '',
@@ -101,7 +102,7 @@ export class Recommender {
     for (const key of this.#states.keys()) if (!keys.has(key)) this.#states.delete(key);
     const ooms = this.#ooms.take();
     const owners = new Owners(client, signal);
-    for (const [namespace, inNamespace] of Map.groupBy(served, ({ metadata }) => metadata?.namespace ?? '')) {
+    for (const [namespace, inNamespace] of Map.groupBy(served, ({ metadata }) => metadata.namespace ?? '')) {
       const pods = await this.#podsByTarget(namespace, owners);
       const usage = await this.#usageIn(namespace, signal);
       for (const autoscaler of inNamespace) {
@@ -116,8 +117,8 @@ export class Recommender {
     }
   }
 
-  async #podsByTarget(namespace: string, owners: Owners): Promise<ReadonlyMap<string, readonly Pod[]>> {
-    const found = new Map<string, Pod[]>();
+  async #podsByTarget(namespace: string, owners: Owners): Promise<ReadonlyMap<string, readonly Stored<Pod>[]>> {
+    const found = new Map<string, Stored<Pod>[]>();
     for (const pod of this.#options.pods.byIndex(BY_NAMESPACE, namespace).filter(isPodActive)) {
       const target = await owners.targetOf(pod, namespace);
       if (target !== undefined) found.set(target, [...(found.get(target) ?? []), pod]);
@@ -137,15 +138,15 @@ export class Recommender {
   }
 
   async #updateRecommendation(
-    autoscaler: VerticalPodAutoscaler,
+    autoscaler: Stored<VerticalPodAutoscaler>,
     owners: Owners,
-    podsByTarget: ReadonlyMap<string, readonly Pod[]>,
+    podsByTarget: ReadonlyMap<string, readonly Stored<Pod>[]>,
     usage: ReadonlyMap<string, Usage>,
     ooms: readonly Oom[],
     signal: AbortSignal,
   ): Promise<void> {
     const { client, clock, estimate, history } = this.#options;
-    const { name = '', namespace = '' } = autoscaler.metadata ?? {};
+    const { name, namespace = '' } = autoscaler.metadata;
     const target = autoscaler.spec?.targetRef;
     const unsupported = target === undefined ? 'targetRef not defined' : await owners.validateTarget(namespace, target);
     const pods = (target && unsupported === undefined && podsByTarget.get(targetKey(target))) || [];
@@ -167,7 +168,7 @@ export class Recommender {
 
   #addSamples(
     state: AutoscalerState,
-    pods: readonly Pod[],
+    pods: readonly Stored<Pod>[],
     usage: ReadonlyMap<string, Usage>,
     ooms: readonly Oom[],
   ): void {
@@ -177,10 +178,10 @@ export class Recommender {
       for (const { name } of spec?.containers ?? []) {
         const history = state.containers.get(name) ?? new ContainerHistory(settings);
         state.containers.set(name, history);
-        const key = `${metadata?.uid}/${name}`;
+        const key = `${metadata.uid}/${name}`;
         const container = state.running.get(key) ?? new RunningContainer(settings);
         running.set(key, container);
-        const used = usage.get(`${metadata?.name}/${name}`);
+        const used = usage.get(`${metadata.name}/${name}`);
         if (used !== undefined) container.add(history, used);
       }
     }

@@ -1,4 +1,5 @@
 // Upstream: vertical-pod-autoscaler/pkg/updater/logic/updater.go.
+import type { Stored } from '@wherry/api';
 import { type ApiObject, isPodActive, type LimitRange, objectKey, type Pod, resources } from '@wherry/api';
 import { type ApiClient, type EventRecorder, type Informer, logPlan } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
@@ -14,8 +15,8 @@ import { planUpdates, type Update, type UpdateSettings } from './update/plan.ts'
 
 export interface UpdaterOptions {
   readonly client: ApiClient;
-  readonly autoscalers: Informer<VerticalPodAutoscaler>;
-  readonly pods: Informer<Pod>;
+  readonly autoscalers: Informer<Stored<VerticalPodAutoscaler>>;
+  readonly pods: Informer<Stored<Pod>>;
   readonly ranges: Informer<LimitRange>;
   readonly events: EventRecorder;
   readonly intervalMs: number;
@@ -50,8 +51,8 @@ export class Updater {
     const { client, autoscalers, pods, ranges, settings, clock } = this.#options;
     const active = autoscalers.list().filter((autoscaler) => !['Off', 'Initial'].includes(updateModeOf(autoscaler)));
     const owners = new Owners(client, signal);
-    for (const [namespace, inNamespace] of Map.groupBy(active, ({ metadata }) => metadata?.namespace ?? '')) {
-      const controlled = new Map<VerticalPodAutoscaler, Pod[]>();
+    for (const [namespace, inNamespace] of Map.groupBy(active, ({ metadata }) => metadata.namespace ?? '')) {
+      const controlled = new Map<Stored<VerticalPodAutoscaler>, Stored<Pod>[]>();
       const live = pods.byIndex(BY_NAMESPACE, namespace).filter((pod) => isPodActive(pod) && pod.spec?.nodeName !== '');
       for (const pod of live) {
         const target = await owners.targetOf(pod, namespace);
@@ -76,7 +77,12 @@ export class Updater {
     }
   }
 
-  async #apply(autoscaler: VerticalPodAutoscaler, update: Update, ranges: Ranges, signal: AbortSignal): Promise<void> {
+  async #apply(
+    autoscaler: Stored<VerticalPodAutoscaler>,
+    update: Update,
+    ranges: Ranges,
+    signal: AbortSignal,
+  ): Promise<void> {
     const { rateLimiter, logger } = this.#options;
     await rateLimiter.next(signal);
     const pod = objectKey(update.pod);
@@ -92,15 +98,15 @@ export class Updater {
 
   /** @returns false if the API server rejects the resize, for example because the QoS class would change */
   async #resize(
-    autoscaler: VerticalPodAutoscaler,
+    autoscaler: Stored<VerticalPodAutoscaler>,
     update: Update,
     ranges: Ranges,
     signal: AbortSignal,
   ): Promise<boolean> {
     const { client, events, logger } = this.#options;
-    const { name = '', namespace = '' } = update.pod.metadata ?? {};
+    const { name, namespace = '' } = update.pod.metadata;
     const { patches } = resourcePatches(update.pod, autoscaler, ranges);
-    let resized: Pod;
+    let resized: Stored<Pod>;
     try {
       const options = { namespace, subresource: 'resize', type: 'json', signal } as const;
       resized = await client.patch(resources.pods, name, patches, options);
@@ -109,7 +115,7 @@ export class Updater {
       logger.info({ err: error, pod: `${namespace}/${name}` }, 'cannot resize a pod: it is evicted instead');
       return false;
     }
-    this.#log(autoscaler, update, 'resize', resized.metadata?.resourceVersion);
+    this.#log(autoscaler, update, 'resize', resized.metadata.resourceVersion);
     events.event(
       { apiVersion: 'v1', kind: 'Pod', metadata: update.pod.metadata ?? {} },
       'Normal',
@@ -121,9 +127,9 @@ export class Updater {
     return true;
   }
 
-  async #evict(autoscaler: VerticalPodAutoscaler, update: Update, signal: AbortSignal): Promise<void> {
+  async #evict(autoscaler: Stored<VerticalPodAutoscaler>, update: Update, signal: AbortSignal): Promise<void> {
     const { client, events } = this.#options;
-    const { name = '', namespace = '' } = update.pod.metadata ?? {};
+    const { name, namespace = '' } = update.pod.metadata;
     const eviction: ApiObject = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } };
     await client.create<ApiObject>(resources.pods, eviction, { namespace, name, subresource: 'eviction', signal });
     this.#log(autoscaler, update, 'evict');
@@ -141,13 +147,13 @@ export class Updater {
     );
   }
 
-  #log(autoscaler: VerticalPodAutoscaler, { pod, why }: Update, verb: string, resourceVersion?: string): void {
+  #log(autoscaler: Stored<VerticalPodAutoscaler>, { pod, why }: Update, verb: string, resourceVersion?: string): void {
     logPlan(this.#options.logger, {
       controller: 'vertical-pod-autoscaler',
       key: objectKey(autoscaler),
       inputs: [autoscaler, pod].map((input) => ({
         key: objectKey(input),
-        resourceVersion: input.metadata?.resourceVersion,
+        resourceVersion: input.metadata.resourceVersion,
       })),
       why,
       actions: [{ verb, key: `pods/${objectKey(pod)}`, resourceVersion }],

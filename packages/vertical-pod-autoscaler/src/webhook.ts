@@ -1,6 +1,7 @@
 // The mutating admission webhook for pods and VerticalPodAutoscalers.
+
 import type { IncomingMessage, RequestListener } from 'node:http';
-import type { ApiObject, LimitRange, Pod } from '@wherry/api';
+import type { ApiObject, LimitRange, Pod, Stored } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
 import { admissionPatches, type JsonPatch } from './admission/pod-patches.ts';
@@ -13,7 +14,7 @@ import { controllingAutoscaler } from './recommendation/target.ts';
 
 export interface WebhookOptions {
   readonly client: ApiClient;
-  readonly autoscalers: Informer<VerticalPodAutoscaler>;
+  readonly autoscalers: Informer<Stored<VerticalPodAutoscaler>>;
   readonly ranges: Informer<LimitRange>;
   readonly logger: Logger;
   /** Aborts the API requests that a review makes. */

@@ -51,13 +51,13 @@ const attributesClass = (spec: { readonly volumeAttributesClassName?: string } |
 /**
  * The volume that is pre-bound to the claim, or else the best fit: the fewest access modes, then the smallest capacity.
  */
-export function findVolume(
+export function findVolume<V extends PersistentVolume>(
   claim: PersistentVolumeClaim,
-  volumes: Iterable<PersistentVolume>,
+  volumes: Iterable<V>,
   { node, taken, late }: VolumeSearch,
-): PersistentVolume | undefined {
+): V | undefined {
   const filter = claim.spec?.selector === undefined ? undefined : compileLabelSelector(claim.spec.selector);
-  let best: PersistentVolume | undefined;
+  let best: V | undefined;
   for (const volume of volumes) {
     if (taken?.has(volume.metadata?.name ?? '') === true) continue;
     const isPreBound = isVolumeOfClaim(volume, claim);

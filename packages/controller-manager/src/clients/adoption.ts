@@ -15,7 +15,7 @@ export async function confirmCanAdopt<T extends ApiObject>(
   signal: AbortSignal,
 ): Promise<void> {
   const { metadata } = await client.get(resource, name, { namespace, signal });
-  if (metadata?.uid !== uid || metadata.deletionTimestamp !== undefined) {
+  if (metadata.uid !== uid || metadata.deletionTimestamp !== undefined) {
     throw new Error(`Cannot adopt for ${kind} ${namespace}/${name}: it is being deleted or was replaced`);
   }
 }

@@ -1,6 +1,6 @@
 // Upstream: pkg/controller/disruption/disruption.go, finders.
+import type { Stored } from '@wherry/api';
 import {
-  type ApiObject,
   controllerOf,
   isNotFound,
   type OwnerReference,
@@ -22,7 +22,7 @@ export interface OwnerScale {
 /** The desired replicas of a controller cannot be determined. */
 export class UnknownScale extends Error {}
 
-type Scaled = ApiObject & { readonly spec?: { readonly replicas?: number } };
+type Scaled = Stored & { readonly spec?: { readonly replicas?: number } };
 
 /** Looks up the scale of pods' controllers: built-in kinds in the caches, others through the scale subresource. */
 export class OwnerScales {
@@ -35,13 +35,13 @@ export class OwnerScales {
   }
 
   /** @throws UnknownScale if a controller is gone or has no scale subresource */
-  async of(pods: readonly Pod[], signal: AbortSignal): Promise<(pod: Pod) => OwnerScale | undefined> {
+  async of(pods: readonly Stored<Pod>[], signal: AbortSignal): Promise<(pod: Stored<Pod>) => OwnerScale | undefined> {
     const scales = new Map<string, OwnerScale>();
     for (const { metadata } of pods) {
       const owner = controllerOf(metadata);
       if (owner === undefined || scales.has(owner.uid)) continue;
-      const scale = await this.#scaleOf(metadata?.namespace ?? '', owner, signal);
-      if (scale === undefined) throw new UnknownScale(`found no controllers for pod "${metadata?.name}"`);
+      const scale = await this.#scaleOf(metadata.namespace ?? '', owner, signal);
+      if (scale === undefined) throw new UnknownScale(`found no controllers for pod "${metadata.name}"`);
       scales.set(owner.uid, scale);
     }
     return (pod) => scales.get(controllerOf(pod.metadata)?.uid ?? '');
@@ -59,7 +59,7 @@ export class OwnerScales {
           parent?.kind === 'Deployment'
             ? caches.of(resources.deployments).get(`${namespace}/${parent.name}`)
             : undefined;
-        return set?.metadata?.uid === owner.uid ? scaleOf(deployment ?? set) : undefined;
+        return set?.metadata.uid === owner.uid ? scaleOf(deployment ?? set) : undefined;
       }
       case 'apps/v1 StatefulSet':
         return scaleIfSameUid(caches.of(resources.statefulsets).get(key), owner);
@@ -100,9 +100,9 @@ export class OwnerScales {
 
 /** Undefined if the object is gone or was re-created under the same name. */
 function scaleIfSameUid(object: Scaled | undefined, owner: OwnerReference): OwnerScale | undefined {
-  return object?.metadata?.uid === owner.uid ? scaleOf(object) : undefined;
+  return object?.metadata.uid === owner.uid ? scaleOf(object) : undefined;
 }
 
 function scaleOf({ metadata, spec }: Scaled): OwnerScale {
-  return { owner: metadata?.uid ?? '', replicas: spec?.replicas ?? 1 };
+  return { owner: metadata.uid, replicas: spec?.replicas ?? 1 };
 }

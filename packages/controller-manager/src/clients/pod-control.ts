@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/controller_utils.go, RealPodControl.
 
+import type { Stored } from '@wherry/api';
 import {
   isConflict,
   isInvalid,
@@ -63,7 +64,7 @@ export class PodControl {
 
   async create(sync: SyncContext, pod: Pod): Promise<Pod> {
     const { client, caches } = this.#context;
-    let created: Pod;
+    let created: Stored<Pod>;
     try {
       created = await client.create(resources.pods, pod, { signal: sync.signal });
     } catch (error) {
@@ -78,17 +79,17 @@ export class PodControl {
       }
       throw error;
     }
-    this.#controller.ownWrites.wrote(sync.key, caches.pods, created.metadata?.resourceVersion);
-    sync.done.push({ verb: 'create', key: podKey(created), resourceVersion: created.metadata?.resourceVersion });
-    const message = this.#messages.created(created.metadata?.name ?? '', sync.regarding.name ?? '');
+    this.#controller.ownWrites.wrote(sync.key, caches.pods, created.metadata.resourceVersion);
+    sync.done.push({ verb: 'create', key: podKey(created), resourceVersion: created.metadata.resourceVersion });
+    const message = this.#messages.created(created.metadata.name, sync.regarding.name ?? '');
     this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulCreate', message);
     return created;
   }
 
   /** Succeeds if the pod is already gone. */
-  async delete(sync: SyncContext, pod: Pod): Promise<void> {
+  async delete(sync: SyncContext, pod: Stored<Pod>): Promise<void> {
     const { client, caches } = this.#context;
-    const { name = '', namespace = '', uid = '' } = pod.metadata ?? {};
+    const { name, namespace = '', uid } = pod.metadata;
     try {
       await client.delete(resources.pods, name, { namespace, preconditions: { uid }, signal: sync.signal });
     } catch (error) {
@@ -104,18 +105,23 @@ export class PodControl {
     this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulDelete', message);
   }
 
-  async adopt(sync: SyncContext, owner: Owner, pod: Pod, finalizers: readonly string[] = []): Promise<void> {
-    await this.patch(sync, pod, 'adopt', adoptionPatch(owner, pod.metadata?.uid ?? '', finalizers));
+  async adopt(sync: SyncContext, owner: Owner, pod: Stored<Pod>, finalizers: readonly string[] = []): Promise<void> {
+    await this.patch(sync, pod, 'adopt', adoptionPatch(owner, pod.metadata.uid, finalizers));
   }
 
-  async release(sync: SyncContext, ownerUid: string, pod: Pod, finalizers: readonly string[] = []): Promise<void> {
-    await this.patch(sync, pod, 'release', releasePatch([ownerUid], pod.metadata?.uid ?? '', finalizers));
+  async release(
+    sync: SyncContext,
+    ownerUid: string,
+    pod: Stored<Pod>,
+    finalizers: readonly string[] = [],
+  ): Promise<void> {
+    await this.patch(sync, pod, 'release', releasePatch([ownerUid], pod.metadata.uid, finalizers));
   }
 
   /** Applies a strategic merge patch. Does nothing if the pod is gone or was re-created. */
-  async patch(sync: SyncContext, pod: Pod, verb: string, patch: object, subresource?: string): Promise<void> {
+  async patch(sync: SyncContext, pod: Stored<Pod>, verb: string, patch: object, subresource?: string): Promise<void> {
     const { client, caches } = this.#context;
-    const { name = '', namespace = '' } = pod.metadata ?? {};
+    const { name, namespace = '' } = pod.metadata;
     try {
       const patched = await client.patch(resources.pods, name, patch, {
         namespace,
@@ -123,8 +129,8 @@ export class PodControl {
         signal: sync.signal,
         ...(subresource !== undefined && { subresource }),
       });
-      this.#controller.ownWrites.wrote(sync.key, caches.pods, patched.metadata?.resourceVersion);
-      sync.done.push({ verb, key: podKey(pod), resourceVersion: patched.metadata?.resourceVersion });
+      this.#controller.ownWrites.wrote(sync.key, caches.pods, patched.metadata.resourceVersion);
+      sync.done.push({ verb, key: podKey(pod), resourceVersion: patched.metadata.resourceVersion });
     } catch (error) {
       // A patch with a stale uid is rejected as Invalid or Conflict.
       if (!isNotFound(error) && !isInvalid(error) && !isConflict(error)) throw error;
@@ -132,6 +138,6 @@ export class PodControl {
   }
 }
 
-function podKey(pod: Pod): string {
+function podKey(pod: Stored<Pod>): string {
   return `pods/${objectKey(pod)}`;
 }

@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { type ControllerRevision, controllerOf, isAlreadyExists, isNotFound, objectKey, resources } from '@wherry/api';
 import type { Informer } from '@wherry/client';
 import { adoptionPatch, type Owner } from '../pods/ownership.ts';
@@ -50,16 +51,16 @@ export class RevisionControl {
     }
   }
 
-  async adopt(sync: SyncContext, owner: Owner, revision: ControllerRevision): Promise<void> {
-    const { name = '', namespace = '', uid = '' } = revision.metadata ?? {};
+  async adopt(sync: SyncContext, owner: Owner, revision: Stored<ControllerRevision>): Promise<void> {
+    const { name, namespace = '', uid } = revision.metadata;
     const options = { namespace, type: 'strategic', signal: sync.signal } as const;
     const patch = adoptionPatch(owner, uid);
     this.#wrote(sync, 'adopt', await this.#context.client.patch(resources.controllerrevisions, name, patch, options));
   }
 
-  async prune(sync: SyncContext, revisions: readonly ControllerRevision[]): Promise<void> {
+  async prune(sync: SyncContext, revisions: readonly Stored<ControllerRevision>[]): Promise<void> {
     await forEachConcurrently(revisions, async (revision) => {
-      const { name = '', namespace = '', uid = '' } = revision.metadata ?? {};
+      const { name, namespace = '', uid } = revision.metadata;
       try {
         const options = { namespace, preconditions: { uid }, signal: sync.signal };
         await this.#context.client.delete(resources.controllerrevisions, name, options);
@@ -71,8 +72,8 @@ export class RevisionControl {
     });
   }
 
-  #wrote(sync: SyncContext, verb: string, written: ControllerRevision): void {
-    const { resourceVersion } = written.metadata ?? {};
+  #wrote(sync: SyncContext, verb: string, written: Stored<ControllerRevision>): void {
+    const { resourceVersion } = written.metadata;
     this.#controller.ownWrites.wrote(sync.key, this.#cache, resourceVersion);
     sync.done.push({ verb, key: `controllerrevisions/${objectKey(written)}`, resourceVersion });
   }

@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/controller_utils.go, ActivePodsWithRanks.
+import type { Stored } from '@wherry/api';
 import { type ContainerStatus, isPodReady, type Pod } from '@wherry/api';
 import { readySinceMs, timeMs } from './readiness.ts';
 
@@ -7,7 +8,7 @@ const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 
 /** A pod, with the number of related active pods on its node. */
 export interface RankedPod {
-  readonly pod: Pod;
+  readonly pod: Stored<Pod>;
   readonly rank: number;
 }
 
@@ -17,7 +18,12 @@ const PHASE_ORDER: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, 
  * Chooses the pods to delete on scale-down, in upstream's order. Ages are compared on a logarithmic scale, so that
  * among pods of similar age the choice is spread and not always the newest.
  */
-export function podsToDelete(active: readonly Pod[], related: readonly Pod[], count: number, nowMs: number): Pod[] {
+export function podsToDelete(
+  active: readonly Stored<Pod>[],
+  related: readonly Stored<Pod>[],
+  count: number,
+  nowMs: number,
+): Stored<Pod>[] {
   if (count >= active.length) return [...active];
   const onNode = new Map<string, number>();
   for (const pod of related) {
@@ -49,7 +55,7 @@ export function compareForDeletion(left: RankedPod, right: RankedPod, nowMs: num
   return 0;
 }
 
-function compareReadyTime(left: Pod, right: Pod, nowMs: number): number {
+function compareReadyTime(left: Stored<Pod>, right: Stored<Pod>, nowMs: number): number {
   if (!isPodReady(left) || !isPodReady(right)) return 0;
   return compareAge(readySinceMs(left), readySinceMs(right), left, right, nowMs);
 }
@@ -58,14 +64,14 @@ function compareReadyTime(left: Pod, right: Pod, nowMs: number): number {
 function compareAge(
   left: number | undefined,
   right: number | undefined,
-  leftPod: Pod,
-  rightPod: Pod,
+  leftPod: Stored<Pod>,
+  rightPod: Stored<Pod>,
   nowMs: number,
 ): number {
   if (left === right) return 0;
   const order = agePower(left, nowMs) - agePower(right, nowMs);
   if (order !== 0) return order;
-  return (leftPod.metadata?.uid ?? '') < (rightPod.metadata?.uid ?? '') ? -1 : 1;
+  return leftPod.metadata.uid < rightPod.metadata.uid ? -1 : 1;
 }
 
 function agePower(sinceMs: number | undefined, nowMs: number): number {
@@ -74,23 +80,23 @@ function agePower(sinceMs: number | undefined, nowMs: number): number {
   return Math.floor(Math.log2((nowMs - sinceMs) * 1e6));
 }
 
-function isAssigned(pod: Pod): boolean {
+function isAssigned(pod: Stored<Pod>): boolean {
   return (pod.spec?.nodeName ?? '') !== '';
 }
 
-function phaseOrder(pod: Pod): number {
+function phaseOrder(pod: Stored<Pod>): number {
   return PHASE_ORDER[pod.status?.phase ?? 'Pending'] ?? 0;
 }
 
 /** An invalid cost counts as 0. */
-function deletionCost(pod: Pod): number {
-  const text = pod.metadata?.annotations?.[DELETION_COST];
+function deletionCost(pod: Stored<Pod>): number {
+  const text = pod.metadata.annotations?.[DELETION_COST];
   if (text === undefined || !/^-?(0|[1-9]\d*)$/.test(text)) return 0;
   return Number(text);
 }
 
 /** The most restarts of any container, or of any restartable init container (`sidecars`). */
-function restarts(pod: Pod, sidecars: boolean): number {
+function restarts(pod: Stored<Pod>, sidecars: boolean): number {
   const statuses: readonly ContainerStatus[] = sidecars
     ? (pod.status?.initContainerStatuses ?? []).filter((status) =>
         pod.spec?.initContainers?.some((init) => init.name === status.name && init.restartPolicy === 'Always'),
@@ -99,6 +105,6 @@ function restarts(pod: Pod, sidecars: boolean): number {
   return statuses.reduce((most, status) => Math.max(most, status.restartCount), 0);
 }
 
-function createdMs(pod: Pod): number | undefined {
-  return timeMs(pod.metadata?.creationTimestamp);
+function createdMs(pod: Stored<Pod>): number | undefined {
+  return timeMs(pod.metadata.creationTimestamp);
 }

@@ -89,11 +89,11 @@ export function templateOf(revision: ControllerRevision): PodTemplateSpec {
 }
 
 /** The oldest unused revisions beyond the limit. */
-export function surplusRevisions(
-  existing: readonly ControllerRevision[],
-  isLive: (revision: ControllerRevision) => boolean,
+export function surplusRevisions<R extends ControllerRevision>(
+  existing: readonly R[],
+  isLive: (revision: R) => boolean,
   limit = HISTORY_LIMIT_DEFAULT,
-): readonly ControllerRevision[] {
+): readonly R[] {
   const unused = existing.filter((revision) => !isLive(revision)).sort(byRevisionNumber);
   return unused.slice(0, Math.max(0, unused.length - limit));
 }

@@ -9,6 +9,7 @@ import {
   type Pod,
   type Resource,
   resources,
+  type Stored,
 } from '@wherry/api';
 import { type Informer, type InformerFactory, type InformerOptions, withoutManagedFields } from '@wherry/client';
 import { claimsOf } from '../pods/claims.ts';
@@ -43,24 +44,24 @@ const owned = { [BY_CONTROLLER]: byController, [ORPHANS]: orphans };
  */
 export class Caches {
   readonly #factory: InformerFactory;
-  readonly #informers = new Map<string, Informer<ApiObject>>();
+  readonly #informers = new Map<string, Informer<Stored>>();
 
   constructor(factory: InformerFactory) {
     this.#factory = factory;
   }
 
-  get pods(): Informer<Pod> {
+  get pods(): Informer<Stored<Pod>> {
     return this.of(resources.pods);
   }
 
   /** The informer of a built-in resource. `ServedResources` has those of custom resources. */
-  of<T extends ApiObject>(resource: Resource<T>): Informer<T> {
+  of<T extends ApiObject>(resource: Resource<T>): Informer<Stored<T>> {
     const key = `${resource.group}/${resource.resource}`;
     const known = this.#informers.get(key);
-    if (known !== undefined) return known as unknown as Informer<T>;
+    if (known !== undefined) return known as Informer<Stored<T>>;
     const options = CACHED[key] as unknown as InformerOptions<T> | undefined;
     const informer = this.#factory.informer(resource, options ?? { project: metadataOnly });
-    this.#informers.set(key, informer as unknown as Informer<ApiObject>);
+    this.#informers.set(key, informer);
     return informer;
   }
 }
@@ -73,7 +74,7 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
       ...owned,
       [BY_NAMESPACE]: byNamespace,
       [BY_NODE]: (pod) => (pod.spec?.nodeName ? [pod.spec.nodeName] : []),
-      [BY_CLAIM]: (pod) => claimsOf(pod).map((claim) => `${pod.metadata?.namespace ?? ''}/${claim}`),
+      [BY_CLAIM]: (pod) => claimsOf(pod).map((claim) => `${pod.metadata.namespace ?? ''}/${claim}`),
       [BY_TRACKING_JOB]: trackingJob,
     },
   }),
@@ -102,7 +103,7 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.jobs, { indexers: owned }),
   ...cached(resources.cronjobs, {}),
   ...cached(resources.leases, {
-    project: (lease) => (lease.metadata?.namespace === 'kube-node-lease' ? lease : metadataOnly(lease)),
+    project: (lease) => (lease.metadata.namespace === 'kube-node-lease' ? lease : metadataOnly(lease)),
   }),
   ...cached(resources.poddisruptionbudgets, { indexers: { [BY_NAMESPACE]: byNamespace } }),
   ...cached(resources.horizontalpodautoscalers, {}),

@@ -1,4 +1,5 @@
 // Upstream: pkg/scheduler/backend/cache/cache.go and pkg/scheduler/eventhandlers.go.
+import type { Stored } from '@wherry/api';
 import { isPodTerminal, type LabelFilter, type Labels, type Node, objectKey, type Pod } from '@wherry/api';
 import type { Change } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
@@ -79,9 +80,9 @@ export class Cluster implements ClusterView {
     return this.#placed.get(info.key)?.info.uid === info.uid;
   }
 
-  onNode({ kind, object, previous }: Change<Node>): void {
+  onNode({ kind, object, previous }: Change<Stored<Node>>): void {
     if (kind === 'deleted') {
-      this.table.removeNode(object.metadata?.name ?? '');
+      this.table.removeNode(object.metadata.name);
       return;
     }
     if (previous !== undefined && nodeFingerprint(previous) === nodeFingerprint(object)) return;
@@ -91,14 +92,14 @@ export class Cluster implements ClusterView {
     );
   }
 
-  onPod({ kind, object, previous }: Change<Pod>): void {
+  onPod({ kind, object, previous }: Change<Stored<Pod>>): void {
     const key = objectKey(object);
     const placed = this.#placed.get(key);
     if (kind === 'deleted' || isPodTerminal(object)) {
       this.#options.queue.remove(key);
       this.#clearNomination(key);
       this.#options.onResolved(key);
-      if (placed === undefined || placed.info.uid !== object.metadata?.uid) return;
+      if (placed === undefined || placed.info.uid !== object.metadata.uid) return;
       this.#unplace(key, placed);
       this.onEvent({ kind: 'pod-left', pod: placed.info });
       return;
@@ -114,7 +115,7 @@ export class Cluster implements ClusterView {
     }
   }
 
-  #onPlacedPod(pod: Pod, nodeName: string, placed: Placed | undefined): void {
+  #onPlacedPod(pod: Stored<Pod>, nodeName: string, placed: Placed | undefined): void {
     const { queue, logger } = this.#options;
     if (
       placed !== undefined &&
@@ -145,10 +146,10 @@ export class Cluster implements ClusterView {
     this.onEvent(isNew ? { kind: 'pod-placed', pod: info } : { kind: 'pod-changed', pod: info, previous: placed.info });
   }
 
-  #onPendingPod(pod: Pod, previous: Pod | undefined, placed: Placed | undefined): void {
+  #onPendingPod(pod: Stored<Pod>, previous: Stored<Pod> | undefined, placed: Placed | undefined): void {
     const { queue, clock, wake } = this.#options;
     // The pod is assumed, so this update predates its binding. A new pod with the same name is handled normally.
-    if (placed !== undefined && placed.info.uid === pod.metadata?.uid) return;
+    if (placed !== undefined && placed.info.uid === pod.metadata.uid) return;
     // Ignore updates that do not affect scheduling, such as the scheduler's own PodScheduled condition.
     if (
       previous !== undefined &&
@@ -172,11 +173,11 @@ export class Cluster implements ClusterView {
   }
 
   /** Whether to queue the pod: it names one of our profiles, has no scheduling gates and is not being deleted. */
-  #isResponsibleFor(pod: Pod): boolean {
+  #isResponsibleFor(pod: Stored<Pod>): boolean {
     return (
       this.#options.schedulerNames.has(pod.spec?.schedulerName ?? 'default-scheduler') &&
       (pod.spec?.schedulingGates ?? []).length === 0 &&
-      pod.metadata?.deletionTimestamp === undefined
+      pod.metadata.deletionTimestamp === undefined
     );
   }
 
@@ -193,12 +194,12 @@ export class Cluster implements ClusterView {
 }
 
 /** The node fields that affect scheduling; heartbeats do not change them. */
-function nodeFingerprint({ metadata, spec, status }: Node): string {
-  return JSON.stringify([metadata?.labels, spec, status?.allocatable, status?.images]);
+function nodeFingerprint({ metadata, spec, status }: Stored<Node>): string {
+  return JSON.stringify([metadata.labels, spec, status?.allocatable, status?.images]);
 }
 
 /** The pod fields that affect its own or other pods' placement; the status does not. */
-function podFingerprint({ metadata, spec }: Pod): string {
+function podFingerprint({ metadata, spec }: Stored<Pod>): string {
   const { nodeName: _, ...rest } = spec ?? {};
-  return JSON.stringify([metadata?.uid, metadata?.labels, metadata?.deletionTimestamp !== undefined, rest]);
+  return JSON.stringify([metadata.uid, metadata.labels, metadata.deletionTimestamp !== undefined, rest]);
 }

@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import {
   type CSIDriver,
   type CSINode,
@@ -20,8 +21,8 @@ const BY_INDEX_KEY = 'place';
 
 /** The informers for storage objects, as a StorageView. */
 export class Storage implements StorageView {
-  readonly claims: Informer<PersistentVolumeClaim>;
-  readonly volumes: Informer<PersistentVolume>;
+  readonly claims: Informer<Stored<PersistentVolumeClaim>>;
+  readonly volumes: Informer<Stored<PersistentVolume>>;
   readonly reserved: ReservedVolumes;
   readonly #classes: Informer<StorageClass>;
   readonly #csiNodes: Informer<CSINode>;
@@ -62,15 +63,15 @@ export class Storage implements StorageView {
     this.#capacities.onChange(changed);
   }
 
-  claim(namespace: string, name: string): PersistentVolumeClaim | undefined {
+  claim(namespace: string, name: string): Stored<PersistentVolumeClaim> | undefined {
     return this.claims.get(`${namespace}/${name}`);
   }
 
-  volume(name: string): PersistentVolume | undefined {
+  volume(name: string): Stored<PersistentVolume> | undefined {
     return this.volumes.get(name);
   }
 
-  volumesFor(claim: PersistentVolumeClaim, node: Node): readonly PersistentVolume[] {
+  volumesFor(claim: Stored<PersistentVolumeClaim>, node: Stored<Node>): readonly Stored<PersistentVolume>[] {
     return candidateIndexKeys(claim, node).flatMap((key) => this.volumes.byIndex(BY_INDEX_KEY, key));
   }
 
@@ -82,7 +83,7 @@ export class Storage implements StorageView {
     return this.#csiNodes.get(name);
   }
 
-  hasCapacity(claim: PersistentVolumeClaim, { provisioner }: StorageClass, node: Node): boolean {
+  hasCapacity(claim: Stored<PersistentVolumeClaim>, { provisioner }: StorageClass, node: Stored<Node>): boolean {
     const wanted = claim.spec?.resources?.requests?.['storage'];
     if (wanted === undefined || this.#drivers.get(provisioner)?.spec.storageCapacity !== true) return true;
     return this.#capacities.list().some(({ storageClassName, nodeTopology, maximumVolumeSize, capacity }) => {
@@ -92,12 +93,12 @@ export class Storage implements StorageView {
         available !== undefined &&
         compareQuantities(available, wanted) >= 0 &&
         nodeTopology !== undefined &&
-        labelSelectorMatches(nodeTopology, node.metadata?.labels)
+        labelSelectorMatches(nodeTopology, node.metadata.labels)
       );
     });
   }
 
-  #all(): readonly Pick<Informer<PersistentVolume>, 'hasSynced' | 'synced'>[] {
+  #all(): readonly Pick<Informer<Stored<PersistentVolume>>, 'hasSynced' | 'synced'>[] {
     return [this.claims, this.volumes, this.#classes, this.#csiNodes, this.#drivers, this.#capacities];
   }
 }

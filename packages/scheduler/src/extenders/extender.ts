@@ -1,5 +1,5 @@
 // Upstream: pkg/scheduler/extender.go.
-import type { Binding, Node, Pod } from '@wherry/api';
+import type { Binding, Node, Pod, Stored } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
 import type { Refusal } from '../framework/plugin.ts';
@@ -13,7 +13,7 @@ const NAME = 'Extender';
 export type Post = (verb: string, body: object, signal: AbortSignal) => Promise<unknown>;
 
 interface FilterResult {
-  readonly Nodes?: { readonly items?: readonly Node[]; readonly Items?: readonly Node[] } | null;
+  readonly Nodes?: { readonly items?: readonly Stored<Node>[]; readonly Items?: readonly Stored<Node>[] } | null;
   readonly NodeNames?: readonly string[] | null;
   readonly FailedNodes?: Readonly<Record<string, string>> | null;
   readonly FailedAndUnresolvableNodes?: Readonly<Record<string, string>> | null;
@@ -65,7 +65,11 @@ export class Extender {
   }
 
   /** @returns the rejected nodes by name; all others are feasible */
-  async filter(pod: Pod, nodes: readonly Node[], signal: AbortSignal): Promise<ReadonlyMap<string, Refusal>> {
+  async filter(
+    pod: Stored<Pod>,
+    nodes: readonly Stored<Node>[],
+    signal: AbortSignal,
+  ): Promise<ReadonlyMap<string, Refusal>> {
     const { filterVerb = '' } = this.#configuration;
     const refusals = new Map<string, Refusal>();
     if (filterVerb === '') return refusals;
@@ -79,9 +83,9 @@ export class Extender {
     refuse(result.FailedNodes, true);
     refuse(result.FailedAndUnresolvableNodes, false);
     const listed = result.Nodes?.items ?? result.Nodes?.Items;
-    const kept = new Set(result.NodeNames ?? listed?.map(({ metadata }) => metadata?.name ?? ''));
+    const kept = new Set(result.NodeNames ?? listed?.map(({ metadata }) => metadata.name));
     for (const { metadata } of nodes) {
-      const name = metadata?.name ?? '';
+      const name = metadata.name;
       if (kept.has(name) || refusals.has(name)) continue;
       refusals.set(name, { plugin: NAME, reasons: [`node(s) were left out by ${this.name}`], resolvable: true });
     }
@@ -89,7 +93,11 @@ export class Extender {
   }
 
   /** Weighted scores by node name, on the scale of the plugins' scores. */
-  async prioritize(pod: Pod, nodes: readonly Node[], signal: AbortSignal): Promise<ReadonlyMap<string, number>> {
+  async prioritize(
+    pod: Stored<Pod>,
+    nodes: readonly Stored<Node>[],
+    signal: AbortSignal,
+  ): Promise<ReadonlyMap<string, number>> {
     const { prioritizeVerb = '', weight = 1 } = this.#configuration;
     if (prioritizeVerb === '') return new Map();
     const result = await this.#post(prioritizeVerb, this.#args(pod, nodes), signal);
@@ -98,7 +106,11 @@ export class Extender {
   }
 
   /** The preemption candidates that the extender accepts, with the victims that it chose. */
-  async preempt(pod: Pod, candidates: readonly Candidate[], signal: AbortSignal): Promise<readonly Candidate[]> {
+  async preempt(
+    pod: Stored<Pod>,
+    candidates: readonly Candidate[],
+    signal: AbortSignal,
+  ): Promise<readonly Candidate[]> {
     const cachesNodes = this.#configuration.nodeCacheCapable === true;
     const victims = Object.fromEntries(
       candidates.map((candidate) => [
@@ -129,9 +141,9 @@ export class Extender {
     if (message) throw new Error(message);
   }
 
-  #args(pod: Pod, nodes: readonly Node[]): object {
+  #args(pod: Stored<Pod>, nodes: readonly Stored<Node>[]): object {
     return this.#configuration.nodeCacheCapable === true
-      ? { Pod: pod, Nodes: null, NodeNames: nodes.map(({ metadata }) => metadata?.name ?? '') }
+      ? { Pod: pod, Nodes: null, NodeNames: nodes.map(({ metadata }) => metadata.name) }
       : { Pod: pod, Nodes: { metadata: {}, items: nodes }, NodeNames: null };
   }
 }

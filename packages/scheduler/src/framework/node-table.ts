@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { amounts, type Node } from '@wherry/api';
 import { PlacedTerms } from './placed-terms.ts';
 import { PodCounts } from './pod-counts.ts';
@@ -28,7 +29,7 @@ export class NodeTable {
   nonZeroCpu = new Float64Array(ROWS_START);
   nonZeroMemory = new Float64Array(ROWS_START);
   /** Undefined for a node that has pods but has not been observed. */
-  readonly nodes: (Node | undefined)[] = [];
+  readonly nodes: (Stored<Node> | undefined)[] = [];
   readonly names: string[] = [];
   readonly extendedAllocatable: Map<string, number>[] = [];
   readonly extendedRequested: Map<string, number>[] = [];
@@ -65,8 +66,8 @@ export class NodeTable {
     return this.names.length;
   }
 
-  setNode(node: Node): void {
-    const name = node.metadata?.name ?? '';
+  setNode(node: Stored<Node>): void {
+    const name = node.metadata.name;
     const row = this.#rowFor(name);
     const known = this.nodes[row];
     this.nodes[row] = node;
@@ -80,7 +81,7 @@ export class NodeTable {
     mark(this.tainted, row, (node.spec?.taints?.length ?? 0) > 0);
     mark(this.cordoned, row, node.spec?.unschedulable === true);
     this.#setImages(row, node);
-    for (const column of this.#topologies.values()) column.set(row, node.metadata?.labels);
+    for (const column of this.#topologies.values()) column.set(row, node.metadata.labels);
   }
 
   removeNode(name: string): void {
@@ -119,7 +120,7 @@ export class NodeTable {
     let column = this.#topologies.get(key);
     if (column === undefined) {
       column = new TopologyColumn(key);
-      for (let row = 0; row < this.rowsEnd; row++) column.set(row, this.nodes[row]?.metadata?.labels);
+      for (let row = 0; row < this.rowsEnd; row++) column.set(row, this.nodes[row]?.metadata.labels);
       this.#topologies.set(key, column);
     }
     return column;
@@ -172,7 +173,7 @@ export class NodeTable {
     this.nonZeroMemory = longer(this.nonZeroMemory, size);
   }
 
-  #setImages(row: number, node: Node): void {
+  #setImages(row: number, node: Stored<Node>): void {
     this.#dropImages(row);
     const images = new Map<string, number>();
     for (const { names, sizeBytes = 0 } of node.status?.images ?? []) {
@@ -221,8 +222,8 @@ function mark(rows: Set<number>, row: number, isMember: boolean): void {
   else rows.delete(row);
 }
 
-function zoneOf(node: Node): string {
-  const labels = node.metadata?.labels ?? {};
+function zoneOf(node: Stored<Node>): string {
+  const labels = node.metadata.labels ?? {};
   return `${labels[REGION_LABEL] ?? ''}\0${labels[ZONE_LABEL] ?? ''}`;
 }
 

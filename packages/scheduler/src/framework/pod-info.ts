@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import {
   compileLabelSelector,
   controllerOf,
@@ -41,7 +42,7 @@ export interface PodAffinities {
 
 /** A pod's scheduling data, computed once for each version. CPU is in millicores, other resources in base units. */
 export interface PodInfo {
-  readonly pod: Pod;
+  readonly pod: Stored<Pod>;
   /** `namespace/name`. */
   readonly key: string;
   readonly uid: string;
@@ -69,11 +70,11 @@ const NO_AFFINITY: PodAffinities = { required: [], preferred: [] };
 const NO_PORTS: readonly HostPort[] = [];
 const NO_TOLERATIONS: readonly Toleration[] = [];
 
-export function newPodInfo(pod: Pod): PodInfo {
+export function newPodInfo(pod: Stored<Pod>): PodInfo {
   const { spec, metadata } = pod;
   const requests = podRequests(pod);
   const nonZero = podRequests(pod, { missing: DEFAULT_REQUESTS });
-  const namespace = metadata?.namespace ?? '';
+  const namespace = metadata.namespace ?? '';
   const affinity = compileAffinities(spec?.affinity?.podAffinity, namespace);
   const antiAffinity = compileAffinities(spec?.affinity?.podAntiAffinity, namespace);
   const extended = Object.entries(requests).filter(
@@ -82,10 +83,10 @@ export function newPodInfo(pod: Pod): PodInfo {
   return {
     pod,
     key: objectKey(pod),
-    uid: metadata?.uid ?? '',
+    uid: metadata.uid,
     namespace,
     schedulerName: spec?.schedulerName ?? 'default-scheduler',
-    labels: metadata?.labels,
+    labels: metadata.labels,
     priority: spec?.priority ?? 0,
     cpu: requests['cpu'] ?? 0,
     memory: requests['memory'] ?? 0,
@@ -98,7 +99,7 @@ export function newPodInfo(pod: Pod): PodInfo {
     affinity,
     antiAffinity,
     images: [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map(({ image }) => imageName(image ?? '')),
-    terminating: metadata?.deletionTimestamp !== undefined,
+    terminating: metadata.deletionTimestamp !== undefined,
     controllerUid: controllerOf(metadata)?.uid,
   };
 }
@@ -108,7 +109,7 @@ export function imageName(image: string): string {
   return image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image;
 }
 
-function hostPortsOf(pod: Pod): readonly HostPort[] {
+function hostPortsOf(pod: Stored<Pod>): readonly HostPort[] {
   const sidecars = pod.spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? [];
   const ports = [...sidecars, ...(pod.spec?.containers ?? [])].flatMap((container) =>
     (container.ports ?? []).flatMap(({ hostPort = 0, hostIP, protocol }) =>

@@ -1,5 +1,6 @@
 // Finds the volumes that a pod's claims would get on a node.
 // Upstream: pkg/scheduler/framework/plugins/volumebinding/binder.go, FindPodVolumes.
+import type { Stored } from '@wherry/api';
 import {
   bindsLate,
   claimClass,
@@ -26,17 +27,17 @@ export type PodClaims =
   | { readonly kind: 'problem'; readonly message: string }
   | {
       readonly kind: 'claims';
-      readonly bound: readonly PersistentVolumeClaim[];
+      readonly bound: readonly Stored<PersistentVolumeClaim>[];
       /** Unbound WaitForFirstConsumer claims, which are bound after the node is chosen. */
-      readonly delayed: readonly PersistentVolumeClaim[];
+      readonly delayed: readonly Stored<PersistentVolumeClaim>[];
     };
 
-export function claimsOfPod(pod: Pod, storage: StorageView): PodClaims {
-  const claims: PersistentVolumeClaim[] = [];
+export function claimsOfPod(pod: Stored<Pod>, storage: StorageView): PodClaims {
+  const claims: Stored<PersistentVolumeClaim>[] = [];
   for (const volume of pod.spec?.volumes ?? []) {
     const name = claimNameOf(pod, volume);
     if (name === undefined) continue;
-    const claim = storage.claim(pod.metadata?.namespace ?? '', name);
+    const claim = storage.claim(pod.metadata.namespace ?? '', name);
     const isEphemeral = volume.ephemeral !== undefined;
     const message =
       claim === undefined ? missingClaimMessage(name, isEphemeral) : claimProblem(pod, claim, isEphemeral);
@@ -45,7 +46,7 @@ export function claimsOfPod(pod: Pod, storage: StorageView): PodClaims {
   }
   if (claims.length === 0) return { kind: 'none' };
   const unbound = claims.filter((claim) => !isClaimBound(claim));
-  const isDelayed = (claim: PersistentVolumeClaim): boolean =>
+  const isDelayed = (claim: Stored<PersistentVolumeClaim>): boolean =>
     !claim.spec?.volumeName && bindsLate(storage.storageClass(claimClass(claim)));
   if (!unbound.every(isDelayed)) {
     return { kind: 'problem', message: 'pod has unbound immediate PersistentVolumeClaims' };
@@ -59,8 +60,12 @@ function missingClaimMessage(name: string, isEphemeral: boolean): string {
     : `persistentvolumeclaim "${name}" not found`;
 }
 
-function claimProblem(pod: Pod, claim: PersistentVolumeClaim, isEphemeral: boolean): string | undefined {
-  const { name = '', deletionTimestamp } = claim.metadata ?? {};
+function claimProblem(
+  pod: Stored<Pod>,
+  claim: Stored<PersistentVolumeClaim>,
+  isEphemeral: boolean,
+): string | undefined {
+  const { name, deletionTimestamp } = claim.metadata;
   if (claim.status?.phase === 'Lost') {
     return `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec?.volumeName ?? ''}"`;
   }
@@ -69,9 +74,12 @@ function claimProblem(pod: Pod, claim: PersistentVolumeClaim, isEphemeral: boole
 }
 
 export interface VolumeChoice {
-  readonly bindings: readonly { readonly claim: PersistentVolumeClaim; readonly volume: PersistentVolume }[];
+  readonly bindings: readonly {
+    readonly claim: Stored<PersistentVolumeClaim>;
+    readonly volume: Stored<PersistentVolume>;
+  }[];
   /** Claims whose volumes will be provisioned for the node. */
-  readonly provisions: readonly PersistentVolumeClaim[];
+  readonly provisions: readonly Stored<PersistentVolumeClaim>[];
 }
 
 export type VolumeFit =
@@ -88,7 +96,7 @@ const refuse = (reason: string): VolumeFit => ({ fits: false, reason });
 /** Checks that the node can reach the bound volumes, and chooses volumes for the delayed claims. */
 export function volumesAt(
   { bound, delayed }: Extract<PodClaims, { kind: 'claims' }>,
-  node: Node,
+  node: Stored<Node>,
   storage: StorageView,
 ): VolumeFit {
   for (const claim of bound) {
@@ -96,20 +104,20 @@ export function volumesAt(
     if (volume === undefined) return refuse(NO_VOLUME);
     if (!volumeSuitsNode(volume, node)) return refuse(NODE_CONFLICT);
   }
-  const bindings: { claim: PersistentVolumeClaim; volume: PersistentVolume }[] = [];
-  const provisions: PersistentVolumeClaim[] = [];
+  const bindings: { claim: Stored<PersistentVolumeClaim>; volume: Stored<PersistentVolume> }[] = [];
+  const provisions: Stored<PersistentVolumeClaim>[] = [];
   const taken = new Set(storage.reserved.volumes);
   // Smallest claims first, as upstream, so that each gets the smallest volume that fits.
   for (const claim of [...delayed].sort((a, b) => compareQuantities(sizeOf(a), sizeOf(b)))) {
-    const selected = storage.reserved.nodeFor(claim) ?? claim.metadata?.annotations?.[SELECTED_NODE];
+    const selected = storage.reserved.nodeFor(claim) ?? claim.metadata.annotations?.[SELECTED_NODE];
     if (selected !== undefined) {
-      if (selected !== node.metadata?.name) return refuse(NOTHING_TO_BIND);
+      if (selected !== node.metadata.name) return refuse(NOTHING_TO_BIND);
       provisions.push(claim);
       continue;
     }
     const volume = suitableVolume(claim, node, storage, taken);
     if (volume !== undefined) {
-      taken.add(volume.metadata?.name ?? '');
+      taken.add(volume.metadata.name);
       bindings.push({ claim, volume });
       continue;
     }
@@ -122,26 +130,26 @@ export function volumesAt(
 }
 
 function suitableVolume(
-  claim: PersistentVolumeClaim,
-  node: Node,
+  claim: Stored<PersistentVolumeClaim>,
+  node: Stored<Node>,
   storage: StorageView,
   taken: ReadonlySet<string>,
-): PersistentVolume | undefined {
+): Stored<PersistentVolume> | undefined {
   const reserved = storage.volume(storage.reserved.volumeFor(claim) ?? '');
   if (reserved !== undefined) return volumeSuitsNode(reserved, node) ? reserved : undefined;
   return findVolume(claim, storage.volumesFor(claim, node), { node, taken, late: true });
 }
 
-function sizeOf({ spec }: PersistentVolumeClaim): string {
+function sizeOf({ spec }: Stored<PersistentVolumeClaim>): string {
   return spec?.resources?.requests?.['storage'] ?? '0';
 }
 
-function canProvisionOn({ provisioner, allowedTopologies = [] }: StorageClass, node: Node): boolean {
+function canProvisionOn({ provisioner, allowedTopologies = [] }: StorageClass, node: Stored<Node>): boolean {
   if (provisioner === '' || provisioner === NO_PROVISIONER) return false;
   return allowedTopologies.length === 0 || allowedTopologies.some((term) => matchesTopology(term, node));
 }
 
-function matchesTopology({ matchLabelExpressions = [] }: TopologySelectorTerm, node: Node): boolean {
-  const labels = node.metadata?.labels ?? {};
+function matchesTopology({ matchLabelExpressions = [] }: TopologySelectorTerm, node: Stored<Node>): boolean {
+  const labels = node.metadata.labels ?? {};
   return matchLabelExpressions.every(({ key, values }) => values.includes(labels[key] ?? ''));
 }

@@ -149,7 +149,7 @@ function splitByBudgets(
     budgets.forEach((budget, index) => {
       if (budget.filter.requirements.length === 0) return;
       const covers = budget.namespace === pod.namespace && labelsMatch(budget.filter, pod.labels);
-      if (!covers || budget.disrupted.has(pod.pod.metadata?.name ?? '')) return;
+      if (!covers || budget.disrupted.has(pod.pod.metadata.name)) return;
       left[index] = (left[index] ?? 0) - 1;
       if ((left[index] ?? 0) < 0) violating.add(pod);
     });

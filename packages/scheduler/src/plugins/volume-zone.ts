@@ -28,11 +28,11 @@ export const volumeZone: FilterPlugin = {
     const claims = claimsOfPod(pod, storage);
     if (claims.kind !== 'claims') return SKIP;
     const topologies = claims.bound.flatMap((claim) =>
-      topologiesOf(storage.volume(claim.spec?.volumeName ?? '')?.metadata?.labels),
+      topologiesOf(storage.volume(claim.spec?.volumeName ?? '')?.metadata.labels),
     );
     if (topologies.length === 0) return SKIP;
     const check = (row: number): Refusal | undefined => {
-      const labels = table.nodes[row]?.metadata?.labels ?? {};
+      const labels = table.nodes[row]?.metadata.labels ?? {};
       // A node without any topology label matches every volume.
       if (!Object.keys(TOPOLOGY).some((key) => labels[key] !== undefined)) return undefined;
       return topologies.every((topology) => matchesNode(topology, labels)) ? undefined : ZONE_CONFLICT;

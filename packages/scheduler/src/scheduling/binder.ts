@@ -1,4 +1,5 @@
 // Upstream: pkg/scheduler/schedule_one.go, bindingCycle.
+import type { Stored } from '@wherry/api';
 import { type ApiObject, type Binding, isNotFound, type Pod, type Resource, resources, StatusError } from '@wherry/api';
 import { type ApiClient, logPlan, type SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
@@ -88,7 +89,7 @@ export class Binder {
     const patch = { metadata: { uid }, status: { nominatedNodeName } };
     const options = { namespace, subresource: 'status', signal };
     try {
-      await client.patch(resources.pods, pod.metadata?.name ?? '', patch, options);
+      await client.patch(resources.pods, pod.metadata.name, patch, options);
     } catch (error) {
       if (!signal.aborted) logger.warn({ err: error, pod: key }, 'cannot set the nominated node of a pod');
     }
@@ -96,7 +97,7 @@ export class Binder {
 
   async #create(queued: QueuedPod, nodeName: string, signal: AbortSignal): Promise<ApiObject> {
     const { namespace, uid, pod } = queued.info;
-    const name = pod.metadata?.name ?? '';
+    const name = pod.metadata.name;
     const binding: Binding = {
       apiVersion: 'v1',
       kind: 'Binding',
@@ -115,18 +116,18 @@ export class Binder {
       if (isRejection(error)) throw error;
       // The outcome is unknown. If the pod was bound, its resources must not be given to another pod.
       const found = await this.#lookUp(queued, signal);
-      if (found?.metadata?.uid !== uid || found.spec?.nodeName !== nodeName) throw error;
+      if (found?.metadata.uid !== uid || found.spec?.nodeName !== nodeName) throw error;
       return found;
     }
   }
 
   /** Gets the pod from the API server, retrying until it responds; undefined if the pod is gone. */
-  async #lookUp({ info }: QueuedPod, signal: AbortSignal): Promise<Pod | undefined> {
+  async #lookUp({ info }: QueuedPod, signal: AbortSignal): Promise<Stored<Pod> | undefined> {
     const { client, clock } = this.#options;
     const { namespace, pod } = info;
     for (;;) {
       try {
-        return await client.get(resources.pods, pod.metadata?.name ?? '', { namespace, signal });
+        return await client.get(resources.pods, pod.metadata.name, { namespace, signal });
       } catch (error) {
         if (isNotFound(error)) return undefined;
         if (isRejection(error)) throw error;
@@ -142,10 +143,10 @@ export class Binder {
       controller: 'scheduler',
       key: info.key,
       inputs: [
-        { key: `pods/${info.key}`, resourceVersion: info.pod.metadata?.resourceVersion },
+        { key: `pods/${info.key}`, resourceVersion: info.pod.metadata.resourceVersion },
         {
           key: `nodes/${attempt.nodeName}`,
-          resourceVersion: cluster.table.nodes[attempt.row]?.metadata?.resourceVersion,
+          resourceVersion: cluster.table.nodes[attempt.row]?.metadata.resourceVersion,
         },
       ],
       why: `${attempt.nodeName} scores ${attempt.score}, best of ${attempt.feasible} feasible nodes, ${attempt.evaluated} evaluated`,

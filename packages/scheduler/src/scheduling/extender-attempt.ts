@@ -1,4 +1,4 @@
-import type { Node } from '@wherry/api';
+import type { Node, Stored } from '@wherry/api';
 import type { Logger } from '@wherry/daemon';
 import type { Extender } from '../extenders/extender.ts';
 import { type Attempt, type CheckAt, refused, type SchedulingCycle, type Search } from '../framework/cycle.ts';
@@ -40,7 +40,7 @@ export async function attemptWithExtenders(
     await call(extender, async () => {
       for (const [name, refusal] of await extender.filter(info.pod, nodes, signal)) extenderRefusals.set(name, refusal);
     });
-    nodes = nodes.filter(({ metadata }) => !extenderRefusals.has(metadata?.name ?? ''));
+    nodes = nodes.filter(({ metadata }) => !extenderRefusals.has(metadata.name));
   }
   const scores = new Map<string, number>();
   if (nodes.length > 1) {
@@ -54,7 +54,7 @@ export async function attemptWithExtenders(
       ),
     );
   }
-  const names = new Set(nodes.map(({ metadata }) => metadata?.name ?? ''));
+  const names = new Set(nodes.map(({ metadata }) => metadata.name));
   const search = cycle.recheck(info, view, names, checkAt);
   const refusals = new Map([...first.refusals, ...search.refusals]);
   for (const [name, refusal] of extenderRefusals) {
@@ -65,6 +65,6 @@ export async function attemptWithExtenders(
   return search.rows.length === 0 ? refused(all, view) : cycle.choose(info, view, all, (name) => scores.get(name) ?? 0);
 }
 
-function nodesOf({ rows }: Search, { table }: ClusterView): readonly Node[] {
+function nodesOf({ rows }: Search, { table }: ClusterView): readonly Stored<Node>[] {
   return [...rows].map((row) => table.nodes[row]).filter((node) => node !== undefined);
 }

@@ -60,7 +60,7 @@ export class FailureReporter {
       reason,
       message,
       lastTransitionTime: known?.status === 'False' ? (known.lastTransitionTime ?? now) : now,
-      ...(info.pod.metadata?.generation === undefined ? {} : { observedGeneration: info.pod.metadata.generation }),
+      ...(info.pod.metadata.generation === undefined ? {} : { observedGeneration: info.pod.metadata.generation }),
     };
     this.#waiting.set(info.key, { info, condition, plugins, nominatedNodeName });
     if (this.#writers >= WRITERS) return;
@@ -96,7 +96,7 @@ export class FailureReporter {
     try {
       const stored = await client.patch(
         resources.pods,
-        info.pod.metadata?.name ?? '',
+        info.pod.metadata.name,
         { metadata: { uid: info.uid }, status },
         { namespace: info.namespace, subresource: 'status', type: 'strategic', signal },
       );
@@ -104,9 +104,9 @@ export class FailureReporter {
       logPlan(logger, {
         controller: 'scheduler',
         key: info.key,
-        inputs: [{ key: `pods/${info.key}`, resourceVersion: info.pod.metadata?.resourceVersion }],
+        inputs: [{ key: `pods/${info.key}`, resourceVersion: info.pod.metadata.resourceVersion }],
         why: `refused by ${report.plugins.join(', ') || condition.reason}: ${condition.message}`,
-        actions: [{ verb: 'patch', key: `pods/${info.key}`, resourceVersion: stored.metadata?.resourceVersion }],
+        actions: [{ verb: 'patch', key: `pods/${info.key}`, resourceVersion: stored.metadata.resourceVersion }],
       });
     } catch (error) {
       // The next attempt reports again, and a deleted pod needs no report.

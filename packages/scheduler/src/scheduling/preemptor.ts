@@ -112,7 +112,7 @@ export class Preemptor {
       controller: 'scheduler',
       key: pod.key,
       inputs: [pod, ...plan.victims].map(({ key, pod: { metadata } }) => {
-        return { key: `pods/${key}`, resourceVersion: metadata?.resourceVersion };
+        return { key: `pods/${key}`, resourceVersion: metadata.resourceVersion };
       }),
       why: `priority ${pod.priority} preempts ${plan.victims.length} lower-priority pods on ${plan.nodeName}`,
       actions: evicted.map(({ key }) => ({ verb: 'delete', key: `pods/${key}` })),
@@ -123,11 +123,11 @@ export class Preemptor {
     const { client, events, clock } = this.#options;
     if (victim.terminating) return false;
     const { namespace, uid } = victim;
-    const name = victim.pod.metadata?.name ?? '';
+    const name = victim.pod.metadata.name;
     const condition = {
       type: 'DisruptionTarget',
       status: 'True',
-      observedGeneration: victim.pod.metadata?.generation,
+      observedGeneration: victim.pod.metadata.generation,
       reason: 'PreemptionByScheduler',
       message: `${pod.schedulerName}: preempting to accommodate a higher priority pod`,
       lastTransitionTime: rfc3339(clock.now()),
@@ -152,7 +152,7 @@ export class Preemptor {
     const { client, cluster } = this.#options;
     cluster.nominations.delete(pod.key);
     const patch = { metadata: { uid: pod.uid }, status: { nominatedNodeName: '' } };
-    const name = pod.pod.metadata?.name ?? '';
+    const name = pod.pod.metadata.name;
     try {
       await client.patch(resources.pods, name, patch, { namespace: pod.namespace, subresource: 'status', signal });
     } catch (error) {

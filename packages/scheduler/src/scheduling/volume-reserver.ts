@@ -1,4 +1,5 @@
 // Upstream: pkg/scheduler/framework/plugins/volumebinding/binder.go, AssumePodVolumes and BindPodVolumes.
+import type { Stored } from '@wherry/api';
 import {
   BOUND_BY_CONTROLLER,
   isClaimBound,
@@ -32,11 +33,11 @@ export class Reservations implements ReservedVolumes {
     return this.#volumes;
   }
 
-  nodeFor(claim: PersistentVolumeClaim): string | undefined {
+  nodeFor(claim: Stored<PersistentVolumeClaim>): string | undefined {
     return this.#nodes.get(objectKey(claim));
   }
 
-  volumeFor(claim: PersistentVolumeClaim): string | undefined {
+  volumeFor(claim: Stored<PersistentVolumeClaim>): string | undefined {
     return this.#byClaim.get(objectKey(claim));
   }
 
@@ -46,14 +47,14 @@ export class Reservations implements ReservedVolumes {
     const bound = bindings.filter(({ claim }) => !this.#byClaim.has(objectKey(claim)));
     for (const key of nodes) this.#nodes.set(key, nodeName);
     for (const { claim, volume } of bound) {
-      this.#byClaim.set(objectKey(claim), volume.metadata?.name ?? '');
-      this.#volumes.add(volume.metadata?.name ?? '');
+      this.#byClaim.set(objectKey(claim), volume.metadata.name);
+      this.#volumes.add(volume.metadata.name);
     }
     return () => {
       for (const key of nodes) this.#nodes.delete(key);
       for (const { claim, volume } of bound) {
         this.#byClaim.delete(objectKey(claim));
-        this.#volumes.delete(volume.metadata?.name ?? '');
+        this.#volumes.delete(volume.metadata.name);
       }
     };
   }
@@ -63,7 +64,7 @@ export interface VolumeReserverOptions {
   readonly client: ApiClient;
   readonly storage: StorageView;
   readonly reservations: Reservations;
-  readonly node: (name: string) => Node | undefined;
+  readonly node: (name: string) => Stored<Node> | undefined;
   /** Whether the pod is still assumed on its node. */
   readonly isPlaced: (pod: PodInfo) => boolean;
   readonly clock: Clock;
@@ -102,12 +103,12 @@ export class VolumeReserver {
   async #preBind(
     pod: PodInfo,
     choice: VolumeChoice,
-    node: Node,
+    node: Stored<Node>,
     timeoutMs: number,
     signal: AbortSignal,
   ): Promise<void> {
     const { clock, isPlaced, storage } = this.#options;
-    const nodeName = node.metadata?.name ?? '';
+    const nodeName = node.metadata.name;
     await Promise.all([
       ...choice.bindings.map(({ claim, volume }) => this.#bind(claim, volume, signal)),
       ...choice.provisions.map((claim) => this.#select(claim, nodeName, signal)),
@@ -132,23 +133,27 @@ export class VolumeReserver {
     this.#waiting.delete(wake);
   }
 
-  async #bind(claim: PersistentVolumeClaim, volume: PersistentVolume, signal: AbortSignal): Promise<void> {
-    const { name, namespace, uid, resourceVersion } = claim.metadata ?? {};
+  async #bind(
+    claim: Stored<PersistentVolumeClaim>,
+    volume: Stored<PersistentVolume>,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { name, namespace, uid, resourceVersion } = claim.metadata;
     if (volume.spec?.claimRef?.uid !== undefined && volume.spec.claimRef.uid === uid) return;
     const isPreBound = isVolumeOfClaim(volume, claim);
     const claimRef = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace, uid, resourceVersion };
     const patch = {
       metadata: {
-        resourceVersion: volume.metadata?.resourceVersion,
+        resourceVersion: volume.metadata.resourceVersion,
         ...(!isPreBound && { annotations: { [BOUND_BY_CONTROLLER]: 'yes' } }),
       },
       spec: { claimRef },
     };
-    await this.#options.client.patch(resources.persistentvolumes, volume.metadata?.name ?? '', patch, { signal });
+    await this.#options.client.patch(resources.persistentvolumes, volume.metadata.name, patch, { signal });
   }
 
-  async #select(claim: PersistentVolumeClaim, nodeName: string, signal: AbortSignal): Promise<void> {
-    const { name = '', namespace = '', uid, annotations } = claim.metadata ?? {};
+  async #select(claim: Stored<PersistentVolumeClaim>, nodeName: string, signal: AbortSignal): Promise<void> {
+    const { name, namespace = '', uid, annotations } = claim.metadata;
     if (annotations?.[SELECTED_NODE] === nodeName) return;
     const patch = { metadata: { uid, annotations: { [SELECTED_NODE]: nodeName } } };
     await this.#options.client.patch(resources.persistentvolumeclaims, name, patch, { namespace, signal });
@@ -156,22 +161,27 @@ export class VolumeReserver {
 }
 
 /** Whether the claim is bound. @throws if it cannot get a volume on this node */
-function isClaimReady(given: PersistentVolumeClaim, node: Node, storage: StorageView, seen: Set<string>): boolean {
-  const { name = '', namespace = '', uid } = given.metadata ?? {};
+function isClaimReady(
+  given: Stored<PersistentVolumeClaim>,
+  node: Stored<Node>,
+  storage: StorageView,
+  seen: Set<string>,
+): boolean {
+  const { name, namespace = '', uid } = given.metadata;
   const claim = storage.claim(namespace, name);
-  if (claim === undefined || claim.metadata?.uid !== uid) {
+  if (claim === undefined || claim.metadata.uid !== uid) {
     throw new Error(`binding volumes: could not find the persistentvolumeclaim "${namespace}/${name}"`);
   }
   const volume = storage.volume(claim.spec?.volumeName ?? '');
   if (volume !== undefined && !volumeSuitsNode(volume, node)) {
-    const nodeName = node.metadata?.name ?? '';
+    const nodeName = node.metadata.name;
     throw new Error(
-      `binding volumes: pv "${volume.metadata?.name ?? ''}" node affinity doesn't match node "${nodeName}": no matching NodeSelectorTerms`,
+      `binding volumes: pv "${volume.metadata.name}" node affinity doesn't match node "${nodeName}": no matching NodeSelectorTerms`,
     );
   }
   if (isClaimBound(claim)) return volume !== undefined;
   // A provisioner that fails removes the annotation, to have the pod rescheduled.
-  if (claim.metadata?.annotations?.[SELECTED_NODE] !== undefined) seen.add(name);
+  if (claim.metadata.annotations?.[SELECTED_NODE] !== undefined) seen.add(name);
   else if (seen.has(name)) throw new Error(`binding volumes: provisioning failed for PVC "${name}"`);
   return false;
 }

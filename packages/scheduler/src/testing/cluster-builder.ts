@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import {
   type CSINode,
   claimClass,
@@ -17,6 +18,9 @@ import type { ClusterView } from '../framework/plugin.ts';
 import { newPodInfo } from '../framework/pod-info.ts';
 import type { ReservedVolumes, StorageView } from '../framework/storage-view.ts';
 
+/** Metadata that every stored object has and scheduling ignores. */
+export const STORED = { resourceVersion: '1', creationTimestamp: '2024-01-01T00:00:00Z' };
+
 /** A node for tests, with defaults. */
 export function node(
   name: string,
@@ -26,9 +30,9 @@ export function node(
     allocatable?: Record<string, string>;
     images?: Record<string, number>;
   } = {},
-): Node {
+): Stored<Node> {
   return {
-    metadata: { name, uid: name, labels: { 'kubernetes.io/hostname': name, ...options.labels } },
+    metadata: { ...STORED, name, uid: name, labels: { 'kubernetes.io/hostname': name, ...options.labels } },
     spec: options.spec ?? {},
     status: {
       allocatable: { cpu: '4', memory: '8Gi', pods: '110', ...options.allocatable },
@@ -47,10 +51,16 @@ export function pod(
     spec?: Partial<PodSpec>;
     namespace?: string;
   } = {},
-): Pod {
+): Stored<Pod> {
   const { requests, hostPort, image = 'app:1' } = options;
   return {
-    metadata: { namespace: options.namespace ?? 'default', name, uid: `uid-${name}`, labels: options.labels ?? {} },
+    metadata: {
+      ...STORED,
+      namespace: options.namespace ?? 'default',
+      name,
+      uid: `uid-${name}`,
+      labels: options.labels ?? {},
+    },
     spec: {
       schedulerName: 'default-scheduler',
       containers: [
@@ -75,8 +85,8 @@ const NOTHING_RESERVED: ReservedVolumes = {
 /** A StorageView of the given objects. */
 export function storageOf(
   given: {
-    claims?: readonly PersistentVolumeClaim[];
-    volumes?: readonly PersistentVolume[];
+    claims?: readonly Stored<PersistentVolumeClaim>[];
+    volumes?: readonly Stored<PersistentVolume>[];
     classes?: readonly StorageClass[];
     csiNodes?: readonly CSINode[];
     reserved?: ReservedVolumes;
@@ -99,8 +109,8 @@ export function storageOf(
 
 /** A view of nodes with pods on them: `{ 'node-1': [pod('a')] }` places by name. */
 export function viewOf(
-  nodes: readonly Node[],
-  placed: Readonly<Record<string, readonly Pod[]>> = {},
+  nodes: readonly Stored<Node>[],
+  placed: Readonly<Record<string, readonly Stored<Pod>[]>> = {},
   more: Partial<ClusterView> = {},
 ): ClusterView {
   const table = new NodeTable();

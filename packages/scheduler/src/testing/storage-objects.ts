@@ -1,10 +1,10 @@
-import type { ObjectMeta, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '@wherry/api';
-import { pod } from './cluster-builder.ts';
+import type { ObjectMeta, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Stored } from '@wherry/api';
+import { pod, STORED } from './cluster-builder.ts';
 
 /** A claim for 1Gi of the class `late`, unbound. */
 export function claim(name: string, spec: PersistentVolumeClaim['spec'] = {}, metadata: ObjectMeta = {}) {
   return {
-    metadata: { namespace: 'default', name, uid: `uid-${name}`, ...metadata },
+    metadata: { ...STORED, namespace: 'default', name, uid: `uid-${name}`, ...metadata },
     spec: {
       accessModes: ['ReadWriteOnce'],
       storageClassName: 'late',
@@ -14,16 +14,20 @@ export function claim(name: string, spec: PersistentVolumeClaim['spec'] = {}, me
   } satisfies PersistentVolumeClaim;
 }
 
-export function boundClaim(name: string, volumeName: string, accessMode = 'ReadWriteOnce'): PersistentVolumeClaim {
+export function boundClaim(
+  name: string,
+  volumeName: string,
+  accessMode = 'ReadWriteOnce',
+): Stored<PersistentVolumeClaim> {
   const annotations = { 'pv.kubernetes.io/bind-completed': 'yes' };
   return claim(name, { volumeName, accessModes: [accessMode] }, { annotations });
 }
 
 /** An available volume of 1Gi, on one node if given. */
-export function volume(name: string, on?: string, spec: PersistentVolume['spec'] = {}): PersistentVolume {
+export function volume(name: string, on?: string, spec: PersistentVolume['spec'] = {}): Stored<PersistentVolume> {
   const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: [on ?? ''] }];
   return {
-    metadata: { name },
+    metadata: { ...STORED, name, uid: `uid-${name}` },
     spec: {
       accessModes: ['ReadWriteOnce'],
       capacity: { storage: '1Gi' },
@@ -39,7 +43,7 @@ export function storageClass(name: string, more: Partial<StorageClass> = {}): St
   return { metadata: { name }, provisioner: 'p', volumeBindingMode: 'WaitForFirstConsumer', ...more };
 }
 
-export function podWith(...claims: readonly string[]): Pod {
+export function podWith(...claims: readonly string[]): Stored<Pod> {
   const volumes = claims.map((claimName) => ({ name: claimName, persistentVolumeClaim: { claimName } }));
   return pod('p', { spec: { volumes } });
 }

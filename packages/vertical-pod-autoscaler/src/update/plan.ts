@@ -1,4 +1,5 @@
 // Upstream: vertical-pod-autoscaler/pkg/updater/restriction/pods_restriction_factory.go.
+import type { Stored } from '@wherry/api';
 import { controllerOf, getCondition, type Pod } from '@wherry/api';
 import type { VerticalPodAutoscaler } from '../api/types.ts';
 import type { Ranges } from '../recommendation/limits.ts';
@@ -13,9 +14,9 @@ export interface UpdateSettings extends PrioritySettings {
 }
 
 export interface UpdateInput {
-  readonly autoscaler: VerticalPodAutoscaler;
+  readonly autoscaler: Stored<VerticalPodAutoscaler>;
   /** The live pods that the autoscaler controls. */
-  readonly pods: readonly Pod[];
+  readonly pods: readonly Stored<Pod>[];
   /** A controller's desired replicas, by uid; undefined for Jobs, whose live pods are counted instead. */
   readonly replicasOf: (uid: string) => number | undefined;
   readonly ranges: Ranges;
@@ -25,7 +26,7 @@ export interface UpdateInput {
 
 export interface Update {
   readonly verb: 'evict' | 'resize';
-  readonly pod: Pod;
+  readonly pod: Stored<Pod>;
   readonly why: string;
 }
 
@@ -83,7 +84,7 @@ function mayDisrupt({ wanted, running, tolerated, disrupted }: Workload): boolea
   return running - disrupted > wanted - tolerated || (tolerated === 0 && running === wanted && disrupted === 0);
 }
 
-function resizeState({ status }: Pod, nowMs: number): 'none' | 'in-progress' | 'failed' {
+function resizeState({ status }: Stored<Pod>, nowMs: number): 'none' | 'in-progress' | 'failed' {
   const pending = getCondition(status?.conditions, 'PodResizePending');
   const working = getCondition(status?.conditions, 'PodResizeInProgress');
   const condition = pending ?? working;

@@ -1,4 +1,5 @@
 // Upstream: vertical-pod-autoscaler/pkg/updater/priority/update_priority_calculator.go.
+import type { Stored } from '@wherry/api';
 import { isPodTerminal, milliValue, type Pod } from '@wherry/api';
 import { OBSERVED } from '../admission/pod-patches.ts';
 import type { EvictionRequirement, VerticalPodAutoscaler } from '../api/types.ts';
@@ -17,7 +18,7 @@ export interface PrioritySettings {
 
 /** How urgent a pod's update is. */
 export interface Priority {
-  readonly pod: Pod;
+  readonly pod: Stored<Pod>;
   /** The target of some container exceeds its request. */
   readonly grows: boolean;
   /** Sum of the relative changes of all resources. */
@@ -31,8 +32,8 @@ interface ContainerRequests {
 
 /** The pods that need an update: first those that scale up, then by the size of the change. */
 export function prioritize(
-  autoscaler: VerticalPodAutoscaler,
-  pods: readonly Pod[],
+  autoscaler: Stored<VerticalPodAutoscaler>,
+  pods: readonly Stored<Pod>[],
   ranges: Ranges,
   settings: PrioritySettings,
   nowMs: number,
@@ -45,13 +46,13 @@ export function prioritize(
 }
 
 function priorityOf(
-  autoscaler: VerticalPodAutoscaler,
-  pod: Pod,
+  autoscaler: Stored<VerticalPodAutoscaler>,
+  pod: Stored<Pod>,
   ranges: Ranges,
   settings: PrioritySettings,
   nowMs: number,
 ): Priority | undefined {
-  const observed = pod.metadata?.annotations?.[OBSERVED]?.split(', ');
+  const observed = pod.metadata.annotations?.[OBSERVED]?.split(', ');
   const containers = (pod.spec?.containers ?? []).filter(({ name }) => observed?.includes(name) ?? true);
   const cappedByName = capRecommendations(autoscaler, pod, ranges);
   const requested = containers.flatMap(({ name, resources }): ContainerRequests[] => {
@@ -100,7 +101,7 @@ function differenceOf(requested: readonly ContainerRequests[]): number {
   }, 0);
 }
 
-function hadQuickOom({ status }: Pod, names: readonly string[], withinMs: number): boolean {
+function hadQuickOom({ status }: Stored<Pod>, names: readonly string[], withinMs: number): boolean {
   return (status?.containerStatuses ?? []).some(({ name, lastState }) => {
     const { reason, startedAt = '', finishedAt = '' } = lastState?.terminated ?? {};
     return names.includes(name) && reason === 'OOMKilled' && Date.parse(finishedAt) - Date.parse(startedAt) < withinMs;

@@ -18,14 +18,14 @@ export function startAdmissionPolicyStatus(context: ControllerContext): void {
   controller.watchPrimary(policies);
   controller.run(WORKERS, [policies], async (name, signal) => {
     const policy = policies.get(name);
-    const generation = policy?.metadata?.generation ?? 0;
+    const generation = policy?.metadata.generation ?? 0;
     if (policy === undefined || generation <= (policy.status?.observedGeneration ?? 0)) return undefined;
     const warnings = await checkTypes(context, policy, signal);
     const typeChecking = warnings.length === 0 ? {} : { expressionWarnings: warnings };
     const applied = { metadata: { name }, status: { observedGeneration: generation, typeChecking } };
     const options = { subresource: 'status', fieldManager: NAME, force: true, signal };
     const written = await client.apply(resources.validatingadmissionpolicies, applied, options);
-    const { resourceVersion } = written.metadata ?? {};
+    const { resourceVersion } = written.metadata;
     controller.ownWrites.wrote(name, policies, resourceVersion);
     const action = { verb: 'update', key: `validatingadmissionpolicies/${name}/status`, resourceVersion } as const;
     controller.logPlan(name, [policy], "the policy's expressions changed", [action]);

@@ -1,5 +1,7 @@
 // Upstream: pkg/controller/volume/attachdetach/attach_detach_controller.go.
+
 import { createHash } from 'node:crypto';
+import type { Stored } from '@wherry/api';
 import {
   isAlreadyExists,
   isNotFound,
@@ -21,7 +23,7 @@ import { planAttachments } from './plan.ts';
 const CACHE_LAG_MS = 1_000;
 const MANAGED_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-detach';
 
-function attachmentName({ spec }: PersistentVolume, node: string): string {
+function attachmentName({ spec }: Stored<PersistentVolume>, node: string): string {
   const text = `${spec?.csi?.volumeHandle ?? ''}${spec?.csi?.driver ?? ''}${node}`;
   return `csi-${createHash('sha256').update(text).digest('hex')}`;
 }
@@ -38,14 +40,14 @@ export function startAttachDetach(context: ControllerContext): void {
   const controller = new Controller(context, 'persistentvolume-attach-detach-controller');
   const recorder = context.recorder('attachdetach-controller');
 
-  const nodesOf = (claim: PersistentVolumeClaim) =>
+  const nodesOf = (claim: Stored<PersistentVolumeClaim>) =>
     pods.byIndex(BY_CLAIM, objectKey(claim)).map((pod) => pod.spec?.nodeName || undefined);
-  const usesOf = (pod: Pod) =>
+  const usesOf = (pod: Stored<Pod>) =>
     claimsOf(pod).flatMap((name) => {
-      const claim = claims.get(`${pod.metadata?.namespace ?? ''}/${name}`);
+      const claim = claims.get(`${pod.metadata.namespace ?? ''}/${name}`);
       const volume = volumes.get(claim?.spec?.volumeName ?? '');
       const driver = volume?.spec?.csi?.driver;
-      const isBound = volume !== undefined && volume.spec?.claimRef?.uid === claim?.metadata?.uid;
+      const isBound = volume !== undefined && volume.spec?.claimRef?.uid === claim?.metadata.uid;
       // A driver without a CSIDriver object requires attachment.
       if (!isBound || driver === undefined || drivers.get(driver)?.spec.attachRequired === false) return [];
       return [{ pod, volume }];
@@ -60,7 +62,7 @@ export function startAttachDetach(context: ControllerContext): void {
     return [object.spec.nodeName, ...(claim === undefined ? [] : nodesOf(claim))];
   });
   /** Last state of deleted nodes: their mounted volumes may stay in use for a while. */
-  const deletedNodes = new Map<string, Node>();
+  const deletedNodes = new Map<string, Stored<Node>>();
   controller.watch(nodes, ({ kind, key, object, previous }) => {
     if (kind === 'deleted') deletedNodes.set(key, withUnknownReady(object, rfc3339(clock.now())));
     else deletedNodes.delete(key);
@@ -81,7 +83,7 @@ export function startAttachDetach(context: ControllerContext): void {
   const all = [pods, nodes, claims, volumes, attachments, drivers];
   controller.run(2, all, async (key, signal) => {
     const cached = nodes.get(key);
-    if (cached !== undefined && cached.metadata?.annotations?.[MANAGED_ANNOTATION] !== 'true') return undefined;
+    if (cached !== undefined && cached.metadata.annotations?.[MANAGED_ANNOTATION] !== 'true') return undefined;
     if (cached === undefined && !attachments.list().some(({ spec }) => spec.nodeName === key)) {
       deletedNodes.delete(key);
       return undefined;
@@ -106,19 +108,19 @@ export function startAttachDetach(context: ControllerContext): void {
     if (plan.attached !== undefined) {
       const status = { volumesAttached: plan.attached };
       const written = await client.patch(resources.nodes, key, { status }, { subresource: 'status', signal });
-      controller.ownWrites.wrote(key, nodes, written.metadata?.resourceVersion);
+      controller.ownWrites.wrote(key, nodes, written.metadata.resourceVersion);
     }
     for (const attachment of plan.create) {
       try {
         const created = await client.create(resources.volumeattachments, attachment, { signal });
-        controller.ownWrites.wrote(key, attachments, created.metadata?.resourceVersion);
+        controller.ownWrites.wrote(key, attachments, created.metadata.resourceVersion);
         done.push({ verb: 'create', key: `volumeattachments/${attachment.metadata?.name ?? ''}` });
       } catch (error) {
         if (!isAlreadyExists(error)) throw error;
       }
     }
     for (const { metadata } of plan.remove) {
-      const { name = '', uid = '' } = metadata ?? {};
+      const { name, uid } = metadata;
       try {
         await client.delete(resources.volumeattachments, name, { preconditions: { uid }, signal });
         controller.ownWrites.deleted(key, attachments, name, uid);
@@ -135,10 +137,10 @@ export function startAttachDetach(context: ControllerContext): void {
   });
 }
 
-const volumesInUseKey = ({ status }: Node): string => JSON.stringify(status?.volumesInUse ?? []);
+const volumesInUseKey = ({ status }: Stored<Node>): string => JSON.stringify(status?.volumesInUse ?? []);
 
 /** The node with its Ready condition Unknown since `now`. */
-function withUnknownReady(node: Node, now: string): Node {
+function withUnknownReady(node: Stored<Node>, now: string): Stored<Node> {
   const conditions = [{ type: 'Ready', status: 'Unknown', lastTransitionTime: now }];
   return { ...node, status: { ...node.status, conditions } };
 }

@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/volume/attachdetach/reconciler/reconciler.go.
+import type { Stored } from '@wherry/api';
 import {
   type AttachedVolume,
   isPodTerminal,
@@ -11,14 +12,14 @@ import {
 export interface AttachInput {
   readonly node: Node;
   /** Each pod on the node, paired with each attachable volume that it claims. */
-  readonly uses: readonly { readonly pod: Pod; readonly volume: PersistentVolume }[];
+  readonly uses: readonly { readonly pod: Pod; readonly volume: Stored<PersistentVolume> }[];
   /** All VolumeAttachments of the cluster. */
-  readonly attachments: readonly VolumeAttachment[];
-  readonly volume: (name: string) => PersistentVolume | undefined;
+  readonly attachments: readonly Stored<VolumeAttachment>[];
+  readonly volume: (name: string) => Stored<PersistentVolume> | undefined;
   /** The pods on any node that use the volume's claim. */
-  readonly usersOf: (volume: PersistentVolume) => readonly Pod[];
+  readonly usersOf: (volume: Stored<PersistentVolume>) => readonly Pod[];
   /** The name of a volume's attachment to a node. It must equal upstream's, because the kubelet computes it too. */
-  readonly nameOf: (volume: PersistentVolume, node: string) => string;
+  readonly nameOf: (volume: Stored<PersistentVolume>, node: string) => string;
   readonly nowMs: number;
 }
 
@@ -31,7 +32,7 @@ export interface AttachEvent {
 
 export interface AttachPlan {
   readonly create: readonly VolumeAttachment[];
-  readonly remove: readonly VolumeAttachment[];
+  readonly remove: readonly Stored<VolumeAttachment>[];
   /** New value of status.volumesAttached; undefined if unchanged. */
   readonly attached: readonly AttachedVolume[] | undefined;
   readonly events: readonly AttachEvent[];
@@ -45,23 +46,23 @@ const RECHECK_MS = 5_000;
 /** Set by an administrator to confirm that the node is shut down. */
 const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
 
-export function uniqueName({ spec }: PersistentVolume): string {
+export function uniqueName({ spec }: Stored<PersistentVolume>): string {
   return `kubernetes.io/csi/${spec?.csi?.driver ?? ''}^${spec?.csi?.volumeHandle ?? ''}`;
 }
 
-const volumeNameOf = ({ spec }: VolumeAttachment): string => spec.source.persistentVolumeName ?? '';
+const volumeNameOf = ({ spec }: Stored<VolumeAttachment>): string => spec.source.persistentVolumeName ?? '';
 
 /** Attaches the volumes that the node's pods need, and detaches those that are unneeded and unmounted. */
 export function planAttachments(input: AttachInput): AttachPlan {
   const { node, uses, attachments, volume: find, nameOf } = input;
   const nodeName = node.metadata?.name ?? '';
-  const needed = new Map<string, { readonly pod: Pod; readonly volume: PersistentVolume }>();
+  const needed = new Map<string, { readonly pod: Pod; readonly volume: Stored<PersistentVolume> }>();
   for (const use of uses) if (!isPodTerminal(use.pod)) needed.set(nameOf(use.volume, nodeName), use);
-  const onNode = new Map<string, VolumeAttachment>();
+  const onNode = new Map<string, Stored<VolumeAttachment>>();
   for (const attachment of attachments) {
     if (attachment.spec.nodeName !== nodeName) continue;
     const volume = find(volumeNameOf(attachment));
-    const name = attachment.metadata?.name ?? '';
+    const name = attachment.metadata.name;
     // Attachments under any other name were not made by this controller.
     if (volume !== undefined && nameOf(volume, nodeName) === name) onNode.set(name, attachment);
   }
@@ -70,7 +71,7 @@ export function planAttachments(input: AttachInput): AttachPlan {
   for (const [name, { pod, volume }] of needed) {
     const present = onNode.get(name);
     const problem = present === undefined ? multiAttachError(input, volume) : present.status?.attachError?.message;
-    const label = `"${volume.metadata?.name ?? ''}"`;
+    const label = `"${volume.metadata.name}"`;
     if (problem !== undefined) {
       const prefix = present === undefined ? 'Multi-Attach error' : 'AttachVolume.Attach failed';
       const message = `${prefix} for volume ${label}${present === undefined ? '' : ' :'} ${problem}`;
@@ -81,7 +82,7 @@ export function planAttachments(input: AttachInput): AttachPlan {
       events.push({ pod, type: 'Normal', reason: 'SuccessfulAttachVolume', message });
     }
   }
-  const idle = [...onNode].filter(([name, { metadata }]) => !needed.has(name) && !metadata?.deletionTimestamp);
+  const idle = [...onNode].filter(([name, { metadata }]) => !needed.has(name) && !metadata.deletionTimestamp);
   const remove = idle
     .map(([, attachment]) => attachment)
     .filter((attachment) => !isMounted(input, find(volumeNameOf(attachment))));
@@ -98,10 +99,13 @@ export function planAttachments(input: AttachInput): AttachPlan {
 }
 
 /** The multi-attach error if an exclusive volume is attached to another node; otherwise undefined. */
-function multiAttachError({ node, attachments, usersOf }: AttachInput, volume: PersistentVolume): string | undefined {
+function multiAttachError(
+  { node, attachments, usersOf }: AttachInput,
+  volume: Stored<PersistentVolume>,
+): string | undefined {
   const isShared = (volume.spec?.accessModes ?? []).some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany');
   const others = attachments
-    .filter((attachment) => volumeNameOf(attachment) === volume.metadata?.name)
+    .filter((attachment) => volumeNameOf(attachment) === volume.metadata.name)
     .map(({ spec }) => spec.nodeName)
     .filter((name) => name !== node.metadata?.name);
   if (isShared || others.length === 0) return undefined;
@@ -111,7 +115,7 @@ function multiAttachError({ node, attachments, usersOf }: AttachInput, volume: P
     : "Volume is already exclusively attached to one node and can't be attached to another";
 }
 
-function newAttachment(name: string, { metadata, spec }: PersistentVolume, nodeName: string): VolumeAttachment {
+function newAttachment(name: string, { metadata, spec }: Stored<PersistentVolume>, nodeName: string): VolumeAttachment {
   return {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'VolumeAttachment',
@@ -119,17 +123,17 @@ function newAttachment(name: string, { metadata, spec }: PersistentVolume, nodeN
     spec: {
       attacher: spec?.csi?.driver ?? '',
       nodeName,
-      source: { persistentVolumeName: metadata?.name ?? '' },
+      source: { persistentVolumeName: metadata.name },
     },
   };
 }
 
-function isInNodeStatus({ status }: Node, volume: PersistentVolume): boolean {
+function isInNodeStatus({ status }: Node, volume: Stored<PersistentVolume>): boolean {
   return status?.volumesAttached?.some(({ name }) => name === uniqueName(volume)) === true;
 }
 
 /** Whether the kubelet reports the volume in use. Ignored if the node is out of service or has long been unready. */
-function isMounted({ node, nowMs }: AttachInput, volume: PersistentVolume | undefined): boolean {
+function isMounted({ node, nowMs }: AttachInput, volume: Stored<PersistentVolume> | undefined): boolean {
   if (volume === undefined || node.status?.volumesInUse?.includes(uniqueName(volume)) !== true) return false;
   if (node.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE_TAINT) === true) return false;
   const ready = node.status.conditions?.find(({ type }) => type === 'Ready');
@@ -138,8 +142,8 @@ function isMounted({ node, nowMs }: AttachInput, volume: PersistentVolume | unde
 }
 
 function attachedVolumes(
-  onNode: ReadonlyMap<string, VolumeAttachment>,
-  leaving: readonly VolumeAttachment[],
+  onNode: ReadonlyMap<string, Stored<VolumeAttachment>>,
+  leaving: readonly Stored<VolumeAttachment>[],
   find: AttachInput['volume'],
 ): readonly AttachedVolume[] {
   return [...onNode]

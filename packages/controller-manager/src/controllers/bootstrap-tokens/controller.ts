@@ -16,13 +16,13 @@ export function startTokenCleaner(context: ControllerContext): void {
   const { caches, client, clock } = context;
   const secrets = caches.of(resources.secrets);
   const controller = new Controller(context, 'token-cleaner-controller');
-  controller.watch(secrets, ({ key, object }) => (object.metadata?.namespace === NAMESPACE ? [key] : []));
+  controller.watch(secrets, ({ key, object }) => (object.metadata.namespace === NAMESPACE ? [key] : []));
   controller.run(WORKERS, [secrets], async (key, signal) => {
     const secret = secrets.get(key);
     const leftMs = secret === undefined ? undefined : expiresInMs(secret, decode, clock.now());
     if (secret === undefined || leftMs === undefined) return undefined;
     if (leftMs > 0) return { requeueAfterMs: leftMs };
-    const { name = '', uid = '', resourceVersion = '' } = secret.metadata ?? {};
+    const { name, uid, resourceVersion } = secret.metadata;
     try {
       const preconditions = { uid, resourceVersion };
       await client.delete(resources.secrets, name, { namespace: NAMESPACE, preconditions, signal });
@@ -42,20 +42,20 @@ export function startBootstrapSigner(context: ControllerContext): void {
   const configMaps = caches.of(resources.configmaps);
   const controller = new Controller(context, 'bootstrap-signer-controller');
   controller.watch(secrets, ({ object }) =>
-    object.metadata?.namespace === NAMESPACE && object.type === TOKEN_TYPE ? [CLUSTER_INFO] : [],
+    object.metadata.namespace === NAMESPACE && object.type === TOKEN_TYPE ? [CLUSTER_INFO] : [],
   );
   controller.watch(configMaps, ({ key }) => (key === CLUSTER_INFO ? [key] : []));
   controller.run(1, [secrets, configMaps], async (key, signal) => {
     const info = configMaps.get(key);
     if (info === undefined) return undefined;
-    const tokens = secrets.list().filter(({ metadata }) => metadata?.namespace === NAMESPACE);
+    const tokens = secrets.list().filter(({ metadata }) => metadata.namespace === NAMESPACE);
     const tools = { decode, sign: detachedSignature };
     const { data, requeueAfterMs } = planSignatures(info.data ?? {}, tokens, tools, clock.now());
     if (data !== undefined) {
       const next = { apiVersion: 'v1', kind: 'ConfigMap', ...info, data };
       try {
         const written = await client.update(resources.configmaps, next, { signal });
-        const { resourceVersion } = written.metadata ?? {};
+        const { resourceVersion } = written.metadata;
         controller.ownWrites.wrote(key, configMaps, resourceVersion);
         const actions = [{ verb: 'update', key: `configmaps/${key}`, resourceVersion }];
         controller.logPlan(key, [info], 'bootstrap tokens or cluster-info changed', actions);

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/certificates: approver/sarapprove.go, signer/signer.go and cleaner/cleaner.go.
 
+import type { Stored } from '@wherry/api';
 import {
   type CertificateSigningRequest,
   type CertificateSigningRequestCondition,
@@ -77,12 +78,15 @@ export function startCertificateApproving(context: ControllerContext): void {
 }
 
 /** Names of a node's pending requests for a serving certificate. */
-function pendingServingRequests(requests: Informer<CertificateSigningRequest>, node: string): readonly string[] {
+function pendingServingRequests(
+  requests: Informer<Stored<CertificateSigningRequest>>,
+  node: string,
+): readonly string[] {
   return requests
     .list()
     .filter(({ spec }) => spec.signerName === KUBELET_SERVING && spec.username === `${NODE_PREFIX}${node}`)
     .filter((request) => stateOf(request) === 'pending')
-    .map(({ metadata }) => metadata?.name ?? '');
+    .map(({ metadata }) => metadata.name);
 }
 
 const approvalWhy: Readonly<Record<KubeletRequest, string>> = {
@@ -94,7 +98,7 @@ const approvalWhy: Readonly<Record<KubeletRequest, string>> = {
 /** Whether a SubjectAccessReview allows the requester to have the request approved automatically. */
 async function isAllowed(
   context: ControllerContext,
-  request: CertificateSigningRequest,
+  request: Stored<CertificateSigningRequest>,
   subresource: string,
   signal: AbortSignal,
 ): Promise<boolean> {
@@ -171,7 +175,7 @@ export function startCertificateCleaning(context: ControllerContext): void {
     if (request === undefined) return undefined;
     const leftMs = retentionLeftMs(request, clock.now());
     if (leftMs > 0) return { requeueAfterMs: leftMs };
-    const { uid = '' } = request.metadata ?? {};
+    const { uid } = request.metadata;
     try {
       await client.delete(resources.certificatesigningrequests, name, { preconditions: { uid }, signal });
       controller.ownWrites.deleted(name, requests, name, uid);
@@ -187,15 +191,15 @@ export function startCertificateCleaning(context: ControllerContext): void {
 async function write(
   context: ControllerContext,
   controller: Controller,
-  requests: Informer<CertificateSigningRequest>,
-  request: CertificateSigningRequest,
+  requests: Informer<Stored<CertificateSigningRequest>>,
+  request: Stored<CertificateSigningRequest>,
   condition: CertificateSigningRequestCondition | undefined,
   subresource: 'approval' | 'status',
   why: string,
   signal: AbortSignal,
   certificate?: string,
 ): Promise<void> {
-  const name = request.metadata?.name ?? '';
+  const name = request.metadata.name;
   const next: CertificateSigningRequest = {
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
@@ -207,7 +211,7 @@ async function write(
     },
   };
   const written = await context.client.update(resources.certificatesigningrequests, next, { subresource, signal });
-  const { resourceVersion } = written.metadata ?? {};
+  const { resourceVersion } = written.metadata;
   controller.ownWrites.wrote(name, requests, resourceVersion);
   const actions = [{ verb: `update-${subresource}`, key: `certificatesigningrequests/${name}`, resourceVersion }];
   controller.logPlan(name, [request], why, actions);

@@ -21,9 +21,9 @@ export function startClusterRoleAggregation(context: ControllerContext): void {
     const role = roles.get(name);
     const rules = role === undefined ? undefined : aggregatedRules(role, roles.list());
     if (role === undefined || rules === undefined) return undefined;
-    const patch = { metadata: { resourceVersion: role.metadata?.resourceVersion }, rules };
+    const patch = { metadata: { resourceVersion: role.metadata.resourceVersion }, rules };
     const written = await client.patch(resources.clusterroles, name, patch, { signal });
-    const { resourceVersion } = written.metadata ?? {};
+    const { resourceVersion } = written.metadata;
     controller.ownWrites.wrote(name, roles, resourceVersion);
     controller.logPlan(name, [role], 'the selected ClusterRoles changed', [
       { verb: 'update', key: `clusterroles/${name}`, resourceVersion },

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/cronjob/cronjob_controllerv2.go, syncCronJob.
 
+import type { Stored } from '@wherry/api';
 import {
   type CronJob,
   type CronJobStatus,
@@ -26,8 +27,8 @@ export function startCronJobs(context: ControllerContext): void {
 
 class CronJobReconciler {
   readonly #context: ControllerContext;
-  readonly #cronJobs: Informer<CronJob>;
-  readonly #jobs: Informer<Job>;
+  readonly #cronJobs: Informer<Stored<CronJob>>;
+  readonly #jobs: Informer<Stored<Job>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
 
@@ -43,7 +44,7 @@ class CronJobReconciler {
     this.#controller.watchPrimary(this.#cronJobs);
     this.#controller.watch(this.#jobs, ({ object }) => {
       const owner = controllerOf(object.metadata);
-      return owner?.kind === 'CronJob' ? [`${object.metadata?.namespace ?? ''}/${owner.name}`] : [];
+      return owner?.kind === 'CronJob' ? [`${object.metadata.namespace ?? ''}/${owner.name}`] : [];
     });
     const needed = [this.#cronJobs, this.#jobs];
     this.#controller.run(this.#context.options.concurrent.cronJob, needed, (key, signal) =>
@@ -70,7 +71,7 @@ class CronJobReconciler {
     return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
   }
 
-  async #act(sync: SyncContext, cronJob: CronJob, plan: CronJobPlan): Promise<void> {
+  async #act(sync: SyncContext, cronJob: Stored<CronJob>, plan: CronJobPlan): Promise<void> {
     for (const job of plan.deleteFinished) await this.#delete(sync, job);
     for (const job of plan.replace) await this.#delete(sync, job);
     let { status } = plan;
@@ -83,12 +84,12 @@ class CronJobReconciler {
   }
 
   /** A Job's name contains its scheduled time, so one run cannot be created twice. */
-  async #create(sync: SyncContext, job: Job): Promise<Job | undefined> {
+  async #create(sync: SyncContext, job: Job): Promise<Stored<Job> | undefined> {
     const { client } = this.#context;
     const { name = '', namespace = '' } = job.metadata ?? {};
     try {
       const created = await client.create(resources.jobs, job, { signal: sync.signal });
-      const { resourceVersion } = created.metadata ?? {};
+      const { resourceVersion } = created.metadata;
       this.#controller.ownWrites.wrote(sync.key, this.#jobs, resourceVersion);
       sync.done.push({ verb: 'create', key: `jobs/${objectKey(created)}`, resourceVersion });
       this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulCreate', `Created job ${name}`);
@@ -104,8 +105,8 @@ class CronJobReconciler {
     }
   }
 
-  async #delete(sync: SyncContext, job: Job): Promise<void> {
-    const { name = '', namespace = '', uid = '' } = job.metadata ?? {};
+  async #delete(sync: SyncContext, job: Stored<Job>): Promise<void> {
+    const { name, namespace = '', uid } = job.metadata;
     try {
       const options = {
         namespace,
@@ -124,10 +125,10 @@ class CronJobReconciler {
     this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`);
   }
 
-  async #writeStatus(sync: SyncContext, cronJob: CronJob, status: CronJobStatus): Promise<void> {
+  async #writeStatus(sync: SyncContext, cronJob: Stored<CronJob>, status: CronJobStatus): Promise<void> {
     const options = { subresource: 'status', signal: sync.signal };
     const written = await this.#context.client.update(resources.cronjobs, { ...cronJob, status }, options);
-    const { resourceVersion } = written.metadata ?? {};
+    const { resourceVersion } = written.metadata;
     this.#controller.ownWrites.wrote(sync.key, this.#cronJobs, resourceVersion);
     sync.done.push({ verb: 'update-status', key: `cronjobs/${sync.key}`, resourceVersion });
   }

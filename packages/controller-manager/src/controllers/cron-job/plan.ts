@@ -1,4 +1,4 @@
-import type { CronJob, CronJobStatus, Job, ObjectReference } from '@wherry/api';
+import type { CronJob, CronJobStatus, Job, ObjectReference, Stored } from '@wherry/api';
 import { parseSchedule, type Schedule, ScheduleError, zoneOffset } from '@wherry/formats';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
 import { timeMs } from '../../pods/readiness.ts';
@@ -21,16 +21,16 @@ export interface CronJobInput {
   readonly cronJob: CronJob;
   readonly owner: Owner;
   /** The Jobs that the CronJob owns. */
-  readonly jobs: readonly Job[];
+  readonly jobs: readonly Stored<Job>[];
   readonly nowMs: number;
   readonly rfc3339: (ms: number) => string;
 }
 
 export interface CronJobPlan {
   /** Finished Jobs beyond the history limits. */
-  readonly deleteFinished: readonly Job[];
+  readonly deleteFinished: readonly Stored<Job>[];
   /** Running Jobs that the new one replaces. */
-  readonly replace: readonly Job[];
+  readonly replace: readonly Stored<Job>[];
   readonly create: Job | undefined;
   /** If `create` succeeds, the new Job must be added with `withActive`. */
   readonly status: CronJobStatus | undefined;
@@ -94,7 +94,7 @@ function start(
   const uids = new Set(active.map(({ uid }) => uid));
   return {
     ...waiting,
-    replace: policy === 'Replace' ? jobs.filter(({ metadata }) => uids.has(metadata?.uid ?? '')) : [],
+    replace: policy === 'Replace' ? jobs.filter(({ metadata }) => uids.has(metadata.uid)) : [],
     create: buildJob(input, name, atMs),
     scheduledMs: atMs,
     status,
@@ -106,17 +106,17 @@ function start(
 /** The status once `job` has been created in place of `replaced`. */
 export function withActive(
   status: CronJobStatus,
-  job: Job,
-  replaced: readonly Job[],
+  job: Stored<Job>,
+  replaced: readonly Stored<Job>[],
   scheduledAt: string,
 ): CronJobStatus {
-  const gone = new Set(replaced.map(({ metadata }) => metadata?.uid));
+  const gone = new Set<string | undefined>(replaced.map(({ metadata }) => metadata.uid));
   const kept = (status.active ?? []).filter(({ uid }) => !gone.has(uid));
   return { ...status, active: [...kept, referenceOf(job)], lastScheduleTime: scheduledAt };
 }
 
-function referenceOf({ metadata }: Job): ObjectReference {
-  const { name = '', namespace = '', uid = '', resourceVersion = '' } = metadata ?? {};
+function referenceOf({ metadata }: Stored<Job>): ObjectReference {
+  const { name, namespace = '', uid, resourceVersion } = metadata;
   return { apiVersion: 'batch/v1', kind: 'Job', name, namespace, uid, resourceVersion };
 }
 
@@ -157,7 +157,7 @@ function updateActiveJobs({ cronJob, jobs }: CronJobInput): {
   readonly events: PlannedEvent[];
 } {
   const events: PlannedEvent[] = [];
-  const byUid = new Map(jobs.map((job) => [job.metadata?.uid ?? '', job]));
+  const byUid = new Map(jobs.map((job) => [job.metadata.uid, job]));
   const listed = new Set((cronJob.status?.active ?? []).map(({ uid }) => uid ?? ''));
   let lastSuccessfulTime = cronJob.status?.lastSuccessfulTime;
   const active = (cronJob.status?.active ?? []).filter(({ uid, name }) => {
@@ -173,9 +173,9 @@ function updateActiveJobs({ cronJob, jobs }: CronJobInput): {
     return false;
   });
   for (const job of jobs) {
-    if (outcomeOf(job) === undefined && !listed.has(job.metadata?.uid ?? '')) {
+    if (outcomeOf(job) === undefined && !listed.has(job.metadata.uid)) {
       // Created manually, or by this controller just before a crash: then the run is retried and finds the Job by name.
-      const message = `Saw a job that the controller did not create or forgot: ${job.metadata?.name}`;
+      const message = `Saw a job that the controller did not create or forgot: ${job.metadata.name}`;
       events.push({ type: 'Warning', reason: 'UnexpectedJob', message });
     }
     const completed = outcomeOf(job) === 'Complete' ? job.status?.completionTime : undefined;
@@ -192,19 +192,19 @@ function updateActiveJobs({ cronJob, jobs }: CronJobInput): {
   return { status, events };
 }
 
-export function outcomeOf(job: Job): 'Complete' | 'Failed' | undefined {
+export function outcomeOf(job: Stored<Job>): 'Complete' | 'Failed' | undefined {
   const done = job.status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   );
   return done === undefined ? undefined : done.type === 'Complete' ? 'Complete' : 'Failed';
 }
 
-function jobsBeyondHistory({ cronJob, jobs }: CronJobInput): readonly Job[] {
+function jobsBeyondHistory({ cronJob, jobs }: CronJobInput): readonly Stored<Job>[] {
   const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = cronJob.spec ?? {};
-  const startedMs = (job: Job) => timeMs(job.status?.startTime) ?? timeMs(job.metadata?.creationTimestamp) ?? 0;
-  const surplus = (outcome: 'Complete' | 'Failed', limit: number | undefined): readonly Job[] => {
+  const startedMs = (job: Stored<Job>) => timeMs(job.status?.startTime) ?? timeMs(job.metadata.creationTimestamp) ?? 0;
+  const surplus = (outcome: 'Complete' | 'Failed', limit: number | undefined): readonly Stored<Job>[] => {
     if (limit === undefined) return [];
-    const finished = jobs.filter((job) => outcomeOf(job) === outcome && job.metadata?.deletionTimestamp === undefined);
+    const finished = jobs.filter((job) => outcomeOf(job) === outcome && job.metadata.deletionTimestamp === undefined);
     finished.sort((left, right) => startedMs(left) - startedMs(right));
     return finished.slice(0, Math.max(0, finished.length - limit));
   };

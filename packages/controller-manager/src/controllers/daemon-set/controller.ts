@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/daemon/daemon_controller.go, syncDaemonSet.
+import type { Stored } from '@wherry/api';
 import {
   type ControllerRevision,
   type DaemonSet,
@@ -32,9 +33,9 @@ export function startDaemonSets(context: ControllerContext): void {
 
 class DaemonSetReconciler {
   readonly #context: ControllerContext;
-  readonly #sets: Informer<DaemonSet>;
-  readonly #nodes: Informer<Node>;
-  readonly #revisions: Informer<ControllerRevision>;
+  readonly #sets: Informer<Stored<DaemonSet>>;
+  readonly #nodes: Informer<Stored<Node>>;
+  readonly #revisions: Informer<Stored<ControllerRevision>>;
   readonly #controller: Controller;
   readonly #pods: PodControl;
   readonly #history: RevisionControl;
@@ -116,7 +117,7 @@ class DaemonSetReconciler {
     return waits.length === 0 ? undefined : { requeueAfterMs: Math.min(...waits) };
   }
 
-  async #act(sync: SyncContext, set: DaemonSet, plan: DaemonSetPlan, waits: number[]): Promise<void> {
+  async #act(sync: SyncContext, set: Stored<DaemonSet>, plan: DaemonSetPlan, waits: number[]): Promise<void> {
     if (!(await this.#history.ensure(sync, plan.revision))) {
       const status = set.status ?? EMPTY_STATUS;
       await this.#writeStatus(sync, set, { ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
@@ -144,7 +145,7 @@ class DaemonSetReconciler {
    * Applies the back-off, which resets after twice its maximum without a failure. @returns 0 if the pod may be deleted
    * now
    */
-  #backoffLeftMs(key: string, pod: Pod): number {
+  #backoffLeftMs(key: string, pod: Stored<Pod>): number {
     const backoffKey = `${key} ${targetNode(pod) ?? ''}`;
     const nowMs = this.#context.clock.monotonicMs();
     const known = this.#backoffs.get(backoffKey);
@@ -155,10 +156,10 @@ class DaemonSetReconciler {
     return 0;
   }
 
-  async #writeStatus(sync: SyncContext, set: DaemonSet, status: DaemonSetStatus): Promise<void> {
+  async #writeStatus(sync: SyncContext, set: Stored<DaemonSet>, status: DaemonSetStatus): Promise<void> {
     const options = { subresource: 'status', signal: sync.signal };
     const written = await this.#context.client.update(resources.daemonsets, { ...set, status }, options);
-    const { resourceVersion } = written.metadata ?? {};
+    const { resourceVersion } = written.metadata;
     this.#controller.ownWrites.wrote(sync.key, this.#sets, resourceVersion);
     sync.done.push({ verb: 'update-status', key: `daemonsets/${sync.key}`, resourceVersion });
   }
@@ -172,6 +173,6 @@ const EMPTY_STATUS: DaemonSetStatus = {
 };
 
 /** The node fields that affect daemon placement; heartbeats do not change them. */
-function placementKey(node: Node | undefined): string {
-  return canonicalJson([node?.metadata?.labels, node?.spec?.taints, node?.spec?.unschedulable]);
+function placementKey(node: Stored<Node> | undefined): string {
+  return canonicalJson([node?.metadata.labels, node?.spec?.taints, node?.spec?.unschedulable]);
 }

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/daemon/daemon_controller.go, manage; update.go, rollingUpdate.
 
+import type { Stored } from '@wherry/api';
 import {
   type ControllerRevision,
   type DaemonSet,
@@ -27,15 +28,15 @@ const BURST_PODS_MAX = 250;
 export interface DaemonSetInput {
   readonly set: DaemonSet;
   readonly owner: Owner;
-  readonly nodes: readonly Node[];
+  readonly nodes: readonly Stored<Node>[];
   /** The pods that the DaemonSet owns. */
-  readonly pods: readonly Pod[];
-  readonly revisions: readonly ControllerRevision[];
+  readonly pods: readonly Stored<Pod>[];
+  readonly revisions: readonly Stored<ControllerRevision>[];
   readonly nowMs: number;
 }
 
 export interface DaemonDeletion {
-  readonly pod: Pod;
+  readonly pod: Stored<Pod>;
   /** The pod failed or succeeded, so it is replaced with a per-node back-off. */
   readonly terminated: boolean;
   readonly event: PlannedEvent | undefined;
@@ -43,7 +44,7 @@ export interface DaemonDeletion {
 
 export interface DaemonSetPlan {
   readonly revision: CurrentRevision['step'] & { readonly of: ControllerRevision };
-  readonly deleteRevisions: readonly ControllerRevision[];
+  readonly deleteRevisions: readonly Stored<ControllerRevision>[];
   readonly create: readonly Pod[];
   readonly delete: readonly DaemonDeletion[];
   readonly status: DaemonSetStatus | undefined;
@@ -62,7 +63,7 @@ interface View extends DaemonSetInput {
 
 interface NodePods extends Placement {
   readonly node: string;
-  readonly pods: readonly Pod[];
+  readonly pods: readonly Stored<Pod>[];
 }
 
 export function planDaemonSet(input: DaemonSetInput): DaemonSetPlan {
@@ -110,10 +111,10 @@ function buildView(input: DaemonSetInput, hash: string): View {
   const { set, nodes } = input;
   const template = set.spec?.template ?? {};
   // A deleted, terminated pod may linger for its finalizers; it no longer counts as the node's daemon.
-  const present = input.pods.filter((pod) => pod.metadata?.deletionTimestamp === undefined || !isPodTerminal(pod));
+  const present = input.pods.filter((pod) => pod.metadata.deletionTimestamp === undefined || !isPodTerminal(pod));
   const byNode = Map.groupBy(present, (pod) => targetNode(pod) ?? '');
   const nodePods = nodes.map((node): NodePods => {
-    const name = node.metadata?.name ?? '';
+    const name = node.metadata.name;
     return { ...placementOn(template, node), node: name, pods: byNode.get(name) ?? [] };
   });
   const desired = nodePods.filter(({ shouldRun }) => shouldRun).length;
@@ -131,7 +132,7 @@ function manage(view: View): Changes {
   const create: string[] = [];
   const remove: DaemonDeletion[] = [];
   for (const { node, shouldRun, shouldContinueRunning, pods } of view.nodePods) {
-    const alive = pods.filter((pod) => pod.metadata?.deletionTimestamp === undefined);
+    const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
     if (shouldRun && pods.length === 0) create.push(node);
     if (!shouldContinueRunning) {
       remove.push(...alive.map((pod) => ({ pod, terminated: false, event: undefined })));
@@ -150,14 +151,14 @@ function manage(view: View): Changes {
   for (const pod of view.pods) {
     // A pod pinned to a deleted node would stay pending forever. Bound pods are left to the pod garbage collector.
     const isNodeGone = (pod.spec?.nodeName ?? '') === '' && !known.has(targetNode(pod) ?? '');
-    if (isNodeGone && pod.metadata?.deletionTimestamp === undefined)
+    if (isNodeGone && pod.metadata.deletionTimestamp === undefined)
       remove.push({ pod, terminated: false, event: undefined });
   }
   return { create, delete: remove };
 }
 
-function terminatedEvent(pod: Pod, node: string): PlannedEvent {
-  const { namespace, name } = pod.metadata ?? {};
+function terminatedEvent(pod: Stored<Pod>, node: string): PlannedEvent {
+  const { namespace, name } = pod.metadata;
   return pod.status?.phase === 'Failed'
     ? {
         type: 'Warning',
@@ -172,10 +173,10 @@ function terminatedEvent(pod: Pod, node: string): PlannedEvent {
 }
 
 /** Duplicate pods on one node. The oldest is kept; with maxSurge, one old and one new pod are. */
-function surplus(view: View, alive: readonly Pod[]): readonly DaemonDeletion[] {
+function surplus(view: View, alive: readonly Stored<Pod>[]): readonly DaemonDeletion[] {
   if (alive.length <= 1) return [];
   const sorted = [...alive].sort((left, right) => sortKey(left) - sortKey(right));
-  const keep = new Set<Pod>();
+  const keep = new Set<Stored<Pod>>();
   if (view.surge > 0) {
     const updatedPod = sorted.find((pod) => hashOf(pod) === view.hash);
     const old = sorted.find((pod) => hashOf(pod) !== view.hash);
@@ -190,10 +191,10 @@ function surplus(view: View, alive: readonly Pod[]): readonly DaemonDeletion[] {
   return sorted.filter((pod) => !keep.has(pod)).map((pod) => ({ pod, terminated: false, event: undefined }));
 }
 
-function sortKey(pod: Pod): number {
+function sortKey(pod: Stored<Pod>): number {
   // Bound pods sort before unbound ones.
   const bound = (pod.spec?.nodeName ?? '') === '' ? 1e15 : 0;
-  return bound + (timeMs(pod.metadata?.creationTimestamp) ?? 0);
+  return bound + (timeMs(pod.metadata.creationTimestamp) ?? 0);
 }
 
 function update(view: View): Changes {
@@ -204,8 +205,8 @@ function update(view: View): Changes {
 /** Deletes old pods within maxUnavailable. Old pods that are already unavailable are always deleted. */
 function updateWithoutSurge(view: View): Changes {
   let unavailable = 0;
-  const unhealthy: Pod[] = [];
-  const healthy: Pod[] = [];
+  const unhealthy: Stored<Pod>[] = [];
+  const healthy: Stored<Pod>[] = [];
   for (const { shouldRun, pods } of view.nodePods) {
     if (!shouldRun && pods.length === 0) continue;
     const { updatedPod, old } = versions(view, pods);
@@ -244,21 +245,21 @@ function updateWithSurge(view: View): Changes {
 
 function versions(
   view: View,
-  pods: readonly Pod[],
-): { readonly updatedPod: Pod | undefined; readonly old: Pod | undefined } {
-  const alive = pods.filter((pod) => pod.metadata?.deletionTimestamp === undefined);
+  pods: readonly Stored<Pod>[],
+): { readonly updatedPod: Stored<Pod> | undefined; readonly old: Stored<Pod> | undefined } {
+  const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
   return {
     updatedPod: alive.find((pod) => hashOf(pod) === view.hash),
     old: alive.find((pod) => hashOf(pod) !== view.hash),
   };
 }
 
-function isAvailable(view: View, pod: Pod): boolean {
+function isAvailable(view: View, pod: Stored<Pod>): boolean {
   return isPodAvailable(pod, view.minReadySeconds, view.nowMs);
 }
 
-function hashOf(pod: Pod): string {
-  return pod.metadata?.labels?.[REVISION_LABEL] ?? '';
+function hashOf(pod: Stored<Pod>): string {
+  return pod.metadata.labels?.[REVISION_LABEL] ?? '';
 }
 
 function computeStatus(view: View): DaemonSetStatus {

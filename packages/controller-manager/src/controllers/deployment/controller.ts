@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/deployment/deployment_controller.go, syncDeployment.
 
+import type { Stored } from '@wherry/api';
 import {
   controllerOf,
   type Deployment,
@@ -44,8 +45,8 @@ interface DeploymentSync {
 class DeploymentReconciler {
   readonly #context: ControllerContext;
   readonly #deployments: Informer<Deployment>;
-  readonly #replicaSets: Informer<ReplicaSet>;
-  readonly #pods: Informer<Pod>;
+  readonly #replicaSets: Informer<Stored<ReplicaSet>>;
+  readonly #pods: Informer<Stored<Pod>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
 
@@ -73,10 +74,10 @@ class DeploymentReconciler {
     );
   }
 
-  #recreateKeyOf(pod: Pod): string | undefined {
+  #recreateKeyOf(pod: Stored<Pod>): string | undefined {
     const owner = controllerOf(pod.metadata);
     if (owner?.kind !== 'ReplicaSet') return undefined;
-    const key = deploymentKeyOf(this.#replicaSets.get(`${pod.metadata?.namespace ?? ''}/${owner.name}`));
+    const key = deploymentKeyOf(this.#replicaSets.get(`${pod.metadata.namespace ?? ''}/${owner.name}`));
     if (key === undefined) return undefined;
     return this.#deployments.get(key)?.spec?.strategy?.type === 'Recreate' ? key : undefined;
   }
@@ -136,7 +137,7 @@ class DeploymentReconciler {
 
   async #rollBack(sync: DeploymentSync, { deployment, event }: Rollback): Promise<void> {
     const written = await this.#context.client.update(resources.deployments, deployment, { signal: sync.signal });
-    const resourceVersion = written.metadata?.resourceVersion;
+    const resourceVersion = written.metadata.resourceVersion;
     this.#controller.ownWrites.wrote(sync.key, this.#deployments, resourceVersion);
     sync.done.push({ verb: 'rollback', key: `deployments/${sync.key}`, resourceVersion });
     const regarding = referenceTo('apps/v1', 'Deployment', sync.deployment);
@@ -145,17 +146,17 @@ class DeploymentReconciler {
 
   async #adoptAndRelease(
     sync: DeploymentSync,
-    adopt: readonly ReplicaSet[],
-    release: readonly ReplicaSet[],
+    adopt: readonly Stored<ReplicaSet>[],
+    release: readonly Stored<ReplicaSet>[],
   ): Promise<void> {
     const { client } = this.#context;
     const { owner, signal } = sync;
     if (adopt.length > 0) await confirmCanAdopt(client, resources.deployments, owner, signal);
     await forEachConcurrently(adopt, (set) =>
-      this.#patch(sync, set, 'adopt', adoptionPatch(owner, set.metadata?.uid ?? ''), 'strategic'),
+      this.#patch(sync, set, 'adopt', adoptionPatch(owner, set.metadata.uid), 'strategic'),
     );
     await forEachConcurrently(release, (set) =>
-      this.#patch(sync, set, 'release', releasePatch([owner.uid], set.metadata?.uid ?? ''), 'strategic'),
+      this.#patch(sync, set, 'release', releasePatch([owner.uid], set.metadata.uid), 'strategic'),
     );
   }
 
@@ -219,7 +220,7 @@ class DeploymentReconciler {
     const existing = await client.get(resources.replicasets, name, { namespace, signal: sync.signal });
     const ours = controllerOf(existing.metadata)?.uid === sync.owner.uid;
     if (ours && sameTemplate(existing.spec?.template, replicaSet.spec?.template)) {
-      this.#controller.ownWrites.wrote(sync.key, this.#replicaSets, existing.metadata?.resourceVersion);
+      this.#controller.ownWrites.wrote(sync.key, this.#replicaSets, existing.metadata.resourceVersion);
       this.#controller.queue.add(sync.key);
     } else {
       const status = sync.deployment.status ?? {};
@@ -228,7 +229,7 @@ class DeploymentReconciler {
         status: { ...status, collisionCount: (status.collisionCount ?? 0) + 1 },
       });
     }
-    sync.done.push({ verb: 'collide', key: keyOf(existing), resourceVersion: existing.metadata?.resourceVersion });
+    sync.done.push({ verb: 'collide', key: keyOf(existing), resourceVersion: existing.metadata.resourceVersion });
     return false;
   }
 
@@ -258,8 +259,8 @@ class DeploymentReconciler {
     this.#wrote(sync, verb, await this.#context.client.patch(resources.replicasets, name, patch, options));
   }
 
-  #wrote(sync: DeploymentSync, verb: string, written: ReplicaSet): void {
-    const resourceVersion = written.metadata?.resourceVersion;
+  #wrote(sync: DeploymentSync, verb: string, written: Stored<ReplicaSet>): void {
+    const resourceVersion = written.metadata.resourceVersion;
     this.#controller.ownWrites.wrote(sync.key, this.#replicaSets, resourceVersion);
     sync.done.push({ verb, key: keyOf(written), resourceVersion });
   }
@@ -275,7 +276,7 @@ class DeploymentReconciler {
   async #putStatus(sync: DeploymentSync, deployment: Deployment): Promise<void> {
     const options = { subresource: 'status', signal: sync.signal };
     const written = await this.#context.client.update(resources.deployments, deployment, options);
-    const resourceVersion = written.metadata?.resourceVersion;
+    const resourceVersion = written.metadata.resourceVersion;
     this.#controller.ownWrites.wrote(sync.key, this.#deployments, resourceVersion);
     sync.done.push({ verb: 'update-status', key: `deployments/${sync.key}`, resourceVersion });
   }

@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/disruption/disruption.go, trySync.
+import type { Stored } from '@wherry/api';
 import {
   type ApiObject,
   objectKey,
@@ -26,7 +27,7 @@ export function startDisruption(context: ControllerContext): void {
 /** Maintains the status of PodDisruptionBudgets, which the API server uses to allow or deny evictions. */
 class DisruptionReconciler {
   readonly #context: ControllerContext;
-  readonly #budgets: Informer<PodDisruptionBudget>;
+  readonly #budgets: Informer<Stored<PodDisruptionBudget>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
   readonly #scales: OwnerScales;
@@ -64,9 +65,9 @@ class DisruptionReconciler {
     this.#controller.run(1, needed, (key, signal) => this.#reconcile(key, signal));
   }
 
-  #budgetKeys(pod: Pod): readonly string[] {
+  #budgetKeys(pod: Stored<Pod>): readonly string[] {
     return this.#budgets
-      .byIndex(BY_NAMESPACE, pod.metadata?.namespace ?? '')
+      .byIndex(BY_NAMESPACE, pod.metadata.namespace ?? '')
       .filter((budget) => protectedPods(budget, [pod]).length > 0)
       .map(objectKey);
   }
@@ -76,7 +77,7 @@ class DisruptionReconciler {
     if (budget === undefined) return undefined;
     const { caches, clock } = this.#context;
     const now = rfc3339(clock.now());
-    const pods = protectedPods(budget, caches.pods.byIndex(BY_NAMESPACE, budget.metadata?.namespace ?? ''));
+    const pods = protectedPods(budget, caches.pods.byIndex(BY_NAMESPACE, budget.metadata.namespace ?? ''));
     const regarding = referenceTo('policy/v1', 'PodDisruptionBudget', budget);
     if (pods.length === 0) this.#recorder.event(regarding, 'Normal', 'NoPods', 'No matching pods found');
     try {
@@ -102,14 +103,14 @@ class DisruptionReconciler {
 
   async #write(
     key: string,
-    budget: PodDisruptionBudget,
+    budget: Stored<PodDisruptionBudget>,
     status: PodDisruptionBudgetStatus,
-    pods: readonly Pod[],
+    pods: readonly Stored<Pod>[],
     signal: AbortSignal,
   ): Promise<void> {
     const options = { subresource: 'status', signal };
     const written = await this.#context.client.update(resources.poddisruptionbudgets, { ...budget, status }, options);
-    const { resourceVersion } = written.metadata ?? {};
+    const { resourceVersion } = written.metadata;
     this.#controller.ownWrites.wrote(key, this.#budgets, resourceVersion);
     const actions = [{ verb: 'update-status', key: `poddisruptionbudgets/${key}`, resourceVersion }];
     this.#controller.logPlan(

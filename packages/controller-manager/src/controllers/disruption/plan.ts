@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import {
   type Condition,
   isPodReady,
@@ -16,9 +17,9 @@ const EVICTION_MS_MAX = 2 * 60_000;
 export interface DisruptionInput {
   readonly budget: PodDisruptionBudget;
   /** The pods that the budget selects. */
-  readonly pods: readonly Pod[];
+  readonly pods: readonly Stored<Pod>[];
   /** The desired replicas of a pod's controller; undefined if it has no scalable controller. */
-  readonly scaleOf: (pod: Pod) => { readonly owner: string; readonly replicas: number } | undefined;
+  readonly scaleOf: (pod: Stored<Pod>) => { readonly owner: string; readonly replicas: number } | undefined;
   readonly nowMs: number;
   readonly now: string;
 }
@@ -26,16 +27,16 @@ export interface DisruptionInput {
 export interface DisruptionPlan {
   readonly status: PodDisruptionBudgetStatus | undefined;
   /** Pods without a scalable controller, which cannot be counted into expectedPods. */
-  readonly unmanaged: readonly Pod[];
+  readonly unmanaged: readonly Stored<Pod>[];
   /** Time until the first granted eviction expires. */
   readonly requeueAfterMs: number | undefined;
 }
 
 /** The pods that the budget selects. An empty selector matches all, a missing one none. */
-export function protectedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly Pod[] {
+export function protectedPods(budget: PodDisruptionBudget, pods: readonly Stored<Pod>[]): readonly Stored<Pod>[] {
   const selector = budget.spec?.selector;
   if (selector === undefined) return [];
-  return pods.filter((pod) => labelSelectorMatches(selector, pod.metadata?.labels));
+  return pods.filter((pod) => labelSelectorMatches(selector, pod.metadata.labels));
 }
 
 export function planDisruption(input: DisruptionInput): DisruptionPlan {
@@ -43,7 +44,7 @@ export function planDisruption(input: DisruptionInput): DisruptionPlan {
   const { disruptedPods, requeueAfterMs } = pendingEvictions(input);
   const healthy = pods.filter(
     (pod) =>
-      isPodReady(pod) && pod.metadata?.deletionTimestamp === undefined && !Object.hasOwn(disruptedPods, podName(pod)),
+      isPodReady(pod) && pod.metadata.deletionTimestamp === undefined && !Object.hasOwn(disruptedPods, podName(pod)),
   ).length;
   const { expected, desired, unmanaged } = expectations(input);
   const disruptionsAllowed = expected === 0 ? 0 : Math.max(0, healthy - desired);
@@ -81,7 +82,7 @@ export function failSafe(budget: PodDisruptionBudget, message: string, now: stri
   return { ...status, disruptionsAllowed: 0, conditions: [...others, condition] };
 }
 
-const podName = (pod: Pod): string => pod.metadata?.name ?? '';
+const podName = (pod: Stored<Pod>): string => pod.metadata.name;
 
 /** Evictions that the API server granted and whose pods are not being deleted yet. */
 function pendingEvictions({ budget, pods, nowMs }: DisruptionInput): {
@@ -89,7 +90,7 @@ function pendingEvictions({ budget, pods, nowMs }: DisruptionInput): {
   readonly requeueAfterMs: number | undefined;
 } {
   const waiting = new Map(
-    pods.filter((pod) => pod.metadata?.deletionTimestamp === undefined).map((pod) => [podName(pod), pod]),
+    pods.filter((pod) => pod.metadata.deletionTimestamp === undefined).map((pod) => [podName(pod), pod]),
   );
   const left: Record<string, string> = {};
   let requeueAfterMs: number | undefined;
@@ -110,7 +111,7 @@ export function needsScales({ spec }: PodDisruptionBudget): boolean {
 function expectations(input: DisruptionInput): {
   readonly expected: number;
   readonly desired: number;
-  readonly unmanaged: readonly Pod[];
+  readonly unmanaged: readonly Stored<Pod>[];
 } {
   const { minAvailable, maxUnavailable } = input.budget.spec ?? {};
   if (maxUnavailable !== undefined) {
@@ -128,10 +129,10 @@ function expectations(input: DisruptionInput): {
 /** The sum of the desired replicas of the pods' controllers. */
 function expectedScale({ pods, scaleOf }: DisruptionInput): {
   readonly expected: number;
-  readonly unmanaged: readonly Pod[];
+  readonly unmanaged: readonly Stored<Pod>[];
 } {
   const owners = new Map<string, number>();
-  const unmanaged: Pod[] = [];
+  const unmanaged: Stored<Pod>[] = [];
   for (const pod of pods) {
     const scale = scaleOf(pod);
     if (scale === undefined) unmanaged.push(pod);

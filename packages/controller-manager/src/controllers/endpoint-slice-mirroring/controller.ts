@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go.
+import type { Stored } from '@wherry/api';
 import { type EndpointSlice, isNamespaceTerminating, resources } from '@wherry/api';
 import type { SyncContext } from '../../clients/pod-control.ts';
 import { writeSlices } from '../../clients/slice-control.ts';
@@ -17,12 +18,12 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
   const services = caches.of(resources.services);
   const slices = caches.of(resources.endpointslices);
   const controller = new Controller(context, 'endpointslice-mirroring-controller', BACKOFF);
-  const isOurs = (slice: EndpointSlice) => slice.metadata?.labels?.[MANAGED_BY_LABEL] === MIRROR_MANAGED_BY;
+  const isOurs = (slice: Stored<EndpointSlice>) => slice.metadata.labels?.[MANAGED_BY_LABEL] === MIRROR_MANAGED_BY;
   controller.watchPrimary(endpoints);
   controller.watchPrimary(services);
   controller.watch(slices, ({ object }) => {
-    const service = object.metadata?.labels?.['kubernetes.io/service-name'];
-    return isOurs(object) && service !== undefined ? [`${object.metadata?.namespace ?? ''}/${service}`] : [];
+    const service = object.metadata.labels?.['kubernetes.io/service-name'];
+    return isOurs(object) && service !== undefined ? [`${object.metadata.namespace ?? ''}/${service}`] : [];
   });
   const needed = [endpoints, services, slices];
   controller.run(options.concurrent.mirroringServiceEndpoint, needed, async (key, signal) => {

@@ -1,4 +1,4 @@
-import type { Endpoint, EndpointAddress, EndpointSlice, EndpointSubset, Endpoints, Service } from '@wherry/api';
+import type { Endpoint, EndpointAddress, EndpointSlice, EndpointSubset, Endpoints, Service, Stored } from '@wherry/api';
 import { familyOf, type IpFamily } from '@wherry/formats';
 import { timeMs } from '../../pods/readiness.ts';
 import { type DesiredEndpoint, endpointKey, type PortGroup, portsKey } from '../endpoint-slice/desired.ts';
@@ -16,15 +16,15 @@ const ENDPOINTS_PER_SUBSET_MAX = 1000;
 const ENDPOINTS_PER_SLICE_MAX = 100;
 
 /** The Endpoints of a Service without a selector are mirrored, so that consumers only need to read EndpointSlices. */
-export function isMirrored(endpoints: Endpoints | undefined, service: Service | undefined): boolean {
+export function isMirrored(endpoints: Stored<Endpoints> | undefined, service: Service | undefined): boolean {
   if (endpoints === undefined || service === undefined || hasSelector(service)) return false;
-  const { labels, annotations, deletionTimestamp } = endpoints.metadata ?? {};
+  const { labels, annotations, deletionTimestamp } = endpoints.metadata;
   if (deletionTimestamp !== undefined || labels?.[SKIP_LABEL] === 'true') return false;
   return annotations?.[LEADER_ANNOTATION] === undefined;
 }
 
-export function planMirror(endpoints: Endpoints, slices: readonly EndpointSlice[]): SlicePlan {
-  const { name = '', namespace = '', uid = '', labels, annotations, creationTimestamp } = endpoints.metadata ?? {};
+export function planMirror(endpoints: Stored<Endpoints>, slices: readonly EndpointSlice[]): SlicePlan {
+  const { name, namespace = '', uid, labels, annotations, creationTimestamp } = endpoints.metadata;
   const copied = Object.entries(annotations ?? {}).filter(([key]) => !NOT_COPIED.includes(key));
   const frame = {
     generateName: `${name}-`,
@@ -39,7 +39,7 @@ export function planMirror(endpoints: Endpoints, slices: readonly EndpointSlice[
   return packSlices(frame, groupsOf(endpoints), slices);
 }
 
-function groupsOf(endpoints: Endpoints): ReadonlyMap<IpFamily, ReadonlyMap<string, PortGroup>> {
+function groupsOf(endpoints: Stored<Endpoints>): ReadonlyMap<IpFamily, ReadonlyMap<string, PortGroup>> {
   const wanted = new Map<IpFamily, Map<string, PortGroup & { endpoints: Map<string, DesiredEndpoint> }>>([
     ['IPv4', new Map()],
     ['IPv6', new Map()],

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/endpointslice/endpointslice_controller.go, syncService.
 
+import type { Stored } from '@wherry/api';
 import {
   type EndpointSlice,
   isNamespaceTerminating,
@@ -29,9 +30,9 @@ export function startEndpointSlices(context: ControllerContext): void {
 
 class EndpointSliceReconciler {
   readonly #context: ControllerContext;
-  readonly #services: Informer<Service>;
-  readonly #slices: Informer<EndpointSlice>;
-  readonly #nodes: Informer<Node>;
+  readonly #services: Informer<Stored<Service>>;
+  readonly #slices: Informer<Stored<EndpointSlice>>;
+  readonly #nodes: Informer<Stored<Node>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
 
@@ -53,9 +54,9 @@ class EndpointSliceReconciler {
     });
     this.#controller.watch(this.#slices, ({ object }) => [managedServiceKey(object)]);
     this.#controller.watch(this.#nodes, ({ kind, object, previous }) => {
-      const zone = (node: Node | undefined) => node?.metadata?.labels?.[ZONE_LABEL];
+      const zone = (node: Stored<Node> | undefined) => node?.metadata.labels?.[ZONE_LABEL];
       const moved = kind !== 'updated' || zone(object) !== zone(previous);
-      const keys = moved ? this.#serviceKeys(pods.byIndex(BY_NODE, object.metadata?.name ?? '')) : new Set<string>();
+      const keys = moved ? this.#serviceKeys(pods.byIndex(BY_NODE, object.metadata.name)) : new Set<string>();
       if (kind === 'updated' && zoneCapacity(object) === zoneCapacity(previous)) return keys;
       return [...keys, ...this.#services.list().filter(isTopologyAware).map(objectKey)];
     });
@@ -64,11 +65,11 @@ class EndpointSliceReconciler {
     this.#controller.run(workers, caches, (key, signal) => this.#reconcile(key, signal));
   }
 
-  #serviceKeys(pods: readonly Pod[]): Set<string> {
+  #serviceKeys(pods: readonly Stored<Pod>[]): Set<string> {
     const keys = new Set<string>();
     for (const pod of pods) {
-      for (const service of this.#services.byIndex(BY_NAMESPACE, pod.metadata?.namespace ?? '')) {
-        if (selects(service, pod.metadata?.labels)) keys.add(objectKey(service));
+      for (const service of this.#services.byIndex(BY_NAMESPACE, pod.metadata.namespace ?? '')) {
+        if (selects(service, pod.metadata.labels)) keys.add(objectKey(service));
       }
     }
     return keys;
@@ -80,8 +81,8 @@ class EndpointSliceReconciler {
     if (service === undefined || !isSelecting(service)) return undefined;
     const slices = this.#slices.byIndex(BY_SERVICE, key).filter((slice) => managedServiceKey(slice) !== undefined);
     const pods = this.#context.caches.pods
-      .byIndex(BY_NAMESPACE, service.metadata?.namespace ?? '')
-      .filter((pod) => selects(service, pod.metadata?.labels));
+      .byIndex(BY_NAMESPACE, service.metadata.namespace ?? '')
+      .filter((pod) => selects(service, pod.metadata.labels));
     const plan = planSlices({
       service,
       pods,
@@ -108,8 +109,8 @@ class EndpointSliceReconciler {
 }
 
 /** The key of the slice's Service, if this controller manages the slice. */
-function managedServiceKey(slice: EndpointSlice): string | undefined {
-  const labels = slice.metadata?.labels;
+function managedServiceKey(slice: Stored<EndpointSlice>): string | undefined {
+  const labels = slice.metadata.labels;
   if (labels?.[MANAGED_BY_LABEL] !== MANAGED_BY) return undefined;
-  return `${slice.metadata?.namespace ?? ''}/${labels['kubernetes.io/service-name'] ?? ''}`;
+  return `${slice.metadata.namespace ?? ''}/${labels['kubernetes.io/service-name'] ?? ''}`;
 }

@@ -1,4 +1,5 @@
 // Upstream: k8s.io/endpointslice/utils.go.
+import type { Stored } from '@wherry/api';
 import {
   type DiscoveryV1EndpointPort,
   type Endpoint,
@@ -42,7 +43,7 @@ export function addressTypes({ spec }: Service): readonly IpFamily[] {
 /** The Service's endpoints of one family, grouped by resolved ports: a named port may differ between pods. */
 export function desiredGroups(
   service: Service,
-  pods: readonly Pod[],
+  pods: readonly Stored<Pod>[],
   nodeOf: (name: string) => Node | undefined,
   addressType: IpFamily,
 ): ReadonlyMap<string, PortGroup> {
@@ -83,8 +84,13 @@ export function podAddresses(pod: Pod): readonly string[] {
   return podIP === undefined || podIP === '' ? [] : [podIP];
 }
 
-function podEndpoint(service: Service, pod: Pod, node: Node | undefined, addresses: readonly string[]): Endpoint {
-  const { name = '', namespace = '', uid = '', deletionTimestamp } = pod.metadata ?? {};
+function podEndpoint(
+  service: Service,
+  pod: Stored<Pod>,
+  node: Node | undefined,
+  addresses: readonly string[],
+): Endpoint {
+  const { name, namespace = '', uid, deletionTimestamp } = pod.metadata;
   const serving = isPodReady(pod);
   const terminating = deletionTimestamp !== undefined;
   const ready = service.spec?.publishNotReadyAddresses === true || (serving && !terminating);
@@ -104,7 +110,7 @@ function podEndpoint(service: Service, pod: Pod, node: Node | undefined, address
 }
 
 /** A pod gets a DNS hostname if its subdomain is the Service's name. */
-export function endpointHostname(service: Service, pod: Pod): string | undefined {
+export function endpointHostname(service: Service, pod: Stored<Pod>): string | undefined {
   const { hostname, subdomain } = pod.spec ?? {};
   if (hostname === undefined || hostname === '' || subdomain !== service.metadata?.name) return undefined;
   return hostname;
@@ -124,7 +130,7 @@ function hintsFor(service: Service, zone: string | undefined, nodeName: string |
   };
 }
 
-function endpointPorts(service: Service, pod: Pod): DiscoveryV1EndpointPort[] {
+function endpointPorts(service: Service, pod: Stored<Pod>): DiscoveryV1EndpointPort[] {
   const ports: DiscoveryV1EndpointPort[] = [];
   for (const servicePort of service.spec?.ports ?? []) {
     const port = findPort(pod, servicePort);

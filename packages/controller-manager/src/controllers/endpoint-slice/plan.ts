@@ -1,4 +1,4 @@
-import type { EndpointSlice, Node, Pod, Service } from '@wherry/api';
+import type { EndpointSlice, Node, Pod, Service, Stored } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 import { timeMs } from '../../pods/readiness.ts';
 import type { PlannedEvent } from '../../status/events.ts';
@@ -17,9 +17,9 @@ export const HEADLESS_LABEL = 'service.kubernetes.io/headless';
 const RESERVED_LABELS: readonly string[] = [MANAGED_BY_LABEL, SERVICE_NAME_LABEL, HEADLESS_LABEL];
 
 export interface SliceInput {
-  readonly service: Service;
+  readonly service: Stored<Service>;
   /** The pods that the Service selects. */
-  readonly pods: readonly Pod[];
+  readonly pods: readonly Stored<Pod>[];
   readonly nodeOf: (name: string) => Node | undefined;
   /** Slices of the Service that this controller manages. */
   readonly slices: readonly EndpointSlice[];
@@ -30,7 +30,7 @@ export interface SliceInput {
 /** Plans the EndpointSlices of a Service from its pods. */
 export function planSlices(input: SliceInput): SlicePlan & { readonly events: readonly PlannedEvent[] } {
   const { service, pods, nodeOf, slices } = input;
-  const { name = '', namespace = '', uid = '', creationTimestamp } = service.metadata ?? {};
+  const { name, namespace = '', uid, creationTimestamp } = service.metadata;
   const wanted = new Map<IpFamily, ReadonlyMap<string, PortGroup>>();
   const events: PlannedEvent[] = [];
   for (const family of addressTypes(service)) {
@@ -53,16 +53,16 @@ export function planSlices(input: SliceInput): SlicePlan & { readonly events: re
   };
   const plan = packSlices(template, wanted, slices);
   // Create nothing for a Service that is being deleted: the garbage collector would only delete it again.
-  return { ...plan, ...(service.metadata?.deletionTimestamp !== undefined && { create: [] }), events };
+  return { ...plan, ...(service.metadata.deletionTimestamp !== undefined && { create: [] }), events };
 }
 
 /** The Service's labels plus the reserved ones. */
-function sliceLabels(service: Service): Readonly<Record<string, string>> {
-  const own = Object.entries(service.metadata?.labels ?? {}).filter(([key]) => !RESERVED_LABELS.includes(key));
+function sliceLabels(service: Stored<Service>): Readonly<Record<string, string>> {
+  const own = Object.entries(service.metadata.labels ?? {}).filter(([key]) => !RESERVED_LABELS.includes(key));
   return {
     ...Object.fromEntries(own),
     ...(isHeadless(service) && { [HEADLESS_LABEL]: '' }),
-    [SERVICE_NAME_LABEL]: service.metadata?.name ?? '',
+    [SERVICE_NAME_LABEL]: service.metadata.name,
     [MANAGED_BY_LABEL]: MANAGED_BY,
   };
 }

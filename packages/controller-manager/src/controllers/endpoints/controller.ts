@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/endpoint/endpoints_controller.go, syncService.
 
+import type { Stored } from '@wherry/api';
 import {
   type Endpoints,
   isNamespaceTerminating,
@@ -26,8 +27,8 @@ export function startEndpoints(context: ControllerContext): void {
 /** Maintains the Endpoints object of each Service, the predecessor of EndpointSlices. */
 class EndpointsReconciler {
   readonly #context: ControllerContext;
-  readonly #services: Informer<Service>;
-  readonly #endpoints: Informer<Endpoints>;
+  readonly #services: Informer<Stored<Service>>;
+  readonly #endpoints: Informer<Stored<Endpoints>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
 
@@ -52,11 +53,11 @@ class EndpointsReconciler {
     this.#controller.run(workers, caches, (key, signal) => this.#reconcile(key, signal));
   }
 
-  #serviceKeys(pods: readonly Pod[]): Set<string> {
+  #serviceKeys(pods: readonly Stored<Pod>[]): Set<string> {
     const keys = new Set<string>();
     for (const pod of pods) {
-      for (const service of this.#services.byIndex(BY_NAMESPACE, pod.metadata?.namespace ?? '')) {
-        if (selects(service, pod.metadata?.labels)) keys.add(objectKey(service));
+      for (const service of this.#services.byIndex(BY_NAMESPACE, pod.metadata.namespace ?? '')) {
+        if (selects(service, pod.metadata.labels)) keys.add(objectKey(service));
       }
     }
     return keys;
@@ -68,14 +69,14 @@ class EndpointsReconciler {
     if (!isSelecting(service)) return undefined;
     const existing = this.#endpoints.get(key);
     const pods = this.#context.caches.pods
-      .byIndex(BY_NAMESPACE, service.metadata?.namespace ?? '')
-      .filter((pod) => selects(service, pod.metadata?.labels));
+      .byIndex(BY_NAMESPACE, service.metadata.namespace ?? '')
+      .filter((pod) => selects(service, pod.metadata.labels));
     const next = planEndpoints({ service, pods, existing });
     if (next === undefined) return undefined;
     const verb = existing === undefined ? 'create' : 'update';
     try {
       const written = await this.#context.client[verb](resources.endpoints, next, { signal });
-      const { resourceVersion } = written.metadata ?? {};
+      const { resourceVersion } = written.metadata;
       this.#controller.ownWrites.wrote(key, this.#endpoints, resourceVersion);
       const done: readonly Action[] = [{ verb, key: `endpoints/${key}`, resourceVersion }];
       this.#controller.logPlan(key, [service, ...pods], `${pods.length} pods match`, done);
@@ -93,7 +94,7 @@ class EndpointsReconciler {
   async #remove(key: string, signal: AbortSignal): Promise<undefined> {
     const existing = this.#endpoints.get(key);
     if (existing === undefined) return undefined;
-    const { name = '', namespace = '', uid = '' } = existing.metadata ?? {};
+    const { name, namespace = '', uid } = existing.metadata;
     try {
       await this.#context.client.delete(resources.endpoints, name, { namespace, signal });
       this.#controller.ownWrites.deleted(key, this.#endpoints, key, uid);

@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import {
   type EndpointAddress,
   type EndpointPort,
@@ -23,9 +24,9 @@ const MANAGED_BY_LABEL = 'endpoints.kubernetes.io/managed-by';
 const MANAGED_BY = 'endpoint-controller';
 
 export interface EndpointsInput {
-  readonly service: Service;
+  readonly service: Stored<Service>;
   /** The pods that the Service selects. */
-  readonly pods: readonly Pod[];
+  readonly pods: readonly Stored<Pod>[];
   readonly existing: Endpoints | undefined;
 }
 
@@ -42,9 +43,9 @@ export function planEndpoints({ service, pods, existing }: EndpointsInput): Endp
     canonicalJson(existing.metadata?.labels ?? {}) === canonicalJson(labels) &&
     overCapacity === wantedCapacity;
   if (same) return undefined;
-  const { name = '', namespace = '' } = service.metadata ?? {};
+  const { name, namespace = '' } = service.metadata;
   const { [TRIGGER_TIME]: _, [OVER_CAPACITY]: __, ...annotations } = existing?.metadata?.annotations ?? {};
-  const created = existing === undefined ? [timeMs(service.metadata?.creationTimestamp)] : [];
+  const created = existing === undefined ? [timeMs(service.metadata.creationTimestamp)] : [];
   const trigger = triggerTime([...created, ...changedPods(pods, existing).map(readySinceMs)]);
   return {
     apiVersion: 'v1',
@@ -62,24 +63,24 @@ export function planEndpoints({ service, pods, existing }: EndpointsInput): Endp
   };
 }
 
-function endpointsLabels(service: Service): Readonly<Record<string, string>> {
-  const { [HEADLESS_LABEL]: _, ...own } = service.metadata?.labels ?? {};
+function endpointsLabels(service: Stored<Service>): Readonly<Record<string, string>> {
+  const { [HEADLESS_LABEL]: _, ...own } = service.metadata.labels ?? {};
   return { ...own, ...(isHeadless(service) && { [HEADLESS_LABEL]: '' }), [MANAGED_BY_LABEL]: MANAGED_BY };
 }
 
 interface Backend {
   readonly address: EndpointAddress;
   readonly ready: boolean;
-  readonly pod: Pod;
+  readonly pod: Stored<Pod>;
 }
 
 /** Packs subsets as upstream's RepackSubsets does: ports with the same set of addresses share a subset. */
-function buildSubsets(service: Service, pods: readonly Pod[]): readonly EndpointSubset[] {
+function buildSubsets(service: Stored<Service>, pods: readonly Stored<Pod>[]): readonly EndpointSubset[] {
   const publishAll = service.spec?.publishNotReadyAddresses === true;
   const [family] = addressTypes(service);
   const backends = pods.flatMap((pod): Backend[] => {
     const ip = podAddresses(pod).find((address) => familyOf(address) === family);
-    const terminating = pod.metadata?.deletionTimestamp !== undefined && !publishAll;
+    const terminating = pod.metadata.deletionTimestamp !== undefined && !publishAll;
     if (ip === undefined || isPodTerminal(pod) || terminating) return [];
     return [{ address: addressOf(service, pod, ip), ready: publishAll || isPodReady(pod), pod }];
   });
@@ -118,8 +119,8 @@ function compareAddresses(left: EndpointAddress, right: EndpointAddress): number
   return (left.targetRef?.uid ?? '') < (right.targetRef?.uid ?? '') ? -1 : 1;
 }
 
-function addressOf(service: Service, pod: Pod, ip: string): EndpointAddress {
-  const { name = '', namespace = '', uid = '' } = pod.metadata ?? {};
+function addressOf(service: Stored<Service>, pod: Stored<Pod>, ip: string): EndpointAddress {
+  const { name, namespace = '', uid } = pod.metadata;
   const nodeName = pod.spec?.nodeName;
   const hostname = endpointHostname(service, pod);
   return {
@@ -168,10 +169,10 @@ function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[]
 }
 
 /** Pods whose readiness differs from the stored Endpoints. */
-function changedPods(pods: readonly Pod[], existing: Endpoints | undefined): readonly Pod[] {
+function changedPods(pods: readonly Stored<Pod>[], existing: Endpoints | undefined): readonly Stored<Pod>[] {
   const ready = new Set<string>();
   for (const subset of existing?.subsets ?? []) {
     for (const address of subset.addresses ?? []) ready.add(address.targetRef?.uid ?? '');
   }
-  return pods.filter((pod) => isPodReady(pod) !== ready.has(pod.metadata?.uid ?? ''));
+  return pods.filter((pod) => isPodReady(pod) !== ready.has(pod.metadata.uid));
 }

@@ -15,17 +15,17 @@ export function startEphemeralVolumes(context: ControllerContext): void {
     kind !== 'deleted' && previous === undefined && hasEphemeralVolumes(object) ? [key] : [],
   );
   controller.watch(claims, ({ kind, object }) => {
-    const owner = object.metadata?.ownerReferences?.find((reference) => reference.controller);
-    return kind === 'deleted' && owner?.kind === 'Pod' ? [`${object.metadata?.namespace ?? ''}/${owner.name}`] : [];
+    const owner = object.metadata.ownerReferences?.find((reference) => reference.controller);
+    return kind === 'deleted' && owner?.kind === 'Pod' ? [`${object.metadata.namespace ?? ''}/${owner.name}`] : [];
   });
   controller.run(5, [pods, claims], async (key, signal) => {
     const cached = pods.get(key);
     if (cached === undefined || !hasEphemeralVolumes(cached)) return undefined;
-    const { name = '', namespace = '', uid } = cached.metadata ?? {};
+    const { name, namespace = '', uid } = cached.metadata;
     try {
       // The pod cache drops volumeClaimTemplate, so read the whole pod.
       const pod = await client.get(resources.pods, name, { namespace, signal });
-      if (pod.metadata?.uid !== uid) return undefined;
+      if (pod.metadata.uid !== uid) return undefined;
       for (const plan of planEphemeralVolumes(pod, (claim) => claims.get(`${namespace}/${claim}`))) {
         const warn = (problem: string) =>
           recorder.event(
@@ -40,9 +40,9 @@ export function startEphemeralVolumes(context: ControllerContext): void {
         }
         try {
           const created = await client.create(resources.persistentvolumeclaims, plan.claim, { namespace, signal });
-          const { resourceVersion } = created.metadata ?? {};
+          const { resourceVersion } = created.metadata;
           controller.ownWrites.wrote(key, claims, resourceVersion);
-          const claimKey = `persistentvolumeclaims/${namespace}/${created.metadata?.name ?? ''}`;
+          const claimKey = `persistentvolumeclaims/${namespace}/${created.metadata.name}`;
           controller.logPlan(key, [pod], `ephemeral volume ${plan.volume} needs a claim`, [
             { verb: 'create', key: claimKey, resourceVersion },
           ]);

@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { claimNameOf, foreignClaimProblem, type PersistentVolumeClaim, type Pod } from '@wherry/api';
 
 export type EphemeralPlan =
@@ -6,13 +7,13 @@ export type EphemeralPlan =
   | { readonly kind: 'taken'; readonly volume: string; readonly problem: string };
 
 /** Whether the pod may need claims to be created. */
-export function hasEphemeralVolumes({ metadata, spec }: Pod): boolean {
-  return metadata?.deletionTimestamp === undefined && (spec?.volumes ?? []).some(({ ephemeral }) => ephemeral);
+export function hasEphemeralVolumes({ metadata, spec }: Stored<Pod>): boolean {
+  return metadata.deletionTimestamp === undefined && (spec?.volumes ?? []).some(({ ephemeral }) => ephemeral);
 }
 
 /** One step for each ephemeral volume that lacks its claim. The pod owns the claim, so both are deleted together. */
 export function planEphemeralVolumes(
-  pod: Pod,
+  pod: Stored<Pod>,
   claimOf: (name: string) => PersistentVolumeClaim | undefined,
 ): readonly EphemeralPlan[] {
   if (!hasEphemeralVolumes(pod)) return [];
@@ -31,8 +32,8 @@ export function planEphemeralVolumes(
   });
 }
 
-function ownedBy({ metadata }: Pod) {
-  const { namespace = '', name = '', uid = '' } = metadata ?? {};
+function ownedBy({ metadata }: Stored<Pod>) {
+  const { namespace = '', name, uid } = metadata;
   const owner = { apiVersion: 'v1', kind: 'Pod', name, uid, controller: true, blockOwnerDeletion: true };
   return { namespace, ownerReferences: [owner] };
 }

@@ -146,7 +146,7 @@ class GarbageCollector {
     const options = { signal, ...(resource.namespaced && { namespace: identity.namespace }) };
     try {
       const found = await this.#context.client.get(resource, identity.name, options);
-      if (found.metadata?.uid === identity.uid) return 'solid';
+      if (found.metadata.uid === identity.uid) return 'solid';
     } catch (error) {
       if (!isObjectGone(error)) throw error;
     }
@@ -203,7 +203,7 @@ class GarbageCollector {
       const options = { signal, ...(namespace !== '' && { namespace }) };
       const latest = await this.#context.client.get(resource, name, options);
       const uids = (owners: readonly OwnerReference[] = []) => owners.map((owner) => owner.uid).join();
-      return latest.metadata?.uid === uid && uids(latest.metadata.ownerReferences) === uids(node.owners);
+      return latest.metadata.uid === uid && uids(latest.metadata.ownerReferences) === uids(node.owners);
     } catch (error) {
       if (isObjectGone(error)) return true;
       throw error;
@@ -244,7 +244,7 @@ class GarbageCollector {
     try {
       const options = { type: 'merge', signal, ...(namespace !== '' && { namespace }) } as const;
       const written = await this.#context.client.patch(resource, name, patch, options);
-      this.#logPlan(node, why, { verb, key: keyOf(node), resourceVersion: written.metadata?.resourceVersion });
+      this.#logPlan(node, why, { verb, key: keyOf(node), resourceVersion: written.metadata.resourceVersion });
     } catch (error) {
       if (isObjectGone(error)) return this.#enqueue(this.#graph.remove(node.uid));
       throw error;

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/podautoscaler/horizontal.go, reconcileAutoscaler.
 
+import type { Stored } from '@wherry/api';
 import {
   type HorizontalPodAutoscaler,
   type LabelFilter,
@@ -44,7 +45,7 @@ interface Target {
 /** Scales workloads by their metrics. Each autoscaler is reconciled every --horizontal-pod-autoscaler-sync-period. */
 class HorizontalPodAutoscalerReconciler {
   readonly #context: ControllerContext;
-  readonly #autoscalers: Informer<HorizontalPodAutoscaler>;
+  readonly #autoscalers: Informer<Stored<HorizontalPodAutoscaler>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
   readonly #metrics: MetricsApi;
@@ -90,7 +91,7 @@ class HorizontalPodAutoscalerReconciler {
     return { requeueAfterMs: this.#context.options.autoscaling.syncPeriodMs };
   }
 
-  async #autoscale(key: string, autoscaler: HorizontalPodAutoscaler, signal: AbortSignal): Promise<void> {
+  async #autoscale(key: string, autoscaler: Stored<HorizontalPodAutoscaler>, signal: AbortSignal): Promise<void> {
     const { clock, options } = this.#context;
     const now = rfc3339(clock.now());
     let target: Target;
@@ -117,12 +118,12 @@ class HorizontalPodAutoscalerReconciler {
     await this.#writeStatus(autoscaler, done.status, signal);
   }
 
-  async #getTarget({ metadata, spec }: HorizontalPodAutoscaler, signal: AbortSignal): Promise<Target> {
+  async #getTarget({ metadata, spec }: Stored<HorizontalPodAutoscaler>, signal: AbortSignal): Promise<Target> {
     const { apiVersion = '', kind = '', name = '' } = spec?.scaleTargetRef ?? {};
     const resource = await this.#resolveResource(apiVersion, kind, signal);
     if (resource === undefined) throw new Error(noMatches(apiVersion, kind));
     const scalable = resource as unknown as Resource<Scale>;
-    const namespace = metadata?.namespace ?? '';
+    const namespace = metadata.namespace ?? '';
     const scale = await this.#context.client.get(scalable, name, { namespace, subresource: 'scale', signal });
     return { resource: scalable, scale };
   }
@@ -134,7 +135,7 @@ class HorizontalPodAutoscalerReconciler {
   }
 
   /** @returns the selected pods, or the error if the selector is missing, invalid or ambiguous */
-  #selectPods(key: string, { metadata }: HorizontalPodAutoscaler, selector: string): PlanInput['pods'] {
+  #selectPods(key: string, { metadata }: Stored<HorizontalPodAutoscaler>, selector: string): PlanInput['pods'] {
     if (selector === '') return { reason: 'SelectorRequired', message: 'selector is required' };
     let filter: LabelFilter;
     try {
@@ -144,12 +145,12 @@ class HorizontalPodAutoscalerReconciler {
       return { reason: 'InvalidSelector', message };
     }
     this.#selectors.set(key, filter);
-    const namespace = metadata?.namespace ?? '';
+    const namespace = metadata.namespace ?? '';
     const inNamespace = this.#context.caches.pods.byIndex(BY_NAMESPACE, namespace);
-    const pods = inNamespace.filter((pod) => labelsMatch(filter, pod.metadata?.labels));
+    const pods = inNamespace.filter((pod) => labelsMatch(filter, pod.metadata.labels));
     const others = [...this.#selectors].filter(
       ([other, otherFilter]) =>
-        other.startsWith(`${namespace}/`) && pods.some((pod) => labelsMatch(otherFilter, pod.metadata?.labels)),
+        other.startsWith(`${namespace}/`) && pods.some((pod) => labelsMatch(otherFilter, pod.metadata.labels)),
     );
     if (others.length <= 1) return pods;
     const named = others
@@ -161,12 +162,12 @@ class HorizontalPodAutoscalerReconciler {
   }
 
   async #read(
-    { metadata }: HorizontalPodAutoscaler,
+    { metadata }: Stored<HorizontalPodAutoscaler>,
     spec: MetricSpec,
     selector: string,
     signal: AbortSignal,
   ): Promise<Reading> {
-    const namespace = metadata?.namespace ?? '';
+    const namespace = metadata.namespace ?? '';
     const { resource, containerResource, pods, object, external } = spec;
     try {
       if (resource !== undefined) return await this.#resource(namespace, selector, resource.name, '', signal);
@@ -251,7 +252,7 @@ class HorizontalPodAutoscalerReconciler {
     const wanted: Scale = { ...scale, spec: { ...scale.spec, replicas } };
     try {
       const written = await this.#context.client.update(resource, wanted, { subresource: 'scale', signal });
-      const { resourceVersion } = written.metadata ?? {};
+      const { resourceVersion } = written.metadata;
       const actions = [{ verb: 'scale', key: `${resource.resource}/${objectKey(scale)}`, resourceVersion }];
       this.#controller.logPlan(key, [autoscaler], `${scale.spec?.replicas ?? 0} to ${replicas}: ${reason}`, actions);
     } catch (error) {
@@ -275,13 +276,13 @@ class HorizontalPodAutoscalerReconciler {
     return { ...after, events: [...after.events, { type: 'Normal', reason: 'SuccessfulRescale', message }] };
   }
 
-  #recordEvents(autoscaler: HorizontalPodAutoscaler, { events }: Pick<AutoscalerPlan, 'events'>): void {
+  #recordEvents(autoscaler: Stored<HorizontalPodAutoscaler>, { events }: Pick<AutoscalerPlan, 'events'>): void {
     const regarding = referenceTo('autoscaling/v2', 'HorizontalPodAutoscaler', autoscaler);
     for (const { type, reason, message } of events) this.#recorder.event(regarding, type, reason, message);
   }
 
   async #reportScaleError(
-    autoscaler: HorizontalPodAutoscaler,
+    autoscaler: Stored<HorizontalPodAutoscaler>,
     error: unknown,
     now: string,
     signal: AbortSignal,
@@ -299,7 +300,7 @@ class HorizontalPodAutoscalerReconciler {
   }
 
   async #writeStatus(
-    autoscaler: HorizontalPodAutoscaler,
+    autoscaler: Stored<HorizontalPodAutoscaler>,
     status: NonNullable<HorizontalPodAutoscaler['status']>,
     signal: AbortSignal,
   ): Promise<void> {
@@ -310,7 +311,7 @@ class HorizontalPodAutoscalerReconciler {
       { ...autoscaler, status },
       { subresource: 'status', signal },
     );
-    this.#controller.ownWrites.wrote(objectKey(autoscaler), this.#autoscalers, written.metadata?.resourceVersion);
+    this.#controller.ownWrites.wrote(objectKey(autoscaler), this.#autoscalers, written.metadata.resourceVersion);
   }
 }
 

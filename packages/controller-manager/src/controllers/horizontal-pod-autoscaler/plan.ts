@@ -1,5 +1,6 @@
 // One reconcile of an autoscaler: computes the new replicas, status and events from the target's scale and the metrics.
 
+import type { Stored } from '@wherry/api';
 import {
   type HorizontalPodAutoscaler,
   type HorizontalPodAutoscalerCondition,
@@ -31,12 +32,12 @@ export interface AutoscalerPlan {
 }
 
 export interface PlanInput {
-  readonly autoscaler: HorizontalPodAutoscaler;
+  readonly autoscaler: Stored<HorizontalPodAutoscaler>;
   readonly scale: Scale;
   /** One for each of spec.metrics, in order; empty unless `needsReadings`. */
   readonly readings: readonly Reading[];
   /** The pods that the target selects, or the event for a selector that cannot be used. */
-  readonly pods: readonly Pod[] | { readonly reason: string; readonly message: string };
+  readonly pods: readonly Stored<Pod>[] | { readonly reason: string; readonly message: string };
   /** Undefined on the first reconcile. */
   readonly history: History | undefined;
   readonly settings: AutoscalerSettings;

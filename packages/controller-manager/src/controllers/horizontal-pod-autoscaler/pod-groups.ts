@@ -1,5 +1,6 @@
 // Sorts pods by whether their metrics are usable. Upstream: pkg/controller/podautoscaler/replica_calculator.go,
 // groupPods.
+import type { Stored } from '@wherry/api';
 import { allContainers, isSidecar, milliValue, type Pod } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { timeMs } from '../../pods/readiness.ts';
@@ -27,9 +28,15 @@ export interface PodGroups {
   readonly ignored: readonly string[];
 }
 
-const nameOf = (pod: Pod): string => pod.metadata?.name ?? '';
+const nameOf = (pod: Stored<Pod>): string => pod.metadata.name;
 
-function isStarting(pod: Pod, atMs: number, windowMs: number, readiness: ReadinessSettings, nowMs: number): boolean {
+function isStarting(
+  pod: Stored<Pod>,
+  atMs: number,
+  windowMs: number,
+  readiness: ReadinessSettings,
+  nowMs: number,
+): boolean {
   const ready = pod.status?.conditions?.find(({ type }) => type === 'Ready');
   const startedMs = timeMs(pod.status?.startTime);
   if (ready === undefined || startedMs === undefined) return true;
@@ -41,7 +48,7 @@ function isStarting(pod: Pod, atMs: number, windowMs: number, readiness: Readine
 
 /** @param resource undefined for custom metrics; readiness matters only for `cpu` */
 export function groupPods(
-  pods: readonly Pod[],
+  pods: readonly Stored<Pod>[],
   metrics: PodMetrics,
   resource: string | undefined,
   readiness: ReadinessSettings,
@@ -54,7 +61,7 @@ export function groupPods(
   for (const pod of pods) {
     const name = nameOf(pod);
     const metric = metrics.get(name);
-    if (pod.metadata?.deletionTimestamp !== undefined || pod.status?.phase === 'Failed') ignored.push(name);
+    if (pod.metadata.deletionTimestamp !== undefined || pod.status?.phase === 'Failed') ignored.push(name);
     else if (pod.status?.phase === 'Pending') unready.push(name);
     else if (metric === undefined) missing.push(name);
     else if (resource === 'cpu' && isStarting(pod, metric.atMs, metric.windowMs, readiness, nowMs)) unready.push(name);
@@ -68,11 +75,15 @@ export function groupPods(
  * @param container the container to count; '' for all
  * @throws MetricFailure if a container has no request, because utilization is then undefined
  */
-export function podRequests(pods: readonly Pod[], container: string, resource: string): ReadonlyMap<string, number> {
+export function podRequests(
+  pods: readonly Stored<Pod>[],
+  container: string,
+  resource: string,
+): ReadonlyMap<string, number> {
   return new Map(pods.map((pod) => [nameOf(pod), requestOf(pod, container, resource)]));
 }
 
-function requestOf(pod: Pod, container: string, resource: string): number {
+function requestOf(pod: Stored<Pod>, container: string, resource: string): number {
   const podLevel = ownValue(pod.spec?.resources?.requests, resource);
   if (container === '' && podLevel !== undefined) return milliValue(podLevel);
   const init = new Set(pod.spec?.initContainers ?? []);

@@ -1,5 +1,5 @@
 // Computes replica counts from metrics. Upstream: pkg/controller/podautoscaler/replica_calculator.go.
-import type { Pod } from '@wherry/api';
+import type { Pod, Stored } from '@wherry/api';
 import { groupPods, type PodGroups, podRequests, type ReadinessSettings } from './pod-groups.ts';
 import { MetricFailure, type PodMetric, type PodMetrics } from './readings.ts';
 
@@ -12,7 +12,7 @@ export interface Tolerances {
 export interface ReplicaInput {
   readonly currentReplicas: number;
   /** The pods that the target selects. */
-  readonly pods: readonly Pod[];
+  readonly pods: readonly Stored<Pod>[];
   readonly tolerances: Tolerances;
   readonly readiness: ReadinessSettings;
   readonly nowMs: number;

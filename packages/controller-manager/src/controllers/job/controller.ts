@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/job/job_controller.go, syncJob.
 
+import type { Stored } from '@wherry/api';
 import {
   controllerOf,
   isNamespaceTerminating,
@@ -34,8 +35,8 @@ export function startJobs(context: ControllerContext): void {
 
 class JobReconciler {
   readonly #context: ControllerContext;
-  readonly #jobs: Informer<Job>;
-  readonly #pods: Informer<Pod>;
+  readonly #jobs: Informer<Stored<Job>>;
+  readonly #pods: Informer<Stored<Pod>>;
   readonly #controller: Controller;
   readonly #podControl: PodControl;
   readonly #recorder: EventRecorder;
@@ -56,7 +57,7 @@ class JobReconciler {
       const { metadata } = change.object;
       // An orphan with the tracking finalizer is released under the key of its namespace.
       const isTrackedOrphan = controllerOf(metadata) === undefined && isTracked(change.object);
-      return isTrackedOrphan ? [metadata?.namespace ?? '', ...keys] : keys;
+      return isTrackedOrphan ? [metadata.namespace ?? '', ...keys] : keys;
     });
     const caches = [this.#jobs, this.#pods];
     this.#controller.run(this.#context.options.concurrent.job, caches, (key, signal) => this.#reconcile(key, signal));
@@ -105,7 +106,7 @@ class JobReconciler {
     return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
   }
 
-  async #act(sync: SyncContext, job: Job, plan: JobPlan): Promise<void> {
+  async #act(sync: SyncContext, job: Stored<Job>, plan: JobPlan): Promise<void> {
     await forEachConcurrently(plan.deleteCounted, (pod) => this.#podControl.delete(sync, pod));
     await forEachConcurrently(plan.deleteUncounted, async (pod) => {
       await this.#removeFinalizer(sync, pod);
@@ -125,15 +126,15 @@ class JobReconciler {
     if (created.failed && !isNamespaceTerminating(created.failure)) throw created.failure;
   }
 
-  async #writeStatus(sync: SyncContext, job: Job, status: JobStatus): Promise<void> {
+  async #writeStatus(sync: SyncContext, job: Stored<Job>, status: JobStatus): Promise<void> {
     const options = { subresource: 'status', signal: sync.signal };
     const written = await this.#context.client.update(resources.jobs, { ...job, status }, options);
-    const resourceVersion = written.metadata?.resourceVersion;
+    const resourceVersion = written.metadata.resourceVersion;
     this.#controller.ownWrites.wrote(sync.key, this.#jobs, resourceVersion);
     sync.done.push({ verb: 'update-status', key: `jobs/${sync.key}`, resourceVersion });
   }
 
-  async #removeFinalizer(sync: SyncContext, pod: Pod): Promise<void> {
+  async #removeFinalizer(sync: SyncContext, pod: Stored<Pod>): Promise<void> {
     if (!isTracked(pod)) return;
     const patch = { metadata: { '$deleteFromPrimitiveList/finalizers': [TRACKING_FINALIZER] } };
     await this.#podControl.patch(sync, pod, 'release-finalizer', patch);
@@ -143,8 +144,8 @@ class JobReconciler {
    * Removes the tracking finalizer from pods whose Job is deleted, finished or replaced; they could never be deleted
    * otherwise.
    */
-  async #releaseOrphans(key: string, job: Job | undefined, signal: AbortSignal): Promise<void> {
-    const uid = job?.metadata?.uid;
+  async #releaseOrphans(key: string, job: Stored<Job> | undefined, signal: AbortSignal): Promise<void> {
+    const uid = job?.metadata.uid;
     const orphans = this.#pods
       .byIndex(BY_TRACKING_JOB, key)
       .filter((pod) => uid === undefined || controllerOf(pod.metadata)?.uid !== uid);

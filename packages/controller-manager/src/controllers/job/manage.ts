@@ -1,5 +1,5 @@
 // Upstream: pkg/controller/job/job_controller.go, manageJob.
-import type { Pod } from '@wherry/api';
+import type { Pod, Stored } from '@wherry/api';
 import { compareForDeletion } from '../../pods/ranking.ts';
 import { backoffLeftMs, indexBackoffLeftMs, replacesOnlyFailed } from './failures.ts';
 import { completionIndex, firstFreeIndexes } from './indexes.ts';
@@ -11,7 +11,7 @@ const BURST_PODS_MAX = 500;
 
 export interface Managed {
   readonly create: readonly Pod[];
-  readonly remove: readonly Pod[];
+  readonly remove: readonly Stored<Pod>[];
   /** Set if pods are needed but the back-off has not passed. */
   readonly requeueAfterMs: number | undefined;
 }
@@ -64,13 +64,13 @@ function create(view: JobView, count: number): Managed {
 }
 
 /** Pods with an invalid or duplicate index, then further pods up to `atLeast`. */
-function podsToRemove(view: JobView, atLeast: number): Pod[] {
+function podsToRemove(view: JobView, atLeast: number): Stored<Pod>[] {
   const ranked = [...view.active].sort((left, right) =>
     compareForDeletion({ pod: left, rank: 0 }, { pod: right, rank: 0 }, view.nowMs),
   );
   if (!view.indexed) return ranked.slice(0, atLeast);
-  const remove: Pod[] = [];
-  const kept: Pod[] = [];
+  const remove: Stored<Pod>[] = [];
+  const kept: Stored<Pod>[] = [];
   const seen = new Set<number>();
   // Visit the most advanced pod first, so that it is the one kept among duplicates.
   for (const pod of ranked.toReversed()) {

@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { isPodActive, isPodReady, type Job, type JobCondition, type JobStatus, type Pod } from '@wherry/api';
 import type { Owner } from '../../pods/ownership.ts';
 import { isPodTerminating, timeMs } from '../../pods/readiness.ts';
@@ -16,7 +17,7 @@ export interface JobInput {
   readonly job: Job;
   readonly owner: Owner;
   /** The pods that the Job owns. */
-  readonly pods: readonly Pod[];
+  readonly pods: readonly Stored<Pod>[];
   readonly nowMs: number;
   /** `nowMs` in RFC 3339. */
   readonly now: string;
@@ -25,13 +26,13 @@ export interface JobInput {
 /** Applied in the order of the fields. */
 export interface JobPlan {
   /** Deleted with their finalizer in place, so that they are still counted. */
-  readonly deleteCounted: readonly Pod[];
+  readonly deleteCounted: readonly Stored<Pod>[];
   /** Deleted without being counted: their finalizer is removed first. */
-  readonly deleteUncounted: readonly Pod[];
+  readonly deleteUncounted: readonly Stored<Pod>[];
   readonly create: readonly Pod[];
   readonly status: JobStatus | undefined;
   /** Their finalizer is removed after the status is stored. */
-  readonly release: readonly Pod[];
+  readonly release: readonly Stored<Pod>[];
   readonly events: readonly PlannedEvent[];
   readonly requeueAfterMs: number | undefined;
   readonly why: string;
@@ -40,14 +41,14 @@ export interface JobPlan {
 /** The input, with the counts that all steps of the plan share. */
 export interface JobView extends JobInput {
   readonly indexed: boolean;
-  readonly active: readonly Pod[];
+  readonly active: readonly Stored<Pod>[];
   readonly terminating: number;
   readonly succeeded: number;
   readonly failed: number;
   readonly succeededIndexes: ReadonlySet<number>;
   readonly failedIndexes: ReadonlySet<number> | undefined;
   /** The last failed pod of each index that awaits a replacement, under backoffLimitPerIndex. */
-  readonly lastFailed: ReadonlyMap<number, Pod>;
+  readonly lastFailed: ReadonlyMap<number, Stored<Pod>>;
 }
 
 export function isFinished(job: Job): boolean {
@@ -76,7 +77,7 @@ export function planJob(input: JobInput): JobPlan {
     pods: [...input.pods].sort(byIndex),
     indexed: view.indexed,
     finished,
-    lastFailed: new Set([...view.lastFailed.values()].map((pod) => pod.metadata?.uid ?? '')),
+    lastFailed: new Set([...view.lastFailed.values()].map((pod) => pod.metadata.uid)),
   });
   const gone = new Set([...deleteCounted, ...(managed?.remove ?? [])]);
   const counts = {
@@ -103,10 +104,10 @@ function buildView(input: JobInput): JobView {
   const status = job.status ?? {};
   const completions = job.spec?.completions ?? 0;
   const indexed = job.spec?.completionMode === 'Indexed';
-  const isValid = (pod: Pod) => !indexed || (completionIndex(pod) ?? completions) < completions;
+  const isValid = (pod: Stored<Pod>) => !indexed || (completionIndex(pod) ?? completions) < completions;
   const stored = status.uncountedTerminatedPods ?? {};
   const tracked = pods.filter((pod) => isTracked(pod) && isValid(pod));
-  const notIn = (uids: readonly string[] | undefined) => (pod: Pod) => !uids?.includes(pod.metadata?.uid ?? '');
+  const notIn = (uids: readonly string[] | undefined) => (pod: Stored<Pod>) => !uids?.includes(pod.metadata.uid);
   const newSucceeded = tracked.filter((pod) => pod.status?.phase === 'Succeeded').filter(notIn(stored.succeeded));
   const newFailed = tracked
     .filter((pod) => isPodFailed(job, pod) && matchFailurePolicy(job, pod).action !== 'Ignore')
@@ -131,7 +132,7 @@ function buildView(input: JobInput): JobView {
   };
 }
 
-function findFailedIndexes({ job }: JobInput, tracked: readonly Pod[]): ReadonlySet<number> {
+function findFailedIndexes({ job }: JobInput, tracked: readonly Stored<Pod>[]): ReadonlySet<number> {
   const failed = parseIndexes(job.status?.failedIndexes, job.spec?.completions ?? 0);
   for (const pod of tracked) if (isIndexFailed(job, pod)) failed.add(completionIndex(pod) ?? 0);
   return failed;
@@ -139,13 +140,13 @@ function findFailedIndexes({ job }: JobInput, tracked: readonly Pod[]): Readonly
 
 function findLastFailed(
   job: Job,
-  tracked: readonly Pod[],
-  active: readonly Pod[],
+  tracked: readonly Stored<Pod>[],
+  active: readonly Stored<Pod>[],
   succeeded: ReadonlySet<number>,
   failed: ReadonlySet<number>,
-): ReadonlyMap<number, Pod> {
+): ReadonlyMap<number, Stored<Pod>> {
   const activeIndexes = new Set(active.map(completionIndex));
-  const lastFailed = new Map<number, Pod>();
+  const lastFailed = new Map<number, Stored<Pod>>();
   for (const pod of tracked) {
     const index = completionIndex(pod);
     if (index === undefined || !isPodFailed(job, pod)) continue;
@@ -156,8 +157,8 @@ function findLastFailed(
   return lastFailed;
 }
 
-function failuresOf(pod: Pod): number {
-  const annotations = pod.metadata?.annotations ?? {};
+function failuresOf(pod: Stored<Pod>): number {
+  const annotations = pod.metadata.annotations ?? {};
   return (
     Number(annotations['batch.kubernetes.io/job-index-failure-count'] ?? 0) +
     Number(annotations['batch.kubernetes.io/job-index-ignored-failure-count'] ?? 0)
@@ -256,7 +257,7 @@ function finishedEvents(view: JobView, tracking: Tracking, finished: JobConditio
   return [completed];
 }
 
-function byIndex(left: Pod, right: Pod): number {
+function byIndex(left: Stored<Pod>, right: Stored<Pod>): number {
   return (completionIndex(left) ?? -1) - (completionIndex(right) ?? -1);
 }
 

@@ -1,5 +1,5 @@
 // Upstream: pkg/controller/job/job_controller.go, trackJobStatusAndRemoveFinalizers.
-import type { Job, JobCondition, JobStatus, Pod } from '@wherry/api';
+import type { Job, JobCondition, JobStatus, Pod, Stored } from '@wherry/api';
 import { isPodFailed } from './failures.ts';
 import { completionIndex } from './indexes.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
@@ -8,7 +8,7 @@ import { matchFailurePolicy } from './policies.ts';
 /** Most uids in status.uncountedTerminatedPods, to keep the object small. */
 const UNCOUNTED_MAX = 500;
 
-export const isTracked = (pod: Pod): boolean => pod.metadata?.finalizers?.includes(TRACKING_FINALIZER) ?? false;
+export const isTracked = (pod: Stored<Pod>): boolean => pod.metadata.finalizers?.includes(TRACKING_FINALIZER) ?? false;
 
 export interface Tracking {
   readonly succeeded: number;
@@ -17,14 +17,14 @@ export interface Tracking {
   /** Indexes that succeeded since the status was written. */
   readonly newIndexes: ReadonlySet<number>;
   /** Pods whose finalizer may be removed once the status is stored. */
-  readonly release: readonly Pod[];
+  readonly release: readonly Stored<Pod>[];
   /** More finished pods remain for the next reconcile. */
   readonly more: boolean;
 }
 
 export interface TrackingInput {
   readonly job: Job;
-  readonly pods: readonly Pod[];
+  readonly pods: readonly Stored<Pod>[];
   readonly indexed: boolean;
   readonly finished: JobCondition | undefined;
   /** Uids of failed pods that keep their finalizer until a replacement has inherited their failure count. */
@@ -40,13 +40,13 @@ export function track(input: TrackingInput): Tracking {
   const { job, pods, indexed, finished } = input;
   const status: JobStatus = job.status ?? {};
   const stored = status.uncountedTerminatedPods ?? {};
-  const trackedUids = new Set(pods.filter(isTracked).map((pod) => pod.metadata?.uid ?? ''));
+  const trackedUids = new Set(pods.filter(isTracked).map((pod) => pod.metadata.uid));
   const succeededLeft = (stored.succeeded ?? []).filter((uid) => trackedUids.has(uid));
   const failedLeft = (stored.failed ?? []).filter((uid) => trackedUids.has(uid));
   const uncountedSucceeded = new Set(succeededLeft);
   const uncountedFailed = new Set(failedLeft);
   const newIndexes = new Set<number>();
-  const release: Pod[] = [];
+  const release: Stored<Pod>[] = [];
   let more = false;
   for (const pod of pods) {
     if (!isTracked(pod) || !mayRelease(input, pod)) continue;
@@ -54,7 +54,7 @@ export function track(input: TrackingInput): Tracking {
       more = true;
       break;
     }
-    const uid = pod.metadata?.uid ?? '';
+    const uid = pod.metadata.uid;
     release.push(pod);
     const index = completionIndex(pod);
     const valid = !indexed || (index !== undefined && index < (job.spec?.completions ?? 0));
@@ -77,10 +77,10 @@ export function track(input: TrackingInput): Tracking {
   };
 }
 
-function mayRelease({ job, finished, lastFailed }: TrackingInput, pod: Pod): boolean {
+function mayRelease({ job, finished, lastFailed }: TrackingInput, pod: Stored<Pod>): boolean {
   if (job.metadata?.deletionTimestamp !== undefined || finished !== undefined) return true;
   if (pod.status?.phase === 'Succeeded') return true;
-  return isPodFailed(job, pod) && !lastFailed.has(pod.metadata?.uid ?? '');
+  return isPodFailed(job, pod) && !lastFailed.has(pod.metadata.uid);
 }
 
 export function isSuccess(condition: JobCondition): boolean {

@@ -1,6 +1,7 @@
 // Upstream: pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
 
-import { type ApiObject, isNotFound, type Namespace, type Resource, resources, statusErrorOf } from '@wherry/api';
+import type { Stored } from '@wherry/api';
+import { isNotFound, type Namespace, type Resource, resources, statusErrorOf } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
@@ -24,7 +25,7 @@ export function startNamespaces(context: ControllerContext): void {
 
 class NamespaceReconciler {
   readonly #context: ControllerContext;
-  readonly #namespaces: Informer<Namespace>;
+  readonly #namespaces: Informer<Stored<Namespace>>;
   readonly #controller: Controller;
   /** When the content of each terminating namespace may first be deleted, on the monotonic clock. */
   readonly #dueMs = new Map<string, number>();
@@ -128,7 +129,7 @@ class NamespaceReconciler {
     try {
       const before = await this.#list(resource, namespace, signal);
       if (before.length === 0) return;
-      if (before.some((object) => object.metadata?.deletionTimestamp === undefined)) {
+      if (before.some((object) => object.metadata.deletionTimestamp === undefined)) {
         const options = { namespace, propagationPolicy: 'Background', signal } as const;
         if (useCollection) await client.deleteCollection(resource, options);
         else await forEachConcurrently(before, (object) => this.#deleteOne(resource, object, namespace, signal));
@@ -138,8 +139,8 @@ class NamespaceReconciler {
       if (after.length === 0) return;
       result.remaining.set(groupResource(resource), after.length);
       for (const { metadata } of after) {
-        result.graceSeconds = Math.max(result.graceSeconds, Number(metadata?.deletionGracePeriodSeconds ?? 0));
-        for (const finalizer of metadata?.finalizers ?? []) {
+        result.graceSeconds = Math.max(result.graceSeconds, Number(metadata.deletionGracePeriodSeconds ?? 0));
+        for (const finalizer of metadata.finalizers ?? []) {
           result.finalizers.set(finalizer, (result.finalizers.get(finalizer) ?? 0) + 1);
         }
       }
@@ -151,17 +152,17 @@ class NamespaceReconciler {
     }
   }
 
-  async #deleteOne(resource: Resource, object: ApiObject, namespace: string, signal: AbortSignal): Promise<void> {
+  async #deleteOne(resource: Resource, object: Stored, namespace: string, signal: AbortSignal): Promise<void> {
     try {
       const options = { namespace, propagationPolicy: 'Background', signal } as const;
-      await this.#context.client.delete(resource, object.metadata?.name ?? '', options);
+      await this.#context.client.delete(resource, object.metadata.name, options);
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }
   }
 
-  async #list(resource: Resource, namespace: string, signal: AbortSignal): Promise<readonly ApiObject[]> {
-    const items: ApiObject[] = [];
+  async #list(resource: Resource, namespace: string, signal: AbortSignal): Promise<readonly Stored[]> {
+    const items: Stored[] = [];
     let token: string | undefined;
     do {
       const options = { namespace, signal, limit: PAGE_LIMIT, ...(token !== undefined && { continue: token }) };
@@ -173,7 +174,7 @@ class NamespaceReconciler {
   }
 
   async #report(
-    namespace: Namespace,
+    namespace: Stored<Namespace>,
     conditions: NonNullable<NonNullable<Namespace['status']>['conditions']>,
     signal: AbortSignal,
     done: Action[],
@@ -185,7 +186,7 @@ class NamespaceReconciler {
   }
 
   /** The API server deletes a namespace when its last finalizer is removed. */
-  async #finalize(namespace: Namespace, signal: AbortSignal, done: Action[]): Promise<void> {
+  async #finalize(namespace: Stored<Namespace>, signal: AbortSignal, done: Action[]): Promise<void> {
     const finalizers = (namespace.spec?.finalizers ?? []).filter((finalizer) => finalizer !== KUBERNETES_FINALIZER);
     const body = { apiVersion: 'v1', kind: 'Namespace', ...namespace, spec: { ...namespace.spec, finalizers } };
     const options = { subresource: 'finalize', signal };
@@ -193,14 +194,14 @@ class NamespaceReconciler {
     this.#wrote('finalize', namespace, written, done);
   }
 
-  #wrote(verb: string, namespace: Namespace, written: Namespace, done: Action[]): void {
-    const { resourceVersion } = written.metadata ?? {};
-    const name = namespace.metadata?.name ?? '';
+  #wrote(verb: string, namespace: Stored<Namespace>, written: Stored<Namespace>, done: Action[]): void {
+    const { resourceVersion } = written.metadata;
+    const name = namespace.metadata.name;
     this.#controller.ownWrites.wrote(name, this.#namespaces, resourceVersion);
     done.push({ verb, key: `namespaces/${name}`, resourceVersion });
   }
 }
 
-function isTerminating(namespace: Namespace): boolean {
-  return namespace.metadata?.deletionTimestamp !== undefined;
+function isTerminating(namespace: Stored<Namespace>): boolean {
+  return namespace.metadata.deletionTimestamp !== undefined;
 }

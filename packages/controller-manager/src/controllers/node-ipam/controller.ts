@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/nodeipam/ipam/range_allocator.go.
 
+import type { Stored } from '@wherry/api';
 import { isConflict, isNotFound, type Node, resources } from '@wherry/api';
 import type {} from '@wherry/client';
 import { forEachConcurrently } from '../../runtime/batches.ts';
@@ -26,7 +27,7 @@ export function startNodeIpam(context: ControllerContext): void {
     const done: Action[] = [];
     let isExhausted = false;
     await forEachConcurrently(planAllocations(nodes.list(), ranges, reserved), async ({ node, podCIDRs }) => {
-      const { name = '', resourceVersion } = node.metadata ?? {};
+      const { name, resourceVersion } = node.metadata;
       if (podCIDRs === undefined) {
         isExhausted = true;
         const reason = 'CIDRNotAvailable';
@@ -37,8 +38,8 @@ export function startNodeIpam(context: ControllerContext): void {
         // The resourceVersion makes the patch conflict if another writer has assigned a CIDR.
         const patch = { metadata: { resourceVersion }, spec: { podCIDR: podCIDRs[0], podCIDRs } };
         const written = await client.patch(resources.nodes, name, patch, { signal });
-        controller.ownWrites.wrote(key, nodes, written.metadata?.resourceVersion);
-        done.push({ verb: 'allocate', key: `nodes/${name}`, resourceVersion: written.metadata?.resourceVersion });
+        controller.ownWrites.wrote(key, nodes, written.metadata.resourceVersion);
+        done.push({ verb: 'allocate', key: `nodes/${name}`, resourceVersion: written.metadata.resourceVersion });
       } catch (error) {
         if (isNotFound(error)) return;
         if (!isConflict(error)) throw error;
@@ -51,6 +52,6 @@ export function startNodeIpam(context: ControllerContext): void {
   });
 }
 
-function hasRange(node: Node): boolean {
+function hasRange(node: Stored<Node>): boolean {
   return (node.spec?.podCIDR ?? '') !== '';
 }

@@ -1,4 +1,4 @@
-import type { Node } from '@wherry/api';
+import type { Node, Stored } from '@wherry/api';
 import { bitsOf, formatIpNumber, type IpBlock, parseIpBlock } from '@wherry/formats';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 import type { NodeMaskSizes } from './mask-sizes.ts';
@@ -41,7 +41,7 @@ export function parseClusterRanges(clusterCidr: string, nodeMaskSizes: NodeMaskS
 }
 
 export interface Allocation {
-  readonly node: Node;
+  readonly node: Stored<Node>;
   /** Undefined if no CIDR is free. */
   readonly podCIDRs: readonly string[] | undefined;
 }
@@ -51,14 +51,14 @@ export interface Allocation {
  * @param reserved CIDRs that no node may get, such as the Service CIDR
  */
 export function planAllocations(
-  nodes: readonly Node[],
+  nodes: readonly Stored<Node>[],
   ranges: readonly ClusterRange[],
   reserved: readonly string[] = [],
 ): readonly Allocation[] {
   const taken = [...reserved, ...nodes.flatMap(({ spec }) => podCidrs(spec))];
   const used = ranges.map((range) => new Set(taken.flatMap((cidr) => indexesIn(range, cidr))));
   const unassigned = nodes.filter(
-    (node) => podCidrs(node.spec).length === 0 && node.metadata?.deletionTimestamp === undefined,
+    (node) => podCidrs(node.spec).length === 0 && node.metadata.deletionTimestamp === undefined,
   );
   const next = ranges.map(() => 0n);
   return unassigned.map((node) => {

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go.
 
+import type { Stored } from '@wherry/api';
 import {
   isConflict,
   isNotFound,
@@ -34,8 +35,8 @@ export function startNodeLifecycle(context: ControllerContext): void {
 /** Keys are node names. Each node is queued once in every monitor period, and whenever it changes. */
 class NodeLifecycle {
   readonly #context: ControllerContext;
-  readonly #nodes: Informer<Node>;
-  readonly #leases: Informer<Lease>;
+  readonly #nodes: Informer<Stored<Node>>;
+  readonly #leases: Informer<Stored<Lease>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
   readonly #pods: PodControl;
@@ -71,8 +72,8 @@ class NodeLifecycle {
     });
   }
 
-  #recordEvent(node: Node, reason: string, message: string): void {
-    const text = `Node ${node.metadata?.name} event: ${message}`;
+  #recordEvent(node: Stored<Node>, reason: string, message: string): void {
+    const text = `Node ${node.metadata.name} event: ${message}`;
     this.#recorder.event(referenceTo('v1', 'Node', node), 'Normal', reason, text);
   }
 
@@ -86,7 +87,7 @@ class NodeLifecycle {
       // The control plane was probably partitioned from the nodes: give each of them a full grace period.
       for (const [name, health] of this.#health) this.#health.set(name, { ...health, probedMs: clock.monotonicMs() });
     }
-    for (const node of nodes) this.#controller.queue.add(node.metadata?.name ?? '');
+    for (const node of nodes) this.#controller.queue.add(node.metadata.name);
   }
 
   async #reconcile(name: string, signal: AbortSignal): Promise<Outcome | undefined> {
@@ -115,14 +116,19 @@ class NodeLifecycle {
   }
 
   /** @returns the resourceVersion for further writes to the node */
-  async #writeConditions(node: Node, plan: NodePlan, signal: AbortSignal, done: Action[]): Promise<string | undefined> {
-    const { name = '', resourceVersion } = node.metadata ?? {};
+  async #writeConditions(
+    node: Stored<Node>,
+    plan: NodePlan,
+    signal: AbortSignal,
+    done: Action[],
+  ): Promise<string | undefined> {
+    const { name, resourceVersion } = node.metadata;
     if (plan.conditions.length === 0) return resourceVersion;
     // The resourceVersion lets a concurrent status update from the kubelet win.
     const patch = { metadata: { resourceVersion }, status: { conditions: plan.conditions } };
     const options = { subresource: 'status', type: 'strategic', signal } as const;
     const written = await this.#context.client.patch(resources.nodes, name, patch, options);
-    const version = written.metadata?.resourceVersion;
+    const version = written.metadata.resourceVersion;
     this.#controller.ownWrites.wrote(name, this.#nodes, version);
     done.push({ verb: 'update-status', key: `nodes/${name}`, resourceVersion: version });
     if (plan.becameNotReady) {
@@ -132,7 +138,7 @@ class NodeLifecycle {
     return version;
   }
 
-  #rateLimitedTaints(node: Node, plan: NodePlan, monotonicMs: number): readonly Taint[] {
+  #rateLimitedTaints(node: Stored<Node>, plan: NodePlan, monotonicMs: number): readonly Taint[] {
     const { eviction, taints } = plan;
     if (eviction === undefined) return taints;
     if (isBeingEvicted(taints)) return withEviction(taints, eviction);
@@ -144,7 +150,7 @@ class NodeLifecycle {
   }
 
   async #writeTaintsAndLabels(
-    node: Node,
+    node: Stored<Node>,
     resourceVersion: string | undefined,
     taints: readonly Taint[],
     signal: AbortSignal,
@@ -153,12 +159,12 @@ class NodeLifecycle {
     const labels = betaLabels(node);
     const isLabelled = Object.keys(labels).length === 0;
     if (isLabelled && canonicalJson(taints) === canonicalJson(node.spec?.taints ?? [])) return;
-    const { name = '' } = node.metadata ?? {};
+    const { name } = node.metadata;
     try {
       const patch = { metadata: { resourceVersion, ...(!isLabelled && { labels }) }, spec: { taints } };
       const written = await this.#context.client.patch(resources.nodes, name, patch, { signal });
-      this.#controller.ownWrites.wrote(name, this.#nodes, written.metadata?.resourceVersion);
-      done.push({ verb: 'taint', key: `nodes/${name}`, resourceVersion: written.metadata?.resourceVersion });
+      this.#controller.ownWrites.wrote(name, this.#nodes, written.metadata.resourceVersion);
+      done.push({ verb: 'taint', key: `nodes/${name}`, resourceVersion: written.metadata.resourceVersion });
     } catch (error) {
       if (isNotFound(error)) return;
       if (!isConflict(error)) throw error;
@@ -167,15 +173,15 @@ class NodeLifecycle {
   }
 
   /** Marks the pods of an unreachable node as not ready, which removes them from their Services' endpoints. */
-  async #markPods(name: string, node: Node, signal: AbortSignal, done: Action[]): Promise<void> {
+  async #markPods(name: string, node: Stored<Node>, signal: AbortSignal, done: Action[]): Promise<void> {
     const ready = this.#context.caches.pods.byIndex(BY_NODE, name).filter(isPodReady);
-    await forEachConcurrently(ready, async (pod: Pod) => {
+    await forEachConcurrently(ready, async (pod: Stored<Pod>) => {
       const regarding = referenceTo('v1', 'Pod', pod);
       this.#recorder.event(regarding, 'Warning', 'NodeNotReady', 'Node is not ready');
-      const sync: SyncContext = { key: node.metadata?.name ?? '', regarding, signal, done };
+      const sync: SyncContext = { key: node.metadata.name, regarding, signal, done };
       const lastTransitionTime = rfc3339(this.#context.clock.now());
       const status = { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime }] };
-      await this.#pods.patch(sync, pod, 'mark-not-ready', { metadata: { uid: pod.metadata?.uid }, status }, 'status');
+      await this.#pods.patch(sync, pod, 'mark-not-ready', { metadata: { uid: pod.metadata.uid }, status }, 'status');
     });
   }
 }

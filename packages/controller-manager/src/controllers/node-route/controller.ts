@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { type Node, resources } from '@wherry/api';
 import { familyOf, type IpFamily } from '@wherry/formats';
 import { changeRoutes, presentRoutes } from '../../clients/kernel-routes.ts';
@@ -54,6 +55,6 @@ export function startNodeRoutes(context: ControllerContext): void {
   });
 }
 
-function routingKey(node: Node | undefined): string {
-  return JSON.stringify([podCidrs(node?.spec), node?.status?.addresses, node?.metadata?.deletionTimestamp]);
+function routingKey(node: Stored<Node> | undefined): string {
+  return JSON.stringify([podCidrs(node?.spec), node?.status?.addresses, node?.metadata.deletionTimestamp]);
 }

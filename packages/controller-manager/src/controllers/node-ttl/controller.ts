@@ -22,11 +22,11 @@ export function startNodeTtl(context: ControllerContext): void {
   controller.run(WORKERS, [nodes], async (name, signal) => {
     const node = nodes.get(name);
     const ttl = ttlOf(step);
-    if (node === undefined || node.metadata?.annotations?.[TTL_ANNOTATION] === ttl) return undefined;
+    if (node === undefined || node.metadata.annotations?.[TTL_ANNOTATION] === ttl) return undefined;
     try {
       const patch = { metadata: { annotations: { [TTL_ANNOTATION]: ttl } } };
       const written = await client.patch(resources.nodes, name, patch, { signal });
-      const { resourceVersion } = written.metadata ?? {};
+      const { resourceVersion } = written.metadata;
       controller.ownWrites.wrote(name, nodes, resourceVersion);
       const action = { verb: 'annotate', key: `nodes/${name}`, resourceVersion };
       controller.logPlan(name, [node], `the cluster has ${count} nodes`, [action]);

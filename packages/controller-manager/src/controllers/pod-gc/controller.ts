@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/podgc/gc_controller.go.
+import type { Stored } from '@wherry/api';
 import { isConflict, isNotFound, isPodTerminal, type Node, objectKey, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
 import { pause } from '@wherry/daemon';
@@ -21,7 +22,7 @@ export function startPodGc(context: ControllerContext): void {
     while (await pause(clock, PERIOD_MS, signal)) {
       try {
         const goneNodes = await findGoneNodes(context, missing, signal);
-        const known = new Map<string, Node>(nodes.list().map((node) => [node.metadata?.name ?? '', node]));
+        const known = new Map<string, Stored<Node>>(nodes.list().map((node) => [node.metadata.name, node]));
         const terminatedMax = context.options.terminatedPodGcThreshold;
         const actions = planPodGc({ pods: caches.pods.list(), nodes: known, goneNodes, terminatedMax });
         await forEachConcurrently(actions, (action) => remove(context, action, signal));
@@ -64,7 +65,7 @@ async function findGoneNodes(
 
 async function remove(context: ControllerContext, action: PodGcAction, signal: AbortSignal): Promise<void> {
   const { client, clock, logger } = context;
-  const { name = '', namespace = '', uid = '', generation: observedGeneration } = action.pod.metadata ?? {};
+  const { name, namespace = '', uid, generation: observedGeneration } = action.pod.metadata;
   const key = `pods/${objectKey(action.pod)}`;
   try {
     if (!isPodTerminal(action.pod)) {
@@ -91,7 +92,7 @@ async function remove(context: ControllerContext, action: PodGcAction, signal: A
   logPlan(logger, {
     controller: 'pod-garbage-collector',
     key: objectKey(action.pod),
-    inputs: [{ key: objectKey(action.pod), resourceVersion: action.pod.metadata?.resourceVersion }],
+    inputs: [{ key: objectKey(action.pod), resourceVersion: action.pod.metadata.resourceVersion }],
     why: action.why,
     actions: [{ verb: 'force-delete', key }],
   });

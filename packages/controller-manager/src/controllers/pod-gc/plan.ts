@@ -1,17 +1,18 @@
+import type { Stored } from '@wherry/api';
 import { isConditionTrue, type Node, type Pod } from '@wherry/api';
 import { timeMs } from '../../pods/readiness.ts';
 
 const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
 
 export interface PodGcAction {
-  readonly pod: Pod;
+  readonly pod: Stored<Pod>;
   /** The DisruptionTarget condition to add, if any. */
   readonly disruption: { readonly reason: string; readonly message: string } | undefined;
   readonly why: string;
 }
 
 export interface PodGcInput {
-  readonly pods: readonly Pod[];
+  readonly pods: readonly Stored<Pod>[];
   readonly nodes: ReadonlyMap<string, Node>;
   /** Nodes missing for longer than the quarantine, as confirmed by the API server. */
   readonly goneNodes: ReadonlySet<string>;
@@ -23,12 +24,12 @@ export interface PodGcInput {
 export function planPodGc(input: PodGcInput): readonly PodGcAction[] {
   const actions = new Map<string, PodGcAction>();
   const add = (action: PodGcAction) => {
-    const uid = action.pod.metadata?.uid ?? '';
+    const uid = action.pod.metadata.uid;
     if (!actions.has(uid)) actions.set(uid, action);
   };
   for (const pod of input.pods) {
     const node = pod.spec?.nodeName ?? '';
-    const terminating = pod.metadata?.deletionTimestamp !== undefined;
+    const terminating = pod.metadata.deletionTimestamp !== undefined;
     if (terminating && isOutOfService(input.nodes.get(node))) {
       add({ pod, disruption: undefined, why: `node ${node} is out of service` });
     } else if (node !== '' && input.goneNodes.has(node)) {
@@ -44,12 +45,12 @@ export function planPodGc(input: PodGcInput): readonly PodGcAction[] {
 }
 
 /** Evicted pods first, then the oldest. */
-function surplus({ pods, terminatedMax }: PodGcInput): readonly Pod[] {
+function surplus({ pods, terminatedMax }: PodGcInput): readonly Stored<Pod>[] {
   if (terminatedMax <= 0) return [];
   const terminated = pods.filter((pod) => !['Pending', 'Running', 'Unknown', undefined].includes(pod.status?.phase));
   if (terminated.length <= terminatedMax) return [];
-  const isEvicted = (pod: Pod) => Number(pod.status?.phase === 'Failed' && pod.status.reason === 'Evicted');
-  const createdMs = (pod: Pod) => timeMs(pod.metadata?.creationTimestamp) ?? 0;
+  const isEvicted = (pod: Stored<Pod>) => Number(pod.status?.phase === 'Failed' && pod.status.reason === 'Evicted');
+  const createdMs = (pod: Stored<Pod>) => timeMs(pod.metadata.creationTimestamp) ?? 0;
   terminated.sort((left, right) => isEvicted(right) - isEvicted(left) || createdMs(left) - createdMs(right));
   return terminated.slice(0, terminated.length - terminatedMax);
 }

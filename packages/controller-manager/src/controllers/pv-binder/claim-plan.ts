@@ -1,6 +1,7 @@
 // Plans a claim: bind it, provision for it, wait, or mark it Lost.
 // Upstream: pkg/controller/volume/persistentvolume/pv_controller.go, syncClaim.
 
+import type { Stored } from '@wherry/api';
 import {
   BIND_COMPLETED,
   BOUND_BY_CONTROLLER,
@@ -20,8 +21,8 @@ import type { PlannedEvent } from '../../status/events.ts';
 
 export interface ClaimInput {
   readonly claim: PersistentVolumeClaim;
-  readonly volume: (name: string) => PersistentVolume | undefined;
-  readonly volumes: Iterable<PersistentVolume>;
+  readonly volume: (name: string) => Stored<PersistentVolume> | undefined;
+  readonly volumes: Iterable<Stored<PersistentVolume>>;
   /** Names of volumes that were just bound, which the cache still shows as available. */
   readonly taken: ReadonlySet<string>;
   readonly storageClass: (name: string) => StorageClass | undefined;
@@ -31,7 +32,7 @@ export interface ClaimInput {
 }
 
 export type ClaimPlan =
-  | { readonly kind: 'bind'; readonly volume: PersistentVolume }
+  | { readonly kind: 'bind'; readonly volume: Stored<PersistentVolume> }
   | { readonly kind: 'wait'; readonly event?: PlannedEvent }
   | { readonly kind: 'assign-class'; readonly storageClass: string }
   | { readonly kind: 'provision'; readonly provisioner: string; readonly event: PlannedEvent }
@@ -155,7 +156,7 @@ export function boundClaim(claim: PersistentVolumeClaim, volumeName: string): Pe
 /** The status of a bound claim; undefined if unchanged. */
 export function boundStatus(
   claim: PersistentVolumeClaim,
-  volume: PersistentVolume,
+  volume: Stored<PersistentVolume>,
 ): PersistentVolumeClaim['status'] | undefined {
   const { status } = claim;
   const accessModes = volume.spec?.accessModes ?? [];

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/volume/persistentvolume/pv_controller.go.
 
+import type { Stored } from '@wherry/api';
 import {
   type ApiObject,
   claimClass,
@@ -44,8 +45,8 @@ export function startPvBinder(context: ControllerContext): void {
 class PvBinder {
   readonly #context: ControllerContext;
   readonly #controller: Controller;
-  readonly #claims: Informer<PersistentVolumeClaim>;
-  readonly #volumes: Informer<PersistentVolume>;
+  readonly #claims: Informer<Stored<PersistentVolumeClaim>>;
+  readonly #volumes: Informer<Stored<PersistentVolume>>;
   readonly #recorder: EventRecorder;
   /** Volumes that were just bound, which the cache still shows as available. */
   readonly #taken = new Set<string>();
@@ -89,12 +90,12 @@ class PvBinder {
     });
   }
 
-  #unbound(): readonly PersistentVolumeClaim[] {
+  #unbound(): readonly Stored<PersistentVolumeClaim>[] {
     return this.#claims.list().filter(({ spec }) => !spec?.volumeName);
   }
 
   /** The keys of the unbound claims that an available volume may satisfy. */
-  #waitingClaims({ status, spec }: PersistentVolume): readonly string[] {
+  #waitingClaims({ status, spec }: Stored<PersistentVolume>): readonly string[] {
     if (status?.phase !== 'Available') return [];
     return this.#unbound()
       .filter((claim) => claimClass(claim) === (spec?.storageClassName ?? ''))
@@ -116,7 +117,7 @@ class PvBinder {
         caches.pods
           .byIndex(BY_CLAIM, key)
           .filter((pod) => !pod.spec?.nodeName && !isPodTerminal(pod))
-          .map((pod) => pod.metadata?.name ?? ''),
+          .map((pod) => pod.metadata.name),
     });
     const done = await this.#actOnClaim(key, claim, plan, signal);
     this.#controller.logPlan(key, [claim], `claim: ${plan.kind}`, done);
@@ -125,19 +126,19 @@ class PvBinder {
 
   async #actOnClaim(
     key: string,
-    claim: PersistentVolumeClaim,
+    claim: Stored<PersistentVolumeClaim>,
     plan: ClaimPlan,
     signal: AbortSignal,
   ): Promise<readonly Action[]> {
     const { client } = this.#context;
-    const { namespace = '', name = '' } = claim.metadata ?? {};
+    const { namespace = '', name } = claim.metadata;
     const patch = (body: object) =>
       client.patch(resources.persistentvolumeclaims, name, body, { namespace, signal }).then((written) => {
-        this.#controller.ownWrites.wrote(key, this.#claims, written.metadata?.resourceVersion);
+        this.#controller.ownWrites.wrote(key, this.#claims, written.metadata.resourceVersion);
         return written;
       });
-    const wrote = (written: ApiObject) => [
-      { verb: plan.kind, key: `persistentvolumeclaims/${key}`, resourceVersion: written.metadata?.resourceVersion },
+    const wrote = (written: Stored) => [
+      { verb: plan.kind, key: `persistentvolumeclaims/${key}`, resourceVersion: written.metadata.resourceVersion },
     ];
     switch (plan.kind) {
       case 'bind':
@@ -158,7 +159,7 @@ class PvBinder {
         }
         if (status === undefined) return [];
         const written = await this.#writeStatus(resources.persistentvolumeclaims, { ...claim, status }, signal);
-        this.#controller.ownWrites.wrote(key, this.#claims, written.metadata?.resourceVersion);
+        this.#controller.ownWrites.wrote(key, this.#claims, written.metadata.resourceVersion);
         return wrote(written);
       }
     }
@@ -169,8 +170,8 @@ class PvBinder {
    */
   async #bind(
     key: string,
-    claim: PersistentVolumeClaim,
-    volume: PersistentVolume,
+    claim: Stored<PersistentVolumeClaim>,
+    volume: Stored<PersistentVolume>,
     signal: AbortSignal,
   ): Promise<readonly Action[]> {
     const { client } = this.#context;
@@ -178,16 +179,16 @@ class PvBinder {
     const recordWrite = <T extends ApiObject>(
       resource: Resource<T>,
       cache: Informer<T>,
-      written: T,
+      written: Stored<T>,
       verb: string,
-    ): T => {
-      const { resourceVersion } = written.metadata ?? {};
+    ): Stored<T> => {
+      const { resourceVersion } = written.metadata;
       this.#controller.ownWrites.wrote(key, cache, resourceVersion);
       done.push({ verb, key: `${resource.resource}/${objectKey(written)}`, resourceVersion });
       return written;
     };
     const { persistentvolumes, persistentvolumeclaims } = resources;
-    const name = volume.metadata?.name ?? '';
+    const name = volume.metadata.name;
     let boundVolume = volume;
     const claimed = claimedVolume(volume, claim);
     if (claimed !== undefined) {
@@ -251,7 +252,7 @@ class PvBinder {
 
   async #setPhase(
     key: string,
-    volume: PersistentVolume,
+    volume: Stored<PersistentVolume>,
     phase: VolumePhase,
     event: PlannedEvent | undefined,
     signal: AbortSignal,
@@ -265,8 +266,14 @@ class PvBinder {
     this.#wroteVolume(key, volume, written, `the volume is ${phase.toLowerCase()}`, 'update-status');
   }
 
-  #wroteVolume(key: string, volume: PersistentVolume, written: PersistentVolume, why: string, verb: string): void {
-    const { name = '', resourceVersion } = written.metadata ?? {};
+  #wroteVolume(
+    key: string,
+    volume: Stored<PersistentVolume>,
+    written: Stored<PersistentVolume>,
+    why: string,
+    verb: string,
+  ): void {
+    const { name, resourceVersion } = written.metadata;
     this.#controller.ownWrites.wrote(key, this.#volumes, resourceVersion);
     this.#controller.logPlan(key, [volume], why, [{ verb, key: `persistentvolumes/${name}`, resourceVersion }]);
   }
@@ -274,21 +281,24 @@ class PvBinder {
   /**
    * The claim that the volume is bound to. Its absence is confirmed with the API server, because that can delete data.
    */
-  async #findClaim({ spec }: PersistentVolume, signal: AbortSignal): Promise<PersistentVolumeClaim | undefined> {
+  async #findClaim(
+    { spec }: Stored<PersistentVolume>,
+    signal: AbortSignal,
+  ): Promise<Stored<PersistentVolumeClaim> | undefined> {
     const { namespace = '', name = '', uid } = spec?.claimRef ?? {};
     if (!uid) return undefined;
     const cached = this.#claims.get(`${namespace}/${name}`);
-    if (cached?.metadata?.uid === uid) return cached;
+    if (cached?.metadata.uid === uid) return cached;
     try {
       const current = await this.#context.client.get(resources.persistentvolumeclaims, name, { namespace, signal });
-      return current.metadata?.uid === uid ? current : undefined;
+      return current.metadata.uid === uid ? current : undefined;
     } catch (error) {
       if (isNotFound(error)) return undefined;
       throw error;
     }
   }
 
-  #writeStatus<T extends ApiObject>(resource: Resource<T>, object: T, signal: AbortSignal): Promise<T> {
+  #writeStatus<T extends ApiObject>(resource: Resource<T>, object: T, signal: AbortSignal): Promise<Stored<T>> {
     return this.#context.client.update(resource, object, { subresource: 'status', signal });
   }
 

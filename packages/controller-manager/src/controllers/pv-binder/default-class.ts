@@ -1,13 +1,13 @@
-import type { StorageClass } from '@wherry/api';
+import type { StorageClass, Stored } from '@wherry/api';
 
 const annotations = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class'];
 
 /** The default StorageClass. If several are marked, the newest wins, then the first by name. */
-export function newestDefaultClass(classes: readonly StorageClass[]): string | undefined {
-  const created = ({ metadata }: StorageClass): string => metadata?.creationTimestamp ?? '';
-  const name = ({ metadata }: StorageClass): string => metadata?.name ?? '';
+export function newestDefaultClass(classes: readonly Stored<StorageClass>[]): string | undefined {
+  const created = ({ metadata }: Stored<StorageClass>): string => metadata.creationTimestamp;
+  const name = ({ metadata }: Stored<StorageClass>): string => metadata.name;
   const [first] = classes
-    .filter(({ metadata }) => annotations.some((key) => metadata?.annotations?.[key] === 'true'))
+    .filter(({ metadata }) => annotations.some((key) => metadata.annotations?.[key] === 'true'))
     .sort((a, b) => created(b).localeCompare(created(a)) || name(a).localeCompare(name(b)));
   return first === undefined ? undefined : name(first);
 }

@@ -1,6 +1,7 @@
 // Plans a volume's phase, and what happens when its claim is deleted.
 // Upstream: pkg/controller/volume/persistentvolume/pv_controller.go, syncVolume.
 
+import type { Stored } from '@wherry/api';
 import {
   BOUND_BY_CONTROLLER,
   isVolumeOfClaim,
@@ -28,12 +29,15 @@ const phase = (to: VolumePhase, event?: PlannedEvent): VolumePlan => ({
 });
 
 /** @param claim the claim in spec.claimRef, if it exists with that uid */
-export function planVolume(volume: PersistentVolume, claim: PersistentVolumeClaim | undefined): VolumePlan {
+export function planVolume(
+  volume: Stored<PersistentVolume>,
+  claim: Stored<PersistentVolumeClaim> | undefined,
+): VolumePlan {
   const owner = volume.spec?.claimRef;
   if (owner === undefined || !owner.uid) return phase('Available');
   if (claim === undefined) return planRelease(volume);
   const taken = claim.spec?.volumeName ?? '';
-  if (taken === volume.metadata?.name) return phase('Bound');
+  if (taken === volume.metadata.name) return phase('Bound');
   if (taken !== '') return isProvisioned(volume) ? planRelease(volume) : { kind: 'unbind' };
   if (sameVolumeMode(volume, claim)) return { kind: 'sync-claim' };
   const mismatch = (which: string): PlannedEvent => ({
@@ -43,24 +47,24 @@ export function planVolume(volume: PersistentVolume, claim: PersistentVolumeClai
   });
   return {
     kind: 'mismatch',
-    forVolume: mismatch(`to requested PersistentVolumeClaim "${claim.metadata?.name ?? ''}"`),
-    forClaim: mismatch(`"${volume.metadata?.name ?? ''}" to requested PersistentVolumeClaim`),
+    forVolume: mismatch(`to requested PersistentVolumeClaim "${claim.metadata.name}"`),
+    forClaim: mismatch(`"${volume.metadata.name}" to requested PersistentVolumeClaim`),
   };
 }
 
-function isProvisioned({ metadata, spec }: PersistentVolume): boolean {
-  return metadata?.annotations?.[PROVISIONED_BY] !== undefined && spec?.persistentVolumeReclaimPolicy === 'Delete';
+function isProvisioned({ metadata, spec }: Stored<PersistentVolume>): boolean {
+  return metadata.annotations?.[PROVISIONED_BY] !== undefined && spec?.persistentVolumeReclaimPolicy === 'Delete';
 }
 
 /** As upstream without in-tree plugins: external provisioners delete volumes, and Recycle fails. */
-function planRelease(volume: PersistentVolume): VolumePlan {
-  const name = volume.metadata?.name ?? '';
+function planRelease(volume: Stored<PersistentVolume>): VolumePlan {
+  const name = volume.metadata.name;
   const failed = (reason: string, message: string): VolumePlan => phase('Failed', { type: 'Warning', reason, message });
   switch (volume.spec?.persistentVolumeReclaimPolicy) {
     case 'Recycle':
       return failed('VolumeFailedRecycle', 'No recycler plugin found for the volume!');
     case 'Delete': {
-      const provisioner = volume.metadata?.annotations?.[PROVISIONED_BY];
+      const provisioner = volume.metadata.annotations?.[PROVISIONED_BY];
       const isExternal = provisioner === undefined ? volume.spec.csi !== undefined : !isBuiltIn(provisioner);
       if (isExternal) return phase('Released');
       return failed(
@@ -78,26 +82,29 @@ function isBuiltIn(provisioner: string): boolean {
 }
 
 /** The volume with its claimRef set to the claim; undefined if it already is. */
-export function claimedVolume(volume: PersistentVolume, claim: PersistentVolumeClaim): PersistentVolume | undefined {
-  const { name, namespace, uid, resourceVersion } = claim.metadata ?? {};
+export function claimedVolume(
+  volume: Stored<PersistentVolume>,
+  claim: Stored<PersistentVolumeClaim>,
+): PersistentVolume | undefined {
+  const { name, namespace, uid, resourceVersion } = claim.metadata;
   if (volume.spec?.claimRef?.uid !== undefined && volume.spec.claimRef.uid === uid) return undefined;
   const claimRef = {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
-    ...(name !== undefined && { name }),
+    name,
     ...(namespace !== undefined && { namespace }),
-    ...(uid !== undefined && { uid }),
-    ...(resourceVersion !== undefined && { resourceVersion }),
+    uid,
+    resourceVersion,
   };
-  const annotations = { ...volume.metadata?.annotations, [BOUND_BY_CONTROLLER]: 'yes' };
+  const annotations = { ...volume.metadata.annotations, [BOUND_BY_CONTROLLER]: 'yes' };
   const metadata = isVolumeOfClaim(volume, claim) ? volume.metadata : { ...volume.metadata, annotations };
-  return { ...volume, ...(metadata !== undefined && { metadata }), spec: { ...volume.spec, claimRef } };
+  return { ...volume, metadata, spec: { ...volume.spec, claimRef } };
 }
 
 /** The volume unbound. If the user pre-bound it, claimRef keeps the name and loses only the uid. */
-export function unclaimedVolume(volume: PersistentVolume): PersistentVolume {
+export function unclaimedVolume(volume: Stored<PersistentVolume>): PersistentVolume {
   const { claimRef, ...spec } = volume.spec ?? {};
-  const { [BOUND_BY_CONTROLLER]: boundByController, ...annotations } = volume.metadata?.annotations ?? {};
+  const { [BOUND_BY_CONTROLLER]: boundByController, ...annotations } = volume.metadata.annotations ?? {};
   if (boundByController !== undefined) return { ...volume, metadata: { ...volume.metadata, annotations }, spec };
   const { uid: _, ...kept } = claimRef ?? {};
   return { ...volume, spec: { ...spec, claimRef: kept } };

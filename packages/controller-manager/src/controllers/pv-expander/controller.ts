@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/volume/expand/expand_controller.go.
+import type { Stored } from '@wherry/api';
 import { type PersistentVolumeClaim, resources } from '@wherry/api';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -25,6 +26,6 @@ export function startPvExpander(context: ControllerContext): void {
   });
 }
 
-function sizeOf({ spec }: PersistentVolumeClaim): string | undefined {
+function sizeOf({ spec }: Stored<PersistentVolumeClaim>): string | undefined {
   return spec?.resources?.requests?.['storage'];
 }

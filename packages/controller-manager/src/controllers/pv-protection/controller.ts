@@ -20,8 +20,8 @@ export function startPvProtection(context: ControllerContext): void {
         { ...volume, metadata: { ...volume.metadata, finalizers: plan.finalizers } },
         { signal },
       );
-      const { resourceVersion } = written.metadata ?? {};
-      if (plan.kind === 'remove') controller.ownWrites.deleted(key, volumes, key, volume.metadata?.uid ?? '');
+      const { resourceVersion } = written.metadata;
+      if (plan.kind === 'remove') controller.ownWrites.deleted(key, volumes, key, volume.metadata.uid);
       else controller.ownWrites.wrote(key, volumes, resourceVersion);
       const action = { verb: `${plan.kind}-finalizer`, key: `persistentvolumes/${key}`, resourceVersion };
       controller.logPlan(key, [volume], plan.why, [action]);

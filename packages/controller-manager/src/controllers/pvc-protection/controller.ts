@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/volume/pvcprotection/pvc_protection_controller.go.
+import type { Stored } from '@wherry/api';
 import { isConflict, isNotFound, type Pod, resources } from '@wherry/api';
 import { LivePods } from '../../clients/live-pods.ts';
 import { claimsOf } from '../../pods/claims.ts';
@@ -21,7 +22,7 @@ export function startPvcProtection(context: ControllerContext): void {
   controller.run(WORKERS, [claims, caches.pods], async (key, signal) => {
     const claim = claims.get(key);
     if (claim === undefined) return undefined;
-    const { namespace = '', uid = '' } = claim.metadata ?? {};
+    const { namespace = '', uid } = claim.metadata;
     const plan = planClaim(claim, caches.pods.byIndex(BY_CLAIM, key));
     if (plan === undefined) return undefined;
     if (plan.kind === 'remove') {
@@ -35,7 +36,7 @@ export function startPvcProtection(context: ControllerContext): void {
         { ...claim, metadata: { ...claim.metadata, finalizers: plan.finalizers } },
         { signal },
       );
-      const { resourceVersion } = written.metadata ?? {};
+      const { resourceVersion } = written.metadata;
       if (plan.kind === 'remove') controller.ownWrites.deleted(key, claims, key, uid);
       else controller.ownWrites.wrote(key, claims, resourceVersion);
       const action = { verb: `${plan.kind}-finalizer`, key: `persistentvolumeclaims/${key}`, resourceVersion };
@@ -47,6 +48,6 @@ export function startPvcProtection(context: ControllerContext): void {
   });
 }
 
-function keysOf(pod: Pod): readonly string[] {
-  return claimsOf(pod).map((claim) => `${pod.metadata?.namespace ?? ''}/${claim}`);
+function keysOf(pod: Stored<Pod>): readonly string[] {
+  return claimsOf(pod).map((claim) => `${pod.metadata.namespace ?? ''}/${claim}`);
 }

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/replicaset/replica_set.go, syncReplicaSet.
 
+import type { Stored } from '@wherry/api';
 import {
   type ApiObject,
   controllerOf,
@@ -32,10 +33,10 @@ export interface ReplicaKind<T extends ApiObject> {
   readonly kind: string;
   readonly resource: Resource<T>;
   readonly workers: number;
-  target(object: T): ReplicaTarget | undefined;
+  target(object: Stored<T>): ReplicaTarget | undefined;
   withStatus(object: T, status: ReplicaSetStatus): T;
   /** The pods of all sets with the same owner, used to spread deletions over nodes. */
-  related(object: T, context: ControllerContext): readonly Pod[];
+  related(object: Stored<T>, context: ControllerContext): readonly Stored<Pod>[];
 }
 
 export function startReplicaController<T extends ApiObject>(context: ControllerContext, kind: ReplicaKind<T>): void {
@@ -45,7 +46,7 @@ export function startReplicaController<T extends ApiObject>(context: ControllerC
 class ReplicaReconciler<T extends ApiObject> {
   readonly #context: ControllerContext;
   readonly #kind: ReplicaKind<T>;
-  readonly #cache: Informer<T>;
+  readonly #cache: Informer<Stored<T>>;
   readonly #controller: Controller;
   readonly #pods: PodControl;
 
@@ -117,7 +118,7 @@ class ReplicaReconciler<T extends ApiObject> {
     try {
       const { client } = this.#context;
       const written = await client.update(this.#kind.resource, next, { subresource: 'status', signal: sync.signal });
-      const resourceVersion = written.metadata?.resourceVersion;
+      const resourceVersion = written.metadata.resourceVersion;
       this.#controller.ownWrites.wrote(sync.key, this.#cache, resourceVersion);
       const { resource } = this.#kind.resource;
       sync.done.push({ verb: 'update-status', key: `${resource}/${sync.key}`, resourceVersion });
@@ -151,7 +152,7 @@ export function startReplicaSets(context: ControllerContext): void {
         ? undefined
         : {
             owner: ownerOf('apps/v1', 'ReplicaSet', object),
-            generation: object.metadata?.generation ?? 0,
+            generation: object.metadata.generation ?? 0,
             replicas: object.spec.replicas ?? 1,
             minReadySeconds: object.spec.minReadySeconds ?? 0,
             selector: object.spec.selector,
@@ -162,14 +163,14 @@ export function startReplicaSets(context: ControllerContext): void {
     withStatus: (object, status) => ({ ...object, status }),
     related: (object, { caches }) => {
       const ownerUid = controllerOf(object.metadata)?.uid;
-      const own = object.metadata?.uid ?? '';
+      const own = object.metadata.uid;
       const uids =
         ownerUid === undefined
           ? [own]
           : caches
               .of(resources.replicasets)
               .byIndex(BY_CONTROLLER, ownerUid)
-              .map((set) => set.metadata?.uid ?? '');
+              .map((set) => set.metadata.uid);
       return uids.flatMap((uid) => caches.pods.byIndex(BY_CONTROLLER, uid));
     },
   });

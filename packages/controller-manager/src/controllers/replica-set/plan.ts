@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import {
   isPodActive,
   isPodAvailable,
@@ -32,10 +33,10 @@ export interface ReplicaTarget {
 }
 
 export interface ReplicaPlan {
-  readonly adopt: readonly Pod[];
-  readonly release: readonly Pod[];
+  readonly adopt: readonly Stored<Pod>[];
+  readonly release: readonly Stored<Pod>[];
   readonly create: number;
-  readonly delete: readonly Pod[];
+  readonly delete: readonly Stored<Pod>[];
   /** The counts for the status; `replicaStatus` adds the failure condition. */
   readonly counts: ReplicaCounts;
   readonly requeueAfterMs: number | undefined;
@@ -56,8 +57,8 @@ export interface ReplicaCounts {
  */
 export function planReplicas(
   target: ReplicaTarget,
-  candidates: Iterable<Pod>,
-  related: readonly Pod[],
+  candidates: Iterable<Stored<Pod>>,
+  related: readonly Stored<Pod>[],
   nowMs: number,
 ): ReplicaPlan {
   // Inactive pods are neither counted, adopted nor released.
@@ -83,12 +84,13 @@ export function planReplicas(
 
 function countReplicas(
   target: ReplicaTarget,
-  active: readonly Pod[],
-  owned: readonly Pod[],
+  active: readonly Stored<Pod>[],
+  owned: readonly Stored<Pod>[],
   nowMs: number,
 ): ReplicaCounts {
   const templateLabels = Object.entries(target.template.metadata?.labels ?? {});
-  const isFullyLabeled = (pod: Pod) => templateLabels.every(([key, value]) => pod.metadata?.labels?.[key] === value);
+  const isFullyLabeled = (pod: Stored<Pod>) =>
+    templateLabels.every(([key, value]) => pod.metadata.labels?.[key] === value);
   return {
     replicas: active.length,
     fullyLabeledReplicas: active.filter(isFullyLabeled).length,

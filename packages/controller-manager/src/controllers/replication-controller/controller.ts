@@ -19,7 +19,7 @@ export function startReplicationControllers(context: ControllerContext): void {
         ? undefined
         : {
             owner: ownerOf('v1', 'ReplicationController', object),
-            generation: object.metadata?.generation ?? 0,
+            generation: object.metadata.generation ?? 0,
             replicas: object.spec.replicas ?? 1,
             minReadySeconds: object.spec.minReadySeconds ?? 0,
             selector: { matchLabels: object.spec.selector ?? object.spec.template?.metadata?.labels ?? {} },
@@ -28,6 +28,6 @@ export function startReplicationControllers(context: ControllerContext): void {
             countsTerminating: false,
           },
     withStatus: (object, status) => ({ ...object, status }),
-    related: (object, { caches }) => caches.pods.byIndex(BY_CONTROLLER, object.metadata?.uid ?? ''),
+    related: (object, { caches }) => caches.pods.byIndex(BY_CONTROLLER, object.metadata.uid),
   });
 }

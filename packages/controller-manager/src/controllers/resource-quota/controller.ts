@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/resourcequota/resource_quota_controller.go, syncResourceQuota.
+import type { Stored } from '@wherry/api';
 import {
   type ApiObject,
   isConflict,
@@ -26,7 +27,7 @@ export function startResourceQuotas(context: ControllerContext): void {
  */
 class ResourceQuotaReconciler {
   readonly #context: ControllerContext;
-  readonly #quotas: Informer<ResourceQuota>;
+  readonly #quotas: Informer<Stored<ResourceQuota>>;
   readonly #controller: Controller;
 
   constructor(context: ControllerContext) {
@@ -65,7 +66,7 @@ class ResourceQuotaReconciler {
     const quota = this.#quotas.get(key);
     if (quota === undefined) return undefined;
     const { client, clock, options } = this.#context;
-    const namespace = quota.metadata?.namespace ?? '';
+    const namespace = quota.metadata.namespace ?? '';
     const objectsOf = (resource: Resource): readonly ApiObject[] => objectsIn(namespace, resource, cacheOf(resource));
     const custom = namespaced.filter((resource) => !unsynced.has(resource));
     const status = planQuota(quota, objectsOf, clock.now(), custom);
@@ -76,7 +77,7 @@ class ResourceQuotaReconciler {
     try {
       const write = { subresource: 'status', signal };
       const written = await client.update(resources.resourcequotas, { ...quota, status }, write);
-      const { resourceVersion } = written.metadata ?? {};
+      const { resourceVersion } = written.metadata;
       this.#controller.ownWrites.wrote(key, this.#quotas, resourceVersion);
       const actions = [{ verb: 'update-status', key: `resourcequotas/${key}`, resourceVersion }];
       this.#controller.logPlan(key, [quota], 'usage was recalculated', actions);
@@ -136,7 +137,7 @@ function isServed(name: string, counted: readonly Resource[]): boolean {
 
 type Amounts = Readonly<Record<string, string>> | undefined;
 
-function isCounted({ spec, status }: ResourceQuota): boolean {
+function isCounted({ spec, status }: Stored<ResourceQuota>): boolean {
   return sameAmounts(spec?.hard, status?.hard) && Object.keys(spec?.hard ?? {}).every((name) => status?.used?.[name]);
 }
 

@@ -17,7 +17,7 @@ export function startRootCaPublisher(context: ControllerContext): void {
   const controller = new Controller(context, 'root-ca-certificate-publisher');
   controller.watchPrimary(namespaces);
   controller.watch(configMaps, ({ kind, object }) =>
-    kind !== 'added' && object.metadata?.name === ROOT_CA_NAME ? [object.metadata.namespace] : [],
+    kind !== 'added' && object.metadata.name === ROOT_CA_NAME ? [object.metadata.namespace] : [],
   );
   controller.run(1, [namespaces, configMaps], async (name, signal) => {
     const namespace = namespaces.get(name);
@@ -28,7 +28,7 @@ export function startRootCaPublisher(context: ControllerContext): void {
     const verb = existing === undefined ? 'create' : 'update';
     try {
       const written = await client[verb](resources.configmaps, next, { signal });
-      const { resourceVersion } = written.metadata ?? {};
+      const { resourceVersion } = written.metadata;
       controller.ownWrites.wrote(name, configMaps, resourceVersion);
       const key = `configmaps/${name}/${ROOT_CA_NAME}`;
       controller.logPlan(name, [namespace], 'the published CA is missing or differs', [{ verb, key, resourceVersion }]);

@@ -1,4 +1,4 @@
-import type { ConfigMap, Namespace } from '@wherry/api';
+import type { ConfigMap, Namespace, Stored } from '@wherry/api';
 import { isActive } from '../service-account/plan.ts';
 
 export const ROOT_CA_NAME = 'kube-root-ca.crt';
@@ -7,7 +7,7 @@ const DESCRIPTION =
 
 /** The ConfigMap with the CA bundle that pods use to verify the API server; undefined if it is up to date. */
 export function planRootCa(
-  namespace: Namespace,
+  namespace: Stored<Namespace>,
   existing: ConfigMap | undefined,
   rootCa: string,
 ): ConfigMap | undefined {
@@ -15,7 +15,7 @@ export function planRootCa(
   const data = { 'ca.crt': rootCa };
   const annotations = { 'kubernetes.io/description': DESCRIPTION };
   if (existing === undefined) {
-    return { metadata: { name: ROOT_CA_NAME, namespace: namespace.metadata?.name ?? '', annotations }, data };
+    return { metadata: { name: ROOT_CA_NAME, namespace: namespace.metadata.name, annotations }, data };
   }
   const described = existing.metadata?.annotations?.['kubernetes.io/description'] === DESCRIPTION;
   const keys = Object.keys(existing.data ?? {});

@@ -1,5 +1,7 @@
 // Upstream: pkg/controller/serviceaccount/tokens_controller.go.
+
 import { createPrivateKey } from 'node:crypto';
+import type { Stored } from '@wherry/api';
 import { isConflict, isNotFound, objectKey, resources, type Secret, type ServiceAccount } from '@wherry/api';
 import { signToken } from '@wherry/pki';
 import type { ControllerContext } from '../../runtime/context.ts';
@@ -22,7 +24,7 @@ export function startServiceAccountTokens(context: ControllerContext): void {
   const accounts = caches.of(resources.serviceaccounts);
   const controller = new Controller(context, name);
   /** Deleted token Secrets, kept until they are removed from their ServiceAccount's `secrets`. */
-  const deleted = new Map<string, Secret>();
+  const deleted = new Map<string, Stored<Secret>>();
   controller.watch(secrets, (change) => {
     if (change.object.type !== TOKEN_TYPE) return [];
     if (change.kind === 'deleted') deleted.set(change.key, change.object);
@@ -38,7 +40,7 @@ export function startServiceAccountTokens(context: ControllerContext): void {
     const gone = deleted.get(key);
     if (gone !== undefined && secret === undefined) await removeReference(key, gone, signal);
     if (deleted.get(key) === gone) deleted.delete(key);
-    if (secret?.type !== TOKEN_TYPE || secret.metadata?.deletionTimestamp !== undefined) return undefined;
+    if (secret?.type !== TOKEN_TYPE || secret.metadata.deletionTimestamp !== undefined) return undefined;
     const account = accounts.get(accountKey(secret)) ?? (await findAccount(accountKey(secret), signal));
     try {
       if (account === undefined || hasStaleAccountUid(secret, account)) await remove(key, secret, signal);
@@ -51,7 +53,7 @@ export function startServiceAccountTokens(context: ControllerContext): void {
   });
 
   /** Asks the API server: a lagging cache must not cause a Secret to be deleted. */
-  async function findAccount(key: string, signal: AbortSignal): Promise<ServiceAccount | undefined> {
+  async function findAccount(key: string, signal: AbortSignal): Promise<Stored<ServiceAccount> | undefined> {
     const [namespace = '', account = ''] = key.split('/');
     if (account === '') return undefined;
     try {
@@ -62,30 +64,35 @@ export function startServiceAccountTokens(context: ControllerContext): void {
     }
   }
 
-  async function fill(key: string, secret: Secret, account: ServiceAccount, signal: AbortSignal): Promise<void> {
+  async function fill(
+    key: string,
+    secret: Stored<Secret>,
+    account: Stored<ServiceAccount>,
+    signal: AbortSignal,
+  ): Promise<void> {
     const next = planTokenSecret(secret, account, rootCa, (claims) => signToken(claims, signingKey));
     if (next === undefined) return;
     const written = await client.update(resources.secrets, next, { signal });
-    const { resourceVersion } = written.metadata ?? {};
+    const { resourceVersion } = written.metadata;
     controller.ownWrites.wrote(key, secrets, resourceVersion);
     const actions = [{ verb: 'update', key: `secrets/${key}`, resourceVersion }];
     controller.logPlan(key, [secret, account], 'the Secret lacks its token data', actions);
   }
 
   /** Removes a deleted Secret from its ServiceAccount's `secrets`. A conflict is thrown, so that the key is retried. */
-  async function removeReference(key: string, secret: Secret, signal: AbortSignal): Promise<void> {
+  async function removeReference(key: string, secret: Stored<Secret>, signal: AbortSignal): Promise<void> {
     const account = await findAccount(accountKey(secret), signal);
     if (account?.secrets === undefined || hasStaleAccountUid(secret, account)) return;
-    const others = account.secrets.filter((listed) => listed.name !== secret.metadata?.name);
+    const others = account.secrets.filter((listed) => listed.name !== secret.metadata.name);
     if (others.length === account.secrets.length) return;
     const written = await client.update(resources.serviceaccounts, { ...account, secrets: others }, { signal });
-    const { resourceVersion } = written.metadata ?? {};
+    const { resourceVersion } = written.metadata;
     const actions = [{ verb: 'update', key: `serviceaccounts/${accountKey(secret)}`, resourceVersion }];
     controller.logPlan(key, [account], 'the token Secret was deleted', actions);
   }
 
-  async function remove(key: string, secret: Secret, signal: AbortSignal): Promise<void> {
-    const { name: secretName = '', namespace = '', uid = '', resourceVersion = '' } = secret.metadata ?? {};
+  async function remove(key: string, secret: Stored<Secret>, signal: AbortSignal): Promise<void> {
+    const { name: secretName, namespace = '', uid, resourceVersion } = secret.metadata;
     const preconditions = { uid, resourceVersion };
     await client.delete(resources.secrets, secretName, { namespace, preconditions, signal });
     controller.ownWrites.deleted(key, secrets, key, uid);
@@ -93,6 +100,6 @@ export function startServiceAccountTokens(context: ControllerContext): void {
   }
 }
 
-function isTokenOf(secret: Secret, account: string): boolean {
+function isTokenOf(secret: Stored<Secret>, account: string): boolean {
   return secret.type === TOKEN_TYPE && accountKey(secret) === account;
 }

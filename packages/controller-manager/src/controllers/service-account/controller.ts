@@ -12,7 +12,7 @@ export function startServiceAccounts(context: ControllerContext): void {
   const controller = new Controller(context, 'serviceaccount-controller');
   controller.watchPrimary(namespaces);
   controller.watch(accounts, ({ kind, object }) =>
-    kind === 'deleted' && object.metadata?.name === DEFAULT_ACCOUNT ? [object.metadata.namespace] : [],
+    kind === 'deleted' && object.metadata.name === DEFAULT_ACCOUNT ? [object.metadata.namespace] : [],
   );
   controller.run(1, [namespaces, accounts], async (name, signal) => {
     const namespace = namespaces.get(name);
@@ -21,7 +21,7 @@ export function startServiceAccounts(context: ControllerContext): void {
     if (account === undefined) return undefined;
     try {
       const created = await client.create(resources.serviceaccounts, account, { signal });
-      const { resourceVersion } = created.metadata ?? {};
+      const { resourceVersion } = created.metadata;
       controller.ownWrites.wrote(name, accounts, resourceVersion);
       const key = `serviceaccounts/${name}/${DEFAULT_ACCOUNT}`;
       controller.logPlan(name, [namespace], 'the namespace has no default account', [

@@ -24,7 +24,7 @@ export function startServiceCidrs(context: ControllerContext): void {
     const plan = planServiceCidr(range, ranges.list(), addresses.list(), nowMs, rfc3339(nowMs));
     if (plan.kind === 'none') return undefined;
     if (plan.kind === 'wait') return { requeueAfterMs: plan.afterMs };
-    const { resourceVersion, finalizers = [] } = range.metadata ?? {};
+    const { resourceVersion, finalizers = [] } = range.metadata;
     const others = finalizers.filter((finalizer) => finalizer !== SERVICE_CIDR_FINALIZER);
     const next = plan.kind === 'protect' ? [...others, SERVICE_CIDR_FINALIZER] : others;
     const written =
@@ -41,7 +41,7 @@ export function startServiceCidrs(context: ControllerContext): void {
             { metadata: { resourceVersion, finalizers: next } },
             { type: 'merge', signal },
           );
-    const version = written.metadata?.resourceVersion;
+    const version = written.metadata.resourceVersion;
     controller.ownWrites.wrote(name, ranges, version);
     const action = { verb: plan.kind, key: `servicecidrs/${name}`, resourceVersion: version };
     controller.logPlan(name, [range], 'finalizer and Ready condition follow the IPAddresses in use', [action]);

@@ -1,4 +1,4 @@
-import type { Condition, IPAddress, ServiceCIDR } from '@wherry/api';
+import type { Condition, IPAddress, ServiceCIDR, Stored } from '@wherry/api';
 import { isInCidr } from '@wherry/formats';
 
 /** Keeps a ServiceCIDR while IPAddresses depend on it. */
@@ -27,7 +27,7 @@ const TERMINATING = {
 export function planServiceCidr(
   range: ServiceCIDR,
   all: readonly ServiceCIDR[],
-  addresses: readonly IPAddress[],
+  addresses: readonly Stored<IPAddress>[],
   nowMs: number,
   now: string,
 ): ServiceCidrPlan {
@@ -47,13 +47,12 @@ export function planServiceCidr(
 }
 
 /** Whether some IPAddress is in this ServiceCIDR and in no other that remains. */
-function isNeeded(range: ServiceCIDR, all: readonly ServiceCIDR[], addresses: readonly IPAddress[]): boolean {
+function isNeeded(range: ServiceCIDR, all: readonly ServiceCIDR[], addresses: readonly Stored<IPAddress>[]): boolean {
   const staying = all.filter(
     ({ metadata }) => metadata?.name !== range.metadata?.name && metadata?.deletionTimestamp === undefined,
   );
   return addresses.some(
-    ({ metadata }) =>
-      contains(range, metadata?.name ?? '') && !staying.some((other) => contains(other, metadata?.name ?? '')),
+    ({ metadata }) => contains(range, metadata.name) && !staying.some((other) => contains(other, metadata.name)),
   );
 }
 

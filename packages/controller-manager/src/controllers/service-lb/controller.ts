@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { type EndpointSlice, isConflict, isNotFound, type Node, objectKey, resources, type Service } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { familyOf, type IpBlock, type IpFamily } from '@wherry/formats';
@@ -38,9 +39,9 @@ class ServiceLbReconciler {
   readonly #context: ControllerContext;
   readonly #ranges: readonly IpBlock[];
   readonly #families: ReadonlySet<IpFamily>;
-  readonly #services: Informer<Service>;
-  readonly #slices: Informer<EndpointSlice>;
-  readonly #nodes: Informer<Node>;
+  readonly #services: Informer<Stored<Service>>;
+  readonly #slices: Informer<Stored<EndpointSlice>>;
+  readonly #nodes: Informer<Stored<Node>>;
   readonly #balancers: Controller;
   readonly #routes: Controller;
   readonly #recorder: EventRecorder;
@@ -70,8 +71,8 @@ class ServiceLbReconciler {
       [object, previous].some((version) => version !== undefined && isManaged(version)) ? [ALL_ROUTES] : [],
     );
     this.#routes.watch(this.#slices, ({ object }) => {
-      const name = object.metadata?.labels?.['kubernetes.io/service-name'];
-      const service = this.#services.get(`${object.metadata?.namespace ?? ''}/${name ?? ''}`);
+      const name = object.metadata.labels?.['kubernetes.io/service-name'];
+      const service = this.#services.get(`${object.metadata.namespace ?? ''}/${name ?? ''}`);
       return service !== undefined && isLocal(service) ? [ALL_ROUTES] : [];
     });
     this.#routes.watch(this.#nodes, ({ object, previous }) =>
@@ -126,11 +127,11 @@ class ServiceLbReconciler {
   /** Writes the finalizer and the status in one patch, conditional on the planned resourceVersion. */
   async #write(
     key: string,
-    service: Service,
+    service: Stored<Service>,
     plan: Exclude<BalancerPlan, { kind: 'refuse' }>,
     signal: AbortSignal,
   ): Promise<void> {
-    const { name = '', namespace = '', resourceVersion, uid = '' } = service.metadata ?? {};
+    const { name, namespace = '', resourceVersion, uid } = service.metadata;
     const loadBalancer =
       plan.kind === 'ensure' ? { ingress: plan.addresses.map((ip) => ({ ip, ipMode: 'VIP' })) } : null;
     const patch = { metadata: { resourceVersion, finalizers: plan.finalizers }, status: { loadBalancer } };
@@ -142,14 +143,14 @@ class ServiceLbReconciler {
     if (plan.kind === 'ensure') {
       const { addresses } = plan;
       for (const address of addresses) this.#lastAllocated.set(familyOf(address), address);
-      const version = BigInt(written.metadata?.resourceVersion ?? 0);
+      const version = BigInt(written.metadata.resourceVersion);
       this.#allocations = [...this.#allocations, { key, addresses, resourceVersion: version }];
     }
-    const isGone = service.metadata?.deletionTimestamp !== undefined && plan.finalizers.length === 0;
+    const isGone = service.metadata.deletionTimestamp !== undefined && plan.finalizers.length === 0;
     if (isGone) this.#balancers.ownWrites.deleted(key, this.#services, key, uid);
-    else this.#balancers.ownWrites.wrote(key, this.#services, written.metadata?.resourceVersion);
+    else this.#balancers.ownWrites.wrote(key, this.#services, written.metadata.resourceVersion);
     const why = plan.kind === 'ensure' ? `allocated ${plan.addresses.join(' and ')}` : plan.why;
-    const action = { verb: plan.kind, key: `services/${key}`, resourceVersion: written.metadata?.resourceVersion };
+    const action = { verb: plan.kind, key: `services/${key}`, resourceVersion: written.metadata.resourceVersion };
     this.#balancers.logPlan(key, [service], why, [action]);
   }
 
@@ -169,7 +170,7 @@ class ServiceLbReconciler {
     return { requeueAfterMs: CHECK_MS };
   }
 
-  #balanced(service: Service): readonly Balanced[] {
+  #balanced(service: Stored<Service>): readonly Balanced[] {
     if (!wantsBalancer(service)) return [];
     const key = objectKey(service);
     const slices = isLocal(service) ? this.#slices.byIndex(BY_SERVICE, key) : undefined;
@@ -181,16 +182,16 @@ class ServiceLbReconciler {
 }
 
 /** Whether this provider manages the Service or must still clean up after it. */
-function isManaged(service: Service): boolean {
-  return wantsBalancer(service) || service.metadata?.finalizers?.includes(CLEANUP_FINALIZER) === true;
+function isManaged(service: Stored<Service>): boolean {
+  return wantsBalancer(service) || service.metadata.finalizers?.includes(CLEANUP_FINALIZER) === true;
 }
 
-function isLocal(service: Service): boolean {
+function isLocal(service: Stored<Service>): boolean {
   return isManaged(service) && service.spec?.externalTrafficPolicy === 'Local';
 }
 
 /** Whether a node update leaves the routes unaffected, as heartbeats do. */
-function sameForBalancers(node: Node, previous: Node): boolean {
+function sameForBalancers(node: Stored<Node>, previous: Stored<Node>): boolean {
   const [now, before] = [node, previous].map((version) =>
     JSON.stringify((['IPv4', 'IPv6'] as const).map((family) => [...balancingNodes([version], family)])),
   );

@@ -1,4 +1,4 @@
-import type { EndpointSlice, Node } from '@wherry/api';
+import type { EndpointSlice, Node, Stored } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 import { fnv1a32 } from '@wherry/formats';
 import { type HostRoute, nodeAddress } from '../../routes/host-routes.ts';
@@ -14,13 +14,13 @@ export interface Balanced {
 const EXCLUDE_LABEL = 'node.kubernetes.io/exclude-from-external-load-balancers';
 
 /** The address of each node that can receive traffic of a family, by node name. */
-export function balancingNodes(nodes: readonly Node[], family: IpFamily): ReadonlyMap<string, string> {
+export function balancingNodes(nodes: readonly Stored<Node>[], family: IpFamily): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const { metadata, status } of nodes) {
     const address = nodeAddress(status, family);
     const ready = status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True');
-    const excluded = metadata?.labels?.[EXCLUDE_LABEL] !== undefined || metadata?.deletionTimestamp !== undefined;
-    if (address !== undefined && ready === true && !excluded) found.set(metadata?.name ?? '', address);
+    const excluded = metadata.labels?.[EXCLUDE_LABEL] !== undefined || metadata.deletionTimestamp !== undefined;
+    if (address !== undefined && ready === true && !excluded) found.set(metadata.name, address);
   }
   return found;
 }

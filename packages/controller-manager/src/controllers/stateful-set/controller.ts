@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/statefulset/stateful_set.go and stateful_pod_control.go.
 
+import type { Stored } from '@wherry/api';
 import {
   type ControllerRevision,
   isAlreadyExists,
@@ -37,8 +38,8 @@ export function startStatefulSets(context: ControllerContext): void {
 
 class StatefulSetReconciler {
   readonly #context: ControllerContext;
-  readonly #sets: Informer<StatefulSet>;
-  readonly #revisions: Informer<ControllerRevision>;
+  readonly #sets: Informer<Stored<StatefulSet>>;
+  readonly #revisions: Informer<Stored<ControllerRevision>>;
   readonly #controller: Controller;
   readonly #pods: PodControl;
   readonly #history: RevisionControl;
@@ -63,11 +64,11 @@ class StatefulSetReconciler {
     const claims = caches.of(resources.persistentvolumeclaims);
     // A pod may be waiting for the deletion of its predecessor's claim.
     this.#controller.watch(claims, ({ kind, object }) => {
-      const { name = '', namespace } = object.metadata ?? {};
+      const { name, namespace } = object.metadata;
       if (kind !== 'deleted') return [];
       return this.#sets
         .list()
-        .filter((set) => set.metadata?.namespace === namespace && isClaimOf(set, name))
+        .filter((set) => set.metadata.namespace === namespace && isClaimOf(set, name))
         .map(objectKey);
     });
     const needed = [this.#sets, caches.pods, this.#revisions, claims];
@@ -124,7 +125,7 @@ class StatefulSetReconciler {
     return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
   }
 
-  async #act(sync: SyncContext, set: StatefulSet, plan: StatefulSetPlan): Promise<void> {
+  async #act(sync: SyncContext, set: Stored<StatefulSet>, plan: StatefulSetPlan): Promise<void> {
     const ready = await this.#history.ensure(sync, plan.revision);
     if (!ready) {
       const collisionCount = (set.status?.collisionCount ?? 0) + 1;
@@ -143,11 +144,11 @@ class StatefulSetReconciler {
     }
     await forEachConcurrently(plan.relabel, async ({ pod, labels }) => {
       await this.#pods.patch(sync, pod, 'relabel', { metadata: { labels } });
-      const message = `update Pod ${pod.metadata?.name} in StatefulSet ${set.metadata?.name} successful`;
+      const message = `update Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name} successful`;
       this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulUpdate', message);
     });
     for (const { pod, error } of plan.failures) {
-      const message = POD_EVENT_MESSAGES.notCreated(pod, set.metadata?.name ?? '', error);
+      const message = POD_EVENT_MESSAGES.notCreated(pod, set.metadata.name, error);
       this.#recorder.event(sync.regarding, 'Warning', 'FailedCreate', message);
     }
     const created = await this.#create(sync, set, plan);
@@ -160,7 +161,7 @@ class StatefulSetReconciler {
   /** Creates the claims before the pods that mount them. */
   async #create(
     sync: SyncContext,
-    set: StatefulSet,
+    set: Stored<StatefulSet>,
     plan: StatefulSetPlan,
   ): Promise<{ failed: boolean; failure: unknown }> {
     const { client, caches } = this.#context;
@@ -169,7 +170,7 @@ class StatefulSetReconciler {
       await forEachConcurrently(plan.createClaims, async (template) => {
         try {
           const created = await client.create(resources.persistentvolumeclaims, template, { signal: sync.signal });
-          const { name, resourceVersion } = created.metadata ?? {};
+          const { name, resourceVersion } = created.metadata;
           this.#controller.ownWrites.wrote(sync.key, claims, resourceVersion);
           sync.done.push({ verb: 'create', key: `persistentvolumeclaims/${objectKey(created)}`, resourceVersion });
           const pod = plan.create.find(({ spec }) =>
@@ -182,7 +183,7 @@ class StatefulSetReconciler {
         }
       });
     } catch (error) {
-      const message = `create Claim for StatefulSet ${set.metadata?.name} failed error: ${errorMessage(error)}`;
+      const message = `create Claim for StatefulSet ${set.metadata.name} failed error: ${errorMessage(error)}`;
       if (!isNamespaceTerminating(error)) this.#recorder.event(sync.regarding, 'Warning', 'FailedCreate', message);
       return { failed: true, failure: error };
     }
@@ -200,7 +201,7 @@ class StatefulSetReconciler {
         namespace,
         signal: sync.signal,
       });
-      const { resourceVersion } = written.metadata ?? {};
+      const { resourceVersion } = written.metadata;
       this.#controller.ownWrites.wrote(sync.key, caches.of(resources.persistentvolumeclaims), resourceVersion);
       sync.done.push({ verb: 'set-owner', key: `persistentvolumeclaims/${namespace}/${name}`, resourceVersion });
     } catch (error) {
@@ -208,10 +209,10 @@ class StatefulSetReconciler {
     }
   }
 
-  async #writeStatus(sync: SyncContext, set: StatefulSet, status: StatefulSetStatus): Promise<void> {
+  async #writeStatus(sync: SyncContext, set: Stored<StatefulSet>, status: StatefulSetStatus): Promise<void> {
     const options = { subresource: 'status', signal: sync.signal };
     const written = await this.#context.client.update(resources.statefulsets, { ...set, status }, options);
-    const { resourceVersion } = written.metadata ?? {};
+    const { resourceVersion } = written.metadata;
     this.#controller.ownWrites.wrote(sync.key, this.#sets, resourceVersion);
     sync.done.push({ verb: 'update-status', key: `statefulsets/${sync.key}`, resourceVersion });
   }

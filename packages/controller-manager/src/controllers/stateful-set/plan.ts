@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/statefulset/stateful_set_control.go, updateStatefulSet.
+import type { Stored } from '@wherry/api';
 import {
   type ControllerRevision,
   isPodAvailable,
@@ -24,15 +25,15 @@ export interface StatefulSetInput {
   readonly set: StatefulSet;
   readonly owner: Owner;
   /** The pods that the StatefulSet owns. */
-  readonly pods: readonly Pod[];
-  readonly revisions: readonly ControllerRevision[];
+  readonly pods: readonly Stored<Pod>[];
+  readonly revisions: readonly Stored<ControllerRevision>[];
   readonly claimOf: (name: string) => PersistentVolumeClaim | undefined;
   readonly nowMs: number;
 }
 
 export interface StatefulSetPlan {
   readonly revision: CurrentRevision['step'] & { readonly of: ControllerRevision };
-  readonly deleteRevisions: readonly ControllerRevision[];
+  readonly deleteRevisions: readonly Stored<ControllerRevision>[];
   /** Created before the pods that use them. */
   readonly createClaims: readonly PersistentVolumeClaim[];
   readonly claimOwners: readonly ClaimOwnership[];
@@ -41,9 +42,9 @@ export interface StatefulSetPlan {
   readonly create: readonly Pod[];
   /** Missing pods that cannot be created now, with the reason. */
   readonly failures: readonly { readonly pod: string; readonly error: string }[];
-  readonly delete: readonly Pod[];
+  readonly delete: readonly Stored<Pod>[];
   /** Pods whose identity labels must be restored. */
-  readonly relabel: readonly { readonly pod: Pod; readonly labels: Readonly<Record<string, string>> }[];
+  readonly relabel: readonly { readonly pod: Stored<Pod>; readonly labels: Readonly<Record<string, string>> }[];
   readonly status: StatefulSetStatus | undefined;
   readonly requeueAfterMs: number | undefined;
   readonly why: string;
@@ -57,12 +58,12 @@ interface View extends StatefulSetInput {
   readonly ordered: boolean;
   readonly current: ControllerRevision;
   readonly update: ControllerRevision;
-  readonly byOrdinal: ReadonlyMap<number, Pod>;
+  readonly byOrdinal: ReadonlyMap<number, Stored<Pod>>;
 }
 
 interface Steps {
   readonly create: Pod[];
-  readonly delete: Pod[];
+  readonly delete: Stored<Pod>[];
   readonly why: string;
 }
 
@@ -78,7 +79,7 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
   });
   const update = found.revision;
   const stored = revisions.find((revision) => revision.metadata?.name === set.status?.currentRevision);
-  const byOrdinal = new Map<number, Pod>();
+  const byOrdinal = new Map<number, Stored<Pod>>();
   for (const pod of input.pods) {
     const ordinal = ordinalOf(set, pod);
     if (ordinal !== undefined) byOrdinal.set(ordinal, pod);
@@ -107,8 +108,8 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
     ? { changes: [], conflicts: [] }
     : planClaimOwners(view, new Set(condemned(view).map(([ordinal]) => ordinal)));
   const inUse = new Set(input.pods.map(revisionOf));
-  const isLive = ({ metadata }: ControllerRevision) =>
-    [view.current.metadata?.name, update.metadata?.name].includes(metadata?.name) || inUse.has(metadata?.name ?? '');
+  const isLive = ({ metadata }: Stored<ControllerRevision>) =>
+    [view.current.metadata?.name, update.metadata?.name].includes(metadata.name) || inUse.has(metadata.name);
   return {
     revision: { ...found.step, of: update },
     deleteRevisions: surplusRevisions(revisions, isLive, set.spec?.revisionHistoryLimit),
@@ -127,14 +128,14 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
 
 /** Creates missing pods, then scales down, then updates. Under OrderedReady it changes one pod at a time. */
 function decide(view: View): Steps {
-  const steps = { create: [] as Pod[], delete: [] as Pod[] };
+  const steps = { create: [] as Pod[], delete: [] as Stored<Pod>[] };
   for (let ordinal = view.first; ordinal < view.first + view.replicas; ordinal++) {
     const waits = ensurePod(view, ordinal, steps);
     if (waits !== undefined && view.ordered) return { ...steps, why: waits };
   }
   const unhealthy = firstUnhealthy(view);
   for (const [ordinal, pod] of condemned(view)) {
-    if (pod.metadata?.deletionTimestamp !== undefined) {
+    if (pod.metadata.deletionTimestamp !== undefined) {
       if (view.ordered) return { ...steps, why: `pod ${ordinal} is terminating` };
       continue;
     }
@@ -149,13 +150,13 @@ function decide(view: View): Steps {
 }
 
 /** @returns why the next ordinal must wait; undefined if this pod is available */
-function ensurePod(view: View, ordinal: number, steps: { create: Pod[]; delete: Pod[] }): string | undefined {
+function ensurePod(view: View, ordinal: number, steps: { create: Pod[]; delete: Stored<Pod>[] }): string | undefined {
   const pod = view.byOrdinal.get(ordinal);
   if (pod === undefined) {
     steps.create.push(newPod(view, ordinal));
     return `pod ${ordinal} is missing`;
   }
-  const terminating = pod.metadata?.deletionTimestamp !== undefined;
+  const terminating = pod.metadata.deletionTimestamp !== undefined;
   const { phase } = pod.status ?? {};
   if (phase === 'Failed' || phase === 'Succeeded') {
     if (!terminating) steps.delete.push(pod);
@@ -193,7 +194,7 @@ function rollingUpdate(view: View): Steps {
   const old = members
     .filter(([ordinal, pod]) => ordinal >= first + partition && revisionOf(pod) !== update.metadata?.name)
     .map(([, pod]) => pod)
-    .filter((pod) => pod.metadata?.deletionTimestamp === undefined);
+    .filter((pod) => pod.metadata.deletionTimestamp === undefined);
   const healthy = old.filter((pod) => isAvailable(view, pod));
   const unhealthy = old.filter((pod) => !healthy.includes(pod));
   const replaced = [...unhealthy, ...healthy.slice(0, Math.max(0, unavailableMax - unavailable))];
@@ -202,7 +203,7 @@ function rollingUpdate(view: View): Steps {
 }
 
 /** Pods outside the range of ordinals, highest first. */
-function condemned(view: View): readonly (readonly [number, Pod])[] {
+function condemned(view: View): readonly (readonly [number, Stored<Pod>])[] {
   const { first, replicas } = view;
   return [...view.byOrdinal]
     .filter(([ordinal]) => ordinal < first || ordinal >= first + replicas)
@@ -214,13 +215,13 @@ function firstUnhealthy(view: View): Pod | undefined {
   return sorted.find((pod) => !isAvailable(view, pod));
 }
 
-function isAvailable(view: View, pod: Pod): boolean {
-  if (pod.metadata?.deletionTimestamp !== undefined) return false;
+function isAvailable(view: View, pod: Stored<Pod>): boolean {
+  if (pod.metadata.deletionTimestamp !== undefined) return false;
   return pod.status?.phase === 'Running' && isPodAvailable(pod, view.minReadySeconds, view.nowMs);
 }
 
-export function revisionOf(pod: Pod): string {
-  return pod.metadata?.labels?.[REVISION_LABEL] ?? '';
+export function revisionOf(pod: Stored<Pod>): string {
+  return pod.metadata.labels?.[REVISION_LABEL] ?? '';
 }
 
 /** The missing claims of the pods about to be created and of pending pods. */
@@ -235,16 +236,16 @@ function missingClaims(view: View, needed: ReadonlySet<number>): readonly Persis
 function podsToRelabel(view: View): StatefulSetPlan['relabel'] {
   return [...view.byOrdinal].flatMap(([ordinal, pod]) => {
     const labels = identityLabels(view.set, ordinal);
-    const same = Object.entries(labels).every(([key, value]) => pod.metadata?.labels?.[key] === value);
+    const same = Object.entries(labels).every(([key, value]) => pod.metadata.labels?.[key] === value);
     const isCondemned = ordinal < view.first || ordinal >= view.first + view.replicas;
-    return same || isCondemned || pod.metadata?.deletionTimestamp !== undefined ? [] : [{ pod, labels }];
+    return same || isCondemned || pod.metadata.deletionTimestamp !== undefined ? [] : [{ pod, labels }];
   });
 }
 
 function computeStatus(view: View): StatefulSetStatus {
   const { set, update, current, replicas } = view;
   const pods = [...view.byOrdinal.values()];
-  const alive = pods.filter((pod) => pod.metadata?.deletionTimestamp === undefined);
+  const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
   const running = pods.filter((pod) => pod.status?.phase === 'Running' && isPodReady(pod));
   const [currentName = '', updateName = ''] = [current.metadata?.name, update.metadata?.name];
   const ofRevision = (name: string) => alive.filter((pod) => revisionOf(pod) === name).length;

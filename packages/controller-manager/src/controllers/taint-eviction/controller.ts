@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/tainteviction/taint_eviction.go.
+import type { Stored } from '@wherry/api';
 import { isNotFound, objectKey, type Pod, resources } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import { PodControl, type SyncContext } from '../../clients/pod-control.ts';
@@ -22,7 +23,7 @@ export function startTaintEviction(context: ControllerContext): void {
   const marked = new Map<string, number>();
   controller.watch(nodes, ({ object, previous }) => {
     if (canonicalJson(noExecuteTaints(object)) === canonicalJson(noExecuteTaints(previous))) return [];
-    return pods.byIndex(BY_NODE, object.metadata?.name ?? '').map(objectKey);
+    return pods.byIndex(BY_NODE, object.metadata.name).map(objectKey);
   });
   controller.watch(pods, ({ key, object, kind }) => {
     if (kind === 'deleted') marked.delete(key);
@@ -38,7 +39,7 @@ export function startTaintEviction(context: ControllerContext): void {
     const regarding = referenceTo('v1', 'Pod', pod);
     switch (plan.kind) {
       case 'stay':
-        if (marked.delete(key) && pod.metadata?.deletionTimestamp === undefined) {
+        if (marked.delete(key) && pod.metadata.deletionTimestamp === undefined) {
           recorder.event(regarding, 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
         }
         return undefined;
@@ -57,8 +58,8 @@ export function startTaintEviction(context: ControllerContext): void {
     }
   });
 
-  async function evict(pod: Pod, signal: AbortSignal): Promise<void> {
-    const { name = '', namespace = '', uid = '' } = pod.metadata ?? {};
+  async function evict(pod: Stored<Pod>, signal: AbortSignal): Promise<void> {
+    const { name, namespace = '', uid } = pod.metadata;
     try {
       await client.delete(resources.pods, name, { namespace, preconditions: { uid }, signal });
       controller.ownWrites.deleted(objectKey(pod), pods, objectKey(pod), uid);
@@ -68,14 +69,14 @@ export function startTaintEviction(context: ControllerContext): void {
   }
 }
 
-function disruptionPatch(pod: Pod, now: string): object {
+function disruptionPatch(pod: Stored<Pod>, now: string): object {
   const condition = {
     type: 'DisruptionTarget',
     status: 'True',
-    observedGeneration: pod.metadata?.generation,
+    observedGeneration: pod.metadata.generation,
     reason: 'DeletionByTaintManager',
     message: 'Taint manager: deleting due to NoExecute taint',
     lastTransitionTime: now,
   };
-  return { metadata: { uid: pod.metadata?.uid }, status: { conditions: [condition] } };
+  return { metadata: { uid: pod.metadata.uid }, status: { conditions: [condition] } };
 }

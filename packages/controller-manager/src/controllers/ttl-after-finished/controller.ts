@@ -15,7 +15,7 @@ export function startTtlAfterFinished(context: ControllerContext): void {
     const leftMs = job === undefined ? undefined : timeToLiveMs(job, clock.now());
     if (job === undefined || leftMs === undefined) return undefined;
     if (leftMs > 0) return { requeueAfterMs: leftMs };
-    const { name = '', namespace = '', uid = '', resourceVersion = '' } = job.metadata ?? {};
+    const { name, namespace = '', uid, resourceVersion } = job.metadata;
     try {
       // The resourceVersion precondition guards against a TTL that was just extended.
       const preconditions = { uid, resourceVersion };
