@@ -6,6 +6,7 @@ import type { AutoscalerStatus, Checkpoint, VerticalPodAutoscaler } from './api/
 import { flags, parseSettings } from './flags.ts';
 import { Recommender } from './recommender.ts';
 import { scriptedClient } from './testing/scripted-client.ts';
+import { asStored } from './testing/stored.ts';
 
 const minuteMs = 60_000;
 const MiB = 1024 ** 2;
@@ -15,11 +16,11 @@ const settings = parseSettings(
 const owner = (kind: string, name: string) => ({
   ownerReferences: [{ apiVersion: 'apps/v1', kind, name, uid: name, controller: true }],
 });
-const pod: Pod = {
+const pod = asStored<Pod>({
   metadata: { name: 'web-1', namespace: 'ns', uid: 'web-1', ...owner('ReplicaSet', 'web-rs') },
   spec: { nodeName: 'n1', containers: [{ name: 'main', resources: { requests: { memory: '1Gi' } } }] },
   status: { phase: 'Running', containerStatuses: [status(0)] },
-};
+});
 
 function status(restartCount: number, finishedAt?: string) {
   const lastState = finishedAt && { terminated: { exitCode: 137, reason: 'OOMKilled', finishedAt } };
@@ -36,11 +37,12 @@ class World {
   readonly #podHandlers: ((change: Change<Pod>) => void)[] = [];
 
   start(): () => void {
-    const autoscaler = (): VerticalPodAutoscaler => ({
-      metadata: { name: 'vpa', namespace: 'ns' },
-      spec: { targetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' } },
-      status: this.status,
-    });
+    const autoscaler = () =>
+      asStored<VerticalPodAutoscaler>({
+        metadata: { name: 'vpa', namespace: 'ns' },
+        spec: { targetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' } },
+        status: this.status,
+      });
     const informerOf = <T extends ApiObject>(
       list: () => readonly T[],
       handlers: ((change: Change<T>) => void)[] = [],

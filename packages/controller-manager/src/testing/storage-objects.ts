@@ -1,12 +1,13 @@
-import type { ObjectMeta, PersistentVolume, PersistentVolumeClaim } from '@wherry/api';
+import type { ObjectMeta, PersistentVolume, PersistentVolumeClaim, Stored } from '@wherry/api';
+import { asStored } from './stored.ts';
 
 /** A 1Gi claim without a storage class, as the API server would store it. */
 export function claim(
   name: string,
   spec: PersistentVolumeClaim['spec'] = {},
   metadata: ObjectMeta = {},
-): PersistentVolumeClaim {
-  return {
+): Stored<PersistentVolumeClaim> {
+  return asStored<PersistentVolumeClaim>({
     metadata: { namespace: 'ns', name, uid: `uid-${name}`, ...metadata },
     spec: {
       accessModes: ['ReadWriteOnce'],
@@ -15,12 +16,16 @@ export function claim(
       resources: { requests: { storage: '1Gi' } },
       ...spec,
     },
-  };
+  });
 }
 
 /** An available volume with the Retain policy. */
-export function volume(name: string, spec: PersistentVolume['spec'] = {}, metadata: ObjectMeta = {}): PersistentVolume {
-  return {
+export function volume(
+  name: string,
+  spec: PersistentVolume['spec'] = {},
+  metadata: ObjectMeta = {},
+): Stored<PersistentVolume> {
+  return asStored<PersistentVolume>({
     metadata: { name, ...metadata },
     spec: {
       accessModes: ['ReadWriteOnce'],
@@ -30,5 +35,5 @@ export function volume(name: string, spec: PersistentVolume['spec'] = {}, metada
       ...spec,
     },
     status: { phase: 'Available' },
-  };
+  });
 }

@@ -1,7 +1,9 @@
+import type { Stored } from '@wherry/api';
 import { compileLabelSelector, labelFilterOf, type Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
+import { asStored } from '../testing/stored.ts';
 import { type CheckAt, SchedulingCycle } from './cycle.ts';
 import { Nominations } from './nominations.ts';
 import { newPodInfo } from './pod-info.ts';
@@ -10,15 +12,15 @@ import { type Budget, planPreemption } from './preemption.ts';
 const { filters } = defaultProfile;
 const limits = { minCandidateNodesPercentage: 10, minCandidateNodesAbsolute: 100 };
 
-function sized(name: string, priority: number, cpu: string, more: Partial<Pod> = {}): Pod {
+function sized(name: string, priority: number, cpu: string, more: Partial<Pod> = {}): Stored<Pod> {
   const made = pod(name, { requests: { cpu }, labels: { app: name }, spec: { priority } });
-  return { ...made, ...more, spec: { containers: [], ...made.spec, ...more.spec } };
+  return asStored<Pod>({ ...made, ...more, spec: { containers: [], ...made.spec, ...more.spec } });
 }
 const started = (time: string): Partial<Pod> => ({ status: { startTime: `2026-01-01T${time}:00Z` } });
 
 /** The plan for a pod of 3 cores and priority 100 on nodes of 4 cores. */
 function plan(
-  placed: Record<string, readonly Pod[]>,
+  placed: Record<string, readonly Stored<Pod>[]>,
   subject = sized('p', 100, '3'),
   budgets: readonly Budget[] = [],
 ): string {
@@ -43,7 +45,7 @@ const budget = (app: string, disruptionsAllowed: number): Budget => {
 const none = 'no new claims to deallocate, preemption: ';
 
 describe('planPreemption', () => {
-  it.each<[string, Record<string, readonly Pod[]>, string]>([
+  it.each<[string, Record<string, readonly Stored<Pod>[]>, string]>([
     ['the lesser pod goes', { n: [sized('a', 0, '2')] }, 'n: a'],
     [
       'only as many as needed, the least important',
@@ -111,11 +113,11 @@ describe('planPreemption', () => {
 
   it('waits for those it has evicted already', () => {
     const going = sized('a', 0, '2');
-    const victim: Pod = {
+    const victim = asStored<Pod>({
       ...going,
       metadata: { ...going.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' },
       status: { conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'PreemptionByScheduler' }] },
-    };
+    });
     const subject = sized('p', 100, '3', { status: { nominatedNodeName: 'n' } });
     expect(plan({ n: [victim] }, subject)).toBe(`${none}not eligible due to a terminating pod on the nominated node.`);
   });

@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { labelFilterOf, type Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { makeProfile } from '../configuration/profiles.ts';
@@ -11,7 +12,7 @@ import type { PluginArguments } from './arguments.ts';
 type PluginConfig = { readonly [Name in keyof PluginArguments]?: PluginArguments[Name] };
 
 /** Where the pod goes, or why nowhere, when one plugin alone scores; of equal nodes it takes the first. */
-function outcome(subject: Pod, view: ClusterView, config: PluginConfig, scoredBy?: string): string {
+function outcome(subject: Stored<Pod>, view: ClusterView, config: PluginConfig, scoredBy?: string): string {
   const pluginConfig = Object.entries(config).map(([name, args]) => ({ name, args }));
   const enabled = scoredBy === undefined ? [] : [{ name: scoredBy }];
   const profile = makeProfile({ pluginConfig, plugins: { score: { disabled: [{ name: '*' }], enabled } } });
@@ -51,7 +52,7 @@ const gpu = pod('p', { requests: { 'example.com/gpu': '1' } });
 const noGpu = '0/2 nodes are available: 2 Insufficient example.com/gpu.';
 
 describe('arguments of plugins', () => {
-  it.each<[string, Pod, ClusterView, PluginConfig, string | undefined, string, string]>([
+  it.each<[string, Stored<Pod>, ClusterView, PluginConfig, string | undefined, string, string]>([
     [
       'NodeAffinity: addedAffinity that must hold',
       pod('p'),

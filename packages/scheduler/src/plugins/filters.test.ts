@@ -1,4 +1,4 @@
-import type { Affinity, Node, Pod } from '@wherry/api';
+import type { Affinity, Node, Pod, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
@@ -8,7 +8,7 @@ import { newPodInfo } from '../framework/pod-info.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
 
 /** The node a pod gets when only one fits, or the reasons why none does. */
-function outcome(subject: Pod, view: ClusterView): string {
+function outcome(subject: Stored<Pod>, view: ClusterView): string {
   const attempt = new SchedulingCycle(defaultProfile, () => 0).attempt(newPodInfo(subject), view);
   return attempt.kind === 'placed' ? attempt.nodeName : fitErrorMessage(attempt);
 }
@@ -33,7 +33,7 @@ const spread = (whenUnsatisfiable: string, more = {}) => ({
 });
 
 describe('filters, with upstream’s messages', () => {
-  it.each<[string, Pod, readonly Node[], Record<string, readonly Pod[]>, string]>([
+  it.each<[string, Stored<Pod>, readonly Stored<Node>[], Record<string, readonly Stored<Pod>[]>, string]>([
     ['nobody', pod('p'), [], {}, 'no nodes available to schedule pods'],
     [
       'cordoned',
@@ -176,7 +176,7 @@ describe('filters, with upstream’s messages', () => {
     [
       'the first of those that want to be together',
       pod('p', { labels: web, spec: { affinity: near('web') } }),
-      [zones[0] as Node],
+      [zones[0] as Stored<Node>],
       {},
       'a1',
     ],
@@ -190,21 +190,21 @@ describe('filters, with upstream’s messages', () => {
     [
       'nowhere apart',
       pod('p', { spec: { affinity: apart('web', 'zone') } }),
-      [zones[0] as Node],
+      [zones[0] as Stored<Node>],
       { a1: [pod('q', { labels: web })] },
       "0/1 nodes are available: 1 node(s) didn't match pod anti-affinity rules.",
     ],
     [
       'kept away by one that runs',
       pod('p', { labels: web }),
-      [zones[0] as Node],
+      [zones[0] as Stored<Node>],
       { a1: [pod('q', { spec: { affinity: apart('web') } })] },
       "0/1 nodes are available: 1 node(s) didn't satisfy existing pods anti-affinity rules.",
     ],
     [
       'another namespace is not meant',
       pod('p', { spec: { affinity: apart('web') } }),
-      [zones[0] as Node],
+      [zones[0] as Stored<Node>],
       { a1: [pod('q', { labels: web, namespace: 'other' })] },
       'a1',
     ],
@@ -218,7 +218,7 @@ describe('filters, with upstream’s messages', () => {
     [
       'spread: the emptier zone is full',
       pod('p', { labels: web, requests: { cpu: '1' }, spec: spread('DoNotSchedule') }),
-      [zones[0] as Node, node('b1', { labels: { zone: 'b' }, allocatable: { cpu: '0' } })],
+      [zones[0] as Stored<Node>, node('b1', { labels: { zone: 'b' }, allocatable: { cpu: '0' } })],
       { a1: [pod('q', { labels: web })] },
       "0/2 nodes are available: 1 Insufficient cpu, 1 node(s) didn't match pod topology spread constraints.",
     ],
@@ -239,14 +239,14 @@ describe('filters, with upstream’s messages', () => {
     [
       'spread: matchLabelKeys that the pod lacks',
       pod('p', { labels: web, spec: spread('DoNotSchedule', { matchLabelKeys: ['toString'], minDomains: 2 }) }),
-      [zones[0] as Node],
+      [zones[0] as Stored<Node>],
       { a1: [pod('q', { labels: web })] },
       "0/1 nodes are available: 1 node(s) didn't match pod topology spread constraints.",
     ],
     [
       'spread: too few domains count as empty',
       pod('p', { labels: web, spec: spread('DoNotSchedule', { minDomains: 2 }) }),
-      [zones[0] as Node],
+      [zones[0] as Stored<Node>],
       { a1: [pod('q', { labels: web })] },
       "0/1 nodes are available: 1 node(s) didn't match pod topology spread constraints.",
     ],

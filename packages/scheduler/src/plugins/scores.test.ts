@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { type LabelFilter, labelFilterOf, type Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { ClusterView, ScorePlugin } from '../framework/plugin.ts';
@@ -12,7 +13,7 @@ import { balancedAllocation, resourceScore } from './resource-scores.ts';
 import { taintTolerationScore } from './taint-toleration.ts';
 
 /** Scores of all nodes, in their order. */
-function scores(plugin: ScorePlugin, subject: Pod, view: ClusterView): number[] {
+function scores(plugin: ScorePlugin, subject: Stored<Pod>, view: ClusterView): number[] {
   return [...rank([{ plugin, weight: 1 }], newPodInfo(subject), view, view.table.order).totals];
 }
 

@@ -1,4 +1,4 @@
-import type { Pod } from '@wherry/api';
+import type { Pod, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
@@ -7,12 +7,13 @@ import { newPodInfo } from '../framework/pod-info.ts';
 import type { StorageView } from '../framework/storage-view.ts';
 import { node, pod, storageOf, viewOf } from '../testing/cluster-builder.ts';
 import { boundClaim, claim, podWith, storageClass, volume } from '../testing/storage-objects.ts';
+import { asStored } from '../testing/stored.ts';
 
 const nodes = [node('a', { labels: { 'topology.kubernetes.io/zone': 'z1' } }), node('b')];
 const classes = [storageClass('late'), storageClass('static', { provisioner: 'kubernetes.io/no-provisioner' })];
 
 /** The node the pod gets, or why it gets none. */
-function place(one: Pod, storage: StorageView, placed: Record<string, readonly Pod[]> = {}): string {
+function place(one: Stored<Pod>, storage: StorageView, placed: Record<string, readonly Stored<Pod>[]> = {}): string {
   const attempt = new SchedulingCycle(defaultProfile, () => 0).attempt(
     newPodInfo(one),
     viewOf(nodes, placed, { storage }),
@@ -24,7 +25,7 @@ const ephemeral = pod('p', { spec: { volumes: [{ name: 'v', ephemeral: {} }] } }
 const staticClaim = claim('c', { storageClassName: 'static' });
 
 describe('a pod with claims', () => {
-  it.each<readonly [string, Pod, Parameters<typeof storageOf>[0], string]>([
+  it.each<readonly [string, Stored<Pod>, Parameters<typeof storageOf>[0], string]>([
     [
       'waits for a claim that does not exist',
       podWith('c'),
@@ -117,14 +118,16 @@ describe('a pod with claims', () => {
     const storage = storageOf({ claims: [boundClaim('c', 'v', 'ReadWriteOncePod')], volumes: [volume('v')] });
     const other = { ...podWith('c'), metadata: { name: 'other', namespace: 'default' } };
     expect(place(podWith('c'), storage)).toBe('a');
-    expect(place(podWith('c'), storage, { b: [other] })).toBe(
+    expect(place(podWith('c'), storage, { b: [asStored(other)] })).toBe(
       '0/2 nodes are available: 2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod.',
     );
   });
 
   it('stays in the zone of its volume, where nodes have zones', () => {
     const elsewhere = { ...volume('v'), metadata: { name: 'v', labels: { 'topology.kubernetes.io/zone': 'z2' } } };
-    expect(place(podWith('c'), storageOf({ claims: [boundClaim('c', 'v')], volumes: [elsewhere] }))).toBe('b');
+    expect(place(podWith('c'), storageOf({ claims: [boundClaim('c', 'v')], volumes: [asStored(elsewhere)] }))).toBe(
+      'b',
+    );
   });
 
   it('rejects a node at the volume limit of its driver', () => {
@@ -136,10 +139,10 @@ describe('a pod with claims', () => {
       csiNodes: ['a', 'b'].map((name) => ({ metadata: { name }, spec: { drivers: [driver] } })),
     });
     const other = (name: string) => ({ ...podWith('e'), metadata: { name, namespace: 'default' } });
-    expect(place(podWith('c'), storage, { a: [other('x')] })).toBe('b');
+    expect(place(podWith('c'), storage, { a: [asStored(other('x'))] })).toBe('b');
     // Two pods that share a volume need it once.
-    expect(place(podWith('e'), storage, { a: [other('x')], b: [other('y')] })).toBe('a');
-    expect(place(podWith('c'), storage, { a: [other('x')], b: [other('y')] })).toBe(
+    expect(place(podWith('e'), storage, { a: [asStored(other('x'))], b: [asStored(other('y'))] })).toBe('a');
+    expect(place(podWith('c'), storage, { a: [asStored(other('x'))], b: [asStored(other('y'))] })).toBe(
       '0/2 nodes are available: 2 node(s) exceed max volume count.',
     );
   });

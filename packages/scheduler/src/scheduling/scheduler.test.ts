@@ -1,3 +1,4 @@
+import type { Stored } from '@wherry/api';
 import { conflict, type Node, type Pod, type PodDisruptionBudget } from '@wherry/api';
 import { ApiClient, type ApiRequest, type ApiResponse, InformerCache, SeriesRecorder } from '@wherry/client';
 import { createMetrics, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
@@ -9,6 +10,7 @@ import { Extender } from '../extenders/extender.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
 import { SchedulingQueue } from '../queue/scheduling-queue.ts';
 import { node, pod, storageOf } from '../testing/cluster-builder.ts';
+import { asStored } from '../testing/stored.ts';
 import { Binder } from './binder.ts';
 import { FailureReporter } from './failure-reporter.ts';
 import { Preemptor } from './preemptor.ts';
@@ -25,8 +27,8 @@ async function* text(body: unknown): AsyncGenerator<Uint8Array> {
 describe('Scheduler', () => {
   let clock: VirtualClock;
   let scope: Scope;
-  let pods: InformerCache<Pod>;
-  let nodes: InformerCache<Node>;
+  let pods: InformerCache<Stored<Pod>>;
+  let nodes: InformerCache<Stored<Node>>;
   /** A summary of the requests to the API server. */
   let told: string[];
   let refuseBinding: boolean;
@@ -71,8 +73,8 @@ describe('Scheduler', () => {
   beforeEach(() => {
     clock = new VirtualClock();
     scope = new Scope('test', silentLogger);
-    pods = new InformerCache<Pod>({}, (object) => object);
-    nodes = new InformerCache<Node>({}, (object) => object);
+    pods = new InformerCache<Stored<Pod>>({}, (object) => object);
+    nodes = new InformerCache<Stored<Node>>({}, (object) => object);
     told = [];
     refuseBinding = false;
     bindingsLost = 0;
@@ -121,7 +123,8 @@ describe('Scheduler', () => {
   afterEach(() => scope.close());
 
   const large = (name: string) => pod(name, { requests: { cpu: '3' } });
-  const placed = (one: Pod, nodeName: string): Pod => ({ ...one, spec: { containers: [], ...one.spec, nodeName } });
+  const placed = (one: Stored<Pod>, nodeName: string) =>
+    asStored<Pod>({ ...one, spec: { containers: [], ...one.spec, nodeName } });
 
   it('binds a pod and records an event', async () => {
     nodes.upsert(node('n'));
@@ -263,7 +266,7 @@ describe('Scheduler', () => {
   it('evicts a lesser pod, and takes its place when it has gone', async () => {
     nodes.upsert(node('n'));
     pods.upsert(placed(large('lesser'), 'n'));
-    const vip: Pod = { ...large('vip'), spec: { containers: [], ...large('vip').spec, priority: 10 } };
+    const vip = asStored<Pod>({ ...large('vip'), spec: { containers: [], ...large('vip').spec, priority: 10 } });
     pods.upsert(vip);
     await clock.advance(10);
     expect(told).toContain('delete lesser');

@@ -1,4 +1,4 @@
-import type { PersistentVolume, PersistentVolumeClaim } from '@wherry/api';
+import type { PersistentVolume, PersistentVolumeClaim, Stored } from '@wherry/api';
 import { ApiClient, InformerCache } from '@wherry/client';
 import { VirtualClock } from '@wherry/daemon';
 import { beforeEach, expect, it } from 'vitest';
@@ -8,8 +8,8 @@ import { boundClaim, claim, podWith, storageClass, volume } from '../testing/sto
 import { Reservations, VolumeReserver } from './volume-reserver.ts';
 
 let clock: VirtualClock;
-let claims: InformerCache<PersistentVolumeClaim>;
-let volumes: InformerCache<PersistentVolume>;
+let claims: InformerCache<Stored<PersistentVolumeClaim>>;
+let volumes: InformerCache<Stored<PersistentVolume>>;
 let told: string[];
 let reserver: VolumeReserver;
 let isPlaced: boolean;
@@ -20,8 +20,8 @@ async function* text(body: unknown): AsyncGenerator<Uint8Array> {
 
 beforeEach(() => {
   clock = new VirtualClock();
-  claims = new InformerCache<PersistentVolumeClaim>({}, (object) => object);
-  volumes = new InformerCache<PersistentVolume>({}, (object) => object);
+  claims = new InformerCache<Stored<PersistentVolumeClaim>>({}, (object) => object);
+  volumes = new InformerCache<Stored<PersistentVolume>>({}, (object) => object);
   told = [];
   isPlaced = true;
   const client = new ApiClient({

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { ContainerPolicy, VerticalPodAutoscaler } from '../api/types.ts';
 import { flags, parseSettings } from '../flags.ts';
 import { ContainerHistory } from '../history/container-history.ts';
+import { asStored } from '../testing/stored.ts';
 import { capRecommendations } from './capping.ts';
 import { recommend } from './estimate.ts';
 import { mergeLimitRanges } from './limits.ts';
@@ -24,10 +25,11 @@ function historyOf(minutes: number): ContainerHistory {
   return history;
 }
 
-const autoscaler = (...containerPolicies: ContainerPolicy[]): VerticalPodAutoscaler => ({
-  metadata: { name: 'vpa' },
-  spec: { resourcePolicy: { containerPolicies } },
-});
+const autoscaler = (...containerPolicies: ContainerPolicy[]) =>
+  asStored<VerticalPodAutoscaler>({
+    metadata: { name: 'vpa' },
+    spec: { resourcePolicy: { containerPolicies } },
+  });
 const recommendFor = (minutes: number, ...policies: ContainerPolicy[]) =>
   recommend(autoscaler(...policies), new Map([['main', historyOf(minutes)]]), settings.estimate)[0];
 
@@ -153,10 +155,11 @@ test('statusAfter tells what upstream tells, and keeps times as long as nothing 
 });
 
 test('of two autoscalers with one target the older is in charge', () => {
-  const named = (name: string, creationTimestamp: string, target = 'web'): VerticalPodAutoscaler => ({
-    metadata: { name, creationTimestamp },
-    spec: { targetRef: { kind: 'Deployment', name: target } },
-  });
+  const named = (name: string, creationTimestamp: string, target = 'web') =>
+    asStored<VerticalPodAutoscaler>({
+      metadata: { name, creationTimestamp },
+      spec: { targetRef: { kind: 'Deployment', name: target } },
+    });
   const all = [named('a', '2026-02-01T00:00:00Z'), named('b', '2026-01-01T00:00:00Z'), named('c', '2025', 'other')];
   expect(controllingAutoscaler(all, 'Deployment/web')?.metadata?.name).toBe('b');
   expect(controllingAutoscaler(all, 'StatefulSet/web')).toBeUndefined();

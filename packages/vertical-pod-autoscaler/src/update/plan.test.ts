@@ -1,29 +1,31 @@
-import type { Pod } from '@wherry/api';
+import type { Pod, Stored } from '@wherry/api';
 import { describe, expect, test } from 'vitest';
 import type { UpdateMode, VerticalPodAutoscaler } from '../api/types.ts';
 import { mergeLimitRanges } from '../recommendation/limits.ts';
+import { asStored } from '../testing/stored.ts';
 import { planUpdates, type UpdateInput } from './plan.ts';
 
 const hourMs = 3_600_000;
 const nowMs = Date.parse('2026-01-02T00:00:00Z');
 const timeAgo = (ms: number) => new Date(nowMs - ms).toISOString();
 
-const autoscaler = (updateMode: UpdateMode, policy: object = {}): VerticalPodAutoscaler => ({
-  metadata: { name: 'vpa', namespace: 'ns' },
-  spec: { updatePolicy: { updateMode, ...policy } },
-  status: {
-    recommendation: {
-      containerRecommendations: [
-        {
-          containerName: 'main',
-          target: { cpu: '500m', memory: '100' },
-          lowerBound: { cpu: '400m', memory: '50' },
-          upperBound: { cpu: '900m', memory: '200' },
-        },
-      ],
+const autoscaler = (updateMode: UpdateMode, policy: object = {}) =>
+  asStored<VerticalPodAutoscaler>({
+    metadata: { name: 'vpa', namespace: 'ns' },
+    spec: { updatePolicy: { updateMode, ...policy } },
+    status: {
+      recommendation: {
+        containerRecommendations: [
+          {
+            containerName: 'main',
+            target: { cpu: '500m', memory: '100' },
+            lowerBound: { cpu: '400m', memory: '50' },
+            upperBound: { cpu: '900m', memory: '200' },
+          },
+        ],
+      },
     },
-  },
-});
+  });
 
 interface Facts {
   readonly cpu?: string | undefined;
@@ -33,30 +35,31 @@ interface Facts {
   readonly oom?: boolean;
 }
 
-const pod = (name: string, { cpu = '100m', phase = 'Running', ageMs = hourMs, resize, oom }: Facts = {}): Pod => ({
-  metadata: {
-    name,
-    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'rs', uid: 'rs', controller: true }],
-  },
-  spec: { nodeName: 'n', containers: [{ name: 'main', resources: { requests: { cpu, memory: '100' } } }] },
-  status: {
-    phase,
-    startTime: timeAgo(ageMs),
-    ...(resize && {
-      conditions: [{ ...resize, status: 'True', lastTransitionTime: timeAgo(resize.ageMs) }],
-    }),
-    ...(oom && {
-      containerStatuses: [
-        {
-          ...{ name: 'main', ready: true, restartCount: 1, image: '', imageID: '' },
-          lastState: {
-            terminated: { exitCode: 137, reason: 'OOMKilled', startedAt: timeAgo(60_000), finishedAt: timeAgo(0) },
+const pod = (name: string, { cpu = '100m', phase = 'Running', ageMs = hourMs, resize, oom }: Facts = {}) =>
+  asStored<Pod>({
+    metadata: {
+      name,
+      ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'rs', uid: 'rs', controller: true }],
+    },
+    spec: { nodeName: 'n', containers: [{ name: 'main', resources: { requests: { cpu, memory: '100' } } }] },
+    status: {
+      phase,
+      startTime: timeAgo(ageMs),
+      ...(resize && {
+        conditions: [{ ...resize, status: 'True', lastTransitionTime: timeAgo(resize.ageMs) }],
+      }),
+      ...(oom && {
+        containerStatuses: [
+          {
+            ...{ name: 'main', ready: true, restartCount: 1, image: '', imageID: '' },
+            lastState: {
+              terminated: { exitCode: 137, reason: 'OOMKilled', startedAt: timeAgo(60_000), finishedAt: timeAgo(0) },
+            },
           },
-        },
-      ],
-    }),
-  },
-});
+        ],
+      }),
+    },
+  });
 
 const settings = {
   minReplicas: 2,
@@ -83,7 +86,7 @@ describe('planUpdates', () => {
     expect(planned({ autoscaler: autoscaler(mode), pods: two })).toEqual(expected);
   });
 
-  test.each<[string, Pod[], string[]]>([
+  test.each<[string, Stored<Pod>[], string[]]>([
     ['one of one is too much', [pod('a')], []],
     [
       'half of many, in the order of need',

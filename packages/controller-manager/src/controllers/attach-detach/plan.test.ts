@@ -1,18 +1,20 @@
 import type { Node, Pod, VolumeAttachment } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { volume } from '../../testing/storage-objects.ts';
+import { asStored } from '../../testing/stored.ts';
 import { type AttachInput, planAttachments } from './plan.ts';
 
 const disk = volume('pv', { csi: { driver: 'd', volumeHandle: 'h' } });
 const name = 'kubernetes.io/csi/d^h';
 const pod = (phase = 'Running'): Pod => ({ metadata: { name: 'p' }, spec: { containers: [] }, status: { phase } });
 const node = (status: Node['status'] = {}): Node => ({ metadata: { name: 'n' }, status });
-const attachment = (on: string, attached: boolean, error?: string): VolumeAttachment => ({
-  metadata: { name: `pv on ${on}` },
-  spec: { attacher: 'd', nodeName: on, source: { persistentVolumeName: 'pv' } },
-  status: { attached, ...(error !== undefined && { attachError: { message: error } }) },
-});
-const foreign: VolumeAttachment = { ...attachment('n', true), metadata: { name: 'somebody else’s' } };
+const attachment = (on: string, attached: boolean, error?: string) =>
+  asStored<VolumeAttachment>({
+    metadata: { name: `pv on ${on}` },
+    spec: { attacher: 'd', nodeName: on, source: { persistentVolumeName: 'pv' } },
+    status: { attached, ...(error !== undefined && { attachError: { message: error } }) },
+  });
+const foreign = asStored<VolumeAttachment>({ ...attachment('n', true), metadata: { name: 'somebody else’s' } });
 const told = { volumesAttached: [{ name, devicePath: '' }] };
 const outOfService = { key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' } as const;
 const silentSince = (time: string) => [{ type: 'Ready', status: 'Unknown', lastTransitionTime: time }];

@@ -1,18 +1,21 @@
 import type { ClusterRole } from '@wherry/api';
 import { expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import { aggregatedRules } from './plan.ts';
 
 const get = { verbs: ['get'], apiGroups: [''], resources: ['pods'] };
 const list = { verbs: ['list'], apiGroups: [''], resources: ['pods'] };
-const part = (name: string, rules: ClusterRole['rules'], label = 'true'): ClusterRole => ({
-  metadata: { name, labels: { view: label } },
-  ...(rules && { rules }),
-});
-const whole = (rules: ClusterRole['rules'] = []): ClusterRole => ({
-  metadata: { name: 'view' },
-  aggregationRule: { clusterRoleSelectors: [{ matchLabels: { view: 'true' } }] },
-  ...(rules && { rules }),
-});
+const part = (name: string, rules: ClusterRole['rules'], label = 'true') =>
+  asStored<ClusterRole>({
+    metadata: { name, labels: { view: label } },
+    ...(rules && { rules }),
+  });
+const whole = (rules: ClusterRole['rules'] = []) =>
+  asStored<ClusterRole>({
+    metadata: { name: 'view' },
+    aggregationRule: { clusterRoleSelectors: [{ matchLabels: { view: 'true' } }] },
+    ...(rules && { rules }),
+  });
 
 it.each([
   [

@@ -1,6 +1,7 @@
-import type { CronJob, CronJobSpec, CronJobStatus, Job } from '@wherry/api';
+import type { CronJob, CronJobSpec, CronJobStatus, Job, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { Owner } from '../../pods/ownership.ts';
+import { asStored } from '../../testing/stored.ts';
 import { type CronJobPlan, planCronJob, withActive } from './plan.ts';
 
 const at = (text: string) => Date.parse(text);
@@ -12,14 +13,15 @@ const cronJobOf = (spec: Partial<CronJobSpec> = {}, status: CronJobStatus = {}):
   spec: { schedule: '*/5 * * * *', jobTemplate: { metadata: { labels: { a: 'b' } }, spec: { template: {} } }, ...spec },
   status,
 });
-const jobOf = (name: string, outcome?: string, startTime = '2025-01-01T00:00:00Z'): Job => ({
-  metadata: { name, namespace: 'ns', uid: name },
-  status: {
-    startTime,
-    ...(outcome && { conditions: [{ type: outcome, status: 'True' }], completionTime: '2025-01-01T00:03:00Z' }),
-  },
-});
-const plan = (cronJob: CronJob, now: string, jobs: readonly Job[] = []): CronJobPlan =>
+const jobOf = (name: string, outcome?: string, startTime = '2025-01-01T00:00:00Z') =>
+  asStored<Job>({
+    metadata: { name, namespace: 'ns', uid: name },
+    status: {
+      startTime,
+      ...(outcome && { conditions: [{ type: outcome, status: 'True' }], completionTime: '2025-01-01T00:03:00Z' }),
+    },
+  });
+const plan = (cronJob: CronJob, now: string, jobs: readonly Stored<Job>[] = []): CronJobPlan =>
   planCronJob({ cronJob, owner, jobs, nowMs: at(now), rfc3339 });
 const reasons = (result: CronJobPlan) => result.events.map(({ reason }) => reason);
 const active = [{ name: 'old', uid: 'old' }];

@@ -1,6 +1,7 @@
-import type { ControllerRevision, DaemonSet, DaemonSetSpec, Node, Pod, Taint } from '@wherry/api';
+import type { ControllerRevision, DaemonSet, DaemonSetSpec, Node, Pod, Stored, Taint } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { Owner } from '../../pods/ownership.ts';
+import { asStored } from '../../testing/stored.ts';
 import { daemonPod, REVISION_LABEL } from './new-pods.ts';
 import { type DaemonSetPlan, planDaemonSet } from './plan.ts';
 
@@ -21,19 +22,20 @@ const setOf = (image = 'v1', spec: Partial<DaemonSetSpec> = {}, pod: object = {}
     ...spec,
   },
 });
-const nodeOf = (name: string, taints: readonly Taint[] = [], labels: Record<string, string> = {}): Node => ({
-  metadata: { name, labels },
-  spec: { taints },
-});
+const nodeOf = (name: string, taints: readonly Taint[] = [], labels: Record<string, string> = {}) =>
+  asStored<Node>({
+    metadata: { name, labels },
+    spec: { taints },
+  });
 const three = ['a', 'b', 'c'].map((name) => nodeOf(name));
 const plan = (
   set: DaemonSet,
-  nodes: readonly Node[],
-  pods: readonly Pod[] = [],
-  revisions: readonly ControllerRevision[] = [],
+  nodes: readonly Stored<Node>[],
+  pods: readonly Stored<Pod>[] = [],
+  revisions: readonly Stored<ControllerRevision>[] = [],
 ): DaemonSetPlan => planDaemonSet({ set, owner, nodes, pods, revisions, nowMs: 0 });
-const v1 = plan(setOf(), []).revision.of;
-const v2 = { ...plan(setOf('v2'), []).revision.of, revision: 2 };
+const v1 = asStored(plan(setOf(), []).revision.of);
+const v2 = asStored({ ...plan(setOf('v2'), []).revision.of, revision: 2 });
 
 interface Shape {
   readonly ready?: boolean;
@@ -43,9 +45,9 @@ interface Shape {
   readonly created?: string;
   readonly bound?: boolean;
 }
-const podOf = (node: string, { ready = true, phase = 'Running', revision = v1, ...shape }: Shape = {}): Pod => {
+const podOf = (node: string, { ready = true, phase = 'Running', revision = v1, ...shape }: Shape = {}): Stored<Pod> => {
   const pod = daemonPod(setOf(), owner, revision.metadata?.labels?.[REVISION_LABEL] ?? '', node);
-  return {
+  return asStored<Pod>({
     ...pod,
     metadata: {
       ...pod.metadata,
@@ -55,7 +57,7 @@ const podOf = (node: string, { ready = true, phase = 'Running', revision = v1, .
     },
     spec: { ...(pod.spec ?? { containers: [] }), ...(shape.bound !== false && { nodeName: node }) },
     status: { phase, conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }] },
-  };
+  });
 };
 const told = (result: DaemonSetPlan) => [
   ...result.create.map(
@@ -68,7 +70,13 @@ const told = (result: DaemonSetPlan) => [
 describe('planDaemonSet, placement', () => {
   const noSchedule = [{ key: 'x', effect: 'NoSchedule' }];
   const noExecute = [{ key: 'x', effect: 'NoExecute' }];
-  const cases: readonly (readonly [string, DaemonSet, readonly Node[], readonly Pod[], readonly string[]])[] = [
+  const cases: readonly (readonly [
+    string,
+    DaemonSet,
+    readonly Stored<Node>[],
+    readonly Stored<Pod>[],
+    readonly string[],
+  ])[] = [
     ['one on each node', setOf(), three, [podOf('b')], ['+a', '+c']],
     ['not where a taint forbids it', setOf(), [nodeOf('a', noSchedule)], [], []],
     ['but it may stay there', setOf(), [nodeOf('a', noSchedule)], [podOf('a')], []],
@@ -121,7 +129,7 @@ describe('planDaemonSet, update', () => {
     setOf('v2', { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable, maxSurge } } });
   const all = [podOf('a'), podOf('b'), podOf('c')];
   const fresh = (node: string, ready = true) => podOf(node, { revision: v2, ready, created: '9' });
-  const cases: readonly (readonly [string, DaemonSet, readonly Pod[], readonly string[]])[] = [
+  const cases: readonly (readonly [string, DaemonSet, readonly Stored<Pod>[], readonly string[]])[] = [
     ['one at a time', rolling(1), all, ['-on-a']],
     ['half at a time, rounded up', rolling('50%'), all, ['-on-a', '-on-b']],
     ['not while one is missing', rolling(1), [fresh('a', false), podOf('b'), podOf('c')], []],

@@ -1,5 +1,6 @@
-import type { Pod, PodDisruptionBudget, PodDisruptionBudgetSpec, PodDisruptionBudgetStatus } from '@wherry/api';
+import type { Pod, PodDisruptionBudget, PodDisruptionBudgetSpec, PodDisruptionBudgetStatus, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import { planDisruption, protectedPods } from './plan.ts';
 
 const NOW = '2025-01-01T00:10:00Z';
@@ -8,12 +9,13 @@ const budgetOf = (spec: PodDisruptionBudgetSpec, status?: PodDisruptionBudgetSta
   spec,
   ...(status && { status }),
 });
-const podOf = (name: string, ready = true, deleting = false): Pod => ({
-  metadata: { name, labels: { app: 'a' }, ...(deleting && { deletionTimestamp: 'x' }) },
-  status: { phase: 'Running', conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }] },
-});
+const podOf = (name: string, ready = true, deleting = false) =>
+  asStored<Pod>({
+    metadata: { name, labels: { app: 'a' }, ...(deleting && { deletionTimestamp: 'x' }) },
+    status: { phase: 'Running', conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }] },
+  });
 const pods = [podOf('a'), podOf('b'), podOf('c'), podOf('d', false)];
-const plan = (budget: PodDisruptionBudget, of: readonly Pod[] = pods, replicas = 4) =>
+const plan = (budget: PodDisruptionBudget, of: readonly Stored<Pod>[] = pods, replicas = 4) =>
   planDisruption({ budget, pods: of, scaleOf: () => ({ owner: 'o', replicas }), nowMs: Date.parse(NOW), now: NOW });
 
 describe('planDisruption', () => {
@@ -61,7 +63,7 @@ describe('planDisruption', () => {
 });
 
 it('covers all selected pods, including terminated ones', () => {
-  const ended: Pod = { ...podOf('e'), status: { phase: 'Failed' } };
+  const ended = asStored<Pod>({ ...podOf('e'), status: { phase: 'Failed' } });
   const select = (selector: object | undefined) =>
     protectedPods(budgetOf({ ...(selector && { selector }) }), [podOf('a'), ended]).length;
   expect([select(undefined), select({}), select({ matchLabels: { app: 'b' } })]).toEqual([0, 2, 0]);

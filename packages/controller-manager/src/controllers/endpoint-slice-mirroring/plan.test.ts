@@ -1,17 +1,19 @@
 import type { EndpointSlice, Endpoints, Service } from '@wherry/api';
 import { expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import { isMirrored, planMirror } from './plan.ts';
 
-const endpointsOf = (metadata: Endpoints['metadata'] = {}): Endpoints => ({
-  metadata: { name: 'db', namespace: 'ns', uid: 'e', annotations: { note: 'x' }, ...metadata },
-  subsets: [
-    {
-      addresses: [{ ip: '10.0.0.1' }, { ip: 'fd00::1' }],
-      notReadyAddresses: [{ ip: '10.0.0.2', hostname: 'two' }],
-      ports: [{ name: 'pg', port: 5432, protocol: 'TCP' }],
-    },
-  ],
-});
+const endpointsOf = (metadata: Endpoints['metadata'] = {}) =>
+  asStored<Endpoints>({
+    metadata: { name: 'db', namespace: 'ns', uid: 'e', annotations: { note: 'x' }, ...metadata },
+    subsets: [
+      {
+        addresses: [{ ip: '10.0.0.1' }, { ip: 'fd00::1' }],
+        notReadyAddresses: [{ ip: '10.0.0.2', hostname: 'two' }],
+        ports: [{ name: 'pg', port: 5432, protocol: 'TCP' }],
+      },
+    ],
+  });
 const service: Service = { spec: {} };
 
 it('creates one slice for each IP family, once', () => {

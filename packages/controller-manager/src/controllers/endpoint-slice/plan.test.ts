@@ -1,24 +1,26 @@
-import type { EndpointSlice, Node, Pod, Service } from '@wherry/api';
+import type { EndpointSlice, Node, Pod, Service, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import type { SlicePlan } from './packing.ts';
 import { planSlices } from './plan.ts';
 
-const serviceOf = (spec: Service['spec'] = {}): Service => ({
-  metadata: {
-    name: 'web',
-    namespace: 'ns',
-    uid: 's',
-    labels: { team: 'a' },
-    creationTimestamp: '2025-01-01T00:00:00Z',
-  },
-  spec: {
-    clusterIP: '10.96.0.5',
-    ipFamilies: ['IPv4'],
-    selector: { app: 'web' },
-    ports: [{ name: 'http', port: 80, targetPort: 8080, protocol: 'TCP' }],
-    ...spec,
-  },
-});
+const serviceOf = (spec: Service['spec'] = {}) =>
+  asStored<Service>({
+    metadata: {
+      name: 'web',
+      namespace: 'ns',
+      uid: 's',
+      labels: { team: 'a' },
+      creationTimestamp: '2025-01-01T00:00:00Z',
+    },
+    spec: {
+      clusterIP: '10.96.0.5',
+      ipFamilies: ['IPv4'],
+      selector: { app: 'web' },
+      ports: [{ name: 'http', port: 80, targetPort: 8080, protocol: 'TCP' }],
+      ...spec,
+    },
+  });
 
 interface Shape {
   readonly ip?: string;
@@ -29,29 +31,30 @@ interface Shape {
   readonly port?: number;
 }
 
-const podOf = (name: string, shape: Shape = {}): Pod => ({
-  metadata: {
-    name,
-    namespace: 'ns',
-    uid: `u-${name}`,
-    ...(shape.deleting && { deletionTimestamp: '2025-01-01T00:00:09Z' }),
-  },
-  spec: {
-    nodeName: shape.node ?? 'n1',
-    containers: [{ name: 'c', ports: [{ name: 'web', containerPort: shape.port ?? 8080, protocol: 'TCP' }] }],
-  },
-  status: {
-    phase: shape.phase ?? 'Running',
-    ...(shape.ip !== '' && { podIPs: [{ ip: shape.ip ?? '10.244.1.2' }] }),
-    conditions: [
-      { type: 'Ready', status: shape.ready === false ? 'False' : 'True', lastTransitionTime: '2025-01-01T00:00:05Z' },
-    ],
-  },
-});
+const podOf = (name: string, shape: Shape = {}) =>
+  asStored<Pod>({
+    metadata: {
+      name,
+      namespace: 'ns',
+      uid: `u-${name}`,
+      ...(shape.deleting && { deletionTimestamp: '2025-01-01T00:00:09Z' }),
+    },
+    spec: {
+      nodeName: shape.node ?? 'n1',
+      containers: [{ name: 'c', ports: [{ name: 'web', containerPort: shape.port ?? 8080, protocol: 'TCP' }] }],
+    },
+    status: {
+      phase: shape.phase ?? 'Running',
+      ...(shape.ip !== '' && { podIPs: [{ ip: shape.ip ?? '10.244.1.2' }] }),
+      conditions: [
+        { type: 'Ready', status: shape.ready === false ? 'False' : 'True', lastTransitionTime: '2025-01-01T00:00:05Z' },
+      ],
+    },
+  });
 
 const node: Node = { metadata: { name: 'n1', labels: { 'topology.kubernetes.io/zone': 'z1' } } };
 const elsewhere: Node = { metadata: { name: 'n2', labels: { 'topology.kubernetes.io/zone': 'z2' } } };
-const plan = (service: Service, pods: readonly Pod[], slices: readonly EndpointSlice[] = []) =>
+const plan = (service: Stored<Service>, pods: readonly Stored<Pod>[], slices: readonly EndpointSlice[] = []) =>
   planSlices({
     service,
     pods,

@@ -1,16 +1,18 @@
 import type { Pod, Service } from '@wherry/api';
 import { expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import { planEndpoints } from './plan.ts';
 
-const service: Service = {
+const service = asStored<Service>({
   metadata: { name: 'web', namespace: 'ns', labels: { team: 'a' }, creationTimestamp: '2025-01-01T00:00:00Z' },
   spec: { selector: { app: 'web' }, ports: [{ port: 80, targetPort: 8080, protocol: 'TCP' }] },
-};
-const podOf = (name: string, ip: string, ready = true, deleting = false): Pod => ({
-  metadata: { name, namespace: 'ns', uid: name, ...(deleting && { deletionTimestamp: '2025-01-01T00:00:00Z' }) },
-  spec: { nodeName: 'n1', containers: [{ name: 'c' }] },
-  status: { phase: 'Running', podIP: ip, conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }] },
 });
+const podOf = (name: string, ip: string, ready = true, deleting = false) =>
+  asStored<Pod>({
+    metadata: { name, namespace: 'ns', uid: name, ...(deleting && { deletionTimestamp: '2025-01-01T00:00:00Z' }) },
+    spec: { nodeName: 'n1', containers: [{ name: 'c' }] },
+    status: { phase: 'Running', podIP: ip, conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }] },
+  });
 
 it('sorts addresses by readiness and leaves terminating pods out', () => {
   const pods = [

@@ -1,5 +1,6 @@
 import type { HorizontalPodAutoscaler, MetricSpec, Scale } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import { afterRescale, needsReadings, type PlanInput, planAutoscaler } from './plan.ts';
 import type { Reading } from './readings.ts';
 
@@ -21,7 +22,7 @@ const scaleOf = (replicas: number): Scale => ({ spec: { replicas }, status: { re
 const podNames = (count: number) => Array.from({ length: count }, (_, index) => `p${index}`);
 
 function planOf(replicas: number, readings: readonly Reading[], more: Partial<PlanInput['autoscaler']['spec']> = {}) {
-  const autoscaler: HorizontalPodAutoscaler = {
+  const autoscaler = asStored<HorizontalPodAutoscaler>({
     spec: {
       minReplicas: 2,
       maxReplicas: 10,
@@ -30,7 +31,7 @@ function planOf(replicas: number, readings: readonly Reading[], more: Partial<Pl
       ...more,
     },
     status: { desiredReplicas: 7 },
-  };
+  });
   const pods = podNames(replicas).map((name) => ({
     metadata: { name },
     spec: { containers: [{ name: 'c', resources: { requests: { cpu: '1' } } }] },
@@ -42,7 +43,16 @@ function planOf(replicas: number, readings: readonly Reading[], more: Partial<Pl
   }));
   const settings = { tolerance: 0.1, downscaleStabilizationMs: 0, cpuInitializationMs: 0, initialReadinessDelayMs: 0 };
   const history = { recommendations: [], ups: [], downs: [] };
-  const input: PlanInput = { autoscaler, scale: scaleOf(replicas), readings, pods, history, settings, nowMs, now };
+  const input: PlanInput = {
+    autoscaler,
+    scale: scaleOf(replicas),
+    readings,
+    pods: pods.map(asStored),
+    history,
+    settings,
+    nowMs,
+    now,
+  };
   return { input, plan: planAutoscaler(input) };
 }
 

@@ -1,6 +1,8 @@
 // Upstream's own cases of its replica calculator (replica_calculator_test.go), as tables.
-import type { Pod } from '@wherry/api';
+
+import type { Pod, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import type { PodMetrics } from './readings.ts';
 import { byAverageValue, byUsage, byUtilization, byValue, type ReplicaInput } from './replicas.ts';
 
@@ -11,13 +13,13 @@ const at = (ms: number) => new Date(ms).toISOString();
 /** `+` ready, `-` unready, `h` ready and hot (it has only begun), `H` the same unready, `p` pending, `f` failed, `d` being deleted. */
 type Kinds = string;
 
-function podsOf(kinds: Kinds, cpu = '1'): readonly Pod[] {
-  return [...kinds].map((kind, index): Pod => {
+function podsOf(kinds: Kinds, cpu = '1'): readonly Stored<Pod>[] {
+  return [...kinds].map((kind, index): Stored<Pod> => {
     const isHot = kind === 'h' || kind === 'H';
     const startedMs = nowMs - (isHot ? 1 : 60) * minuteMs;
     const status = '+hpf'.includes(kind) ? 'True' : 'False';
     const phase = { p: 'Pending', f: 'Failed' }[kind] ?? 'Running';
-    return {
+    return asStored<Pod>({
       metadata: { name: `pod-${index}`, ...(kind === 'd' && { deletionTimestamp: at(nowMs) }) },
       spec: { containers: [{ name: 'c', resources: { requests: { cpu } } }] },
       status: {
@@ -26,7 +28,7 @@ function podsOf(kinds: Kinds, cpu = '1'): readonly Pod[] {
         // Never ready when unready; the samples of hot ones predate their readiness.
         conditions: [{ type: 'Ready', status, lastTransitionTime: at(isHot ? nowMs - 5_000 : startedMs) }],
       },
-    };
+    });
   });
 }
 

@@ -1,6 +1,7 @@
-import type { Job, JobSpec, JobStatus, Pod } from '@wherry/api';
+import type { Job, JobSpec, JobStatus, Pod, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { Owner } from '../../pods/ownership.ts';
+import { asStored } from '../../testing/stored.ts';
 import { formatIndexes, parseIndexes } from './indexes.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
 import { type JobPlan, planJob } from './plan.ts';
@@ -37,48 +38,50 @@ interface Shape {
   readonly failures?: number;
 }
 
-const podOf = (name: string, phase: string, shape: Shape = {}): Pod => ({
-  metadata: {
-    name,
-    namespace: 'ns',
-    uid: name,
-    annotations: {
-      ...(shape.index !== undefined && { 'batch.kubernetes.io/job-completion-index': String(shape.index) }),
-      ...(shape.failures !== undefined && { 'batch.kubernetes.io/job-index-failure-count': String(shape.failures) }),
+const podOf = (name: string, phase: string, shape: Shape = {}) =>
+  asStored<Pod>({
+    metadata: {
+      name,
+      namespace: 'ns',
+      uid: name,
+      annotations: {
+        ...(shape.index !== undefined && { 'batch.kubernetes.io/job-completion-index': String(shape.index) }),
+        ...(shape.failures !== undefined && { 'batch.kubernetes.io/job-index-failure-count': String(shape.failures) }),
+      },
+      ...(shape.tracked !== false && { finalizers: [TRACKING_FINALIZER] }),
+      ...(shape.deleting && { deletionTimestamp: NOW }),
     },
-    ...(shape.tracked !== false && { finalizers: [TRACKING_FINALIZER] }),
-    ...(shape.deleting && { deletionTimestamp: NOW }),
-  },
-  spec: { containers: [{ name: 'c' }] },
-  status: {
-    phase,
-    ...((phase === 'Succeeded' || phase === 'Failed') && {
-      containerStatuses: [
-        {
-          name: 'c',
-          ready: false,
-          restartCount: 0,
-          image: '',
-          imageID: '',
-          state: {
-            terminated: {
-              exitCode: shape.exitCode ?? (phase === 'Failed' ? 1 : 0),
-              finishedAt: shape.finished ?? EARLIER,
+    spec: { containers: [{ name: 'c' }] },
+    status: {
+      phase,
+      ...((phase === 'Succeeded' || phase === 'Failed') && {
+        containerStatuses: [
+          {
+            name: 'c',
+            ready: false,
+            restartCount: 0,
+            image: '',
+            imageID: '',
+            state: {
+              terminated: {
+                exitCode: shape.exitCode ?? (phase === 'Failed' ? 1 : 0),
+                finishedAt: shape.finished ?? EARLIER,
+              },
             },
           },
-        },
-      ],
-    }),
-  },
-});
+        ],
+      }),
+    },
+  });
 
-const plan = (job: Job, pods: readonly Pod[]): JobPlan => planJob({ job, owner, pods, nowMs: NOW_MS, now: NOW });
-const names = (pods: readonly Pod[]) => pods.map((pod) => pod.metadata?.name);
+const plan = (job: Job, pods: readonly Stored<Pod>[]): JobPlan =>
+  planJob({ job, owner, pods, nowMs: NOW_MS, now: NOW });
+const names = (pods: readonly Stored<Pod>[]) => pods.map((pod) => pod.metadata?.name);
 const reasons = (result: JobPlan) => result.status?.conditions?.map(({ type, reason }) => `${type}:${reason}`);
 
 describe('planJob, pods', () => {
   const running = (count: number) => Array.from({ length: count }, (_, at) => podOf(`r${at}`, 'Running'));
-  const cases: readonly (readonly [string, Job, readonly Pod[], number, number])[] = [
+  const cases: readonly (readonly [string, Job, readonly Stored<Pod>[], number, number])[] = [
     ['starts as many as parallelism', jobOf({ parallelism: 3, completions: 9 }), [], 3, 0],
     [
       'never more than successes are missing',
@@ -245,7 +248,7 @@ describe('planJob, indexes that fail for good', () => {
   const spec: Partial<JobSpec> = { completionMode: 'Indexed', completions: 3, parallelism: 3, backoffLimitPerIndex: 0 };
   const [bad, worse] = [podOf('bad', 'Failed', { index: 0 }), podOf('worse', 'Failed', { index: 1 })];
   const [good, running] = [podOf('good', 'Succeeded', { index: 2 }), podOf('running', 'Running', { index: 2 })];
-  it.each<[string, Partial<JobSpec>, readonly Pod[], readonly string[], string, readonly string[]]>([
+  it.each<[string, Partial<JobSpec>, readonly Stored<Pod>[], readonly string[], string, readonly string[]]>([
     ['goes on with the others', {}, [bad, worse, running], [], '0,1', []],
     ['fails once all have ended', {}, [bad, worse, good], ['FailureTarget:FailedIndexes'], '0,1', []],
     [
@@ -273,11 +276,11 @@ describe('planJob, indexes that fail for good', () => {
   });
   it('a success policy may be content with all that succeeded so far, or with all', () => {
     const done = [0, 1, 2].map((index) => podOf(`p${index}`, 'Succeeded', { index }));
-    const outcomeOf = (rule: object, pods: readonly Pod[]) =>
+    const outcomeOf = (rule: object, pods: readonly Stored<Pod>[]) =>
       reasons(plan(jobOf({ ...spec, successPolicy: { rules: [rule] } }), pods)) ?? [];
     expect(outcomeOf({ succeededCount: 3 }, done.slice(1))).toEqual([]);
     expect(outcomeOf({ succeededCount: 3 }, done)).toEqual(['SuccessCriteriaMet:SuccessPolicy']);
-    expect(outcomeOf({ succeededIndexes: '0,2' }, [done[0] as Pod, done[2] as Pod])).toEqual([
+    expect(outcomeOf({ succeededIndexes: '0,2' }, [done[0] as Stored<Pod>, done[2] as Stored<Pod>])).toEqual([
       'SuccessCriteriaMet:SuccessPolicy',
     ]);
   });

@@ -1,14 +1,16 @@
-import type { Node } from '@wherry/api';
+import type { Node, Stored } from '@wherry/api';
 import { expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import { parseClusterRanges, planAllocations } from './plan.ts';
 
-const nodeOf = (name: string, ...podCIDRs: string[]): Node => ({
-  metadata: { name },
-  spec: podCIDRs.length > 0 ? { podCIDR: podCIDRs[0] ?? '', podCIDRs } : {},
-});
+const nodeOf = (name: string, ...podCIDRs: string[]) =>
+  asStored<Node>({
+    metadata: { name },
+    spec: podCIDRs.length > 0 ? { podCIDR: podCIDRs[0] ?? '', podCIDRs } : {},
+  });
 const sizes = (IPv4: number) => ({ IPv4, IPv6: 64 });
 const ranges = parseClusterRanges('10.244.0.0/16', sizes(24));
-const told = (nodes: readonly Node[], from = ranges) =>
+const told = (nodes: readonly Stored<Node>[], from = ranges) =>
   planAllocations(nodes, from).map(({ podCIDRs }) => podCIDRs?.join());
 
 it('gives each node without a range the next free one', () => {

@@ -1,22 +1,24 @@
-import type { Node, Pod } from '@wherry/api';
+import type { Node, Pod, Stored } from '@wherry/api';
 import { expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import { planPodGc } from './plan.ts';
 
 const podOf = (
   name: string,
   shape: { node?: string; phase?: string; deleting?: boolean; created?: string; reason?: string } = {},
-): Pod => ({
-  metadata: {
-    name,
-    uid: name,
-    creationTimestamp: shape.created ?? '2025-01-01T00:00:00Z',
-    ...(shape.deleting && { deletionTimestamp: 'x' }),
-  },
-  spec: { containers: [], ...(shape.node && { nodeName: shape.node }) },
-  status: { phase: shape.phase ?? 'Running', ...(shape.reason && { reason: shape.reason }) },
-});
+) =>
+  asStored<Pod>({
+    metadata: {
+      name,
+      uid: name,
+      creationTimestamp: shape.created ?? '2025-01-01T00:00:00Z',
+      ...(shape.deleting && { deletionTimestamp: 'x' }),
+    },
+    spec: { containers: [], ...(shape.node && { nodeName: shape.node }) },
+    status: { phase: shape.phase ?? 'Running', ...(shape.reason && { reason: shape.reason }) },
+  });
 const outOfService: Node = { spec: { taints: [{ key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' }] } };
-const plan = (pods: readonly Pod[], terminatedMax = 0) =>
+const plan = (pods: readonly Stored<Pod>[], terminatedMax = 0) =>
   planPodGc({ pods, nodes: new Map([['broken', outOfService]]), goneNodes: new Set(['gone']), terminatedMax }).map(
     ({ pod, disruption }) => `${pod.metadata?.name}${disruption ? ` ${disruption.reason}` : ''}`,
   );

@@ -1,6 +1,7 @@
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '@wherry/api';
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { claim, volume } from '../../testing/storage-objects.ts';
+import { asStored } from '../../testing/stored.ts';
 import { type ClaimPlan, planClaim } from './claim-plan.ts';
 import { planVolume, type VolumePlan } from './volume-plan.ts';
 
@@ -30,7 +31,7 @@ function told(plan: ClaimPlan | VolumePlan): string {
 }
 
 interface Given {
-  readonly volumes?: readonly PersistentVolume[];
+  readonly volumes?: readonly Stored<PersistentVolume>[];
   readonly taken?: readonly string[];
   readonly defaultClass?: string;
   readonly pods?: readonly string[];
@@ -192,7 +193,7 @@ describe('a volume', () => {
       { ...owner('c', 'uid-c'), persistentVolumeReclaimPolicy: policy },
       provisioner === undefined ? {} : { annotations: { 'pv.kubernetes.io/provisioned-by': provisioner } },
     );
-  it.each<readonly [string, PersistentVolume, PersistentVolumeClaim | undefined, string]>([
+  it.each<readonly [string, Stored<PersistentVolume>, PersistentVolumeClaim | undefined, string]>([
     ['is free without a claim', volume('v'), undefined, 'Available'],
     ['is free while it is only kept for one', volume('v', owner('c')), undefined, 'Available'],
     ['is bound once the claim says so too', owned('Retain'), claim('c', { volumeName: 'v' }), 'Bound'],
@@ -210,6 +211,6 @@ describe('a volume', () => {
     ['is not recycled', owned('Recycle'), undefined, 'Failed VolumeFailedRecycle'],
     ['does not suit a claim of another mode', owned('Retain'), claim('c', { volumeMode: 'Block' }), 'mismatch'],
   ])('%s', (_name, one, by, expected) => {
-    expect(told(planVolume(one, by))).toBe(expected);
+    expect(told(planVolume(one, by && asStored(by)))).toBe(expected);
   });
 });

@@ -1,6 +1,7 @@
-import type { Pod } from '@wherry/api';
+import type { Pod, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
+import { asStored } from '../../testing/stored.ts';
 import { planReplicas, type ReplicaTarget, replicaStatus } from './plan.ts';
 
 const NOW_MS = Date.parse('2025-01-01T01:00:00Z');
@@ -37,29 +38,30 @@ interface Shape {
   readonly restarts?: number;
 }
 
-const podOf = (name: string, shape: Shape = {}): Pod => ({
-  metadata: {
-    name,
-    namespace: 'ns',
-    uid: `uid-${name}`,
-    labels: { app: shape.app ?? 'a' },
-    creationTimestamp: shape.created ?? '2025-01-01T00:00:00Z',
-    ...(shape.cost && { annotations: { 'controller.kubernetes.io/pod-deletion-cost': shape.cost } }),
-    ...(shape.deleting && { deletionTimestamp: '2025-01-01T00:59:00Z' }),
-    ...(shape.owned !== false && { ownerReferences: [controllerReference(owner)] }),
-  },
-  spec: { containers: [], ...(shape.node && { nodeName: shape.node }) },
-  status: {
-    phase: shape.phase ?? 'Running',
-    conditions: shape.ready ? [{ type: 'Ready', status: 'True', lastTransitionTime: shape.ready }] : [],
-    containerStatuses: [{ name: 'c', ready: true, restartCount: shape.restarts ?? 0, image: '', imageID: '' }],
-  },
-});
+const podOf = (name: string, shape: Shape = {}) =>
+  asStored<Pod>({
+    metadata: {
+      name,
+      namespace: 'ns',
+      uid: `uid-${name}`,
+      labels: { app: shape.app ?? 'a' },
+      creationTimestamp: shape.created ?? '2025-01-01T00:00:00Z',
+      ...(shape.cost && { annotations: { 'controller.kubernetes.io/pod-deletion-cost': shape.cost } }),
+      ...(shape.deleting && { deletionTimestamp: '2025-01-01T00:59:00Z' }),
+      ...(shape.owned !== false && { ownerReferences: [controllerReference(owner)] }),
+    },
+    spec: { containers: [], ...(shape.node && { nodeName: shape.node }) },
+    status: {
+      phase: shape.phase ?? 'Running',
+      conditions: shape.ready ? [{ type: 'Ready', status: 'True', lastTransitionTime: shape.ready }] : [],
+      containerStatuses: [{ name: 'c', ready: true, restartCount: shape.restarts ?? 0, image: '', imageID: '' }],
+    },
+  });
 
-const names = (pods: readonly Pod[]) => pods.map((pod) => pod.metadata?.name);
+const names = (pods: readonly Stored<Pod>[]) => pods.map((pod) => pod.metadata?.name);
 
 describe('planReplicas', () => {
-  const cases: readonly (readonly [string, ReplicaTarget, readonly Pod[], number, number])[] = [
+  const cases: readonly (readonly [string, ReplicaTarget, readonly Stored<Pod>[], number, number])[] = [
     ['creates what is missing', targetOf(3), [podOf('a')], 2, 0],
     ['at most 500 at once', targetOf(900), [], 500, 0],
     ['deletes what is too much', targetOf(1), [podOf('a'), podOf('b'), podOf('c')], 0, 2],

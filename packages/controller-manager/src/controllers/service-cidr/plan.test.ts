@@ -1,5 +1,6 @@
 import type { ObjectMeta, ServiceCIDR } from '@wherry/api';
 import { expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import { planServiceCidr, SERVICE_CIDR_FINALIZER } from './plan.ts';
 
 const nowMs = Date.parse('2026-01-01T00:01:00Z');
@@ -43,5 +44,5 @@ it.each<[string, ServiceCIDR, readonly ServiceCIDR[], readonly string[], object]
   ],
 ])('a range %s', (_, given, others, addresses, expected) => {
   const used = addresses.map((name) => ({ metadata: { name } }));
-  expect(planServiceCidr(given, [given, ...others], used, nowMs, 'now')).toMatchObject(expected);
+  expect(planServiceCidr(given, [given, ...others], used.map(asStored), nowMs, 'now')).toMatchObject(expected);
 });

@@ -1,5 +1,6 @@
 import type { Node } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
+import { asStored } from '../../testing/stored.ts';
 import { balancingNodes, nodesWithEndpoints, planRoutes } from './routes.ts';
 
 const nodes = new Map([
@@ -34,10 +35,11 @@ describe('planRoutes', () => {
 });
 
 it('balancingNodes leaves out nodes that are not ready, excluded, going or simulated', () => {
-  const node = (name: string, ready: string, address: string, metadata: Node['metadata'] = {}): Node => ({
-    metadata: { name, ...metadata },
-    status: { conditions: [{ type: 'Ready', status: ready }], addresses: [{ type: 'InternalIP', address }] },
-  });
+  const node = (name: string, ready: string, address: string, metadata: Node['metadata'] = {}) =>
+    asStored<Node>({
+      metadata: { name, ...metadata },
+      status: { conditions: [{ type: 'Ready', status: ready }], addresses: [{ type: 'InternalIP', address }] },
+    });
   const found = balancingNodes(
     [
       node('a', 'True', '10.0.0.1'),

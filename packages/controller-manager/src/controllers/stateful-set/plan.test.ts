@@ -1,6 +1,7 @@
-import type { ControllerRevision, PersistentVolumeClaim, Pod, StatefulSet, StatefulSetSpec } from '@wherry/api';
+import type { ControllerRevision, PersistentVolumeClaim, Pod, StatefulSet, StatefulSetSpec, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { Owner } from '../../pods/ownership.ts';
+import { asStored } from '../../testing/stored.ts';
 import { buildPod } from './identity.ts';
 import { planStatefulSet, type StatefulSetPlan } from './plan.ts';
 
@@ -35,8 +36,8 @@ function setOf(spec: Partial<StatefulSetSpec> & { image?: string } = {}, status?
 
 const plan = (
   set: StatefulSet,
-  pods: readonly Pod[] = [],
-  revisions: readonly ControllerRevision[] = [],
+  pods: readonly Stored<Pod>[] = [],
+  revisions: readonly Stored<ControllerRevision>[] = [],
   claims: readonly PersistentVolumeClaim[] = [],
 ): StatefulSetPlan =>
   planStatefulSet({
@@ -48,20 +49,20 @@ const plan = (
     nowMs: 0,
   });
 
-const v1 = plan(setOf()).revision.of;
-const v2 = { ...plan(setOf({ image: 'v2' })).revision.of, revision: 2 };
+const v1 = asStored(plan(setOf()).revision.of);
+const v2 = asStored({ ...plan(setOf({ image: 'v2' })).revision.of, revision: 2 });
 
 type State = 'ready' | 'starting' | 'ending' | 'Failed';
-const podOf = (ordinal: number, state: State = 'ready', revision = v1): Pod => {
+const podOf = (ordinal: number, state: State = 'ready', revision = v1): Stored<Pod> => {
   const pod = buildPod(setOf(), owner, templateOf('v1'), revision.metadata?.name ?? '', ordinal);
-  return {
+  return asStored<Pod>({
     ...pod,
     metadata: { ...pod.metadata, uid: `u${ordinal}`, ...(state === 'ending' && { deletionTimestamp: 'x' }) },
     status: {
       phase: state === 'Failed' ? 'Failed' : 'Running',
       conditions: [{ type: 'Ready', status: state === 'starting' ? 'False' : 'True' }],
     },
-  };
+  });
 };
 const told = (result: StatefulSetPlan) => [
   ...result.create.map(({ metadata }) => `+${metadata?.name}`),
@@ -70,7 +71,7 @@ const told = (result: StatefulSetPlan) => [
 const parallel = { podManagementPolicy: 'Parallel' };
 
 describe('planStatefulSet, scaling', () => {
-  const cases: readonly (readonly [string, Partial<StatefulSetSpec>, readonly Pod[], readonly string[]])[] = [
+  const cases: readonly (readonly [string, Partial<StatefulSetSpec>, readonly Stored<Pod>[], readonly string[]])[] = [
     ['begins with the first', {}, [], ['+db-0']],
     ['waits for it', {}, [podOf(0, 'starting')], []],
     ['then takes the next', {}, [podOf(0)], ['+db-1']],
@@ -107,7 +108,7 @@ describe('planStatefulSet, scaling', () => {
 describe('planStatefulSet, update', () => {
   const all = [podOf(0), podOf(1), podOf(2)];
   const status = { replicas: 3, currentRevision: v1.metadata?.name ?? '' };
-  const cases: readonly (readonly [string, Partial<StatefulSetSpec>, readonly Pod[], readonly string[]])[] = [
+  const cases: readonly (readonly [string, Partial<StatefulSetSpec>, readonly Stored<Pod>[], readonly string[]])[] = [
     ['from the top', {}, all, ['-db-2']],
     ['not while one is unwell', {}, [podOf(0), podOf(1), podOf(2, 'starting', v2)], []],
     ['the next one', {}, [podOf(0), podOf(1), podOf(2, 'ready', v2)], ['-db-1']],
@@ -163,7 +164,7 @@ describe('planStatefulSet, update', () => {
     }));
     const result = plan(setOf({ image: 'v2', revisionHistoryLimit: 1 }, status), all, [
       v1,
-      ...old,
+      ...old.map(asStored),
       { ...v2, revision: 9 },
     ]);
     expect(result.deleteRevisions.map(({ metadata }) => metadata?.name)).toEqual(['r3', 'r4']);
@@ -189,7 +190,7 @@ describe('planStatefulSet, update', () => {
 
 it('gives identity labels to pods that stay, not to those beyond the replicas', () => {
   const pods = [0, 7].map((ordinal) => ({ ...podOf(ordinal), metadata: { name: `db-${ordinal}` } }));
-  expect(plan(setOf(), pods, [v1]).relabel.map(({ pod }) => pod.metadata?.name)).toEqual(['db-0']);
+  expect(plan(setOf(), pods.map(asStored), [v1]).relabel.map(({ pod }) => pod.metadata?.name)).toEqual(['db-0']);
 });
 
 describe('planStatefulSet, claims', () => {
