@@ -141,7 +141,12 @@ function tolerancesOf({ spec }: HorizontalPodAutoscaler, fallback: number): Tole
   return { up: read(scaleUp?.tolerance), down: read(scaleDown?.tolerance) };
 }
 
-function planByMetrics(input: PlanInput, pods: readonly Pod[], history: History, before: Conditions): AutoscalerPlan {
+function planByMetrics(
+  input: PlanInput,
+  pods: readonly Stored<Pod>[],
+  history: History,
+  before: Conditions,
+): AutoscalerPlan {
   const { autoscaler, scale, settings, nowMs, now } = input;
   const current = scale.spec?.replicas ?? 0;
   const specs = autoscaler.spec?.metrics ?? [];
