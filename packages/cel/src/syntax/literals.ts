@@ -24,7 +24,9 @@ export function literalValue(token: Token, negative: boolean): { readonly value:
       return { value: unquote(token.text) };
     case 'bytes':
       return { value: unquoteBytes(token.text.slice(1)) };
-    default:
+    case 'symbol':
+    case 'identifier':
+    case 'end':
       return { value: token.text === 'null' ? null : token.text === 'true' };
   }
 }

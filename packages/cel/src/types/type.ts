@@ -61,6 +61,7 @@ export function parametersOf(type: Type): readonly Type[] {
     case 'opaque':
       return type.parameters;
     default:
+      type.kind satisfies SimpleKind | 'object' | 'parameter';
       return [];
   }
 }
@@ -78,6 +79,7 @@ export function withParameters(type: Type, inner: readonly Type[]): Type {
     case 'opaque':
       return opaque(type.name, inner);
     default:
+      type.kind satisfies SimpleKind | 'object' | 'parameter';
       return type;
   }
 }
@@ -105,6 +107,7 @@ export function formatType(type: Type): string {
     case 'parameter':
       return type.name;
     default: {
+      type.kind satisfies Exclude<SimpleKind, 'error'> | 'list' | 'map' | 'type' | 'opaque';
       const inner = parametersOf(type);
       const name = type.kind === 'opaque' ? type.name : type.kind;
       return inner.length === 0 ? name : `${name}(${inner.map(formatType).join(', ')})`;
@@ -132,6 +135,6 @@ export function typeName(type: Type): string {
     case 'opaque':
       return type.name;
     default:
-      return type.kind;
+      return type.kind satisfies SimpleKind | 'list' | 'map' | 'type';
   }
 }

@@ -76,7 +76,7 @@ describe('a webhook', () => {
       ],
     ],
     [
-      'reviews nobody sends',
+      'unknown review versions',
       { admissionReviewVersions: ['v2', 'v2', 'V'] },
       [
         'admissionReviewVersions[1]: Invalid value: "v2": duplicate version',

@@ -76,7 +76,7 @@ describe('creating a Job', () => {
       ['spec.backoffLimitPerIndex: Invalid value: 1: requires indexed completion mode'],
     ],
     [
-      'somebody else’s labels',
+      'generated labels with other values',
       { template: { ...template, metadata: { labels: { 'job-name': 'other' } } } },
       [
         'spec.template.metadata.labels[job-name]: Invalid value: {"job-name":"other","batch.kubernetes.io/job-name":"once","controller-uid":"uid-1","batch.kubernetes.io/controller-uid":"uid-1"}: must be \'once\'',
@@ -172,7 +172,7 @@ describe('the status of a Job', () => {
     ['a good end', { ...end, conditions: good, succeeded: 1 }, []],
     ['a bad end', { startTime: now, conditions: conditions('FailureTarget', 'Failed'), failed: 1 }, []],
     [
-      'ends that nobody announced',
+      'terminal conditions without interim ones',
       { ...end, conditions: conditions('Complete', 'Failed') },
       [
         `${refused} cannot set Complete=True and Failed=true conditions`,
@@ -289,7 +289,7 @@ describe('a CronJob', () => {
       ],
     ],
     [
-      'a zone nobody lives in',
+      'an unknown time zone',
       { timeZone: 'Moon/Base' },
       ['spec.timeZone: Invalid value: "Moon/Base": unknown time zone Moon/Base'],
     ],

@@ -78,7 +78,7 @@ describe('a Node', () => {
   const cases: readonly (readonly [string, Partial<Node>, readonly string[]])[] = [
     ['a taint', { spec: { taints: [{ key: 'a', value: 'b', effect: 'NoSchedule' }] } }, []],
     [
-      'an effect nobody knows',
+      'an unknown effect',
       { spec: { taints: [{ key: 'a', effect: 'Never' }] } },
       [
         'metadata.taints[0].effect: Unsupported value: "Never": supported values: "NoSchedule", "PreferNoSchedule", "NoExecute"',

@@ -74,7 +74,7 @@ describe('a Secret', () => {
       ['data[.dockerconfigjson]: Invalid value: "<secret contents redacted>": unexpected end of JSON input'],
     ],
     [
-      'a token of nobody',
+      'a token without a service account',
       { type: 'kubernetes.io/service-account-token' },
       ['metadata.annotations[kubernetes.io/service-account.name]: Required value'],
     ],

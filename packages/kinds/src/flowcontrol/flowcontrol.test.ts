@@ -29,7 +29,7 @@ describe('a FlowSchema', () => {
       ['spec.matchingPrecedence: Invalid value: 10001: must not be greater than 10000'],
     ],
     [
-      'nobody and nothing',
+      'no subjects and no rules',
       { rules: [{ subjects: [] }] },
       [
         'spec.rules[0].subjects: Required value: subjects must contain at least one value',

@@ -152,7 +152,11 @@ describe('a NetworkPolicy', () => {
       },
       [],
     ],
-    ['nobody', { ...all, ingress: [{ from: [{}] }] }, ['spec.ingress[0].from[0]: Required value: must specify a peer']],
+    [
+      'an empty peer',
+      { ...all, ingress: [{ from: [{}] }] },
+      ['spec.ingress[0].from[0]: Required value: must specify a peer'],
+    ],
     [
       'a block and pods',
       { ...all, egress: [{ to: [{ ...all, ipBlock: { cidr: '10.0.0.0/8' } }] }] },

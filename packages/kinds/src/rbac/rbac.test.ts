@@ -79,14 +79,14 @@ describe('a binding', () => {
     ],
     ['no role', binding({ name: '' }), ['roleRef.name: Required value']],
     ['an account of its own namespace', binding({}, { kind: 'ServiceAccount', name: 'b' }), []],
-    ['nobody', binding({}, { kind: 'User', apiGroup, name: '' }), ['subjects[0].name: Required value']],
+    ['an empty name', binding({}, { kind: 'User', apiGroup, name: '' }), ['subjects[0].name: Required value']],
     [
       'a user of another group',
       binding({}, { kind: 'User', apiGroup: 'x', name: 'u' }),
       ['subjects[0].apiGroup: Unsupported value: "x": supported values: "rbac.authorization.k8s.io"'],
     ],
     [
-      'somebody of unknown kind',
+      'a subject of unknown kind',
       binding({}, { kind: 'Robot', name: 'u' }),
       ['subjects[0].kind: Unsupported value: "Robot": supported values: "ServiceAccount", "User", "Group"'],
     ],

@@ -79,7 +79,7 @@ describe('a ResourceClaim', () => {
       ['spec.devices.constraints[0].matchAttribute: Invalid value: "numa": must include a domain'],
     ],
     [
-      'a configuration for nobody',
+      'a configuration without opaque',
       { requests: [gpu], config: [{}] },
       ['spec.devices.config[0].opaque: Required value'],
     ],

@@ -1,5 +1,5 @@
 // The contract between the API server's generic registry and a kind.
-// Upstream: RESTCreateStrategy, RESTUpdateStrategy and RESTGracefulDeleteStrategy in k8s.io/apiserver/pkg/registry/rest.
+// Upstream: k8s.io/apiserver/pkg/registry/rest, RESTCreateStrategy, RESTUpdateStrategy, RESTGracefulDeleteStrategy.
 import type { ApiObject, FieldError, TableRowCondition } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 

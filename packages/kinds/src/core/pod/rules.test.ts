@@ -91,7 +91,7 @@ describe('projected volumes', () => {
       [`${at}.sources[0].configMap.items[0].path: Invalid value: "..data": must not start with '..'`],
     ],
     [
-      'a trust bundle of nobody',
+      'a trust bundle without name or signer',
       projecting({ clusterTrustBundle: { path: 'ca' } }),
       [`${at}.sources[0].clusterTrustBundle: Required value: either name or signerName must be specified`],
     ],
@@ -151,7 +151,7 @@ describe('resources', () => {
 describe('operating systems', () => {
   refuses([
     [
-      'one nobody knows',
+      'an unknown one',
       pod({ os: { name: 'plan9' } }),
       ['spec.os: Unsupported value: "plan9": supported values: "linux", "windows"'],
     ],
@@ -180,7 +180,7 @@ describe('annotations that fields replaced', () => {
   const appArmor = 'container.apparmor.security.beta.kubernetes.io/app';
   refuses([
     [
-      'a seccomp profile nobody knows',
+      'an unknown seccomp profile',
       pod({}, { [seccomp]: 'strict' }),
       [`metadata.annotations.${seccomp}: Invalid value: "strict": must be a valid seccomp profile`],
     ],

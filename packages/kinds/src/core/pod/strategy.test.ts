@@ -42,7 +42,7 @@ describe('the QoS class', () => {
   });
 });
 
-test('grace: as asked for, as the pod says, none for what nobody runs', () => {
+test('grace period: as requested, else the pod’s own, and 0 if it is not running', () => {
   const assigned = pod({ nodeName: 'n', terminationGracePeriodSeconds: 30 });
   expect(podGraceSeconds(assigned, undefined)).toBe(30);
   expect(podGraceSeconds(assigned, 5)).toBe(5);

@@ -45,7 +45,7 @@ describe('creating a Service', () => {
       ['spec.ports[0].name: Required value', 'spec.ports[1].name: Required value'],
     ],
     [
-      'a protocol nobody speaks',
+      'an unknown protocol',
       { ports: [{ ...http, protocol: 'ICMP' }] },
       ['spec.ports[0].protocol: Unsupported value: "ICMP": supported values: "SCTP", "TCP", "UDP"'],
     ],

@@ -67,7 +67,7 @@ describe('a PersistentVolume', () => {
       ['spec.hostPath.path: Invalid value: "../x": must not contain \'..\''],
     ],
     [
-      'a policy nobody knows',
+      'an unknown policy',
       { persistentVolumeReclaimPolicy: 'Burn' },
       [
         'spec.persistentVolumeReclaimPolicy: Unsupported value: "Burn": supported values: "Delete", "Recycle", "Retain"',

@@ -97,7 +97,7 @@ describe('a CustomResourceDefinition', () => {
       ],
     ],
     [
-      'converted by nobody',
+      'with an incomplete conversion webhook',
       definition({ conversion: { strategy: 'Webhook' } }),
       [
         'spec.conversion.webhookClientConfig: Required value: required when strategy is set to Webhook',
