@@ -1,5 +1,5 @@
+import { type Cidr, canonicalIp, cidrContains, parseCidr } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import ipaddr from 'ipaddr.js';
 
 /** A cluster's own subnet: a /24, or an IPv6 /64. As a Docker network, its gateway is this host. */
 export interface Subnet {
@@ -28,7 +28,7 @@ export function chooseSubnet(taken: readonly string[]): Subnet {
 export function chooseIpv6Subnet(taken: readonly string[], ipv4: Subnet): Subnet {
   const networks = parseNetworks(taken);
   for (const prefix of [ipv4.gateway.replace(/\.\d+$/, ''), ...candidates()]) {
-    const network = ipaddr.parse(`fd00:${prefix.replaceAll('.', ':')}::`).toString();
+    const network = canonicalIp(`fd00:${prefix.replaceAll('.', ':')}::`);
     const subnet = { cidr: `${network}/64`, gateway: `${network}1` };
     if (!overlapsAny(subnet, networks)) return subnet;
   }
@@ -86,18 +86,11 @@ function* candidates(): Generator<string> {
   }
 }
 
-type Network = ReturnType<typeof ipaddr.parseCIDR>;
-
 /** Skips default routes, which overlap everything. */
-const parseNetworks = (cidrs: readonly string[]): readonly Network[] =>
-  cidrs
-    .filter((cidr) => ipaddr.isValidCIDR(cidr))
-    .map((cidr) => ipaddr.parseCIDR(cidr))
-    .filter(([, length]) => length > 0);
+const parseNetworks = (cidrs: readonly string[]): readonly Cidr[] =>
+  cidrs.flatMap((cidr) => parseCidr(cidr) ?? []).filter(({ prefixLength }) => prefixLength > 0);
 
-function overlapsAny({ cidr }: Subnet, networks: readonly Network[]): boolean {
-  const [own, ownLength] = ipaddr.parseCIDR(cidr);
-  return networks.some(
-    ([address, length]) => address.kind() === own.kind() && address.match(own, Math.min(length, ownLength)),
-  );
+function overlapsAny({ cidr }: Subnet, networks: readonly Cidr[]): boolean {
+  const overlap = (a: Cidr, b: Cidr): boolean => cidrContains(a, b.address) || cidrContains(b, a.address);
+  return parseNetworks([cidr]).some((own) => networks.some((network) => overlap(own, network)));
 }

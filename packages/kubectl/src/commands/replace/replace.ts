@@ -22,6 +22,8 @@ import type { ReplaceFlags } from './command.ts';
 
 export async function replace(context: Context, flags: ReplaceFlags): Promise<void> {
   if (flags.filename === undefined) throw new CommandError('must specify --filename to replace');
+  if (flags.force === true && parseDryRun(flags.dryRun) !== 'none')
+    throw new CommandError('--dry-run can not be used when --force is set');
   const manifests = await readManifests(flags.filename, flags.recursive);
   if (manifests.length === 0) throw new CommandError('no objects passed to replace');
   await withSession(context, flags, async (session) => {
