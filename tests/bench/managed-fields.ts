@@ -9,7 +9,7 @@ import type { TrackedKind } from '../../packages/apiserver/src/managedfields/tra
 const ROUNDS = 10_000;
 const BATCHES = 5;
 const now = '2026-01-01T00:00:00Z';
-type Bag = Readonly<Record<string, unknown>>;
+type Fields = Readonly<Record<string, unknown>>;
 
 /** What field tracking costs a write, without the rest of the server: microseconds of one thread, best of five. */
 export async function run(): Promise<void> {
@@ -17,9 +17,9 @@ export async function run(): Promise<void> {
   if (node === undefined) throw new Error('No facts about Pod');
   const blank = decodeObject(node, {}, { fieldValidation: 'Ignore' }).object;
   const kind: TrackedKind = { apiVersion: 'v1', shape: shapeOfKind(node), blank, inVersion: () => undefined };
-  const decoded = (value: unknown): Bag => {
+  const decoded = (value: unknown): Fields => {
     const { object } = decodeObject(node, structuredClone(value), { fieldValidation: 'Ignore' });
-    return applyDefaults('', 'v1', 'Pod', object as ApiObject) as Bag;
+    return applyDefaults('', 'v1', 'Pod', object as ApiObject) as Fields;
   };
   const target = { group: '', resource: 'pods', hasStatus: true };
   const writer = (manager: string, subresource: string): Writer => ({
@@ -41,7 +41,7 @@ export async function run(): Promise<void> {
   const applied = applyConfiguration({ ...application, managed }).managed;
   const encoding = encodingOf('Pod', 'v1');
   const bare = JSON.stringify(running);
-  const full = { ...running, metadata: { ...(running['metadata'] as Bag), managedFields: managed } };
+  const full = { ...running, metadata: { ...(running['metadata'] as Fields), managedFields: managed } };
   const fullText = JSON.stringify(full);
   const rows: readonly (readonly [string, () => unknown])[] = [
     ['create: track', () => trackCreate(kind, pod, undefined, owner)],
@@ -106,7 +106,7 @@ const podBody = {
   },
 };
 
-function statusOf(ready: string): Bag {
+function statusOf(ready: string): Fields {
   return {
     phase: 'Running',
     hostIP: '10.0.0.1',

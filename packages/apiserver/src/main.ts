@@ -2,7 +2,7 @@ import { runDaemon } from '@wherry/daemon';
 import { flags } from './boot/flags.ts';
 import { startApiserver } from './boot/start.ts';
 import { storeClient } from './boot/store-client.ts';
-import { StoreStorage } from './storage/client-storage.ts';
+import { ClientStorage } from './storage/client-storage.ts';
 import { MeteredStorage } from './storage/metered-storage.ts';
 
 const platforms: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' };
@@ -17,7 +17,7 @@ runDaemon({
       flags: values,
       host,
       storage: new MeteredStorage(
-        new StoreStorage(client, host.clock, values['etcd-prefix']),
+        new ClientStorage(client, host.clock, values['etcd-prefix']),
         host.clock,
         host.metrics,
       ),

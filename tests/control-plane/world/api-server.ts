@@ -5,7 +5,7 @@ import { type Apiserver, assemble } from '../../../packages/apiserver/src/boot/a
 import { runBackground } from '../../../packages/apiserver/src/boot/background.ts';
 import { bootstrap } from '../../../packages/apiserver/src/boot/bootstrap.ts';
 import type { Handle } from '../../../packages/apiserver/src/request/exchange.ts';
-import { StoreStorage } from '../../../packages/apiserver/src/storage/client-storage.ts';
+import { ClientStorage } from '../../../packages/apiserver/src/storage/client-storage.ts';
 import { privateKey, publicKey } from '../../../packages/apiserver/src/testing/test-server.ts';
 import type { SimulatedHost } from './process.ts';
 import { type StoreWeather, slowStore } from './slow-store.ts';
@@ -32,7 +32,7 @@ export interface ApiServerOptions {
 /** The whole API server but for its sockets, as `startApiserver` puts it together. */
 export function runApiServer(host: SimulatedHost, options: ApiServerOptions): void {
   const { clock, scope, logger, life } = host;
-  const storage = new StoreStorage(slowStore(options.store, life, options.random, options.weather), clock);
+  const storage = new ClientStorage(slowStore(options.store, life, options.random, options.weather), clock);
   const server = assembleOn(storage, host, options.address);
   scope.run('start', async (signal) => {
     await untilDone(host, signal, async () => {
@@ -71,7 +71,7 @@ async function untilDone(
   }
 }
 
-function assembleOn(storage: StoreStorage, host: SimulatedHost, address: string): Apiserver {
+function assembleOn(storage: ClientStorage, host: SimulatedHost, address: string): Apiserver {
   const { clock, random, logger, metrics } = host;
   return assemble({
     storage,

@@ -1,15 +1,16 @@
+// Upstream: k8s.io/apiserver/pkg/admission/metrics/metrics.go.
 import { type Clock, type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
 import type { Operation } from './chain.ts';
 
 export type AdmissionStep = 'admit' | 'validate';
 
-/** Tells how long something took that began at `sinceMs`, and whether it refused; returns the time now. */
+/** Records the time since `sinceMs` and whether the request was rejected. Returns the current time. */
 export type Stopwatch = (operation: Operation, sinceMs: number, rejected: boolean) => number;
 
-const BOUNDS = [0.005, 0.025, 0.1, 0.5, 1, 2.5];
+const BUCKETS = [0.005, 0.025, 0.1, 0.5, 1, 2.5];
 const operations: readonly Operation[] = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'];
 
-/** Upstream's metrics of single plugins, and of all that mutate or validate together. */
+/** Latency of each admission plugin, and of the mutating and validating steps as a whole. */
 export class AdmissionMetrics {
   readonly #plugins: QuickHistogram;
   readonly #steps: QuickHistogram;
@@ -22,13 +23,13 @@ export class AdmissionMetrics {
       registry,
       'apiserver_admission_controller_admission_duration_seconds',
       `Admission controller latency histogram in seconds, identified by name and ${details} type (validate or admit).`,
-      BOUNDS,
+      BUCKETS,
     );
     this.#steps = new QuickHistogram(
       registry,
       'apiserver_admission_step_admission_duration_seconds',
       `Admission sub-step latency histogram in seconds, ${details} step type (validate or admit).`,
-      BOUNDS,
+      BUCKETS,
     );
   }
 
@@ -36,7 +37,7 @@ export class AdmissionMetrics {
     return this.#clock.monotonicMs();
   }
 
-  /** To be made once for each plugin. */
+  /** Call once per plugin. */
   ofPlugin(name: string, type: AdmissionStep): Stopwatch {
     return this.#stopwatch(this.#plugins, { name, type });
   }
@@ -48,8 +49,8 @@ export class AdmissionMetrics {
   #stopwatch(histogram: QuickHistogram, labels: Readonly<Record<string, string>>): Stopwatch {
     const observers = new Map<Operation, readonly [Observer, Observer]>(
       operations.map((operation) => {
-        const of = (rejected: string) => histogram.labels({ ...labels, operation, rejected });
-        return [operation, [of('false'), of('true')]];
+        const observer = (rejected: string) => histogram.labels({ ...labels, operation, rejected });
+        return [operation, [observer('false'), observer('true')]];
       }),
     );
     return (operation, sinceMs, rejected) => {

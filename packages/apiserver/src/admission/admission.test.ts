@@ -35,9 +35,9 @@ const pod = (spec: object = {}, metadata: object = { generateName: 'p-' }) => ({
 });
 const label = (key: string): string => `pod-security.kubernetes.io/${key}`;
 
-/** Writes are acknowledged before the watch cache, which plugins look into, has seen them. */
+/** Waits for the watch cache, which plugins read and which lags behind acknowledged writes. */
 async function settled(): Promise<void> {
-  await api.server.registry.store.fresh();
+  await api.server.registry.objects.fresh();
 }
 
 async function makeQuota(hard: Record<string, string>, used: Record<string, string>, name = 'q'): Promise<void> {
@@ -51,7 +51,7 @@ const usedOf = async (name = 'q'): Promise<unknown> =>
   ((await api.request('GET', `${path('resourcequotas')}/${name}`)).json.status as { used?: unknown }).used;
 
 describe('ResourceQuota', () => {
-  it('lets exactly as many pass as it allows, however many come at once', async () => {
+  it('admits exactly as many concurrent creates as it allows', async () => {
     await makeQuota({ pods: '10', 'count/pods': '100' }, { pods: '0', 'count/pods': '0' });
     const answers = await Promise.all(Array.from({ length: 100 }, () => post('pods', pod())));
     const made = answers.filter(({ status }) => status === 201);
@@ -91,7 +91,7 @@ describe('ResourceQuota', () => {
     expect((await dry()).status).toBe(403);
   });
 
-  it('asks for amounts that it limits', async () => {
+  it('requires requests for the resources that it limits', async () => {
     await makeQuota({ 'limits.cpu': '1' }, { 'limits.cpu': '0' });
     expect((await post('pods', pod())).json.message).toMatch(
       /is forbidden: failed quota: q: must specify limits\.cpu for: c$/,
@@ -133,7 +133,7 @@ describe('PodSecurity', () => {
     expect((await post('pods', pod({}, { name: 'p' }))).status).toBe(201);
   });
 
-  it('warns of pods, and of what makes them', async () => {
+  it('warns about pods and pod templates', async () => {
     await restrict({ [label('warn')]: 'baseline', [label('enforce')]: 'baseline' });
     const template = pod({ hostNetwork: true }, { labels: { a: 'b' } });
     const deployment = { metadata: { name: 'd' }, spec: { selector: { matchLabels: { a: 'b' } }, template } };
@@ -146,7 +146,7 @@ describe('PodSecurity', () => {
     ]);
   });
 
-  it('tells who makes a namespace stricter which pods it would refuse', async () => {
+  it('warns about existing pods when a namespace gets stricter', async () => {
     for (const name of ['a', 'b', 'c']) {
       await post('pods', pod({ hostPID: true }, { name }));
     }
@@ -158,7 +158,7 @@ describe('PodSecurity', () => {
     ]);
   });
 
-  it('takes no labels that it cannot read', async () => {
+  it('rejects invalid labels', async () => {
     const { status, json } = await restrict({ [label('enforce')]: 'strict', [label('warn-version')]: '1.30' });
     expect(status).toBe(422);
     expect(json.message).toContain('Invalid value: "strict": must be one of privileged, baseline, restricted');
@@ -247,7 +247,7 @@ describe('pods', () => {
     await api.request('DELETE', `${classes}/usual`);
   });
 
-  it('learn from their binding where their node is', async () => {
+  it('get the topology labels of their node from the binding', async () => {
     const labels = { 'topology.kubernetes.io/zone': 'z1', other: 'x' };
     await api.request('POST', `${core}/nodes`, { body: { metadata: { name: 'zoned', labels } } });
     await settled();
@@ -269,7 +269,7 @@ describe('pods', () => {
     );
   });
 
-  it('come into no namespace that is missing, whatever else is wrong with them', async () => {
+  it('are rejected for a missing namespace before any other check', async () => {
     const { status, json } = await api.request('POST', `${core}/namespaces/nowhere/pods`, {
       body: pod({ containers: [] }),
     });
@@ -337,7 +337,7 @@ describe('storage and ingresses', () => {
   });
 });
 
-it('counts what each plugin and each step did', async () => {
+it('records metrics per plugin and per step', async () => {
   await post('configmaps', { metadata: { name: 'counted' } });
   await api.request('POST', `${core}/namespaces/none/configmaps`, { body: { metadata: { name: 'x' } } });
   const { text } = await api.request('GET', '/metrics');

@@ -1,182 +1,191 @@
+// Upstream: k8s.io/apiserver/pkg/admission/chain.go and k8s.io/apiserver/pkg/admission/interfaces.go.
 import type { ApiObject, DeleteOptions } from '@wherry/api';
 import type { AuditTrail } from '../audit/auditor.ts';
 import type { UserInfo } from '../auth/user.ts';
-import type { Delays } from '../request/latency-tracker.ts';
+import type { LatencyTracker } from '../request/latency-tracker.ts';
 import type { RequestInfo } from '../request/request-info.ts';
 import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 import type { AdmissionMetrics, AdmissionStep, Stopwatch } from './admission-metrics.ts';
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';
 
-/** A request that is to be admitted. */
+/** A request as admission sees it. */
 export interface RequestAttributes {
   readonly operation: Operation;
   readonly subresource: string;
   readonly namespace: string;
   /** '' while a name is still to be generated. */
   readonly name: string;
-  /** Absent for deletes. Of the subresources eviction and token: what was posted; of connections: their options. */
+  /** Absent for deletes. For eviction, binding and token it is the posted object; for CONNECT, the options. */
   readonly object: ApiObject | undefined;
   readonly old: ApiObject | undefined;
   readonly user: UserInfo;
   readonly dryRun: boolean;
-  /** Texts for Warning headers; plugins add to it. */
+  /** Warning headers; plugins append to it. */
   readonly warnings: string[];
-  /** The request as the client put it; absent for what the server writes by itself. */
-  readonly from?: RequestOrigin;
-  /** What a deletion's client sent; others have their options in the query. */
+  /** Absent for the API server's own writes. */
+  readonly context?: AdmissionContext;
+  /** The options of a delete; those of other operations are in the query. */
   readonly deleteOptions?: DeleteOptions;
 }
 
-/** A write on its way into the registry, in the stored version. */
+/** A write to a stored resource. Built-in kinds are in their storage version. */
 export interface AdmissionAttributes extends RequestAttributes {
   readonly operation: Exclude<Operation, 'CONNECT'>;
-  readonly stored: StoredKind;
+  readonly storedKind: StoredKind;
 }
 
-/** One rule of the chain. Refuses by throwing a StatusError. */
+/** An admission plugin. It rejects a request by throwing a StatusError. */
 export interface AdmissionPlugin {
   readonly name: string;
-  /** What it looks at, as `group/resource` (`/pods`); everything by default. Others never call it. */
+  /** The resources that it is called for, as `group/resource` (`/pods`); all by default. */
   readonly resources?: readonly string[];
-  /** Once this one has changed an object, all have a second look at it. */
-  readonly mayUpsetOthers?: true;
-  /** May change the object; returns the one to go on with. Not called for deletes. */
-  admit?(attributes: AdmissionAttributes, object: ApiObject, look: Look): ApiObject | Promise<ApiObject>;
-  /** Comes before all that validate a delete. */
+  /** If this plugin changes the object, all mutating plugins run a second time. */
+  readonly triggersReinvocation?: true;
+  /** Returns the mutated object, or the same one if nothing changes. Not called for deletes. */
+  admit?(attributes: AdmissionAttributes, object: ApiObject, round: Round): ApiObject | Promise<ApiObject>;
+  /** The mutating phase of a delete, which runs before any `validate`. */
   admitDeletion?(attributes: AdmissionAttributes): void | Promise<void>;
   /** Sees the object as it will be stored. */
   validate?(attributes: AdmissionAttributes): void | Promise<void>;
 }
 
-export type Look = 'first' | 'second';
+export type Round = 'first' | 'second';
 
-/** Is also asked about what is never stored: connections and reviews. */
+/** A plugin that is also called for requests that store nothing: CONNECT and reviews. */
 export interface UniversalPlugin extends AdmissionPlugin {
   readonly isUniversal: true;
-  admit?(attributes: RequestAttributes, object: ApiObject, look: Look): ApiObject | Promise<ApiObject>;
+  admit?(attributes: RequestAttributes, object: ApiObject, round: Round): ApiObject | Promise<ApiObject>;
   validate?(attributes: RequestAttributes): void | Promise<void>;
 }
 
 type Phase = 'admit' | 'admitDeletion' | 'validate';
-const stepOf: Readonly<Record<Phase, AdmissionStep>> = { admit: 'admit', admitDeletion: 'admit', validate: 'validate' };
+const encodeElement: Readonly<Record<Phase, AdmissionStep>> = {
+  admit: 'admit',
+  admitDeletion: 'admit',
+  validate: 'validate',
+};
 
-/** A plugin's part of a phase, and its clock. */
-interface Part {
+/** A plugin with its latency metric for one phase. */
+interface TimedPlugin {
   readonly plugin: AdmissionPlugin;
-  readonly took: Stopwatch;
+  readonly observe: Stopwatch;
 }
 
-type Parts = Readonly<Record<Phase, readonly Part[]>>;
+type Phases = Readonly<Record<Phase, readonly TimedPlugin[]>>;
 
-/** The plugins in upstream's order: all mutate first, then all validate. */
+/** Runs the plugins in upstream's order: first all that mutate, then all that validate. */
 export class AdmissionChain {
-  readonly #parts: Parts;
-  readonly #universal: Parts;
-  readonly #concerned = new WeakMap<StoredKind, Parts>();
+  readonly #phases: Phases;
+  readonly #universal: Phases;
+  readonly #byKind = new WeakMap<StoredKind, Phases>();
   readonly #metrics: AdmissionMetrics;
   readonly #steps: Readonly<Record<AdmissionStep, Stopwatch>>;
 
   constructor(plugins: readonly AdmissionPlugin[], metrics: AdmissionMetrics) {
-    const partsOf = (phase: Phase): readonly Part[] =>
+    const pluginsOf = (phase: Phase): readonly TimedPlugin[] =>
       plugins
         .filter((plugin) => plugin[phase] !== undefined)
-        .map((plugin) => ({ plugin, took: metrics.ofPlugin(plugin.name, stepOf[phase]) }));
-    this.#parts = { admit: partsOf('admit'), admitDeletion: partsOf('admitDeletion'), validate: partsOf('validate') };
-    this.#universal = filtered(this.#parts, ({ plugin }) => 'isUniversal' in plugin);
+        .map((plugin) => ({ plugin, observe: metrics.ofPlugin(plugin.name, encodeElement[phase]) }));
+    this.#phases = {
+      admit: pluginsOf('admit'),
+      admitDeletion: pluginsOf('admitDeletion'),
+      validate: pluginsOf('validate'),
+    };
+    this.#universal = filtered(this.#phases, ({ plugin }) => 'isUniversal' in plugin);
     this.#metrics = metrics;
     this.#steps = { admit: metrics.ofStep('admit'), validate: metrics.ofStep('validate') };
   }
 
   admit(attributes: AdmissionAttributes, object: ApiObject): Promise<ApiObject> {
-    return this.#admit(this.#partsFor(attributes.stored), attributes, object);
+    return this.#admit(this.#phasesFor(attributes.storedKind), attributes, object);
   }
 
   validate(attributes: AdmissionAttributes): Promise<void> {
-    return this.#validate(this.#partsFor(attributes.stored), attributes);
+    return this.#validate(this.#phasesFor(attributes.storedKind), attributes);
   }
 
   async validateDeletion(attributes: AdmissionAttributes): Promise<void> {
-    const parts = this.#partsFor(attributes.stored);
-    if (parts.admitDeletion.length > 0) {
-      await this.#run('admitDeletion', parts, attributes, (plugin) => plugin.admitDeletion?.(attributes));
+    const phases = this.#phasesFor(attributes.storedKind);
+    if (phases.admitDeletion.length > 0) {
+      await this.#run('admitDeletion', phases, attributes, (plugin) => plugin.admitDeletion?.(attributes));
     }
-    await this.#validate(parts, attributes);
+    await this.#validate(phases, attributes);
   }
 
-  /** For what is posted to a subresource and has no object of its own to become. */
+  /** Runs both phases for an object that is posted to a subresource and is not stored itself. */
   async admitPosted(attributes: AdmissionAttributes, object: ApiObject): Promise<ApiObject> {
     const admitted = await this.admit(attributes, object);
     await this.validate({ ...attributes, object: admitted });
     return admitted;
   }
 
-  /** For what is answered or passed on, not stored. */
+  /** Runs both phases of the universal plugins, for CONNECT requests and reviews. */
   async admitUnstored(attributes: RequestAttributes, object: ApiObject): Promise<ApiObject> {
     const admitted = await this.#admit(this.#universal, attributes as AdmissionAttributes, object);
     await this.#validate(this.#universal, { ...attributes, object: admitted } as AdmissionAttributes);
     return admitted;
   }
 
-  async #admit(parts: Parts, attributes: AdmissionAttributes, object: ApiObject): Promise<ApiObject> {
+  async #admit(phases: Phases, attributes: AdmissionAttributes, object: ApiObject): Promise<ApiObject> {
     let current = object;
-    let isUpset = false;
+    let needsReinvocation = false;
     const changed = (plugin: AdmissionPlugin, result: ApiObject): void => {
-      isUpset ||= plugin.mayUpsetOthers === true && result !== current;
+      needsReinvocation ||= plugin.triggersReinvocation === true && result !== current;
       current = result;
     };
-    const call = (plugin: AdmissionPlugin, look: Look): void | Promise<void> => {
-      const result = plugin.admit?.(attributes, current, look) ?? current;
-      return result instanceof Promise ? result.then((later) => changed(plugin, later)) : changed(plugin, result);
+    const call = (plugin: AdmissionPlugin, round: Round): void | Promise<void> => {
+      const result = plugin.admit?.(attributes, current, round) ?? current;
+      return result instanceof Promise ? result.then((resolved) => changed(plugin, resolved)) : changed(plugin, result);
     };
-    await this.#run('admit', parts, attributes, (plugin) => call(plugin, 'first'));
-    if (isUpset) {
-      await this.#run('admit', parts, attributes, (plugin) => call(plugin, 'second'));
+    await this.#run('admit', phases, attributes, (plugin) => call(plugin, 'first'));
+    if (needsReinvocation) {
+      await this.#run('admit', phases, attributes, (plugin) => call(plugin, 'second'));
     }
     return current;
   }
 
-  #validate(parts: Parts, attributes: AdmissionAttributes): Promise<void> {
-    return this.#run('validate', parts, attributes, (plugin) => plugin.validate?.(attributes));
+  #validate(phases: Phases, attributes: AdmissionAttributes): Promise<void> {
+    return this.#run('validate', phases, attributes, (plugin) => plugin.validate?.(attributes));
   }
 
   async #run(
     phase: Phase,
-    parts: Parts,
+    phases: Phases,
     { operation }: AdmissionAttributes,
     call: (plugin: AdmissionPlugin) => void | Promise<void>,
   ): Promise<void> {
     const startedMs = this.#metrics.now();
-    const stepTook = this.#steps[stepOf[phase]];
+    const observeStep = this.#steps[encodeElement[phase]];
     let sinceMs = startedMs;
-    for (const { plugin, took } of parts[phase]) {
+    for (const { plugin, observe } of phases[phase]) {
       try {
         const result = call(plugin);
         if (result instanceof Promise) {
           await result;
         }
       } catch (error) {
-        took(operation, sinceMs, true);
-        stepTook(operation, startedMs, true);
+        observe(operation, sinceMs, true);
+        observeStep(operation, startedMs, true);
         throw error;
       }
-      sinceMs = took(operation, sinceMs, false);
+      sinceMs = observe(operation, sinceMs, false);
     }
-    stepTook(operation, startedMs, false);
+    observeStep(operation, startedMs, false);
   }
 
-  #partsFor(stored: StoredKind): Parts {
-    let parts = this.#concerned.get(stored);
-    if (parts === undefined) {
-      const resource = `${stored.group}/${stored.resource}`;
-      parts = filtered(this.#parts, ({ plugin }) => plugin.resources?.includes(resource) ?? true);
-      this.#concerned.set(stored, parts);
+  #phasesFor(storedKind: StoredKind): Phases {
+    let phases = this.#byKind.get(storedKind);
+    if (phases === undefined) {
+      const resource = `${storedKind.group}/${storedKind.resource}`;
+      phases = filtered(this.#phases, ({ plugin }) => plugin.resources?.includes(resource) ?? true);
+      this.#byKind.set(storedKind, phases);
     }
-    return parts;
+    return phases;
   }
 }
 
-function filtered({ admit, admitDeletion, validate }: Parts, isWanted: (part: Part) => boolean): Parts {
+function filtered({ admit, admitDeletion, validate }: Phases, isWanted: (timed: TimedPlugin) => boolean): Phases {
   return {
     admit: admit.filter(isWanted),
     admitDeletion: admitDeletion.filter(isWanted),
@@ -184,8 +193,8 @@ function filtered({ admit, admitDeletion, validate }: Parts, isWanted: (part: Pa
   };
 }
 
-/** How a refusal calls an object whose name may still have to be made. */
-export function calledName({ name, object }: Pick<RequestAttributes, 'name' | 'object'>): string {
+/** The object's name for error messages, even if it has yet to be generated. */
+export function displayName({ name, object }: Pick<RequestAttributes, 'name' | 'object'>): string {
   return name || object?.metadata?.name || object?.metadata?.generateName || 'Unknown';
 }
 
@@ -196,31 +205,31 @@ export function isResource(
   subresource = '',
 ): boolean {
   return (
-    attributes.stored.group === group &&
-    attributes.stored.resource === resource &&
+    attributes.storedKind.group === group &&
+    attributes.storedKind.resource === resource &&
     attributes.subresource === subresource
   );
 }
 
 /** What admission needs to know of the client's request. */
-export interface RequestOrigin {
+export interface AdmissionContext {
   readonly info: RequestInfo;
   readonly query: URLSearchParams;
   readonly kind: ServedKind;
   readonly signal: AbortSignal;
   /** The request's deadline, on the monotonic clock. */
   readonly endsAtMs: number;
-  readonly delays: Delays;
+  readonly latency: LatencyTracker;
   /** Undefined when auditing is off. */
   readonly trail: AuditTrail | undefined;
   /** Absent when the request addresses the whole object. */
-  readonly excerpt?: Excerpt;
+  readonly view?: SubresourceView;
 }
 
-/** A subresource that shows a part of the object as a kind of its own, as `scale` does. */
-export interface Excerpt {
+/** A subresource that presents part of the object as a kind of its own, as `scale` does. */
+export interface SubresourceView {
   readonly subresource: string;
   of(object: ApiObject): ApiObject;
-  /** The object with what somebody has changed in the excerpt. */
-  putBack(excerpt: ApiObject, object: ApiObject): ApiObject;
+  /** Writes the changes of a mutated view back into the object. */
+  writeBack(view: ApiObject, object: ApiObject): ApiObject;
 }

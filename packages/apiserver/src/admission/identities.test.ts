@@ -17,7 +17,7 @@ import { nodeRestriction } from './plugins/node-restriction.ts';
 
 type Given = Partial<Omit<AdmissionAttributes, 'stored'>> & { readonly of: string };
 
-/** What the plugin says against a write: '' when nothing. */
+/** The plugin's denial message; '' if it admits the write. */
 function against(plugin: AdmissionPlugin, { of, ...given }: Given): string {
   const [group = '', resource = ''] = of.split('/');
   const attributes = {
@@ -67,7 +67,7 @@ const mirror = (spec: object = {}, owners: readonly object[] = [owner]): ApiObje
 const node = (labels: object, spec: object = {}): ApiObject => object({ metadata: { name: 'n1', labels }, spec });
 const token = (boundObjectRef?: object, audiences: readonly string[] = []): ApiObject =>
   object({ spec: { audiences, boundObjectRef } });
-/** Who holds the right to ask for tokens of one more audience. */
+/** A user who is authorized to request tokens for one more audience. */
 const audiences: Authorizer = {
   authorize: ({ verb, resource, name }) =>
     `${verb} ${resource} ${name}` === 'request-serviceaccounts-token-audience registry x'
@@ -323,7 +323,7 @@ describe('NodeRestriction', () => {
     expect(against(plugin, given)).toBe(expected);
   });
 
-  it('concerns nobody else', () => {
+  it('does not affect other users', () => {
     const user = { name: 'system:node:n1', uid: '', groups: [], extra: {} };
     expect(against(plugin, { of: '/pods', object: ownPod, user })).toBe('');
   });
@@ -356,7 +356,7 @@ describe('certificates', () => {
 
   const csr = (request: string, signerName = CLIENT, more: object = {}): ApiObject =>
     object({ spec: { request, signerName }, ...more });
-  it('make nobody a superuser', () => {
+  it('cannot be requested for system:masters', () => {
     const plugin = certificateSubjectRestriction;
     expect(against(plugin, { of, object: csr(master) })).toBe(
       `use of ${CLIENT} signer with system:masters group is not allowed`,
@@ -366,7 +366,7 @@ describe('certificates', () => {
     expect(against(plugin, { of, object: csr('bm8=') })).toContain('failed to parse CSR');
   });
 
-  it('are asked for by a node for itself only', () => {
+  it('can be requested by a node only for itself', () => {
     const plugin = nodeRestriction(reader, audiences);
     expect(against(plugin, { of, object: csr(kubelet, 'kubernetes.io/kubelet-serving') })).toBe(
       'can only create a node CSR with CN=system:node:n1',
@@ -379,7 +379,7 @@ describe('certificates', () => {
     authorize: ({ verb, resource, name }) =>
       `${verb} ${resource} ${name}` === right ? { kind: 'allow', reason: '' } : { kind: 'noOpinion', reason: '' },
   });
-  it('are approved and signed by those who may for the signer', () => {
+  it('need approve and sign permissions on the signer', () => {
     const old = csr(kubelet, 'example.com/own');
     const approve = { of, operation: 'UPDATE', subresource: 'approval', object: old, old } as const;
     expect(against(certificateApproval(allowing('approve signers example.com/own')), approve)).toBe('');
@@ -401,7 +401,7 @@ describe('certificates', () => {
     expect(against(certificateSigning(allowing('')), { ...sign, object: old })).toBe('');
   });
 
-  it('are trusted on the word of those who may attest', () => {
+  it('need the attest permission for a ClusterTrustBundle', () => {
     const bundles = 'certificates.k8s.io/clustertrustbundles';
     const bundle = (signerName: string | undefined, trustBundle = 'a'): ApiObject =>
       object({ metadata: {}, spec: { signerName, trustBundle } });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Scope, silentLogger, systemClock } from '@wherry/daemon';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { keepApiServices } from '../controllers/apiservice-controller.ts';
+import { runApiServiceController } from '../controllers/apiservice-controller.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 
 let folder: string;
@@ -75,7 +75,7 @@ beforeAll(async () => {
   };
   api = await startTestServer({ proxyCredentials });
   scope = new Scope('test', silentLogger);
-  scope.run('APIServices', (signal) => keepApiServices(api.server, systemClock, silentLogger, signal));
+  scope.run('APIServices', (signal) => runApiServiceController(api.server, systemClock, silentLogger, signal));
 });
 
 afterAll(async () => {
@@ -111,7 +111,7 @@ describe('aggregation', () => {
     });
   });
 
-  it('says why another server cannot be reached, and passes requests on once it can', async () => {
+  it('reports why an extension server is unavailable, and proxies once it is available', async () => {
     const name = 'v1alpha1.wardle.example.com';
     const service = { namespace: 'default', name: 'sample-api', port: (wardle.address() as AddressInfo).port };
     const spec = {
@@ -155,7 +155,7 @@ describe('aggregation', () => {
     expect(last?.headers.authorization).toBeUndefined();
   });
 
-  it('tells of both servers in one discovery, and remembers what a silent one had', async () => {
+  it('merges discovery, and keeps the stale resources of an unavailable server', async () => {
     const aggregated = { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' };
     const theirs = async () => (await api.request('GET', '/apis', { headers: aggregated })).json.items?.at(-1);
     const resources = [

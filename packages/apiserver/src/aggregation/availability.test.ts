@@ -1,7 +1,7 @@
 import type { APIService, EndpointSlice, Service } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { serverAddresses } from '../proxying/service-endpoints.ts';
-import { missingParts } from './availability.ts';
+import { checkService } from './availability.ts';
 
 const apiService: APIService = {
   spec: { groupPriorityMinimum: 1, versionPriority: 1, service: { namespace: 'n', name: 's' } },
@@ -23,18 +23,18 @@ it.each([
     { service, slices: [slice('https', false), slice('other')] },
   ],
 ])('%s', (reason, message, facts) => {
-  expect(missingParts(apiService, facts)).toEqual({ status: 'False', reason, message });
+  expect(checkService(apiService, facts)).toEqual({ status: 'False', reason, message });
   expect(serverAddresses(443, facts)).toEqual([]);
 });
 
 it('leads to ready endpoints, at the port that the service’s port means there', () => {
   const facts = { service, slices: [slice('https', false), slice('https')] };
-  expect(missingParts(apiService, facts)).toBeUndefined();
+  expect(checkService(apiService, facts)).toBeUndefined();
   expect(serverAddresses(443, facts)).toEqual([{ host: '10.0.0.1', port: 8443 }]);
 });
 
 it('leads to the name of a service outside of the cluster', () => {
   const facts = { service: { spec: { type: 'ExternalName', externalName: 'api.example.com' } }, slices: [] };
-  expect(missingParts(apiService, facts)).toBeUndefined();
+  expect(checkService(apiService, facts)).toBeUndefined();
   expect(serverAddresses(443, facts)).toEqual([{ host: 'api.example.com', port: 443 }]);
 });

@@ -1,38 +1,39 @@
-// Whether an APIService can be reached, as far as the cluster's objects tell; in upstream's words.
+// The Available condition of an APIService, as far as its Service and EndpointSlices determine it.
+// Upstream: k8s.io/kube-aggregator/pkg/controllers/status, AvailableConditionController.
 
 import type { APIService } from '@wherry/api';
-import type { ServiceFacts } from '../proxying/service-endpoints.ts';
+import type { ServiceEndpoints } from '../proxying/service-endpoints.ts';
 import { defaultServicePort, readyAddresses } from '../proxying/service-endpoints.ts';
 
-export interface Verdict {
+export interface Availability {
   readonly status: 'True' | 'False';
   readonly reason: string;
   readonly message: string;
 }
 
-export const localVerdict: Verdict = {
+export const locallyAvailable: Availability = {
   status: 'True',
   reason: 'Local',
   message: 'Local APIServices are always available',
 };
-export const passed: Verdict = { status: 'True', reason: 'Passed', message: 'all checks passed' };
+export const passed: Availability = { status: 'True', reason: 'Passed', message: 'all checks passed' };
 
-export function failedCheck(message: string): Verdict {
+export function failedCheck(message: string): Availability {
   return { status: 'False', reason: 'FailedDiscoveryCheck', message };
 }
 
-/** @returns what is wrong; undefined when the server itself has to be asked */
-export function missingParts({ spec }: APIService, { service, slices }: ServiceFacts): Verdict | undefined {
+/** @returns the failure; undefined when the Service looks fine and the discovery check decides */
+export function checkService({ spec }: APIService, { service, slices }: ServiceEndpoints): Availability | undefined {
   const { namespace = '', name = '', port = defaultServicePort } = spec?.service ?? {};
-  const called = `service/${name} in ${JSON.stringify(namespace)}`;
-  const no = (reason: string, message: string): Verdict => ({ status: 'False', reason, message });
-  if (service === undefined) return no('ServiceNotFound', `${called} is not present`);
+  const serviceText = `service/${name} in ${JSON.stringify(namespace)}`;
+  const unavailable = (reason: string, message: string): Availability => ({ status: 'False', reason, message });
+  if (service === undefined) return unavailable('ServiceNotFound', `${serviceText} is not present`);
   if ((service.spec?.type ?? 'ClusterIP') !== 'ClusterIP') return undefined;
-  const served = service.spec?.ports?.find((one) => one.port === port);
-  if (served === undefined) return no('ServicePortError', `${called} is not listening on port ${port}`);
-  if (slices.length === 0) return no('EndpointsNotFound', `cannot find endpointslices for ${called}`);
+  const served = service.spec?.ports?.find((servicePort) => servicePort.port === port);
+  if (served === undefined) return unavailable('ServicePortError', `${serviceText} is not listening on port ${port}`);
+  if (slices.length === 0) return unavailable('EndpointsNotFound', `cannot find endpointslices for ${serviceText}`);
   const portName = served.name ?? '';
   if (readyAddresses(slices, portName).length > 0) return undefined;
-  const about = `endpointslices for ${called}`;
-  return no('MissingEndpoints', `${about} have no addresses with port name ${JSON.stringify(portName)}`);
+  const slicesText = `endpointslices for ${serviceText}`;
+  return unavailable('MissingEndpoints', `${slicesText} have no addresses with port name ${JSON.stringify(portName)}`);
 }

@@ -1,52 +1,57 @@
-// Asks another server what it serves: that it answers is what makes its APIService available.
+// Fetches an extension API server's discovery document; a good response makes its APIService available.
 
 import type { IncomingMessage } from 'node:http';
 import { formatHostPort } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
 import { serverAddresses } from '../proxying/service-endpoints.ts';
-import { failedCheck, missingParts, passed, type Verdict } from './availability.ts';
+import { type Availability, checkService, failedCheck, passed } from './availability.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';
 import type { ExtensionServer, ExtensionServers } from './extension-servers.ts';
-import type { ToldResource } from './merged-discovery.ts';
+import type { RemoteResource } from './merged-discovery.ts';
 
-export interface Checked {
-  readonly verdict: Verdict;
-  /** What it said; undefined when it said nothing. */
-  readonly told: { readonly resources: readonly ToldResource[]; readonly openApiUrl: string | undefined } | undefined;
+export interface CheckResult {
+  readonly availability: Availability;
+  /** Undefined when the check failed. */
+  readonly remote:
+    | { readonly resources: readonly RemoteResource[]; readonly openApiUrl: string | undefined }
+    | undefined;
 }
 
-const ANSWER_MS_MAX = 5_000;
+const TIMEOUT_MS = 5_000;
 const BODY_BYTES_MAX = 4 << 20;
-/** One of several that does not answer makes no API unavailable. */
+/** Endpoints to try, so that one bad endpoint does not make the API unavailable. */
 const ATTEMPTS_MAX = 5;
 
-/** Upstream's identity for these questions; whoever it is must be allowed to ask. */
-const asker: UserInfo = { name: 'system:kube-aggregator', uid: '', groups: [groups.masters], extra: {} };
+/** Upstream's user for discovery checks. */
+const aggregatorUser: UserInfo = { name: 'system:kube-aggregator', uid: '', groups: [groups.masters], extra: {} };
 
 export async function checkExtension(
   server: ExtensionServer,
   servers: ExtensionServers,
   client: ExtensionClient,
   signal: AbortSignal,
-): Promise<Checked> {
-  const facts = servers.facts(server);
-  const missing = missingParts(server.object, facts);
-  if (missing !== undefined) return { verdict: missing, told: undefined };
-  const addresses = serverAddresses(server.port, facts).slice(0, ATTEMPTS_MAX);
+): Promise<CheckResult> {
+  const endpoints = servers.endpoints(server);
+  const missing = checkService(server.object, endpoints);
+  if (missing !== undefined) return { availability: missing, remote: undefined };
+  const addresses = serverAddresses(server.port, endpoints).slice(0, ATTEMPTS_MAX);
   const path = `/apis/${server.group}/${server.version}`;
   let problem = 'no endpoints';
   for (const address of addresses) {
     const url = `https://${formatHostPort(address.host, address.port)}${path}`;
-    const get = async (what: string) => {
-      const headers = { accept: ['application/json'], ...callerHeaders(asker) };
-      const request = { method: 'GET', path: what, headers, signal, answerMsMax: ANSWER_MS_MAX };
+    const get = async (target: string) => {
+      const headers = { accept: ['application/json'], ...callerHeaders(aggregatorUser) };
+      const request = { method: 'GET', path: target, headers, signal, responseTimeoutMs: TIMEOUT_MS };
       return read(await client.request(server, address, request));
     };
     try {
       const { status, body } = await get(path);
       if (status >= 200 && status < 300) {
-        const { resources = [] } = JSON.parse(body) as { readonly resources?: readonly ToldResource[] };
-        return { verdict: passed, told: { resources, openApiUrl: openApiUrlIn(await get('/openapi/v3'), path) } };
+        const { resources = [] } = JSON.parse(body) as { readonly resources?: readonly RemoteResource[] };
+        return {
+          availability: passed,
+          remote: { resources, openApiUrl: openApiUrlIn(await get('/openapi/v3'), path) },
+        };
       }
       problem = `bad status from ${url}: ${status}`;
     } catch (error) {
@@ -55,7 +60,7 @@ export async function checkExtension(
     }
     problem = `failing or missing response from ${url}: ${problem}`;
   }
-  return { verdict: failedCheck(problem), told: undefined };
+  return { availability: failedCheck(problem), remote: undefined };
 }
 
 async function read(response: IncomingMessage): Promise<{ readonly status: number; readonly body: string }> {
@@ -63,7 +68,7 @@ async function read(response: IncomingMessage): Promise<{ readonly status: numbe
   let sizeBytes = 0;
   for await (const chunk of response as AsyncIterable<Buffer>) {
     sizeBytes += chunk.length;
-    if (sizeBytes > BODY_BYTES_MAX) throw new Error(`the answer is longer than ${BODY_BYTES_MAX} bytes`);
+    if (sizeBytes > BODY_BYTES_MAX) throw new Error(`the response is longer than ${BODY_BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
   return { status: response.statusCode ?? 0, body: Buffer.concat(chunks).toString() };

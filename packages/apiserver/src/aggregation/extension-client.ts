@@ -1,4 +1,4 @@
-// Requests to servers of other APIs, in the name of our callers.
+// Sends requests to extension API servers on behalf of a user.
 
 import type { IncomingMessage } from 'node:http';
 import type { Agent } from 'node:https';
@@ -9,7 +9,7 @@ import { DialingAgent } from '../proxying/dialing-agent.ts';
 import { sendRequest } from '../proxying/send-request.ts';
 import type { ExtensionServer } from './extension-servers.ts';
 
-/** PEM texts: by this certificate the other servers know that we may speak for others. */
+/** The front-proxy client certificate and key (PEM), by which extension API servers trust the X-Remote-* headers. */
 export interface ProxyCredentials {
   readonly certificate: string;
   readonly key: string;
@@ -17,7 +17,7 @@ export interface ProxyCredentials {
 
 export type CallerHeaders = Readonly<Record<string, readonly string[]>>;
 
-/** What upstream's front proxy says of a caller (--requestheader-* of the other server). */
+/** The front-proxy headers that identify the user; see the --requestheader-* flags. */
 export function callerHeaders({ name, uid, groups, extra }: UserInfo): CallerHeaders {
   const headers: Record<string, readonly string[]> = { 'X-Remote-User': [name] };
   if (uid !== '') headers['X-Remote-Uid'] = [uid];
@@ -26,7 +26,7 @@ export function callerHeaders({ name, uid, groups, extra }: UserInfo): CallerHea
   return headers;
 }
 
-interface Kept {
+interface CachedAgent {
   readonly server: ExtensionServer;
   readonly agent: Agent;
 }
@@ -38,7 +38,7 @@ export interface ExtensionRequest {
   readonly headers: CallerHeaders;
   readonly body?: AsyncIterable<Uint8Array>;
   readonly signal: AbortSignal;
-  readonly answerMsMax?: number;
+  readonly responseTimeoutMs?: number;
 }
 
 export class ExtensionClient {
@@ -46,7 +46,7 @@ export class ExtensionClient {
   readonly dialer: Dialer;
   readonly #clock: Clock;
   readonly #random: Random;
-  readonly #kept = new Map<string, Kept>();
+  readonly #agents = new Map<string, CachedAgent>();
 
   constructor(credentials: ProxyCredentials | undefined, dialer: Dialer, clock: Clock, random: Random) {
     this.dialer = dialer;
@@ -59,37 +59,38 @@ export class ExtensionClient {
     return addresses.length === 0 ? undefined : addresses[this.#random.integer(addresses.length)];
   }
 
-  tls({ service, namespace, authority, isUnchecked }: ExtensionServer) {
+  tls({ service, namespace, authority, skipsTlsVerify }: ExtensionServer) {
     return {
       ...(this.#credentials && { cert: this.#credentials.certificate, key: this.#credentials.key }),
       ...(authority !== undefined && { ca: authority }),
-      rejectUnauthorized: !isUnchecked,
+      rejectUnauthorized: !skipsTlsVerify,
       servername: `${service}.${namespace}.svc`,
     };
   }
 
-  /** @throws StatusError ServiceUnavailable when nobody answers */
+  /** @throws StatusError ServiceUnavailable when the server cannot be reached */
   request(server: ExtensionServer, address: Destination, request: ExtensionRequest): Promise<IncomingMessage> {
-    const { body, ...about } = request;
-    return sendRequest({ ...about, ...address, agent: this.#agent(server) }, body, this.#clock);
+    const { body, ...options } = request;
+    return sendRequest({ ...options, ...address, agent: this.#agent(server) }, body, this.#clock);
   }
 
   #agent(server: ExtensionServer): Agent {
-    const known = this.#kept.get(server.name);
-    const isSame = known?.server.authority === server.authority && known?.server.isUnchecked === server.isUnchecked;
-    if (known !== undefined && isSame) return known.agent;
-    known?.agent.destroy();
+    const cached = this.#agents.get(server.name);
+    const isSame =
+      cached?.server.authority === server.authority && cached?.server.skipsTlsVerify === server.skipsTlsVerify;
+    if (cached !== undefined && isSame) return cached.agent;
+    cached?.agent.destroy();
     const agent = new DialingAgent(this.dialer, this.tls(server));
-    this.#kept.set(server.name, { server, agent });
+    this.#agents.set(server.name, { server, agent });
     return agent;
   }
 
-  /** Closes the connections to servers that nobody asks for any more. */
+  /** Closes the connections to servers whose APIServices are gone. */
   forgetOthers(servers: readonly ExtensionServer[]): void {
-    for (const [name, { agent }] of this.#kept) {
+    for (const [name, { agent }] of this.#agents) {
       if (servers.some((server) => server.name === name)) continue;
       agent.destroy();
-      this.#kept.delete(name);
+      this.#agents.delete(name);
     }
   }
 }

@@ -1,16 +1,17 @@
-// Answers requests whose API another server has: they go there and back as they are.
+// Proxies requests to the extension API server of their group version.
+// Upstream: k8s.io/kube-aggregator/pkg/apiserver/handler_proxy.go.
 
 import type { Clock, Logger } from '@wherry/daemon';
 import type { UserInfo } from '../auth/user.ts';
 import { textResponse } from '../codecs/respond.ts';
-import { forwardedHeaders, passed } from '../proxying/forwarding.ts';
+import { forwardedHeaders, proxiedResponse } from '../proxying/forwarding.ts';
 import { serverAddresses } from '../proxying/service-endpoints.ts';
 import { upgradeTo } from '../proxying/upgrade.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';
 import type { ExtensionServer, ExtensionServers } from './extension-servers.ts';
 
-/** `/apis/group/version` must answer fast: every kubectl waits for it. */
+/** A shorter timeout for `/apis/group/version`, because kubectl waits for all of discovery. */
 const DISCOVERY_MS_MAX = 5_000;
 
 export interface ExtensionProxyOptions {
@@ -27,26 +28,23 @@ export class ExtensionProxy {
     this.#options = options;
   }
 
-  /** Whose request this is; undefined for our own. */
+  /** Undefined for paths that this server handles itself. */
   serverOf(path: string): ExtensionServer | undefined {
     return this.#options.servers.at(path);
   }
 
-  async answer(
-    server: ExtensionServer,
-    request: ApiRequest,
-    user: UserInfo,
-    signal: AbortSignal,
-  ): Promise<ApiResponse> {
+  async serve(server: ExtensionServer, request: ApiRequest, user: UserInfo, signal: AbortSignal): Promise<ApiResponse> {
     const { servers, client, clock, logger } = this.#options;
-    const address = server.isAvailable ? client.pick(serverAddresses(server.port, servers.facts(server))) : undefined;
+    const address = server.isAvailable
+      ? client.pick(serverAddresses(server.port, servers.endpoints(server)))
+      : undefined;
     if (address === undefined) return textResponse(503, 'service unavailable\n');
     const path = `${request.path}${request.query === '' ? '' : `?${request.query}`}`;
     const caller = callerHeaders(user);
     if (request.header('upgrade') !== undefined) {
       const target = { ...address, path, tls: client.tls(server), headers: caller };
       return upgradeTo(request, target, client.dialer, clock, (error) =>
-        logger.warn({ err: error, apiService: server.name }, 'connection to the server of another API failed'),
+        logger.warn({ err: error, apiService: server.name }, 'upgraded connection to an extension API server failed'),
       );
     }
     const isDiscovery = request.path.split('/').filter((part) => part !== '').length === 3;
@@ -58,11 +56,11 @@ export class ExtensionProxy {
         headers,
         body: request.bodyStream(),
         signal,
-        ...(isDiscovery && { answerMsMax: DISCOVERY_MS_MAX }),
+        ...(isDiscovery && { responseTimeoutMs: DISCOVERY_MS_MAX }),
       });
-      return passed(response, {});
+      return proxiedResponse(response, {});
     } catch (error) {
-      logger.warn({ err: error, apiService: server.name }, 'the server of another API did not answer');
+      logger.warn({ err: error, apiService: server.name }, 'request to an extension API server failed');
       const reason = error instanceof Error ? error.message : String(error);
       return textResponse(503, `error trying to reach service: ${reason}\n`);
     }

@@ -1,11 +1,11 @@
-// Which APIs other servers answer, by the APIServices that name a Service.
+// The extension API servers: the APIServices that name a Service.
 
 import { type APIService, resources } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import type { ServiceFacts } from '../proxying/service-endpoints.ts';
-import { defaultServicePort, serviceFacts } from '../proxying/service-endpoints.ts';
+import type { ServiceEndpoints } from '../proxying/service-endpoints.ts';
+import { defaultServicePort, serviceEndpoints } from '../proxying/service-endpoints.ts';
 
-/** Below it are the documents of groups and versions, under the paths of these. */
+/** The OpenAPI v3 document of a group version is at this prefix plus the group version's path. */
 const OPEN_API = '/openapi/v3';
 
 export interface ExtensionServer {
@@ -16,20 +16,19 @@ export interface ExtensionServer {
   readonly namespace: string;
   readonly service: string;
   readonly port: number;
-  /** PEM; undefined: the authorities that everybody trusts. */
+  /** The caBundle (PEM); undefined for the system's trust roots. */
   readonly authority: string | undefined;
-  readonly isUnchecked: boolean;
+  readonly skipsTlsVerify: boolean;
   readonly isAvailable: boolean;
   readonly groupPriority: number;
   readonly versionPriority: number;
-  /** What all this was read from. */
   readonly object: APIService;
 }
 
 function extensionServer(object: APIService): ExtensionServer | undefined {
   const { metadata, spec, status } = object;
   const { service, caBundle, group = '', version = '' } = spec ?? {};
-  // The core group is always ours: without it there is nothing to extend.
+  // The core group cannot be delegated.
   if (service === undefined || group === '') return undefined;
   return {
     name: metadata?.name ?? '',
@@ -39,8 +38,9 @@ function extensionServer(object: APIService): ExtensionServer | undefined {
     service: service.name ?? '',
     port: service.port ?? defaultServicePort,
     authority: caBundle === undefined ? undefined : Buffer.from(caBundle, 'base64').toString(),
-    isUnchecked: spec?.insecureSkipTLSVerify === true,
-    isAvailable: status?.conditions?.some(({ type, status: is }) => type === 'Available' && is === 'True') === true,
+    skipsTlsVerify: spec?.insecureSkipTLSVerify === true,
+    isAvailable:
+      status?.conditions?.some((condition) => condition.type === 'Available' && condition.status === 'True') === true,
     groupPriority: spec?.groupPriorityMinimum ?? 0,
     versionPriority: spec?.versionPriority ?? 0,
     object,
@@ -49,24 +49,24 @@ function extensionServer(object: APIService): ExtensionServer | undefined {
 
 export class ExtensionServers {
   readonly #reader: ObjectReader;
-  /** By `group/version`; undefined after a change. */
-  #known: ReadonlyMap<string, ExtensionServer> | undefined;
+  /** By `group/version`; undefined after a change, until the next request. */
+  #byGroupVersion: ReadonlyMap<string, ExtensionServer> | undefined;
 
   constructor(reader: ObjectReader) {
     this.#reader = reader;
     reader.onChange(resources.apiservices, () => {
-      this.#known = undefined;
+      this.#byGroupVersion = undefined;
     });
   }
 
-  /** Whose request this is; undefined for what this server answers itself. Asked for every request. */
+  /** The server that a path belongs to; undefined for local paths. Called for every request. */
   at(path: string): ExtensionServer | undefined {
-    const known = this.#all();
-    if (known.size === 0) return undefined;
-    const about = path.startsWith(OPEN_API) ? path.slice(OPEN_API.length) : path;
-    if (!about.startsWith('/apis/')) return undefined;
-    const [, , group = '', version = ''] = about.split('/', 4);
-    return known.get(`${group}/${version}`);
+    const servers = this.#all();
+    if (servers.size === 0) return undefined;
+    const apiPath = path.startsWith(OPEN_API) ? path.slice(OPEN_API.length) : path;
+    if (!apiPath.startsWith('/apis/')) return undefined;
+    const [, , group = '', version = ''] = apiPath.split('/', 4);
+    return servers.get(`${group}/${version}`);
   }
 
   list(): readonly ExtensionServer[] {
@@ -74,27 +74,27 @@ export class ExtensionServers {
   }
 
   #all(): ReadonlyMap<string, ExtensionServer> {
-    if (this.#known === undefined) {
-      const found = [...this.#reader.all(resources.apiservices)].flatMap((one) => extensionServer(one) ?? []);
-      this.#known = new Map(found.map((one) => [`${one.group}/${one.version}`, one]));
+    if (this.#byGroupVersion === undefined) {
+      const found = [...this.#reader.all(resources.apiservices)].flatMap((server) => extensionServer(server) ?? []);
+      this.#byGroupVersion = new Map(found.map((server) => [`${server.group}/${server.version}`, server]));
     }
-    return this.#known;
+    return this.#byGroupVersion;
   }
 
-  facts({ namespace, service }: ExtensionServer): ServiceFacts {
-    return serviceFacts(this.#reader, namespace, service);
+  endpoints({ namespace, service }: ExtensionServer): ServiceEndpoints {
+    return serviceEndpoints(this.#reader, namespace, service);
   }
 
-  /** Calls back when something changed that decides whether one of them can be reached. */
+  /** The listener is called when an APIService, or the Service or EndpointSlices behind one, changes. */
   onChange(listener: () => void): void {
     this.#reader.onChange(resources.apiservices, listener);
-    const isTheirs = (namespace: string, name: string) =>
-      this.list().some((one) => one.namespace === namespace && one.service === name);
+    const backsApiService = (namespace: string, name: string) =>
+      this.list().some((server) => server.namespace === namespace && server.service === name);
     for (const resource of [resources.services, resources.endpointslices]) {
       this.#reader.onChange(resource, (event) => {
-        if (this.#known?.size === 0) return;
+        if (this.#byGroupVersion?.size === 0) return;
         const { namespace, name, attributes } = event.entry;
-        if (isTheirs(namespace, attributes.labels['kubernetes.io/service-name'] ?? name)) listener();
+        if (backsApiService(namespace, attributes.labels['kubernetes.io/service-name'] ?? name)) listener();
       });
     }
   }

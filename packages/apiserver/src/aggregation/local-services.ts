@@ -1,10 +1,10 @@
-// The APIServices of what this server serves itself: clients read the order of groups from them, and see that all is there.
+// The APIServices of the locally served group versions, from which clients read priorities and availability.
 import type { APIService } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 
 export const AUTOMANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 
-/** Upstream's places of groups in listings; the preferred version of a group comes first. */
+/** Upstream's groupPriorityMinimum of the built-in groups. */
 const groupPriorities: Readonly<Record<string, number>> = {
   '': 18_000,
   apps: 17_800,
@@ -38,25 +38,25 @@ interface GroupVersion {
 }
 
 function prioritiesOf({ group, version }: GroupVersion) {
-  const known = ownValue(groupPriorities, group);
-  if (known === undefined) return customPriority;
+  const groupPriority = ownValue(groupPriorities, group);
+  if (groupPriority === undefined) return customPriority;
   const stable = group === '' ? 1 : versionPriorities.v1;
-  // Of autoscaling v2 is preferred.
+  // v2 is the preferred version of autoscaling.
   const versionPriority = /^v[2-9]$/.test(version) ? 30 : version === 'v1' ? stable : versionPriorities.others;
-  return { group: known, version: versionPriority };
+  return { group: groupPriority, version: versionPriority };
 }
 
-/** The one group that its own APIServices do not list, as upstream. */
-export const ownGroup = 'apiregistration.k8s.io';
+/** As upstream, this group has no APIService. */
+export const aggregatorGroup = 'apiregistration.k8s.io';
 
 export function localServices(served: Iterable<GroupVersion>): readonly APIService[] {
   const names = new Map<string, GroupVersion>();
   for (const { group, version } of served) {
-    if (group !== ownGroup) names.set(`${version}.${group}`, { group, version });
+    if (group !== aggregatorGroup) names.set(`${version}.${group}`, { group, version });
   }
   return [...names].map(([name, groupVersion]) => {
     const priorities = prioritiesOf(groupVersion);
-    // Those of custom resources go with their definitions.
+    // Those of custom resources come and go with their CustomResourceDefinitions.
     const managed = Object.hasOwn(groupPriorities, groupVersion.group) ? 'onstart' : 'true';
     return {
       kind: 'APIService',

@@ -1,9 +1,9 @@
-// What other servers serve, told together with what this one does.
+// Merges the discovery documents of extension API servers with the local ones.
 import { type Discovery, document } from '../discovery/discovery.ts';
 import type { ExtensionServer } from './extension-servers.ts';
 
-/** Of an APIResourceList. */
-export interface ToldResource {
+/** An item of an APIResourceList. */
+export interface RemoteResource {
   readonly name: string;
   readonly singularName?: string;
   readonly namespaced?: boolean;
@@ -15,11 +15,11 @@ export interface ToldResource {
   readonly categories?: readonly string[];
 }
 
-/** A version of a group that another server has. */
-export interface ToldVersion {
+/** A group version that an extension API server serves. */
+export interface RemoteVersion {
   readonly server: ExtensionServer;
-  readonly resources: readonly ToldResource[];
-  /** What it said when it was last asked may not be true any more. */
+  readonly resources: readonly RemoteResource[];
+  /** The last discovery check failed, so the resources may be out of date. */
   readonly isStale: boolean;
   /** Its entry in the index of OpenAPI v3 documents: `serverRelativeURL`. */
   readonly openApiUrl: string | undefined;
@@ -38,38 +38,38 @@ interface AggregatedGroup {
   readonly versions: readonly Named[];
 }
 
-/** Joins documents; the same answer for the same question. */
-export class ComposedDiscovery {
-  #told: readonly ToldVersion[] = [];
+/** Caches the merged documents until the local or the remote ones change. */
+export class MergedDiscovery {
+  #remote: readonly RemoteVersion[] = [];
   #local: Discovery | undefined;
-  #composed: Discovery | undefined;
+  #merged: Discovery | undefined;
 
-  /** Important groups and versions first, as their APIServices say. */
-  tell(versions: readonly ToldVersion[]): void {
-    const told = [...versions].sort(({ server: left }, { server: right }) => {
+  /** Replaces the remote group versions, sorted by the priorities of their APIServices. */
+  setRemote(versions: readonly RemoteVersion[]): void {
+    const remote = [...versions].sort(({ server: left }, { server: right }) => {
       return right.groupPriority - left.groupPriority || right.versionPriority - left.versionPriority;
     });
-    if (essence(told) !== essence(this.#told)) this.#composed = undefined;
-    this.#told = told;
+    if (fingerprint(remote) !== fingerprint(this.#remote)) this.#merged = undefined;
+    this.#remote = remote;
   }
 
-  /** What a server said when it last answered. */
-  lastOf({ name }: ExtensionServer): ToldVersion | undefined {
-    return this.#told.find(({ server }) => server.name === name);
+  /** The result of a server's last successful discovery check. */
+  lastOf({ name }: ExtensionServer): RemoteVersion | undefined {
+    return this.#remote.find(({ server }) => server.name === name);
   }
 
   with(local: Discovery): Discovery {
-    if (this.#told.length === 0) return local;
-    if (this.#composed === undefined || this.#local !== local) {
+    if (this.#remote.length === 0) return local;
+    if (this.#merged === undefined || this.#local !== local) {
       this.#local = local;
-      this.#composed = compose(local, this.#told);
+      this.#merged = merge(local, this.#remote);
     }
-    return this.#composed;
+    return this.#merged;
   }
 
-  /** `apis/group/version` → where its document is. */
+  /** The entries for the OpenAPI v3 index, by `apis/group/version`. */
   openApiPaths(): Readonly<Record<string, { readonly serverRelativeURL: string }>> {
-    const found = this.#told.flatMap(({ server, openApiUrl: serverRelativeURL }) =>
+    const found = this.#remote.flatMap(({ server, openApiUrl: serverRelativeURL }) =>
       serverRelativeURL === undefined
         ? []
         : [[`apis/${server.group}/${server.version}`, { serverRelativeURL }] as const],
@@ -78,31 +78,34 @@ export class ComposedDiscovery {
   }
 }
 
-function essence(told: readonly ToldVersion[]): string {
-  return JSON.stringify(told.map(({ server, ...rest }) => [server.name, rest]));
+function fingerprint(remote: readonly RemoteVersion[]): string {
+  return JSON.stringify(remote.map(({ server, ...rest }) => [server.name, rest]));
 }
 
-function compose(local: Discovery, told: readonly ToldVersion[]): Discovery {
+function merge(local: Discovery, remote: readonly RemoteVersion[]): Discovery {
   const classic = JSON.parse(local.groups.bytes.toString()) as { readonly groups: readonly ClassicGroup[] };
   const aggregated = JSON.parse(local.aggregatedGroups.bytes.toString()) as {
     readonly items: readonly AggregatedGroup[];
   };
-  const names = [...new Set(told.map(({ server }) => server.group))];
-  const versionsOf = (name: string) => told.filter(({ server }) => server.group === name);
+  const names = [...new Set(remote.map(({ server }) => server.group))];
+  const versionsOf = (name: string) => remote.filter(({ server }) => server.group === name);
   const classicOf = (name: string): ClassicGroup => {
-    const known = classic.groups.find((group) => group.name === name);
-    const theirs = versionsOf(name).map(({ server: { version } }) => ({ groupVersion: `${name}/${version}`, version }));
-    const versions = withoutTwins([...(known?.versions ?? []), ...theirs]);
+    const existing = classic.groups.find((group) => group.name === name);
+    const remoteVersions = versionsOf(name).map(({ server: { version } }) => ({
+      groupVersion: `${name}/${version}`,
+      version,
+    }));
+    const versions = uniqueVersions([...(existing?.versions ?? []), ...remoteVersions]);
     const [first] = versions;
     return { name, versions, ...(first !== undefined && { preferredVersion: first }) };
   };
   const aggregatedOf = (name: string): AggregatedGroup => {
-    const known = aggregated.items.find((group) => group.metadata.name === name);
-    const versions = withoutTwins([...(known?.versions ?? []), ...versionsOf(name).map(aggregatedVersion)]);
-    return { ...known, metadata: known?.metadata ?? { name }, versions };
+    const existing = aggregated.items.find((group) => group.metadata.name === name);
+    const versions = uniqueVersions([...(existing?.versions ?? []), ...versionsOf(name).map(aggregatedVersion)]);
+    return { ...existing, metadata: existing?.metadata ?? { name }, versions };
   };
-  const groups = replaced(classic.groups, names.map(classicOf), ({ name }) => name);
-  const items = replaced(aggregated.items, names.map(aggregatedOf), ({ metadata }) => metadata.name ?? '');
+  const groups = upsert(classic.groups, names.map(classicOf), ({ name }) => name);
+  const items = upsert(aggregated.items, names.map(aggregatedOf), ({ metadata }) => metadata.name ?? '');
   return {
     ...local,
     groups: document({ ...classic, groups }),
@@ -114,47 +117,47 @@ function compose(local: Discovery, told: readonly ToldVersion[]): Discovery {
   };
 }
 
-/** What is said last of a version counts: an APIService of another server takes it from us. */
-function withoutTwins<T extends Named>(versions: readonly T[]): readonly T[] {
-  return [...new Map(versions.map((one) => [one.version, one])).values()];
+/** The last entry of a version wins, so an APIService can take over a local group version. */
+function uniqueVersions<T extends Named>(versions: readonly T[]): readonly T[] {
+  return [...new Map(versions.map((item) => [item.version, item])).values()];
 }
 
-function replaced<T>(all: readonly T[], changed: readonly T[], nameOf: (one: T) => string): readonly T[] {
-  const byName = new Map(all.map((one) => [nameOf(one), one]));
-  for (const one of changed) byName.set(nameOf(one), one);
+function upsert<T>(all: readonly T[], changed: readonly T[], nameOf: (item: T) => string): readonly T[] {
+  const byName = new Map(all.map((item) => [nameOf(item), item]));
+  for (const item of changed) byName.set(nameOf(item), item);
   return [...byName.values()];
 }
 
-/** An APIResourceList in the form of aggregated discovery (v2): subresources stand below their resource. */
-function aggregatedVersion({ server, resources, isStale }: ToldVersion) {
-  const kindOf = ({ group = server.group, version = server.version, kind = '' }: ToldResource) => ({
+/** Converts an APIResourceList to aggregated discovery (v2), which nests subresources. */
+function aggregatedVersion({ server, resources, isStale }: RemoteVersion) {
+  const kindOf = ({ group = server.group, version = server.version, kind = '' }: RemoteResource) => ({
     group,
     version,
     kind,
   });
-  const below = (name: string) =>
+  const subresourcesOf = (name: string) =>
     resources
-      .filter((one) => one.name.startsWith(`${name}/`))
-      .map((one) => ({
-        subresource: one.name.slice(name.length + 1),
-        responseKind: kindOf(one),
-        verbs: one.verbs ?? [],
+      .filter((item) => item.name.startsWith(`${name}/`))
+      .map((item) => ({
+        subresource: item.name.slice(name.length + 1),
+        responseKind: kindOf(item),
+        verbs: item.verbs ?? [],
       }));
   return {
     version: server.version,
     freshness: isStale ? 'Stale' : 'Current',
     resources: resources
       .filter(({ name }) => !name.includes('/'))
-      .map((one) => {
-        const subresources = below(one.name);
+      .map((item) => {
+        const subresources = subresourcesOf(item.name);
         return {
-          resource: one.name,
-          responseKind: kindOf(one),
-          scope: one.namespaced === true ? 'Namespaced' : 'Cluster',
-          singularResource: one.singularName ?? '',
-          verbs: one.verbs ?? [],
-          ...(one.shortNames !== undefined && { shortNames: one.shortNames }),
-          ...(one.categories !== undefined && { categories: one.categories }),
+          resource: item.name,
+          responseKind: kindOf(item),
+          scope: item.namespaced === true ? 'Namespaced' : 'Cluster',
+          singularResource: item.singularName ?? '',
+          verbs: item.verbs ?? [],
+          ...(item.shortNames !== undefined && { shortNames: item.shortNames }),
+          ...(item.categories !== undefined && { categories: item.categories }),
           ...(subresources.length > 0 && { subresources }),
         };
       }),

@@ -9,20 +9,20 @@ const STANDARD_OUTPUT = 1;
 export interface AuditLogOptions {
   /** `-` for standard output. */
   readonly path: string;
-  /** A file above this size is set aside. */
+  /** The file is rotated when it exceeds this size. */
   readonly maxBytes: number;
-  /** How many of those are kept, and for how long; 0: all, for ever. */
+  /** Limits on the number and age of rotated files; 0 for no limit. */
   readonly maxBackups: number;
   readonly maxAgeDays: number;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** An event could not be written. */
+  /** Called for each event that could not be written. */
   readonly onLost: () => void;
 }
 
 /**
- * Upstream's log backend: an event on each line, in files that are set aside when they are full. Written at once, as all logs
- * here: into the system's memory, which takes microseconds and survives a crash of this process.
+ * The log backend: one event per line, with rotation. Writes are synchronous and go to the page cache, which takes
+ * microseconds and survives a crash of this process.
  */
 export class AuditLog implements AuditSink {
   readonly #options: AuditLogOptions;
@@ -40,11 +40,11 @@ export class AuditLog implements AuditSink {
   write(event: object): void {
     try {
       this.#sizeBytes += writeSync(this.#file, `${JSON.stringify(event)}\n`);
-      if (this.#sizeBytes > this.#options.maxBytes && this.#isFile) this.#roll();
+      if (this.#sizeBytes > this.#options.maxBytes && this.#isFile) this.#rotate();
       this.#failing = false;
     } catch (error) {
       this.#options.onLost();
-      // Requests go on, as upstream with its log backend; said once, for a full disk fails each line.
+      // As upstream, requests continue. Logged once, because a full disk fails every write.
       if (!this.#failing) this.#options.logger.error({ err: error }, 'audit events cannot be written');
       this.#failing = true;
     }
@@ -62,25 +62,26 @@ export class AuditLog implements AuditSink {
     return this.#isFile ? openSync(this.#options.path, 'a', 0o600) : STANDARD_OUTPUT;
   }
 
-  #roll(): void {
+  #rotate(): void {
     const { path, clock } = this.#options;
-    const aside = `${path}.${new Date(clock.now()).toISOString().replace(/:/g, '-')}`;
-    renameSync(path, aside);
+    const rotated = `${path}.${new Date(clock.now()).toISOString().replace(/:/g, '-')}`;
+    renameSync(path, rotated);
     let next: number;
     try {
       next = this.#open();
     } catch (error) {
-      // Goes on in the old file, which must stay open till then: its number would soon mean somebody's connection.
-      renameSync(aside, path);
+      // Keep using the old file. It stays open until the new one is, since a closed descriptor may be reused by a
+      // socket.
+      renameSync(rotated, path);
       throw error;
     }
     closeSync(this.#file);
     this.#file = next;
     this.#sizeBytes = 0;
-    this.#forgetOld();
+    this.#deleteOldBackups();
   }
 
-  #forgetOld(): void {
+  #deleteOldBackups(): void {
     const { path, clock, maxBackups, maxAgeDays } = this.#options;
     const folder = dirname(path);
     const backups = readdirSync(folder).filter((name) => name.startsWith(`${basename(path)}.`));

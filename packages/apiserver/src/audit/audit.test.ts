@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
 import { AuditLog } from './audit-log.ts';
 import { Auditor } from './auditor.ts';
-import { type AuditRule, decide, parseAuditPolicy } from './policy.ts';
+import { type AuditRule, evaluatePolicy, parseAuditPolicy } from './policy.ts';
 
 const user = { name: 'ann', uid: '', groups: ['staff'], extra: {} };
 const request = {
@@ -19,7 +19,7 @@ const request = {
   namespace: 'shop',
   name: 'web',
   path: '/api/v1/namespaces/shop/pods',
-} as Parameters<typeof decide>[2];
+} as Parameters<typeof evaluatePolicy>[2];
 const page = { ...request, isResourceRequest: false, verb: 'get', path: '/healthz/ping' } as typeof request;
 
 test.each<[string, Omit<AuditRule, 'level'>, boolean, boolean]>([
@@ -38,8 +38,8 @@ test.each<[string, Omit<AuditRule, 'level'>, boolean, boolean]>([
   ['another path', { nonResourceURLs: ['/healthz'] }, false, false],
 ])('a rule with %s matches pods: %s', (_, rule, ofPods, ofPage) => {
   const policy = { rules: [{ level: 'Metadata', ...rule } as const] };
-  expect(decide(policy, user, request).level === 'Metadata').toBe(ofPods);
-  expect(decide(policy, user, page).level === 'Metadata').toBe(ofPage);
+  expect(evaluatePolicy(policy, user, request).level === 'Metadata').toBe(ofPods);
+  expect(evaluatePolicy(policy, user, page).level === 'Metadata').toBe(ofPage);
 });
 
 test('parseAuditPolicy names all that is wrong', () => {

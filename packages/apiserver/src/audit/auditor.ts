@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/filters/audit.go.
 import { dns1123SubdomainProblems } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { parseJson, rfc3339Micro } from '@wherry/formats';
@@ -10,19 +11,21 @@ import {
   type AuditPolicy,
   type AuditStage,
   auditLevels,
-  decide,
+  evaluatePolicy,
 } from './policy.ts';
-import { RememberedRequest } from './recorded-request.ts';
+import { RecordedRequest } from './recorded-request.ts';
 
-/** Which revision a write made: upstream's events do not say, and whoever asks what led to a change needs it. */
+/**
+ * The revision that a write produced. Upstream's events lack it; `wherry why` needs it to find the cause of a change.
+ */
 const REVISION_ANNOTATION = 'wherry.io/resource-version';
 
 export interface AuditSink {
-  /** One event as JSON; must not wait. */
+  /** Writes one event; must not block. */
   write(event: object): void;
 }
 
-/** Writes down who asked for what, and what came of it. */
+/** Creates the audit events of requests according to a policy. */
 export class Auditor {
   readonly #policy: AuditPolicy;
   readonly #sink: AuditSink;
@@ -39,7 +42,7 @@ export class Auditor {
   }
 }
 
-interface TrailParts {
+interface TrailOptions {
   readonly auditId: string;
   readonly request: ApiRequest;
   readonly info: RequestInfo;
@@ -48,78 +51,78 @@ interface TrailParts {
   readonly sink: AuditSink;
 }
 
-/** Rules that name users do not match it. */
-const nobody: UserInfo = { name: '', uid: '', groups: [], extra: {} };
+/** The user of a request that failed authentication; rules that name users do not match it. */
+const unauthenticated: UserInfo = { name: '', uid: '', groups: [], extra: {} };
 
-/** One request, until its answer. */
+/** Collects the audit events of one request. */
 export class AuditTrail {
-  readonly #parts: TrailParts;
+  readonly #options: TrailOptions;
   readonly #receivedAt: string;
   #decision: AuditDecision | undefined;
   #caller: UserInfo | undefined;
   #user: UserInfo | undefined;
-  #request: RememberedRequest | undefined;
+  #request: RecordedRequest | undefined;
   readonly #annotations: Record<string, string> = {};
 
-  constructor(parts: TrailParts) {
-    this.#parts = parts;
-    this.#receivedAt = rfc3339Micro(parts.clock.now());
+  constructor(options: TrailOptions) {
+    this.#options = options;
+    this.#receivedAt = rfc3339Micro(options.clock.now());
   }
 
   /**
-   * The policy looks at who really asks: nobody gets out of its sight by acting as somebody else.
-   * @returns the request to go on with: its body is remembered where the policy wants it
+   * Evaluates the policy for the authenticated user, so that impersonation cannot evade it.
+   * @returns the request to continue with, which records its body if the audit level needs it
    */
-  known(caller: UserInfo): ApiRequest {
-    const { policy, info, request } = this.#parts;
+  setCaller(caller: UserInfo): ApiRequest {
+    const { policy, info, request } = this.#options;
     this.#caller = caller;
     this.#user = caller;
-    this.#decision = decide(policy, caller, info);
+    this.#decision = evaluatePolicy(policy, caller, info);
     this.#write('RequestReceived');
     const { level } = this.#decision;
     if (level !== 'Request' && level !== 'RequestResponse') return request;
-    this.#request = new RememberedRequest(request);
+    this.#request = new RecordedRequest(request);
     return this.#request;
   }
 
-  actsAs(user: UserInfo): void {
+  setImpersonatedUser(user: UserInfo): void {
     this.#user = user;
   }
 
   /**
-   * Remembers what happened to the request; of two remarks under one name the first stands.
-   * @param key a domain and a name: `example.com/reason`; others are dropped, as upstream does
-   * @param level the least at which it is written
+   * Adds an annotation to the audit event. The first value for a key wins.
+   * @param key such as `example.com/reason`; as upstream, keys of another form are dropped
+   * @param level the lowest audit level at which it is logged
    */
   annotate(key: string, value: string, level: AuditLevel = 'Metadata'): void {
     const written = auditLevels.indexOf(this.#decision?.level ?? 'None');
     const [domain = '', name = '', ...more] = key.split('/');
-    const isSound = name !== '' && more.length === 0 && dns1123SubdomainProblems(domain).length === 0;
-    if (isSound && written >= auditLevels.indexOf(level)) this.#annotations[key] ??= value;
+    const isValidKey = name !== '' && more.length === 0 && dns1123SubdomainProblems(domain).length === 0;
+    if (isValidKey && written >= auditLevels.indexOf(level)) this.#annotations[key] ??= value;
   }
 
-  answered(response: ApiResponse): void {
+  finish(response: ApiResponse): void {
     if (this.#decision === undefined) {
-      // Nobody we know: who tries in vain is of interest too. Upstream's stage for it.
-      this.#decision = decide(this.#parts.policy, nobody, this.#parts.info);
+      // Authentication failed. Upstream logs that at this stage.
+      this.#decision = evaluatePolicy(this.#options.policy, unauthenticated, this.#options.info);
       this.#write('ResponseStarted', response);
       return;
     }
-    const isWhole = response.kind === 'bytes' || response.kind === 'chunks';
-    this.#write(isWhole ? 'ResponseComplete' : 'ResponseStarted', response);
+    const isComplete = response.kind === 'bytes' || response.kind === 'chunks';
+    this.#write(isComplete ? 'ResponseComplete' : 'ResponseStarted', response);
   }
 
   #write(stage: AuditStage, response?: ApiResponse): void {
     const decision = this.#decision;
     if (decision === undefined || decision.level === 'None' || decision.omitStages.has(stage)) return;
-    const { auditId, request, info, clock, sink } = this.#parts;
+    const { auditId, request, info, clock, sink } = this.#options;
     const written = response?.kind === 'bytes' ? response.written : undefined;
     const annotations = {
       ...this.#annotations,
       ...(written === undefined ? {} : { [REVISION_ANNOTATION]: String(written.revision) }),
     };
     const requestObject = this.#request?.object();
-    const responseObject = decision.level === 'RequestResponse' ? jsonOf(response) : undefined;
+    const responseObject = decision.level === 'RequestResponse' ? responseJson(response) : undefined;
     sink.write({
       kind: 'Event',
       apiVersion: 'audit.k8s.io/v1',
@@ -132,7 +135,7 @@ export class AuditTrail {
       ...(this.#user === this.#caller ? {} : { impersonatedUser: userOf(this.#user) }),
       sourceIPs: [request.peer.address],
       userAgent: request.header('user-agent'),
-      ...(info.isResourceRequest ? { objectRef: objectOf(info, written?.name) } : {}),
+      ...(info.isResourceRequest ? { objectRef: objectRef(info, written?.name) } : {}),
       ...(response === undefined ? {} : { responseStatus: { metadata: {}, code: response.status } }),
       ...(requestObject === undefined ? {} : { requestObject }),
       ...(responseObject === undefined ? {} : { responseObject }),
@@ -154,20 +157,20 @@ function userOf(user: UserInfo | undefined): object {
   };
 }
 
-function objectOf({ group, version, resource, subresource, namespace, name }: RequestInfo, written?: string): object {
-  const called = name === '' ? written : name;
+function objectRef({ group, version, resource, subresource, namespace, name }: RequestInfo, written?: string): object {
+  const objectName = name === '' ? written : name;
   return {
     resource,
     ...(namespace === '' ? {} : { namespace }),
-    ...(called === undefined ? {} : { name: called }),
+    ...(objectName === undefined ? {} : { name: objectName }),
     ...(group === '' ? {} : { apiGroup: group }),
     apiVersion: version,
     ...(subresource === '' ? {} : { subresource }),
   };
 }
 
-/** Of an answer in another form than JSON nothing is kept. */
-function jsonOf(response: ApiResponse | undefined): unknown {
+/** Only JSON responses are recorded. */
+function responseJson(response: ApiResponse | undefined): unknown {
   if (response?.kind !== 'bytes' || response.headers['content-type'] !== 'application/json') return undefined;
   return parseJson(Buffer.from(response.body).toString('utf8'));
 }

@@ -3,8 +3,8 @@ import { bodyType } from '../codecs/body.ts';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import type { ApiRequest, Peer } from '../request/exchange.ts';
 
-/** A request whose body can be looked at once more, after it was read. */
-export class RememberedRequest implements ApiRequest {
+/** Wraps a request and keeps its body for the audit event. */
+export class RecordedRequest implements ApiRequest {
   readonly #request: ApiRequest;
   #body: Buffer | undefined;
 
@@ -37,12 +37,12 @@ export class RememberedRequest implements ApiRequest {
     this.#body = await this.#request.readBody(bytesMax);
     return this.#body;
   }
-  /** What is passed on is not remembered: it may have no end. */
+  /** Proxied bodies are not recorded, since they may be unbounded. */
   bodyStream(): AsyncIterable<Uint8Array> {
     return this.#request.bodyStream();
   }
 
-  /** As a value; patches and what cannot be read as their text. */
+  /** The decoded body; patches and undecodable bodies are returned as text. */
   object(): unknown {
     if (this.#body === undefined || this.#body.length === 0) return undefined;
     try {

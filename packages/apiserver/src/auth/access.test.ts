@@ -16,7 +16,7 @@ afterAll(async () => {
 });
 
 describe('authentication', () => {
-  it('answers 401 without credentials, except to what tells nothing', async () => {
+  it('answers 401 without credentials, except for health and version', async () => {
     const { status, json } = await api.request('GET', '/api/v1/pods', { user: null });
     expect([status, json.reason, json.message]).toEqual([401, 'Unauthorized', 'Unauthorized']);
     for (const path of ['/healthz', '/livez', '/readyz', '/version']) {
@@ -25,7 +25,7 @@ describe('authentication', () => {
     expect((await api.request('GET', '/metrics', { user: null })).status).toBe(401);
   });
 
-  it('answers 401 once a client certificate has ended, whose connection lives on', async () => {
+  it('answers 401 once the client certificate of an open connection expires', async () => {
     const user = (endsInMs: number) => ({ ...alice, expiresAtMs: systemClock.now() + endsInMs });
     expect((await api.request('GET', '/version', { user: user(60_000) })).status).toBe(200);
     expect((await api.request('GET', '/version', { user: user(-1) })).status).toBe(401);
@@ -38,7 +38,7 @@ describe('authentication', () => {
 });
 
 describe('RBAC', () => {
-  it('says who may not do what, where', async () => {
+  it('names user, verb, resource and namespace in a 403', async () => {
     const list = await api.request('GET', '/api/v1/namespaces/default/pods', { user: alice });
     expect([list.status, list.json.message]).toEqual([
       403,
@@ -54,7 +54,7 @@ describe('RBAC', () => {
     expect(nodes.json.message).toContain('at the cluster scope');
   });
 
-  it('grants by binding, at once, and takes away with it', async () => {
+  it('applies the creation and deletion of a binding at once', async () => {
     const rules = [{ verbs: ['get', 'list'], apiGroups: [''], resources: ['pods'] }];
     await api.request('POST', `${rbac}/namespaces/default/roles`, { body: { metadata: { name: 'r' }, rules } });
     const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'r' };
@@ -74,7 +74,7 @@ describe('RBAC', () => {
     expect((await api.request('GET', '/api/v1/namespaces/default/pods', { user: alice })).status).toBe(403);
   });
 
-  it('gives the aggregated roles what their parts hold', async () => {
+  it('resolves aggregated roles', async () => {
     const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'view' };
     const subjects = [{ kind: 'User', apiGroup: 'rbac.authorization.k8s.io', name: 'viewer' }];
     await api.request('POST', `${rbac}/clusterrolebindings`, { body: { metadata: { name: 'v' }, roleRef, subjects } });
@@ -83,7 +83,7 @@ describe('RBAC', () => {
     expect((await api.request('GET', '/api/v1/secrets', { user: viewer })).status).toBe(403);
   });
 
-  it('lets nobody give more than he has', async () => {
+  it('prevents privilege escalation', async () => {
     const rules = [{ verbs: ['create'], apiGroups: ['rbac.authorization.k8s.io'], resources: ['clusterroles'] }];
     await api.request('POST', `${rbac}/clusterroles`, { body: { metadata: { name: 'maker' }, rules } });
     const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'maker' };
@@ -106,7 +106,7 @@ describe('RBAC', () => {
     expect(same.status).toBe(201);
   });
 
-  it('lets those impersonate who may', async () => {
+  it('allows impersonation only with the permission', async () => {
     const headers = { 'impersonate-user': 'alice', 'impersonate-group': ['system:masters'] };
     expect((await api.request('GET', '/api/v1/pods', { headers })).status).toBe(200);
     expect((await api.request('GET', '/api/v1/pods', { headers: { 'impersonate-user': 'alice' } })).status).toBe(403);

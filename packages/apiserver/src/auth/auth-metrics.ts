@@ -21,11 +21,11 @@ const EXPIRATION_BUCKETS = [
   360 * DAY,
 ] as const;
 
-/** Who was let in, by upstream's names. */
-export class AccessMetrics {
+/** Upstream's authentication and authorization metrics. */
+export class AuthMetrics {
   readonly #expiration;
-  readonly #known;
-  readonly #refused;
+  readonly #successes;
+  readonly #failures;
   readonly #decisions;
 
   constructor(metrics: Metrics) {
@@ -36,8 +36,8 @@ export class AccessMetrics {
       EXPIRATION_BUCKETS,
     ).labels({});
     const attempts = metrics.counter('authentication_attempts', 'Counter of authenticated attempts.', ['result']);
-    this.#known = attempts.labels('success');
-    this.#refused = attempts.labels('failure');
+    this.#successes = attempts.labels('success');
+    this.#failures = attempts.labels('failure');
     const decisions = metrics.counter(
       'authorization_attempts_total',
       "Counter of authorization attempts broken down by result. It can be either 'allowed', 'denied', 'no-opinion' or 'error'.",
@@ -51,12 +51,12 @@ export class AccessMetrics {
   }
 
   authenticated({ certificate }: Peer, nowMs: number): void {
-    this.#known.inc();
+    this.#successes.inc();
     if (certificate.kind === 'trusted') this.#expiration.observe((certificate.expiresAtMs - nowMs) / 1000);
   }
 
-  refused(): void {
-    this.#refused.inc();
+  authenticationFailed(): void {
+    this.#failures.inc();
   }
 
   decided({ kind }: Decision): void {

@@ -4,23 +4,23 @@ import type { ApiRequest, Peer } from '../request/exchange.ts';
 import type { BearerTokens } from './bearer-tokens.ts';
 import { anonymous, CREDENTIAL_ID, groups, type UserInfo } from './user.ts';
 
-/** Only what tells nothing about the cluster may be asked without credentials; everything else answers 401. */
+/** The paths that reveal nothing about the cluster. All others answer 401 without credentials. */
 const anonymousPaths = /^\/(healthz|livez|readyz|version)(\/|$)/;
 
 /**
- * What hosts that join must read before they can know whom to trust; RBAC decides whether they may. As upstream
- * configured with this path among the conditions of anonymous authentication.
+ * Joining nodes read this before they have credentials or a CA; RBAC decides whether they may. Equivalent to listing
+ * the path in the conditions of upstream's anonymous authenticator.
  */
 export const clusterInfoPath = '/api/v1/namespaces/kube-public/configmaps/cluster-info';
 
-/** Finds out who sends a request: client certificate first, then bearer token, then nobody. */
+/** Authenticates a request by client certificate, then by bearer token, then as anonymous. */
 export class Authenticator {
   readonly #clock: Clock;
   readonly #tokens: BearerTokens;
   readonly #openPaths: readonly string[];
   readonly #onFailure: (reason: string) => void;
 
-  /** @param openPaths further paths that may be asked without credentials, then under the anonymous user's rights */
+  /** @param openPaths further paths that the anonymous user may request, subject to authorization */
   constructor(clock: Clock, tokens: BearerTokens, openPaths: readonly string[], onFailure: (reason: string) => void) {
     this.#clock = clock;
     this.#tokens = tokens;
@@ -28,9 +28,9 @@ export class Authenticator {
     this.#onFailure = onFailure;
   }
 
-  /** @throws StatusError Unauthorized; why is logged, never told */
+  /** @throws StatusError Unauthorized; the reason is logged but not sent to the client */
   async authenticate(request: ApiRequest): Promise<UserInfo> {
-    const certificate = this.#asOfNow(request.peer.certificate);
+    const certificate = this.#checkExpiry(request.peer.certificate);
     if (certificate.kind === 'trusted') {
       return {
         name: certificate.commonName,
@@ -44,16 +44,16 @@ export class Authenticator {
       return this.#fromToken(header, request);
     }
     if (certificate.kind === 'untrusted') {
-      throw this.#refuse(`client certificate: ${certificate.reason}`);
+      throw this.#unauthorized(`client certificate: ${certificate.reason}`);
     }
     if (anonymousPaths.test(request.path) || this.#openPaths.includes(request.path)) {
       return anonymous;
     }
-    throw this.#refuse('no credentials');
+    throw this.#unauthorized('no credentials');
   }
 
-  /** A connection may last longer than the certificate that it began with. */
-  #asOfNow(certificate: Peer['certificate']): Peer['certificate'] {
+  /** Checks the expiry on every request, because a connection can outlive its certificate. */
+  #checkExpiry(certificate: Peer['certificate']): Peer['certificate'] {
     if (certificate.kind !== 'trusted' || this.#clock.now() <= certificate.expiresAtMs) return certificate;
     return { kind: 'untrusted', reason: `expired on ${new Date(certificate.expiresAtMs).toISOString()}` };
   }
@@ -61,16 +61,16 @@ export class Authenticator {
   async #fromToken(header: string, request: ApiRequest): Promise<UserInfo> {
     const [scheme = '', token = ''] = header.trim().split(/\s+/, 2);
     if (scheme.toLowerCase() !== 'bearer' || token === '') {
-      throw this.#refuse(`unknown authorization scheme for ${request.path}`);
+      throw this.#unauthorized(`unknown authorization scheme for ${request.path}`);
     }
-    const verdict = await this.#tokens.authenticate(token, this.#tokens.audiences);
-    if (verdict.kind === 'user') {
-      return verdict.user;
+    const result = await this.#tokens.authenticate(token, this.#tokens.audiences);
+    if (result.kind === 'user') {
+      return result.user;
     }
-    throw this.#refuse(verdict.kind === 'invalid' ? verdict.reason : 'unknown token');
+    throw this.#unauthorized(result.kind === 'invalid' ? result.reason : 'unknown token');
   }
 
-  #refuse(reason: string): Error {
+  #unauthorized(reason: string): Error {
     this.#onFailure(reason);
     return unauthorized();
   }

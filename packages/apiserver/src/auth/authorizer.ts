@@ -1,8 +1,10 @@
+// Upstream: k8s.io/apiserver/pkg/authorization/authorizer/interfaces.go and
+// k8s.io/apiserver/pkg/authorization/union/union.go.
 import type { FieldRequirement, PolicyRule } from '@wherry/api';
 import type { RequestInfo } from '../request/request-info.ts';
 import type { UserInfo } from './user.ts';
 
-/** What is to be decided: may this user do this? */
+/** The user, verb and target of an authorization check. */
 export interface AuthorizationAttributes {
   readonly user: UserInfo;
   readonly verb: string;
@@ -14,7 +16,7 @@ export interface AuthorizationAttributes {
   readonly namespace: string;
   readonly name: string;
   readonly path: string;
-  /** Of list, watch and deletecollection; empty when there is none or it cannot be parsed. */
+  /** The field selector of a list, watch or deletecollection; empty when absent or invalid. */
   readonly fields: readonly FieldRequirement[];
 }
 
@@ -25,13 +27,13 @@ export type Decision =
 
 export interface Authorizer {
   authorize(attributes: AuthorizationAttributes): Decision;
-  /** What a user may do in a namespace ('' for the cluster scope only), as far as it can be told. */
+  /** The user's rules in a namespace ('' for cluster scope only), as far as this authorizer can list them. */
   rulesFor?(user: UserInfo, namespace: string): EffectiveRules;
 }
 
 export interface EffectiveRules {
   readonly rules: readonly PolicyRule[];
-  /** There are rights that rules cannot tell. */
+  /** The user has permissions that cannot be expressed as rules. */
   readonly incomplete: boolean;
   /** Why rules may be missing; '' when nothing went wrong. */
   readonly error: string;
@@ -59,22 +61,22 @@ export function attributesOf(
 
 type ResourceNames = 'group' | 'version' | 'resource' | 'subresource' | 'namespace' | 'name' | 'fields';
 
-/** A question that no request asks, about a resource; what is left out is ''. */
-export function resourceQuestion(
+/** Attributes for a check on a resource that is not the request's own. Omitted fields are '', the version `*`. */
+export function forResource(
   user: UserInfo,
   verb: string,
-  about: Partial<Pick<AuthorizationAttributes, ResourceNames>>,
+  target: Partial<Pick<AuthorizationAttributes, ResourceNames>>,
 ): AuthorizationAttributes {
-  return { ...pathQuestion(user, verb, ''), version: '*', ...about, isResourceRequest: true };
+  return { ...forPath(user, verb, ''), version: '*', ...target, isResourceRequest: true };
 }
 
-/** The same about a path. */
-export function pathQuestion(user: UserInfo, verb: string, path: string): AuthorizationAttributes {
-  const nothing = { group: '', version: '', resource: '', subresource: '', namespace: '', name: '', fields: [] };
-  return { user, verb, isResourceRequest: false, ...nothing, path };
+/** Attributes for a check on a non-resource path. */
+export function forPath(user: UserInfo, verb: string, path: string): AuthorizationAttributes {
+  const noResource = { group: '', version: '', resource: '', subresource: '', namespace: '', name: '', fields: [] };
+  return { user, verb, isResourceRequest: false, ...noResource, path };
 }
 
-/** Upstream's sentence in a 403. */
+/** Upstream's message for a 403. */
 export function forbiddenText(attributes: AuthorizationAttributes, reason: string): string {
   const { user, verb } = attributes;
   const tail = reason === '' ? '' : `: ${reason}`;
@@ -83,9 +85,9 @@ export function forbiddenText(attributes: AuthorizationAttributes, reason: strin
   }
   const resource =
     attributes.subresource === '' ? attributes.resource : `${attributes.resource}/${attributes.subresource}`;
-  const where =
+  const scope =
     attributes.namespace === '' ? 'at the cluster scope' : `in the namespace ${JSON.stringify(attributes.namespace)}`;
-  return `User ${JSON.stringify(user.name)} cannot ${verb} resource ${JSON.stringify(resource)} in API group ${JSON.stringify(attributes.group)} ${where}${tail}`;
+  return `User ${JSON.stringify(user.name)} cannot ${verb} resource ${JSON.stringify(resource)} in API group ${JSON.stringify(attributes.group)} ${scope}${tail}`;
 }
 
 /** The first authorizer with an opinion decides. */
@@ -120,8 +122,8 @@ export class AuthorizerChain implements Authorizer {
   }
 }
 
-/** How upstream prints several errors as one: each text once, in brackets when there are several. */
+/** Formats several errors as upstream's Aggregate does: deduplicated, and in brackets if more than one remains. */
 export function aggregated(texts: readonly string[]): string {
-  const different = [...new Set(texts)].filter((text) => text !== '');
-  return different.length < 2 ? (different[0] ?? '') : `[${different.join(', ')}]`;
+  const unique = [...new Set(texts)].filter((text) => text !== '');
+  return unique.length < 2 ? (unique[0] ?? '') : `[${unique.join(', ')}]`;
 }

@@ -52,7 +52,7 @@ describe('the token of a Secret', () => {
     return token;
   }
 
-  it('counts as long as the Secret holds it', async () => {
+  it('is valid as long as the Secret holds it', async () => {
     await using api = await startTestServer();
     const token = await secretToken(api, 'robot');
     expect(await ask(api, token)).toMatchObject({ username: 'system:serviceaccount:default:robot' });
@@ -67,7 +67,7 @@ describe('the token of a Secret', () => {
     expect(await ask(api, token)).toBe(401);
   });
 
-  it('counts for nobody else than it says', async () => {
+  it('is valid only for its own subject', async () => {
     await using api = await startTestServer();
     expect(await ask(api, await secretToken(api, 'robot', { sub: 'system:serviceaccount:kube-system:admin' }))).toBe(
       401,

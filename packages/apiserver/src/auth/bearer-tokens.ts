@@ -1,11 +1,11 @@
 import type { BootstrapTokens } from './bootstrap-tokens.ts';
 import type { SecretTokens } from './secret-tokens.ts';
-import type { ServiceAccountTokens, TokenVerdict } from './service-account-tokens.ts';
+import type { ServiceAccountTokens, TokenResult } from './service-account-tokens.ts';
 import { userOfToken } from './token-file.ts';
 import type { UserInfo } from './user.ts';
 
 export interface TokenSources {
-  /** Of --token-auth-file. */
+  /** From --token-auth-file. */
   readonly file: ReadonlyMap<string, UserInfo>;
   readonly accounts: ServiceAccountTokens;
   readonly secrets: SecretTokens;
@@ -13,7 +13,7 @@ export interface TokenSources {
   readonly bootstrap: BootstrapTokens | undefined;
 }
 
-/** Whatever a bearer token may be: from the token file, of a service account, of a host that joins. */
+/** Tries each kind of bearer token: static, bound service account, legacy Secret-based, bootstrap. */
 export class BearerTokens {
   readonly #sources: TokenSources;
 
@@ -21,37 +21,37 @@ export class BearerTokens {
     this.#sources = sources;
   }
 
-  /** Of this API: what a token is meant for when nobody says otherwise. */
+  /** The API server's own audiences, the default for a TokenReview. */
   get audiences(): readonly string[] {
     return this.#sources.accounts.audiences;
   }
 
-  /** @param audiences any of which the token must be meant for */
-  async authenticate(token: string, audiences: readonly string[]): Promise<TokenVerdict> {
+  /** @param audiences the token must be valid for at least one of them */
+  async authenticate(token: string, audiences: readonly string[]): Promise<TokenResult> {
     const { file, accounts, secrets } = this.#sources;
-    const listed = userOfToken(file, token);
-    if (listed !== undefined) {
-      return this.#forThisApi(listed, audiences);
+    const staticUser = userOfToken(file, token);
+    if (staticUser !== undefined) {
+      return this.#withApiAudiences(staticUser, audiences);
     }
-    const verdict = await accounts.authenticate(token, audiences);
-    if (verdict.kind !== 'foreign') {
-      return verdict;
+    const bound = await accounts.authenticate(token, audiences);
+    if (bound.kind !== 'foreign') {
+      return bound;
     }
-    const lasting = await secrets.authenticate(token, audiences);
-    if (lasting.kind !== 'foreign') {
-      return lasting;
+    const legacy = await secrets.authenticate(token, audiences);
+    if (legacy.kind !== 'foreign') {
+      return legacy;
     }
     const bootstrap = this.#sources.bootstrap?.authenticate(token);
     if (bootstrap === undefined) {
-      return verdict;
+      return bound;
     }
     return bootstrap.kind === 'refused'
       ? { kind: 'invalid', reason: bootstrap.reason }
-      : this.#forThisApi(bootstrap.user, audiences);
+      : this.#withApiAudiences(bootstrap.user, audiences);
   }
 
-  /** Tokens that name no audience are meant for this API alone. */
-  #forThisApi(user: UserInfo, audiences: readonly string[]): TokenVerdict {
+  /** Tokens without an audience are valid only for the API server's own. */
+  #withApiAudiences(user: UserInfo, audiences: readonly string[]): TokenResult {
     const matching = audiences.filter((audience) => this.audiences.includes(audience));
     return matching.length === 0 ? { kind: 'foreign' } : { kind: 'user', user, audiences: matching };
   }

@@ -79,7 +79,7 @@ describe('a bootstrap token', () => {
     await remove();
   });
 
-  it('is one only by its type', async () => {
+  it('needs a Secret of the right type', async () => {
     await store(good, 'Opaque');
     expect((await ask(TOKEN)).status).toBe(401);
     await remove();

@@ -1,3 +1,4 @@
+// Upstream: plugin/pkg/auth/authenticator/token/bootstrap/bootstrap.go.
 import { timingSafeEqual } from 'node:crypto';
 import { resources, type Secret } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
@@ -7,19 +8,19 @@ import { groups, type UserInfo } from './user.ts';
 
 const NAMESPACE = 'kube-system';
 const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';
-const tokenForm = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
+const tokenPattern = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 const USER_PREFIX = 'system:bootstrap:';
 const GROUP = 'system:bootstrappers';
-/** Groups that a token may add: others would make it more than a bootstrapper. */
-const extraGroupForm = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
+/** Extra groups must be below system:bootstrappers, so that a token cannot grant arbitrary groups. */
+const extraGroupPattern = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
 
-export type BootstrapVerdict =
+export type BootstrapResult =
   | { readonly kind: 'user'; readonly user: UserInfo }
   | { readonly kind: 'refused'; readonly reason: string };
 
 /**
- * Tokens with which hosts join: Secrets `bootstrap-token-<id>` in kube-system. They are read from the watch cache alone,
- * as upstream reads its informer: whoever guesses tokens must not make the store work.
+ * Authenticates bootstrap tokens, the Secrets `bootstrap-token-<id>` in kube-system. It reads only the watch cache, so
+ * that guessing tokens puts no load on the store.
  */
 export class BootstrapTokens {
   readonly #reader: ObjectReader;
@@ -30,47 +31,47 @@ export class BootstrapTokens {
     this.#clock = clock;
   }
 
-  /** @returns undefined when the text has not the form of a bootstrap token */
-  authenticate(token: string): BootstrapVerdict | undefined {
-    const [, id, secret] = tokenForm.exec(token) ?? [];
+  /** @returns undefined when the text is not shaped like a bootstrap token */
+  authenticate(token: string): BootstrapResult | undefined {
+    const [, id, secret] = tokenPattern.exec(token) ?? [];
     if (id === undefined || secret === undefined) {
       return undefined;
     }
-    const stored = this.#reader.read(resources.secrets, NAMESPACE, `bootstrap-token-${id}`);
-    if (stored === undefined) {
+    const tokenSecret = this.#reader.read(resources.secrets, NAMESPACE, `bootstrap-token-${id}`);
+    if (tokenSecret === undefined) {
       return refused(`no Secret of bootstrap token ${id}`);
     }
-    return judge(stored, id, secret, this.#clock.now());
+    return checkToken(tokenSecret, id, secret, this.#clock.now());
   }
 }
 
-function judge(stored: Secret, id: string, secret: string, nowMs: number): BootstrapVerdict {
-  if (stored.metadata?.deletionTimestamp !== undefined) {
+function checkToken(tokenSecret: Secret, id: string, secret: string, nowMs: number): BootstrapResult {
+  if (tokenSecret.metadata?.deletionTimestamp !== undefined) {
     return refused(`bootstrap token ${id} is deleted and awaiting removal`);
   }
-  if (stored.type !== TOKEN_TYPE) {
-    return refused(`bootstrap token ${id}: the Secret has not the type ${TOKEN_TYPE}`);
+  if (tokenSecret.type !== TOKEN_TYPE) {
+    return refused(`bootstrap token ${id}: the Secret is not of type ${TOKEN_TYPE}`);
   }
-  if (!sameText(field(stored, 'token-secret'), secret)) {
+  if (!constantTimeEqual(field(tokenSecret, 'token-secret'), secret)) {
     return refused(`bootstrap token ${id} has another secret`);
   }
-  if (field(stored, 'token-id') !== id) {
+  if (field(tokenSecret, 'token-id') !== id) {
     return refused(`bootstrap token ${id}: the Secret holds another token-id`);
   }
-  const expiration = field(stored, 'expiration');
-  // A time that cannot be read counts as past, as upstream.
+  const expiration = field(tokenSecret, 'expiration');
+  // As upstream, an unparsable time counts as expired.
   if (expiration !== '' && (parseRfc3339(expiration) ?? nowMs) <= nowMs) {
     return refused(`bootstrap token ${id} has expired`);
   }
-  if (field(stored, 'usage-bootstrap-authentication') !== 'true') {
+  if (field(tokenSecret, 'usage-bootstrap-authentication') !== 'true') {
     return refused(`bootstrap token ${id} is not marked usage-bootstrap-authentication=true`);
   }
-  const extra = field(stored, 'auth-extra-groups')
+  const extra = field(tokenSecret, 'auth-extra-groups')
     .split(',')
     .filter((group) => group !== '');
-  const wrong = extra.find((group) => !extraGroupForm.test(group));
-  if (wrong !== undefined) {
-    return refused(`bootstrap token ${id} has invalid auth-extra-groups: ${JSON.stringify(wrong)}`);
+  const invalidGroup = extra.find((group) => !extraGroupPattern.test(group));
+  if (invalidGroup !== undefined) {
+    return refused(`bootstrap token ${id} has invalid auth-extra-groups: ${JSON.stringify(invalidGroup)}`);
   }
   const names = [...new Set([GROUP, ...extra])].toSorted();
   return {
@@ -83,12 +84,12 @@ function field(secret: Secret, key: string): string {
   return Buffer.from(secret.data?.[key] ?? '', 'base64').toString('utf8');
 }
 
-/** Takes as long for a near miss as for a hit; only the length shows, which is public. */
-function sameText(left: string, right: string): boolean {
+/** Compares in constant time. Only the length leaks, and that is public. */
+function constantTimeEqual(left: string, right: string): boolean {
   const [a, b] = [Buffer.from(left), Buffer.from(right)];
   return a.length === b.length && timingSafeEqual(a, b);
 }
 
-function refused(reason: string): BootstrapVerdict {
+function refused(reason: string): BootstrapResult {
   return { kind: 'refused', reason };
 }

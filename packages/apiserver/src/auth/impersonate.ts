@@ -1,29 +1,30 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/filters, WithImpersonation.
 import { forbidden, internalError } from '@wherry/api';
 import type { ApiRequest } from '../request/exchange.ts';
-import { type AuthorizationAttributes, type Authorizer, forbiddenText, resourceQuestion } from './authorizer.ts';
+import { type AuthorizationAttributes, type Authorizer, forbiddenText, forResource } from './authorizer.ts';
 import { anonymous, groups, parseServiceAccountUser, serviceAccountGroups, type UserInfo } from './user.ts';
 
 const EXTRA_PREFIX = 'impersonate-extra-';
 const GROUP = 'authentication.k8s.io';
 
-/** The user that a request acts as: the one its Impersonate-* headers name, if the caller may. */
+/** The user named by the Impersonate-* headers, or the caller if there are none. @throws StatusError Forbidden */
 export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: Authorizer): UserInfo {
   const name = request.header('impersonate-user') ?? '';
-  const wantedGroups = request.headers('impersonate-group');
+  const requestedGroups = request.headers('impersonate-group');
   const uid = request.header('impersonate-uid') ?? '';
   const extra = extraOf(request);
   if (name === '') {
-    if (wantedGroups.length > 0 || uid !== '' || Object.keys(extra).length > 0) {
+    if (requestedGroups.length > 0 || uid !== '' || Object.keys(extra).length > 0) {
       // 500, as upstream.
-      const wanted = references(wantedGroups, extra, uid);
+      const requested = references(requestedGroups, extra, uid);
       throw internalError(
-        `Internal Server Error: ${JSON.stringify(request.path)}: requested [${wanted}] without impersonating a user`,
+        `Internal Server Error: ${JSON.stringify(request.path)}: requested [${requested}] without impersonating a user`,
       );
     }
     return caller;
   }
-  const check = (about: Partial<AuthorizationAttributes>): void => {
-    const attributes = resourceQuestion(caller, 'impersonate', about);
+  const check = (target: Partial<AuthorizationAttributes>): void => {
+    const attributes = forResource(caller, 'impersonate', target);
     const decision = authorizer.authorize(attributes);
     if (decision.kind !== 'allow') {
       throw forbidden(attributes, attributes.name, forbiddenText(attributes, decision.reason));
@@ -31,7 +32,7 @@ export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: 
   };
   const account = parseServiceAccountUser(name);
   check(account === undefined ? { resource: 'users', name } : { resource: 'serviceaccounts', ...account });
-  for (const group of wantedGroups) {
+  for (const group of requestedGroups) {
     check({ resource: 'groups', name: group });
   }
   for (const [key, values] of Object.entries(extra)) {
@@ -42,9 +43,9 @@ export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: 
   if (uid !== '') {
     check({ group: GROUP, resource: 'uids', name: uid });
   }
-  const named =
-    wantedGroups.length === 0 && account !== undefined ? serviceAccountGroups(account.namespace) : wantedGroups;
-  return { name, uid, groups: withState(name, named), extra };
+  const userGroups =
+    requestedGroups.length === 0 && account !== undefined ? serviceAccountGroups(account.namespace) : requestedGroups;
+  return { name, uid, groups: withAuthenticationGroup(name, userGroups), extra };
 }
 
 function extraOf(request: ApiRequest): Readonly<Record<string, readonly string[]>> {
@@ -52,7 +53,7 @@ function extraOf(request: ApiRequest): Readonly<Record<string, readonly string[]
   return Object.fromEntries(names.map((name) => [unescaped(name.slice(EXTRA_PREFIX.length)), request.headers(name)]));
 }
 
-/** Keys that are not properly escaped count as they are. */
+/** A key with invalid percent-encoding is used as it is. */
 function unescaped(key: string): string {
   try {
     return decodeURIComponent(key);
@@ -61,20 +62,25 @@ function unescaped(key: string): string {
   }
 }
 
-/** Whoever asks for one of the two groups himself is given neither; nobody is never authenticated. */
-function withState(name: string, named: readonly string[]): readonly string[] {
+/** Adds system:authenticated (system:unauthenticated for the anonymous user) unless the groups already state it. */
+function withAuthenticationGroup(name: string, userGroups: readonly string[]): readonly string[] {
   const states = name === anonymous.name ? [groups.unauthenticated] : [groups.authenticated, groups.unauthenticated];
-  return named.some((group) => states.some((state) => state === group)) ? named : [...named, states[0] ?? ''];
+  return userGroups.some((group) => states.some((state) => state === group))
+    ? userGroups
+    : [...userGroups, states[0] ?? ''];
 }
 
-/** As Go prints upstream's list of ObjectReferences: kind, namespace, name, uid, apiVersion, resourceVersion, fieldPath. */
+/**
+ * Formats the targets as Go prints ObjectReferences: kind, namespace, name, uid, apiVersion, resourceVersion,
+ * fieldPath.
+ */
 function references(
-  wantedGroups: readonly string[],
+  requestedGroups: readonly string[],
   extra: Readonly<Record<string, readonly string[]>>,
   uid: string,
 ): string {
   const version = `${GROUP}/v1`;
-  const texts = wantedGroups.map((group) => `{Group  ${group}    }`);
+  const texts = requestedGroups.map((group) => `{Group  ${group}    }`);
   for (const [key, values] of Object.entries(extra)) {
     texts.push(...values.map((value) => `{UserExtra  ${value}  ${version}  ${key}}`));
   }

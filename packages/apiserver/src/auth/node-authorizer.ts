@@ -1,3 +1,4 @@
+// Upstream: plugin/pkg/auth/authorizer/node/node_authorizer.go.
 import { exactFieldValue, type GroupResource, type Pod, resources } from '@wherry/api';
 import { bootstrapPolicy } from '@wherry/kinds';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -18,14 +19,15 @@ const LEASE_NAMESPACE = 'kube-node-lease';
 const noOpinion = (reason: string): Decision => ({ kind: 'noOpinion', reason });
 const allowed: Decision = { kind: 'allow', reason: '' };
 const ownVerbs = ['get', 'create', 'update', 'patch', 'delete'];
-/** What kubelets may do where no relation to the node is asked for, whatever has become of the role itself. */
+/** The rules for requests that need no relation to the node. They apply even if the system:node role was edited. */
 const nodeRules = bootstrapPolicy.clusterRoles.find(({ metadata }) => metadata?.name === 'system:node')?.rules ?? [];
 
 type Check = (attributes: AuthorizationAttributes, node: string) => Decision;
 
 /**
- * What kubelets may do: read what the pods on their own node need, and of nodes, pods, leases, CSINodes and
- * ResourceSlices only their own (upstream's Node authorizer, with selectors). Bodies are NodeRestriction's.
+ * Lets a kubelet read the objects that the pods on its node need, and access only its own Node, pods, Lease, CSINode
+ * and ResourceSlices. Request bodies are checked by NodeRestriction. There is no graph: each check walks the node's
+ * pods.
  */
 export class NodeAuthorizer implements Authorizer {
   readonly #reader: ObjectReader;
@@ -49,24 +51,29 @@ export class NodeAuthorizer implements Authorizer {
       }
     });
     const isInUse = (names: (pod: Pod) => ReadonlySet<string>): Relation => {
-      return ({ namespace, name }, node) => this.#some(node, (pod) => isOf(pod, namespace) && names(pod).has(name));
+      return ({ namespace, name }, node) =>
+        this.#anyPod(node, (pod) => inNamespace(pod, namespace) && names(pod).has(name));
     };
     const usesClaim = isInUse(volumeClaimsOf);
     const usesAccount = isInUse(({ spec }) => new Set([spec?.serviceAccountName ?? '']));
     this.#checks = {
-      '/secrets': reading((about, node) => isInUse(secretsOf)(about, node) || this.#mountsWith(about, node)),
-      '/configmaps': reading(isInUse(configMapsOf)),
-      '/persistentvolumeclaims': (about, node) =>
-        about.subresource === 'status' ? changingStatus(usesClaim)(about, node) : getting(usesClaim)(about, node),
-      '/persistentvolumes': getting(({ name }, node) => this.#mounts(name, node)),
-      'resource.k8s.io/resourceclaims': getting(isInUse(resourceClaimsOf)),
-      'storage.k8s.io/volumeattachments': getting(
+      '/secrets': canRead(
+        (attributes, node) => isInUse(secretsOf)(attributes, node) || this.#volumeNeedsSecret(attributes, node),
+      ),
+      '/configmaps': canRead(isInUse(configMapsOf)),
+      '/persistentvolumeclaims': (attributes, node) =>
+        attributes.subresource === 'status'
+          ? canUpdateStatus(usesClaim)(attributes, node)
+          : canGet(usesClaim)(attributes, node),
+      '/persistentvolumes': canGet(({ name }, node) => this.#usesVolume(name, node)),
+      'resource.k8s.io/resourceclaims': canGet(isInUse(resourceClaimsOf)),
+      'storage.k8s.io/volumeattachments': canGet(
         ({ name }, node) => this.#reader.read(resources.volumeattachments, '', name)?.spec.nodeName === node,
       ),
-      '/serviceaccounts': (about, node) =>
-        about.verb === 'get' && about.subresource === ''
-          ? reading(usesAccount)(about, node)
-          : makingTokens(usesAccount)(about, node),
+      '/serviceaccounts': (attributes, node) =>
+        attributes.verb === 'get' && attributes.subresource === ''
+          ? canRead(usesAccount)(attributes, node)
+          : canCreateToken(usesAccount)(attributes, node),
       'coordination.k8s.io/leases': ownLease,
       'storage.k8s.io/csinodes': ownCsiNode,
       'resource.k8s.io/resourceslices': ownSlices(
@@ -98,14 +105,14 @@ export class NodeAuthorizer implements Authorizer {
       : { rules: [], incomplete: true, error: 'node authorizer does not support user rule resolution' };
   }
 
-  #mounts(volumeName: string, node: string): boolean {
+  #usesVolume(volumeName: string, node: string): boolean {
     const volume = this.#reader.read(resources.persistentvolumes, '', volumeName);
-    return volume !== undefined && this.#some(node, (pod) => claimsVolume(pod, volume));
+    return volume !== undefined && this.#anyPod(node, (pod) => claimsVolume(pod, volume));
   }
 
-  /** A volume that a pod on the node claims needs the secret. */
-  #mountsWith({ namespace, name }: AuthorizationAttributes, node: string): boolean {
-    return this.#some(node, (pod) =>
+  /** Whether a PersistentVolume claimed by a pod on the node needs the Secret. */
+  #volumeNeedsSecret({ namespace, name }: AuthorizationAttributes, node: string): boolean {
+    return this.#anyPod(node, (pod) =>
       [...volumeClaimsOf(pod)].some((claimName) => {
         const claim = this.#reader.read(resources.persistentvolumeclaims, pod.metadata?.namespace ?? '', claimName);
         const volume = this.#reader.read(resources.persistentvolumes, '', claim?.spec?.volumeName ?? '');
@@ -114,8 +121,8 @@ export class NodeAuthorizer implements Authorizer {
     );
   }
 
-  /** Mirror pods do not count: a node makes them itself and must not gain anything by it. */
-  #some(node: string, test: (pod: Pod) => boolean): boolean {
+  /** Skips mirror pods: a node creates them itself and must not gain access through them. */
+  #anyPod(node: string, test: (pod: Pod) => boolean): boolean {
     for (const key of this.#pods.get(node) ?? []) {
       const slash = key.indexOf('/');
       const pod = this.#reader.read(resources.pods, key.slice(0, slash), key.slice(slash + 1));
@@ -127,60 +134,64 @@ export class NodeAuthorizer implements Authorizer {
   }
 }
 
-type Relation = (about: AuthorizationAttributes, node: string) => boolean;
+type Relation = (attributes: AuthorizationAttributes, node: string) => boolean;
 
 function keyOf({ group, resource }: GroupResource): string {
   return `${group}/${resource}`;
 }
 
-function isOf(pod: Pod, namespace: string | undefined): boolean {
+function inNamespace(pod: Pod, namespace: string | undefined): boolean {
   return pod.metadata?.namespace === namespace;
 }
 
-function related(about: AuthorizationAttributes, node: string, relation: Relation): Decision {
-  if (about.name === '') {
+function authorizeRelated(attributes: AuthorizationAttributes, node: string, relation: Relation): Decision {
+  if (attributes.name === '') {
     return noOpinion('No Object name found');
   }
-  return relation(about, node) ? allowed : noOpinion(`no relationship found between node '${node}' and this object`);
+  return relation(attributes, node)
+    ? allowed
+    : noOpinion(`no relationship found between node '${node}' and this object`);
 }
 
-function reading(relation: Relation): Check {
-  return (about, node) => {
-    if (!['get', 'list', 'watch'].includes(about.verb)) {
+function canRead(relation: Relation): Check {
+  return (attributes, node) => {
+    if (!['get', 'list', 'watch'].includes(attributes.verb)) {
       return noOpinion('can only read resources of this type');
     }
-    if (about.subresource !== '') {
+    if (attributes.subresource !== '') {
       return noOpinion('cannot read subresource');
     }
-    return about.namespace === ''
+    return attributes.namespace === ''
       ? noOpinion('can only read namespaced object of this type')
-      : related(about, node, relation);
+      : authorizeRelated(attributes, node, relation);
   };
 }
 
-function getting(relation: Relation): Check {
-  return (about, node) => {
-    if (about.verb !== 'get') {
+function canGet(relation: Relation): Check {
+  return (attributes, node) => {
+    if (attributes.verb !== 'get') {
       return noOpinion('can only get individual resources of this type');
     }
-    return about.subresource === '' ? related(about, node, relation) : noOpinion('cannot get subresource');
+    return attributes.subresource === ''
+      ? authorizeRelated(attributes, node, relation)
+      : noOpinion('cannot get subresource');
   };
 }
 
-function changingStatus(relation: Relation): Check {
-  return (about, node) =>
-    about.verb === 'update' || about.verb === 'patch'
-      ? related(about, node, relation)
+function canUpdateStatus(relation: Relation): Check {
+  return (attributes, node) =>
+    attributes.verb === 'update' || attributes.verb === 'patch'
+      ? authorizeRelated(attributes, node, relation)
       : noOpinion('can only get/update/patch this type');
 }
 
-function makingTokens(relation: Relation): Check {
-  return (about, node) => {
-    if (about.verb !== 'create' || about.name === '') {
+function canCreateToken(relation: Relation): Check {
+  return (attributes, node) => {
+    if (attributes.verb !== 'create' || attributes.name === '') {
       return noOpinion('can only create tokens for individual service accounts');
     }
-    return about.subresource === 'token'
-      ? related(about, node, relation)
+    return attributes.subresource === 'token'
+      ? authorizeRelated(attributes, node, relation)
       : noOpinion('can only create token subresource of serviceaccount');
   };
 }
@@ -210,22 +221,22 @@ function ownCsiNode({ verb, subresource, name }: AuthorizationAttributes, node: 
 }
 
 function ownSlices(relation: Relation): Check {
-  return (about, node) => {
-    if (about.subresource !== '') {
+  return (attributes, node) => {
+    if (attributes.subresource !== '') {
       return noOpinion('cannot authorize ResourceSlice subresources');
     }
-    switch (about.verb) {
+    switch (attributes.verb) {
       case 'create':
         return allowed;
       case 'get':
       case 'update':
       case 'patch':
       case 'delete':
-        return related(about, node, relation);
+        return authorizeRelated(attributes, node, relation);
       case 'watch':
       case 'list':
       case 'deletecollection':
-        return exactFieldValue(about.fields, 'spec.nodeName') === node
+        return exactFieldValue(attributes.fields, 'spec.nodeName') === node
           ? allowed
           : noOpinion('can only list/watch/deletecollection resourceslices with nodeName field selector');
       default:
@@ -250,7 +261,7 @@ function ownNode({ verb, subresource, name }: AuthorizationAttributes, node: str
   if (!['get', 'list', 'watch'].includes(verb)) {
     return noOpinion('');
   }
-  // Compared by name, for a kubelet asks for its node before it has made it.
+  // Compared by name, because a kubelet reads its Node before creating it.
   if (name === node) {
     return allowed;
   }
@@ -258,18 +269,18 @@ function ownNode({ verb, subresource, name }: AuthorizationAttributes, node: str
 }
 
 function ownPods(relation: Relation): Check {
-  return (about, node) => {
-    switch (`${about.verb} ${about.subresource}`) {
+  return (attributes, node) => {
+    switch (`${attributes.verb} ${attributes.subresource}`) {
       case 'get ':
-        return related(about, node, relation);
+        return authorizeRelated(attributes, node, relation);
       case 'list ':
       case 'watch ':
-        if (exactFieldValue(about.fields, 'spec.nodeName') === node) {
+        if (exactFieldValue(attributes.fields, 'spec.nodeName') === node) {
           return allowed;
         }
-        return about.name === ''
+        return attributes.name === ''
           ? noOpinion('can only list/watch pods with spec.nodeName field selector')
-          : related(about, node, relation);
+          : authorizeRelated(attributes, node, relation);
       case 'create ':
       case 'delete ':
       case 'update status':

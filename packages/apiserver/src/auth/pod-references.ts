@@ -1,4 +1,5 @@
-// What the objects behind a node's pods refer to: what its kubelet has to read (upstream's pod and volume visitors).
+// The objects that a pod or volume references, which its kubelet has to read.
+// Upstream: pkg/api/pod/util.go, VisitPodSecretNames.
 import type {
   Container,
   PersistentVolume,
@@ -9,28 +10,28 @@ import type {
   Volume,
 } from '@wherry/api';
 
-/** Secrets of the pod's own namespace. */
+/** Names of Secrets in the pod's namespace. */
 export function secretsOf({ spec }: Pod): ReadonlySet<string> {
   const names = [
     ...(spec?.imagePullSecrets ?? []).map(({ name }) => name),
     ...fromEnvironment(spec, 'secretRef', 'secretKeyRef'),
     ...(spec?.volumes ?? []).flatMap(secretsOfVolume),
   ];
-  return named(names);
+  return nonEmpty(names);
 }
 
-/** ConfigMaps of the pod's own namespace. */
+/** Names of ConfigMaps in the pod's namespace. */
 export function configMapsOf({ spec }: Pod): ReadonlySet<string> {
   const inVolumes = (spec?.volumes ?? []).flatMap(({ configMap, projected }) => [
     configMap?.name,
     ...(projected?.sources ?? []).map((source) => source.configMap?.name),
   ]);
-  return named([...fromEnvironment(spec, 'configMapRef', 'configMapKeyRef'), ...inVolumes]);
+  return nonEmpty([...fromEnvironment(spec, 'configMapRef', 'configMapKeyRef'), ...inVolumes]);
 }
 
-/** Claims that the pod names, and those that are made for its ephemeral volumes. */
+/** The PersistentVolumeClaims that the pod names, and those created for its ephemeral volumes. */
 export function volumeClaimsOf({ metadata, spec }: Pod): ReadonlySet<string> {
-  return named(
+  return nonEmpty(
     (spec?.volumes ?? []).map(({ name, ephemeral, persistentVolumeClaim }) =>
       ephemeral === undefined ? persistentVolumeClaim?.claimName : `${metadata?.name ?? ''}-${name}`,
     ),
@@ -44,16 +45,16 @@ export function claimsVolume(pod: Pod, { spec }: PersistentVolume): boolean {
   );
 }
 
-/** Resource claims that the pod names, and those that were made for it. */
+/** The ResourceClaims that the pod names, and those created for it. */
 export function resourceClaimsOf({ spec, status }: Pod): ReadonlySet<string> {
-  return named([
+  return nonEmpty([
     ...(spec?.resourceClaims ?? []).map(({ resourceClaimName }) => resourceClaimName),
     ...(status?.resourceClaimStatuses ?? []).map(({ resourceClaimName }) => resourceClaimName),
     status?.extendedResourceClaimStatus?.resourceClaimName,
   ]);
 }
 
-/** Whether a kubelet needs the secret to mount the volume; what only controllers need does not count. */
+/** Whether a kubelet needs the Secret to mount the volume. Secrets that only controllers use do not count. */
 export function volumeUsesSecret({ spec = {} }: PersistentVolume, namespace: string, name: string): boolean {
   return secretReferences(spec).some(
     (reference) => reference?.name === name && (reference.namespace || (spec.claimRef?.namespace ?? '')) === namespace,
@@ -86,7 +87,7 @@ interface WithSecretRef<T> {
   readonly secretRef?: T;
 }
 
-/** Kinds of volume that name their secret in the same way, in pods and in persistent volumes. */
+/** The volume sources that have a `secretRef` both in pods and in PersistentVolumes. */
 function withSecretRef<T>(
   source: Readonly<
     Partial<Record<'cephfs' | 'cinder' | 'flexVolume' | 'iscsi' | 'rbd' | 'scaleIO' | 'storageos', WithSecretRef<T>>>
@@ -98,17 +99,17 @@ function withSecretRef<T>(
 
 function fromEnvironment(
   spec: PodSpec | undefined,
-  whole: 'secretRef' | 'configMapRef',
+  sourceField: 'secretRef' | 'configMapRef',
   key: 'secretKeyRef' | 'configMapKeyRef',
 ): readonly (string | undefined)[] {
   const ephemeral = (spec?.ephemeralContainers ?? []) as readonly Container[];
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? []), ...ephemeral];
   return containers.flatMap(({ env = [], envFrom = [] }) => [
-    ...envFrom.map((source) => source[whole]?.name),
+    ...envFrom.map((source) => source[sourceField]?.name),
     ...env.map(({ valueFrom }) => valueFrom?.[key]?.name),
   ]);
 }
 
-function named(names: readonly (string | undefined)[]): ReadonlySet<string> {
+function nonEmpty(names: readonly (string | undefined)[]): ReadonlySet<string> {
   return new Set(names.filter((name): name is string => name !== undefined && name !== ''));
 }

@@ -1,7 +1,9 @@
+// Upstream: pkg/apis/rbac/v1/evaluation_helpers.go and
+// k8s.io/component-helpers/auth/rbac/validation/policy_comparator.go.
 import type { PolicyRule } from '@wherry/api';
 import type { AuthorizationAttributes } from './authorizer.ts';
 
-/** Whether a rule grants a request (upstream's rbac.RuleAllows). */
+/** Whether a rule allows a request. */
 export function ruleAllows(rule: PolicyRule, attributes: AuthorizationAttributes): boolean {
   if (!attributes.isResourceRequest) {
     return matches(rule.verbs, attributes.verb) && pathMatches(rule, attributes.path);
@@ -38,10 +40,7 @@ function pathMatches(rule: PolicyRule, path: string): boolean {
   );
 }
 
-/**
- * Rules of `wanted` that `owned` does not fully contain, broken down to single verbs and resources: what a user who
- * holds `owned` would gain by being given `wanted`.
- */
+/** The rules of `wanted` that `owned` does not cover, broken down into single verbs and resources. */
 export function uncovered(owned: readonly PolicyRule[], wanted: readonly PolicyRule[]): readonly PolicyRule[] {
   return wanted.flatMap(breakDown).filter((part) => !owned.some((rule) => covers(rule, part)));
 }
@@ -91,7 +90,7 @@ function coversResource(owned: readonly string[] | undefined, resource: string):
   );
 }
 
-/** Rules as upstream prints them in an escalation error: what differs only by its verb is one line, lines are sorted. */
+/** Formats rules for an escalation error: rules that differ only in their verb share a line, and lines are sorted. */
 export function describeRules(parts: readonly PolicyRule[]): string {
   const joined = new Map<string, PolicyRule>();
   for (const { verbs, ...rest } of parts) {

@@ -1,3 +1,4 @@
+// Upstream: plugin/pkg/auth/authorizer/rbac/rbac.go.
 import {
   type ClusterRole,
   labelSelectorMatches,
@@ -19,7 +20,7 @@ import { serviceAccountUser, type UserInfo } from './user.ts';
 
 interface Grant {
   readonly roleRef: RoleRef;
-  /** As upstream names it in a reason: `ClusterRoleBinding "x"`. */
+  /** As it appears in a decision's reason: `ClusterRoleBinding "x"`. */
   readonly binding: string;
   readonly namespace: string;
   readonly subject: string;
@@ -28,8 +29,8 @@ interface Grant {
 type GrantsBySubject = Map<string, Grant[]>;
 
 /**
- * RBAC over the watch cache. Bindings are indexed by subject and thrown away when one changes, which is rare; roles
- * are read when a request needs them.
+ * RBAC over the watch cache. Bindings are indexed by subject, and the index is rebuilt after a change, which is rare.
+ * Roles are read on demand.
  */
 export class RbacAuthorizer implements Authorizer {
   readonly #reader: ObjectReader;
@@ -56,10 +57,10 @@ export class RbacAuthorizer implements Authorizer {
       if (rules === undefined) {
         missing.push(missingText(grant));
       } else if (rules.some((rule) => ruleAllows(rule, attributes))) {
-        const where = grant.namespace === '' ? '' : `/${grant.namespace}`;
+        const namespaceSuffix = grant.namespace === '' ? '' : `/${grant.namespace}`;
         return {
           kind: 'allow',
-          reason: `RBAC: allowed by ${grant.binding.replace(/"$/, `${where}"`)} of ${grant.roleRef.kind} "${grant.roleRef.name}" to ${grant.subject}`,
+          reason: `RBAC: allowed by ${grant.binding.replace(/"$/, `${namespaceSuffix}"`)} of ${grant.roleRef.kind} "${grant.roleRef.name}" to ${grant.subject}`,
         };
       }
     }
@@ -90,12 +91,12 @@ export class RbacAuthorizer implements Authorizer {
     if (role?.aggregationRule === undefined) {
       return role === undefined ? undefined : (role.rules ?? []);
     }
-    const known = this.#aggregated.get(roleRef.name) ?? this.#aggregate(role);
-    this.#aggregated.set(roleRef.name, known);
-    return known;
+    const rules = this.#aggregated.get(roleRef.name) ?? this.#aggregate(role);
+    this.#aggregated.set(roleRef.name, rules);
+    return rules;
   }
 
-  /** Aggregated roles hold the rules of the roles they select; no controller has to copy them for us to see them. */
+  /** Resolves an aggregationRule directly, so that it takes effect without waiting for the aggregation controller. */
   #aggregate(role: ClusterRole): readonly PolicyRule[] {
     const selectors = role.aggregationRule?.clusterRoleSelectors ?? [];
     const rules = [...(role.rules ?? [])];

@@ -1,16 +1,22 @@
+// Upstream: pkg/serviceaccount/legacy.go.
 import { notFound, resources } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { audienceProblem, isVerdict, type ServiceAccountTokens, type TokenVerdict } from './service-account-tokens.ts';
+import {
+  audienceProblem,
+  isTokenResult,
+  type ServiceAccountTokens,
+  type TokenResult,
+} from './service-account-tokens.ts';
 import { groups, serviceAccountGroups, serviceAccountUser } from './user.ts';
 
 const ISSUER = 'kubernetes/serviceaccount';
 const CLAIM = 'kubernetes.io/serviceaccount/';
-/** Set by whoever cleans up tokens that nobody uses. */
+/** Set by the legacy token cleaner on tokens that have gone unused. */
 const INVALID_SINCE = 'kubernetes.io/legacy-token-invalid-since';
 
 /**
- * Tokens that never expire, of Secrets of the type kubernetes.io/service-account-token, which the controller-manager
- * fills. Each lives as long as its Secret holds it.
+ * Authenticates legacy tokens from Secrets of type kubernetes.io/service-account-token, which the controller-manager
+ * fills in. Such a token never expires and is valid as long as its Secret holds it.
  */
 export class SecretTokens {
   readonly #tokens: ServiceAccountTokens;
@@ -21,10 +27,10 @@ export class SecretTokens {
     this.#reader = reader;
   }
 
-  /** @param audiences any of which must be this API's: such tokens name none, and are meant for it alone */
-  async authenticate(token: string, audiences: readonly string[]): Promise<TokenVerdict> {
+  /** @param audiences must include one of the API server's, the only audiences for which these tokens are valid */
+  async authenticate(token: string, audiences: readonly string[]): Promise<TokenResult> {
     const claims = await this.#tokens.signedClaims(token, [ISSUER]);
-    if (isVerdict(claims)) {
+    if (isTokenResult(claims)) {
       return claims;
     }
     const matching = this.#tokens.audiences.filter((audience) => audiences.includes(audience));
@@ -44,9 +50,9 @@ export class SecretTokens {
       return invalid("Token does not match server's copy");
     }
     if (secret.metadata?.labels?.[INVALID_SINCE] !== undefined) {
-      const which = `${namespace}/${claim('secret.name')} for service account ${namespace}/${name}`;
+      const subject = `${namespace}/${claim('secret.name')} for service account ${namespace}/${name}`;
       return invalid(
-        `the token in secret ${which} has been marked invalid. Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${INVALID_SINCE}' label from the secret to temporarily allow use of this token`,
+        `the token in secret ${subject} has been marked invalid. Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${INVALID_SINCE}' label from the secret to temporarily allow use of this token`,
       );
     }
     const account = await this.#reader.readFresh(resources.serviceaccounts, namespace, name);
@@ -69,6 +75,6 @@ export class SecretTokens {
   }
 }
 
-function invalid(reason: string): TokenVerdict {
+function invalid(reason: string): TokenResult {
   return { kind: 'invalid', reason };
 }

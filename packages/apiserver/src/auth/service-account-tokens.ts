@@ -1,3 +1,4 @@
+// Upstream: pkg/serviceaccount/jwt.go and claims.go.
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { type ApiObject, notFound, resources } from '@wherry/api';
 import type { Clock, Random } from '@wherry/daemon';
@@ -7,9 +8,9 @@ import type { ObjectReader } from '../cache/object-reader.ts';
 import { quotedList } from './rbac-rules.ts';
 import { CREDENTIAL_ID, groups, serviceAccountGroups, serviceAccountUser, type UserInfo } from './user.ts';
 
-/** Verified signatures remembered; the objects a token is bound to are looked up each time. */
+/** Size of the cache of verified signatures. The bound objects are still checked on every request. */
 const VERIFIED_MAX = 4_096;
-/** By how much clocks may differ (upstream's): tokens count for as long after their end. */
+/** Upstream's allowance for clock skew: tokens stay valid this long after they expire. */
 const LEEWAY_SECONDS = 60;
 
 export interface TokenOptions {
@@ -17,12 +18,12 @@ export interface TokenOptions {
   readonly signingKey: string;
   /** PEMs of the public keys that verify. */
   readonly verifyingKeys: readonly string[];
-  /** The first signs, tokens of all are taken: so an issuer can be changed while tokens of the old one are about. */
+  /** The first signs; tokens of all are accepted, which allows changing the issuer. */
   readonly issuers: readonly [string, ...string[]];
   readonly audiences: readonly string[];
-  /** Tokens of kubelets count for a year, for clients that do not reload them. */
+  /** Extends projected tokens to a year, for clients that do not reload them. */
   readonly extendExpiration: boolean;
-  /** Longest life that a client gets; 0: as long as it likes. */
+  /** The maximum lifetime of a requested token; 0 for no limit. */
   readonly expirationSecondsMax: number;
 }
 
@@ -51,9 +52,9 @@ interface Verified {
   readonly bound: BoundClaims;
 }
 
-export type TokenVerdict =
+export type TokenResult =
   | { readonly kind: 'user'; readonly user: UserInfo; readonly audiences: readonly string[] }
-  /** Not a token of this issuer: someone else may know it. */
+  /** Not a token of this issuer; another authenticator may accept it. */
   | { readonly kind: 'foreign' }
   | { readonly kind: 'invalid'; readonly reason: string };
 
@@ -73,8 +74,8 @@ export class ServiceAccountTokens {
     this.#clock = clock;
     this.#random = random;
     this.#signing = createPrivateKey(options.signingKey);
-    const own = createPublicKey(this.#signing);
-    const all = [own, ...options.verifyingKeys.map((pem) => createPublicKey(pem))];
+    const primary = createPublicKey(this.#signing);
+    const all = [primary, ...options.verifyingKeys.map((pem) => createPublicKey(pem))];
     this.#verifying = new Map(all.map((key) => [tokenKeyId(key), key]));
   }
 
@@ -107,9 +108,9 @@ export class ServiceAccountTokens {
     return { token: signToken(claims, this.#signing), expiresAtSeconds };
   }
 
-  /** @param audiences any of which the token must be meant for */
-  async authenticate(token: string, audiences: readonly string[]): Promise<TokenVerdict> {
-    const verified = verifiedOf(await this.signedClaims(token, this.options.issuers));
+  /** @param audiences the token must be valid for at least one of them */
+  async authenticate(token: string, audiences: readonly string[]): Promise<TokenResult> {
+    const verified = parseClaims(await this.signedClaims(token, this.options.issuers));
     if ('kind' in verified) {
       return verified;
     }
@@ -128,11 +129,11 @@ export class ServiceAccountTokens {
     return problem === undefined ? { kind: 'user', user: userOf(verified), audiences: matching } : invalid(problem);
   }
 
-  /** What a token of one of the issuers says, if one of our keys signed it. When it counts is for the caller to say. */
-  async signedClaims(token: string, issuers: readonly string[]): Promise<JWTPayload | TokenVerdict> {
-    const known = this.#verified.get(token);
-    if (known !== undefined) {
-      return issuers.includes(known.iss ?? '') ? known : { kind: 'foreign' };
+  /** The claims of a token that one of `issuers` issued and one of our keys signed. The caller checks the times. */
+  async signedClaims(token: string, issuers: readonly string[]): Promise<JWTPayload | TokenResult> {
+    const cached = this.#verified.get(token);
+    if (cached !== undefined) {
+      return issuers.includes(cached.iss ?? '') ? cached : { kind: 'foreign' };
     }
     let key: KeyObject | undefined;
     try {
@@ -141,7 +142,7 @@ export class ServiceAccountTokens {
       }
       key = this.#verifying.get(decodeProtectedHeader(token).kid ?? '');
     } catch {
-      // Not a JWT at all; whether another authenticator knows it is not our question.
+      // Not a JWT; another authenticator may accept it.
       return { kind: 'foreign' };
     }
     if (key === undefined) {
@@ -166,7 +167,7 @@ export class ServiceAccountTokens {
     this.#verified.set(token, payload);
   }
 
-  /** A token dies with its account and the object it is bound to, and soon after their deletion began. */
+  /** A token is invalid once its ServiceAccount or bound object is gone, or has been terminating for the leeway. */
   async #checkBinding({ namespace, serviceaccount, pod, secret, node }: BoundClaims): Promise<string | undefined> {
     const account = await this.#reader.readFresh(resources.serviceaccounts, namespace, serviceaccount.name);
     if (account === undefined) {
@@ -176,31 +177,35 @@ export class ServiceAccountTokens {
     if (uid !== serviceaccount.uid) {
       return `service account UID (${uid}) does not match claim (${serviceaccount.uid ?? ''})`;
     }
-    if (this.#isGone(account)) {
+    if (this.#isDeleted(account)) {
       return `service account ${namespace}/${serviceaccount.name} has been deleted`;
     }
     if (secret !== undefined) {
-      return this.#differs('secret', secret, await this.#reader.readFresh(resources.secrets, namespace, secret.name));
+      return this.#checkBoundObject(
+        'secret',
+        secret,
+        await this.#reader.readFresh(resources.secrets, namespace, secret.name),
+      );
     }
     if (pod !== undefined) {
-      return this.#differs('pod', pod, await this.#reader.readFresh(resources.pods, namespace, pod.name));
+      return this.#checkBoundObject('pod', pod, await this.#reader.readFresh(resources.pods, namespace, pod.name));
     }
     return node === undefined
       ? undefined
-      : this.#differs('node', node, await this.#reader.readFresh(resources.nodes, '', node.name));
+      : this.#checkBoundObject('node', node, await this.#reader.readFresh(resources.nodes, '', node.name));
   }
 
-  #differs(what: string, bound: BoundReference, object: ApiObject | undefined): string | undefined {
-    if (object === undefined || this.#isGone(object)) {
+  #checkBoundObject(kind: string, bound: BoundReference, object: ApiObject | undefined): string | undefined {
+    if (object === undefined || this.#isDeleted(object)) {
       return 'service account token has been invalidated';
     }
     const { uid = '' } = object.metadata ?? {};
     return uid === bound.uid
       ? undefined
-      : `${what} UID (${uid}) does not match service account ${what} ref claim (${bound.uid ?? ''})`;
+      : `${kind} UID (${uid}) does not match service account ${kind} ref claim (${bound.uid ?? ''})`;
   }
 
-  #isGone({ metadata }: ApiObject): boolean {
+  #isDeleted({ metadata }: ApiObject): boolean {
     const deletedAt = metadata?.deletionTimestamp;
     return deletedAt !== undefined && this.#clock.now() - LEEWAY_SECONDS * 1000 > Date.parse(deletedAt);
   }
@@ -218,8 +223,8 @@ export class ServiceAccountTokens {
   }
 }
 
-function verifiedOf(payload: JWTPayload | TokenVerdict): Verified | TokenVerdict {
-  if (isVerdict(payload)) {
+function parseClaims(payload: JWTPayload | TokenResult): Verified | TokenResult {
+  if (isTokenResult(payload)) {
     return payload;
   }
   const bound = payload['kubernetes.io'] as BoundClaims | undefined;
@@ -236,16 +241,16 @@ function verifiedOf(payload: JWTPayload | TokenVerdict): Verified | TokenVerdict
   };
 }
 
-export function audienceProblem(own: readonly string[], wanted: readonly string[]): string {
-  return `token audiences ${quotedList(own)} is invalid for the target audiences ${quotedList(wanted)}`;
+export function audienceProblem(actual: readonly string[], wanted: readonly string[]): string {
+  return `token audiences ${quotedList(actual)} is invalid for the target audiences ${quotedList(wanted)}`;
 }
 
-/** Claims have no `kind`. */
-export function isVerdict(found: JWTPayload | TokenVerdict): found is TokenVerdict {
+/** Tells a result from claims, which have no `kind`. */
+export function isTokenResult(found: JWTPayload | TokenResult): found is TokenResult {
   return typeof found['kind'] === 'string';
 }
 
-function invalid(reason: string): TokenVerdict {
+function invalid(reason: string): TokenResult {
   return { kind: 'invalid', reason };
 }
 

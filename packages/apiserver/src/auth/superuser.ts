@@ -1,7 +1,7 @@
 import type { AuthorizationAttributes, Authorizer, Decision } from './authorizer.ts';
 import { groups } from './user.ts';
 
-/** system:masters may do everything, whatever happens to the RBAC objects. */
+/** Allows system:masters everything, regardless of the RBAC objects. */
 export const superuserAuthorizer: Authorizer = {
   authorize(attributes: AuthorizationAttributes): Decision {
     return attributes.user.groups.includes(groups.masters)

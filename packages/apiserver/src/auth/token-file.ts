@@ -3,8 +3,8 @@ import { parse } from 'csv-parse/sync';
 import { groups, type UserInfo } from './user.ts';
 
 /**
- * Upstream's --token-auth-file: lines of token, user name, uid and, in quotes, groups. Read once, at start.
- * @throws Error that names the line
+ * Parses --token-auth-file: CSV lines of token, user name, uid and optionally a quoted list of groups.
+ * @throws Error that names the entry
  */
 export function readTokenFile(text: string): ReadonlyMap<string, UserInfo> {
   const users = new Map<string, UserInfo>();
@@ -23,13 +23,13 @@ export function readTokenFile(text: string): ReadonlyMap<string, UserInfo> {
     if (token === '') {
       throw new Error(`Cannot use entry ${index + 1} of the token file: the token is empty`);
     }
-    const own = list === '' ? [] : list.split(',').map((group) => group.trim());
-    users.set(fingerprint(token), { name, uid, groups: [...own, groups.authenticated], extra: {} });
+    const userGroups = list === '' ? [] : list.split(',').map((group) => group.trim());
+    users.set(fingerprint(token), { name, uid, groups: [...userGroups, groups.authenticated], extra: {} });
   }
   return users;
 }
 
-/** Looked up by their hash, how long that takes says nothing about the tokens. */
+/** Tokens are looked up by hash, so that the timing reveals nothing about them. */
 export function userOfToken(users: ReadonlyMap<string, UserInfo>, token: string): UserInfo | undefined {
   return users.size === 0 ? undefined : users.get(fingerprint(token));
 }

@@ -1,6 +1,6 @@
 import { dns1123Label, dns1123Subdomain } from '@wherry/kinds';
 
-/** Who makes a request. */
+/** An authenticated user. */
 export interface UserInfo {
   readonly name: string;
   readonly uid: string;
@@ -16,7 +16,7 @@ export const groups = {
   serviceAccounts: 'system:serviceaccounts',
 } as const;
 
-/** Of a user's extra: which certificate or token vouches for him. */
+/** The key in a user's `extra` that identifies the certificate or token used. */
 export const CREDENTIAL_ID = 'authentication.kubernetes.io/credential-id';
 
 export const anonymous: UserInfo = {
@@ -42,14 +42,14 @@ export function parseServiceAccountUser(name: string): { namespace: string; name
     return undefined;
   }
   const [namespace, account, ...rest] = name.slice(SERVICE_ACCOUNT_PREFIX.length).split(':');
-  const isOne = namespace !== undefined && account !== undefined && rest.length === 0;
-  // Other names are those of ordinary users.
-  return isOne && dns1123Label(namespace).length + dns1123Subdomain(account).length === 0
+  const hasTwoParts = namespace !== undefined && account !== undefined && rest.length === 0;
+  // A name with an invalid namespace or account belongs to an ordinary user.
+  return hasTwoParts && dns1123Label(namespace).length + dns1123Subdomain(account).length === 0
     ? { namespace, name: account }
     : undefined;
 }
 
-/** The node that a kubelet's identity stands for. */
+/** The node name of a kubelet's user; undefined for other users. */
 export function nodeOf(user: UserInfo): string | undefined {
   return user.name.startsWith(NODE_PREFIX) && user.groups.includes(groups.nodes)
     ? user.name.slice(NODE_PREFIX.length)

@@ -6,9 +6,9 @@ import type { TolerationSeconds } from '../admission/plugins/tolerations.ts';
 import { ExtensionClient, type ProxyCredentials } from '../aggregation/extension-client.ts';
 import { ExtensionProxy } from '../aggregation/extension-proxy.ts';
 import { ExtensionServers } from '../aggregation/extension-servers.ts';
-import { ComposedDiscovery } from '../aggregation/merged-discovery.ts';
+import { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { Auditor } from '../audit/auditor.ts';
-import { AccessMetrics } from '../auth/auth-metrics.ts';
+import { AuthMetrics } from '../auth/auth-metrics.ts';
 import { Authenticator, clusterInfoPath } from '../auth/authenticate.ts';
 import { type Authorizer, AuthorizerChain } from '../auth/authorizer.ts';
 import { BearerTokens } from '../auth/bearer-tokens.ts';
@@ -38,16 +38,16 @@ import { ServiceAllocation } from '../registry/allocation/service-allocation.ts'
 import { Bookmarks } from '../registry/bookmarks.ts';
 import type { Registry } from '../registry/context.ts';
 import { CustomKinds } from '../registry/custom/custom-kinds.ts';
-import { NodeConnections } from '../registry/subresources/connect.ts';
+import { ConnectHandler } from '../registry/subresources/connect.ts';
 import type { ComponentProbes } from '../registry/virtual/component-status.ts';
 import { Reviews } from '../registry/virtual/reviews.ts';
 import { WatchMetrics } from '../registry/watch-metrics.ts';
 import type { Handle } from '../request/exchange.ts';
 import { ObjectStore } from '../resources/object-store.ts';
-import { KindTable, type StoredKind } from '../resources/served-kind.ts';
+import { KindTable } from '../resources/served-kind.ts';
 import type { Storage } from '../storage/storage.ts';
 import { WebhookClient } from '../webhook-client/webhook-client.ts';
-import { describeServer } from './server-metrics.ts';
+import { registerServerMetrics } from './server-metrics.ts';
 
 export interface ApiserverOptions {
   readonly storage: Storage;
@@ -58,18 +58,18 @@ export interface ApiserverOptions {
   readonly health: Health;
   readonly defer: (fn: () => void) => void;
   readonly tokens: TokenOptions;
-  /** Undefined: this server's own. */
+  /** Undefined: this server's /openid/v1/jwks. */
   readonly jwksUri: string | undefined;
   readonly bootstrapTokenAuth: boolean;
-  /** Of --token-auth-file, by token. */
+  /** Users from --token-auth-file, by token hash. */
   readonly tokenFile: ReadonlyMap<string, UserInfo>;
   readonly kubelets: KubeletClient | undefined;
-  /** This server is outside the pods' network. */
+  /** Reach pods through their kubelets, because this server is outside the pod network. */
   readonly podsByKubelet: boolean;
-  /** For servers of other APIs. */
+  /** The front-proxy client certificate for extension API servers. */
   readonly proxyCredentials: ProxyCredentials | undefined;
   readonly probes: ComponentProbes;
-  /** One, or one of each IP family with a comma between them. */
+  /** One CIDR, or one per IP family separated by a comma. */
   readonly serviceRange: string;
   readonly nodePortRange: string;
   readonly authorizationModes: readonly string[];
@@ -84,7 +84,7 @@ export interface ApiserverOptions {
   readonly nodeVersion: string;
 }
 
-/** An API server without transport and without background work: what `start` runs and tests call. */
+/** An API server without transport or background work. `startApiserver` runs one, and tests call it directly. */
 export interface Apiserver extends ControllerContext {
   readonly handle: Handle;
   readonly watchCache: WatchCache;
@@ -94,15 +94,15 @@ export interface Apiserver extends ControllerContext {
   readonly flowControl: FlowControl | undefined;
 }
 
-/** Puts the parts together. */
+/** Wires the components together. */
 export function assemble(options: ApiserverOptions): Apiserver {
   const { storage, clock, random, logger, metrics } = options;
   const watchCache = new WatchCache({ storage, clock, logger, defer: options.defer });
   const reader = new ObjectReader(watchCache);
   const kinds = new KindTable({ watchCache, reader, eventTtlSeconds: options.eventTtlSeconds });
-  const store = new ObjectStore(storage, watchCache);
+  const objects = new ObjectStore(storage, watchCache);
   const tokens = new ServiceAccountTokens(options.tokens, reader, clock, random);
-  const bearers = new BearerTokens({
+  const bearerTokens = new BearerTokens({
     file: options.tokenFile,
     accounts: tokens,
     secrets: new SecretTokens(tokens, reader),
@@ -116,14 +116,14 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const webhooks = new WebhookClient({ dialer, reader, clock, random });
   const conversion = { client: webhooks, random };
   const customKinds = new CustomKinds({ kinds, watchCache, reader, clock, logger, conversion });
-  const quotas = storedKind(kinds, '', 'resourcequotas');
+  const quotas = kinds.storedKind('', 'resourcequotas');
   const admission = new AdmissionChain(
-    admissionPlugins({ ...options, reader, store, quotas, kinds, rbac, authorizer, webhooks }),
+    admissionPlugins({ ...options, reader, objects, quotas, kinds, rbac, authorizer, webhooks }),
     new AdmissionMetrics(metrics, clock),
   );
-  const addresses = storedKind(kinds, 'networking.k8s.io', 'ipaddresses');
+  const addresses = kinds.storedKind('networking.k8s.io', 'ipaddresses');
   const allocation = new ServiceAllocation({
-    store,
+    objects,
     reader,
     nodePorts: new NodePorts(storage, random, parsePortRange(options.nodePortRange)),
     ranges: parseServiceRanges(options.serviceRange),
@@ -134,7 +134,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   });
   const registry: Registry = {
     storage,
-    store,
+    objects,
     watchCache,
     reader,
     admission,
@@ -150,19 +150,19 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const flowControl = options.priorityAndFairness ? new FlowControl({ reader, clock, metrics, seats }) : undefined;
   const dispatcher = new Dispatcher({
     kinds,
-    reviews: new Reviews(authorizer, bearers),
+    reviews: new Reviews(authorizer, bearerTokens),
     tokens,
     bookmarks,
-    nodes: new NodeConnections(kubelets, dialer, clock, logger),
+    nodes: new ConnectHandler(kubelets, dialer, clock, logger),
     probes: options.probes,
   });
   const aggregation: Aggregation = {
     servers: new ExtensionServers(reader),
     client: new ExtensionClient(options.proxyCredentials, dialer, clock, random),
-    discovery: new ComposedDiscovery(),
+    discovery: new MergedDiscovery(),
   };
   const version = versionInfo(options.platform, options.nodeVersion);
-  describeServer(metrics, { kinds, reader, version });
+  registerServerMetrics(metrics, { kinds, reader, version });
   const routes = new Routes({
     kinds,
     flowControl,
@@ -171,12 +171,15 @@ export function assemble(options: ApiserverOptions): Apiserver {
     tokens,
     version,
     serverAddress: options.serverAddress,
-    others: aggregation.discovery,
+    mergedDiscovery: aggregation.discovery,
     jwksUri: options.jwksUri ?? `https://${options.serverAddress}/openid/v1/jwks`,
   });
   const handle = createHandler({
-    authenticator: new Authenticator(clock, bearers, options.bootstrapTokenAuth ? [clusterInfoPath] : [], (reason) =>
-      logger.debug({ reason }, 'request not authenticated'),
+    authenticator: new Authenticator(
+      clock,
+      bearerTokens,
+      options.bootstrapTokenAuth ? [clusterInfoPath] : [],
+      (reason) => logger.debug({ reason }, 'request not authenticated'),
     ),
     authorizer,
     limits: flowControl ?? new MaxInFlight(options.inflight),
@@ -187,7 +190,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     routes,
     extensions: new ExtensionProxy({ ...aggregation, clock, logger }),
     metrics: new RequestMetrics(metrics),
-    access: new AccessMetrics(metrics),
+    authMetrics: new AuthMetrics(metrics),
     auditor: options.auditor,
     clock,
     random,
@@ -196,7 +199,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   return { handle, registry, kinds, customKinds, watchCache, bookmarks, tokens, flowControl, aggregation };
 }
 
-/** Fills all caches, and follows the store and the definitions in it until the scope closes. */
+/** Fills the watch cache, then follows the store and the CustomResourceDefinitions until the scope closes. */
 export async function loadFromStore({ watchCache, customKinds }: Apiserver, scope: Scope): Promise<void> {
   await watchCache.start(scope, () => customKinds.prepare(scope.signal));
   await customKinds.start(scope);
@@ -210,16 +213,8 @@ function authorizers(modes: readonly string[], reader: ObjectReader, rbac: RbacA
       case 'RBAC':
         return rbac;
       default:
-        throw new Error(`Unknown authorization mode ${JSON.stringify(mode)}: Node and RBAC exist`);
+        throw new Error(`Unknown authorization mode ${JSON.stringify(mode)}: must be Node or RBAC`);
     }
   });
   return new AuthorizerChain([superuserAuthorizer, ...chosen]);
-}
-
-function storedKind(kinds: KindTable, group: string, resource: string): StoredKind {
-  const { stored } = kinds.storedVersion(group, resource);
-  if (stored === undefined) {
-    throw new Error(`${resource} are not stored`);
-  }
-  return stored;
 }

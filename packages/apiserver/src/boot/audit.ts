@@ -5,7 +5,7 @@ import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy.ts';
 import type { ApiserverFlags } from './flags.ts';
 
-/** @returns undefined where nobody wants to know; as upstream, that takes a policy and a place to write to */
+/** @returns undefined when auditing is off; as upstream, it needs both a policy and a log path */
 export async function startAudit(
   flags: ApiserverFlags,
   { clock, logger, metrics, scope }: Host,

@@ -1,6 +1,6 @@
 import type { ConfigMap, Namespace, Service, ServiceCIDR } from '@wherry/api';
 
-/** The namespaces that every cluster has from its first second. */
+/** The namespaces that every cluster has. */
 export const systemNamespaces: readonly Namespace[] = ['default', 'kube-system', 'kube-public', 'kube-node-lease'].map(
   (name) => ({ kind: 'Namespace', apiVersion: 'v1', metadata: { name } }),
 );
@@ -35,7 +35,7 @@ export function serviceCidr(cidrs: readonly string[]): ServiceCIDR {
   };
 }
 
-/** How servers of other APIs recognize the aggregator, and what it tells them of callers. */
+/** How extension API servers recognize the aggregator, and the headers in which it passes the user. */
 export interface FrontProxy {
   /** PEM. */
   readonly authority: string;
@@ -57,7 +57,7 @@ function frontProxyData(proxy: FrontProxy): Readonly<Record<string, string>> {
   };
 }
 
-/** Tells servers that extend this one whose client certificates to trust. */
+/** The ConfigMap that tells extension API servers which client certificates to trust. */
 export function extensionAuthentication(clientAuthority: string, frontProxy: FrontProxy | undefined): ConfigMap {
   return {
     kind: 'ConfigMap',

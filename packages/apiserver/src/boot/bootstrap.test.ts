@@ -1,7 +1,7 @@
 import { systemClock } from '@wherry/daemon';
 import { createMemoryStore } from '@wherry/store/client';
 import { expect, test } from 'vitest';
-import { StoreStorage } from '../storage/client-storage.ts';
+import { ClientStorage } from '../storage/client-storage.ts';
 import { startTestServer } from '../testing/test-server.ts';
 import { bootstrap } from './bootstrap.ts';
 
@@ -55,7 +55,7 @@ test('requests have upstream’s levels, which a start restores unless somebody 
 });
 
 test('of servers that begin a cluster at the same moment none is refused what another is writing', async () => {
-  const store = () => new StoreStorage(createMemoryStore({ clock: systemClock }), systemClock);
+  const store = () => new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
   for (let round = 0; round < 5; round += 1) {
     const storage = store();
     const servers = await Promise.all([1, 2, 3].map(() => startTestServer({ storage })));

@@ -27,37 +27,37 @@ export interface BootstrapOptions {
   readonly securePort: number;
   /** PEM. */
   readonly clientAuthority: string;
-  /** undefined: this server does not speak for its callers elsewhere. */
+  /** Undefined without --requestheader-client-ca-file. */
   readonly frontProxy: FrontProxy | undefined;
   readonly authorizationModes: readonly string[];
 }
 
-/** Writes under way at a time while the policy is laid down. */
+/** Concurrent writes during bootstrap. */
 const WORKERS = 16;
 const RBAC = 'rbac.authorization.k8s.io';
 
-type Step = () => Promise<unknown>;
+type EncodedElement = () => Promise<unknown>;
 
-/** What a cluster has before anyone asks for anything. Safe to run on every start, and on several servers at once. */
+/** Creates or reconciles the objects that every cluster needs. Safe on every start, and on several servers at once. */
 export async function bootstrap(server: Apiserver, options: BootstrapOptions): Promise<void> {
   const { registry, kinds } = server;
   const create =
-    (group: string, resource: string, object: ApiObject): Step =>
+    (group: string, resource: string, object: ApiObject): EncodedElement =>
     () =>
       createIfMissing(registry, kinds, group, resource, object);
-  await all(systemNamespaces.map((namespace) => create('', 'namespaces', namespace)));
+  await runSteps(systemNamespaces.map((namespace) => create('', 'namespaces', namespace)));
   const ranges = parseServiceRanges(options.serviceRange);
-  await all([
-    ...policy(server, options.authorizationModes),
+  await runSteps([
+    ...rbacSteps(server, options.authorizationModes),
     ...flowControlSteps(server),
     ...systemPriorityClasses.map((item) => create('scheduling.k8s.io', 'priorityclasses', item)),
-    () => publishService(server, kubernetesService(addressAt(ranges[0], 1), options.securePort)),
-    () => publishServiceCidr(server, serviceCidr(ranges.map(({ cidr }) => cidr))),
-    () => publishAuthorities(server, options),
+    () => ensureService(server, kubernetesService(addressAt(ranges[0], 1), options.securePort)),
+    () => ensureServiceCidr(server, serviceCidr(ranges.map(({ cidr }) => cidr))),
+    () => ensureAuthenticationConfigMap(server, options),
   ]);
 }
 
-function policy(server: Apiserver, modes: readonly string[]): readonly Step[] {
+function rbacSteps(server: Apiserver, modes: readonly string[]): readonly EncodedElement[] {
   const extra = modes.includes('Node') ? [] : bootstrapPolicy.withoutNodeAuthorizer;
   return [
     ...bootstrapPolicy.clusterRoles.map((role) => () => reconcileRole(server, 'clusterroles', role)),
@@ -69,76 +69,79 @@ function policy(server: Apiserver, modes: readonly string[]): readonly Step[] {
   ];
 }
 
-const reconcileRole = ({ registry, kinds }: Apiserver, resource: string, wanted: ClusterRole): Promise<void> =>
-  createOrChange(registry, kinds, RBAC, resource, wanted, (present) => reconciledRole(present, wanted));
+const reconcileRole = ({ registry, kinds }: Apiserver, resource: string, desired: ClusterRole): Promise<void> =>
+  createOrChange(registry, kinds, RBAC, resource, desired, (existing) => reconciledRole(existing, desired));
 
 const reconcileBinding = (
   { registry, kinds }: Apiserver,
   resource: string,
-  wanted: ClusterRoleBinding,
+  desired: ClusterRoleBinding,
 ): Promise<void> =>
-  createOrChange(registry, kinds, RBAC, resource, wanted, (present) =>
-    reconciledBinding(present as ClusterRoleBinding, wanted),
+  createOrChange(registry, kinds, RBAC, resource, desired, (existing) =>
+    reconciledBinding(existing as ClusterRoleBinding, desired),
   );
 
-/** How long another server may take between the address of the Service and the Service itself. */
+/** How long another server may take between allocating the Service's IP and creating the Service. */
 const OTHER_SERVER_MS_MAX = 2_000;
-const LOOK_MS = 20;
+const RETRY_MS = 20;
 
-/** A server that starts at the same moment takes the address first and writes the Service then: that is no conflict. */
-async function createService({ registry, kinds }: Apiserver, wanted: Service): Promise<boolean> {
+/**
+ * Retries Invalid for a while: a server that starts at the same time may hold the IP without having written the
+ * Service.
+ */
+async function createService({ registry, kinds }: Apiserver, desired: Service): Promise<boolean> {
   const { clock } = registry;
   const endMs = clock.monotonicMs() + OTHER_SERVER_MS_MAX;
   for (;;) {
     try {
-      return await createIfMissing(registry, kinds, '', 'services', wanted);
+      return await createIfMissing(registry, kinds, '', 'services', desired);
     } catch (error) {
       if (!isInvalid(error) || clock.monotonicMs() >= endMs) {
         throw error;
       }
-      await clock.sleep(LOOK_MS);
+      await clock.sleep(RETRY_MS);
     }
   }
 }
 
-/** A cluster whose API servers moved to another port must not keep the Service that names the old one. */
-async function publishService(server: Apiserver, wanted: Service): Promise<void> {
+/** Creates default/kubernetes, or updates its target port if the API servers have moved to another one. */
+async function ensureService(server: Apiserver, desired: Service): Promise<void> {
   const { registry, kinds } = server;
-  if (await createService(server, wanted)) {
+  if (await createService(server, desired)) {
     return;
   }
-  const { namespace = '', name = '' } = wanted.metadata ?? {};
+  const { namespace = '', name = '' } = desired.metadata ?? {};
   await changeExisting(registry, kinds, '', 'services', namespace, name, (object) => {
     const { spec, ...rest } = object as Service;
-    const same = jsonEqual(spec?.ports as unknown as Json, wanted.spec?.ports as unknown as Json);
-    return same ? undefined : ({ ...rest, spec: { ...spec, ports: wanted.spec?.ports } } as ApiObject);
+    const same = jsonEqual(spec?.ports as unknown as Json, desired.spec?.ports as unknown as Json);
+    return same ? undefined : ({ ...rest, spec: { ...spec, ports: desired.spec?.ports } } as ApiObject);
   });
 }
 
-/** One that has only the first family so far gets the second. */
-function publishServiceCidr({ registry, kinds }: Apiserver, wanted: ServiceCIDR): Promise<void> {
-  const cidrs = wanted.spec?.cidrs ?? [];
-  return createOrChange(registry, kinds, 'networking.k8s.io', 'servicecidrs', wanted, (present) => {
-    const [first, ...others] = (present as ServiceCIDR).spec?.cidrs ?? [];
+/** Creates the default ServiceCIDR, or adds the second IP family to it. */
+function ensureServiceCidr({ registry, kinds }: Apiserver, desired: ServiceCIDR): Promise<void> {
+  const cidrs = desired.spec?.cidrs ?? [];
+  return createOrChange(registry, kinds, 'networking.k8s.io', 'servicecidrs', desired, (existing) => {
+    const [first, ...others] = (existing as ServiceCIDR).spec?.cidrs ?? [];
     const lacksSecond = cidrs.length === 2 && others.length === 0 && first === cidrs[0];
-    return lacksSecond ? ({ ...present, spec: { cidrs } } as ApiObject) : undefined;
+    return lacksSecond ? ({ ...existing, spec: { cidrs } } as ApiObject) : undefined;
   });
 }
 
-function publishAuthorities(
+function ensureAuthenticationConfigMap(
   { registry, kinds }: Apiserver,
   { clientAuthority, frontProxy }: BootstrapOptions,
 ): Promise<void> {
-  const wanted = extensionAuthentication(clientAuthority, frontProxy);
-  return createOrChange(registry, kinds, '', 'configmaps', wanted, (object) => {
-    const present = object as ConfigMap;
-    const data = { ...present.data, ...wanted.data };
-    const isSame = jsonEqual(present.data as unknown as Json, data as unknown as Json);
-    return isSame ? undefined : ({ ...present, data } as ApiObject);
+  const desired = extensionAuthentication(clientAuthority, frontProxy);
+  return createOrChange(registry, kinds, '', 'configmaps', desired, (object) => {
+    const existing = object as ConfigMap;
+    const data = { ...existing.data, ...desired.data };
+    const isSame = jsonEqual(existing.data as unknown as Json, data as unknown as Json);
+    return isSame ? undefined : ({ ...existing, data } as ApiObject);
   });
 }
 
-async function all(steps: readonly Step[]): Promise<void> {
+async function runSteps(steps: readonly EncodedElement[]): Promise<void> {
   let next = 0;
   const work = async (): Promise<void> => {
     while (next < steps.length) {

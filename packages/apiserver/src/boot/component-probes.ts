@@ -2,23 +2,23 @@ import { Agent } from 'undici';
 import type { ComponentProbe, ComponentProbes } from '../registry/virtual/component-status.ts';
 import type { Storage } from '../storage/storage.ts';
 
-const ANSWER_MS_MAX = 5_000;
-/** Components are only asked whether they are well, as upstream does: nothing secret is sent, and any certificate will do. */
+const TIMEOUT_MS = 5_000;
+/** As upstream, health probes skip certificate verification: they send no credentials. */
 const agent = new Agent({ connect: { rejectUnauthorized: false }, keepAliveTimeout: 1_000 });
 
-/** The components that `kubectl get componentstatuses` names. */
+/** The components that `kubectl get componentstatuses` lists. */
 export function componentProbes(storage: Storage, schedulerUrl: string, controllerManagerUrl: string): ComponentProbes {
   return new Map<string, ComponentProbe>([
-    ['scheduler', () => askHttp(schedulerUrl)],
-    ['controller-manager', () => askHttp(controllerManagerUrl)],
-    ['etcd-0', () => askStore(storage)],
+    ['scheduler', () => probeHttp(schedulerUrl)],
+    ['controller-manager', () => probeHttp(controllerManagerUrl)],
+    ['etcd-0', () => probeStore(storage)],
   ]);
 }
 
-async function askHttp(url: string): ReturnType<ComponentProbe> {
+async function probeHttp(url: string): ReturnType<ComponentProbe> {
   try {
     const { origin, pathname: path } = new URL(url);
-    const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+    const signal = AbortSignal.timeout(TIMEOUT_MS);
     const { statusCode, body } = await agent.request({ origin, path, method: 'GET', signal });
     const text = (await body.text()).trim();
     return { healthy: statusCode === 200, message: statusCode === 200 ? text : `${statusCode}: ${text}` };
@@ -32,7 +32,7 @@ function messageOf(error: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
 }
 
-async function askStore(storage: Storage): ReturnType<ComponentProbe> {
+async function probeStore(storage: Storage): ReturnType<ComponentProbe> {
   try {
     await storage.currentRevision();
     return { healthy: true, message: 'ok' };

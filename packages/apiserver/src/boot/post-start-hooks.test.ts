@@ -1,11 +1,11 @@
 import { Health, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { StartHooks } from './post-start-hooks.ts';
+import { PostStartHooks } from './post-start-hooks.ts';
 
-it('is ready when all is done, and alive before that, but not for ever', async () => {
+it('is ready when all hooks have finished, and live during the grace period', async () => {
   const clock = new VirtualClock();
   const health = new Health();
-  const hooks = new StartHooks(health, clock, 60_000);
+  const hooks = new PostStartHooks(health, clock, 60_000);
   const status = async (path: string) => (await health.answer(path, false))?.status;
   hooks.finish('loaded');
   expect([await status('/livez'), await status('/readyz')]).toEqual([200, 500]);

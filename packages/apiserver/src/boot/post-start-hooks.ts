@@ -1,9 +1,9 @@
 import type { Clock, Health } from '@wherry/daemon';
 
 /**
- * What upstream starts piece by piece and lists in its health answers, where people and scripts look for it. Here two
- * steps cover all of it: loading the watch cache, which every part reads, and laying down what a cluster begins with.
- * Some have had several names; each release's checks ask for its own.
+ * The post-start hooks that upstream lists in its health checks, where scripts look for them. Two steps cover all of
+ * them here: loading the watch cache and creating the bootstrap objects. Some hooks were renamed between releases, so
+ * both names are listed.
  */
 const hooks = {
   loaded: [
@@ -38,13 +38,13 @@ const hooks = {
   ],
 } as const;
 
-type Step = keyof typeof hooks;
+type EncodedElement = keyof typeof hooks;
 
-/** The start's progress as health checks. */
-export class StartHooks {
-  readonly #done = new Set<Step>();
+/** Reports startup progress as health checks. */
+export class PostStartHooks {
+  readonly #done = new Set<EncodedElement>();
 
-  /** @param livezGraceMs how long `/livez` believes that what is unfinished will be finished */
+  /** @param livezGraceMs how long `/livez` ignores unfinished hooks */
   constructor(health: Health, clock: Clock, livezGraceMs: number) {
     const startedMs = clock.monotonicMs();
     for (const step of ['loaded', 'bootstrapped'] as const) {
@@ -57,7 +57,7 @@ export class StartHooks {
     }
   }
 
-  finish(step: Step): void {
+  finish(step: EncodedElement): void {
     this.#done.add(step);
   }
 }

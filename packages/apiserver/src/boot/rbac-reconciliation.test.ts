@@ -66,7 +66,7 @@ describe('a binding found at start', () => {
   it.each(cases)('%s', (_name, present, result) => expect(reconciledBinding(present, wanted)).toEqual(result));
 });
 
-it('mends roles and bindings of namespaces too, and a binding that was pointed elsewhere', async () => {
+it('reconciles namespaced roles and bindings, and recreates a binding with another roleRef', async () => {
   await using api = await startTestServer();
   const rbac = '/apis/rbac.authorization.k8s.io/v1';
   const role = `${rbac}/namespaces/kube-system/roles/system:controller:token-cleaner`;

@@ -1,75 +1,76 @@
-// What a start makes of the roles and bindings that it finds: upstream's rules (component-helpers' reconciliation).
+// Reconciles the default roles and bindings with those found at startup.
+// Upstream: k8s.io/component-helpers/auth/rbac/reconciliation.
 import type { ClusterRole, LabelSelector, ObjectMeta, Role, RoleBinding, Subject } from '@wherry/api';
 import { semanticEqual } from '@wherry/kinds';
 import { uncovered } from '../auth/rbac-rules.ts';
 
 const AUTO_UPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
 
-/** What is missing is added, what someone added is kept. Undefined: nothing to change, or it is not ours to change. */
-export function reconciledRole(present: ClusterRole | Role, wanted: ClusterRole | Role): ClusterRole | undefined {
-  if (isProtected(present)) {
+/** Adds missing rules and keeps extra ones. Undefined if nothing is missing or the role has opted out of autoupdate. */
+export function reconciledRole(existing: ClusterRole | Role, desired: ClusterRole | Role): ClusterRole | undefined {
+  if (isProtected(existing)) {
     return undefined;
   }
-  const { aggregationRule, ...role } = present as ClusterRole;
-  const missing = uncovered(role.rules ?? [], wanted.rules ?? []);
+  const { aggregationRule, ...role } = existing as ClusterRole;
+  const missing = uncovered(role.rules ?? [], desired.rules ?? []);
   const rules = missing.length === 0 ? role.rules : [...(role.rules ?? []), ...missing];
-  const selectors = collected(aggregationRule, (wanted as ClusterRole).aggregationRule);
+  const selectors = mergedSelectors(aggregationRule, (desired as ClusterRole).aggregationRule);
   const next: ClusterRole = {
     ...role,
-    metadata: withMissing(present.metadata, wanted.metadata),
+    metadata: withMissing(existing.metadata, desired.metadata),
     ...(rules === undefined ? {} : { rules }),
     ...(selectors === undefined ? {} : { aggregationRule: { clusterRoleSelectors: selectors } }),
   };
-  return semanticEqual(next, present) ? undefined : next;
+  return semanticEqual(next, existing) ? undefined : next;
 }
 
-/** A binding to another role than ours is made anew: a roleRef cannot be changed. */
+/** A binding with a different roleRef is recreated, since roleRef is immutable. */
 export function reconciledBinding<T extends Pick<RoleBinding, 'metadata' | 'roleRef' | 'subjects'>>(
-  present: T,
-  wanted: T,
+  existing: T,
+  desired: T,
 ): T | 'recreate' | undefined {
-  if (isProtected(present)) {
+  if (isProtected(existing)) {
     return undefined;
   }
-  if (!semanticEqual(present.roleRef, wanted.roleRef)) {
+  if (!semanticEqual(existing.roleRef, desired.roleRef)) {
     return 'recreate';
   }
-  const subjects = present.subjects ?? [];
-  const missing = (wanted.subjects ?? []).filter((subject) => !subjects.some((other) => isSame(subject, other)));
-  const metadata = withMissing(present.metadata, wanted.metadata);
-  return missing.length === 0 && semanticEqual(metadata, present.metadata)
+  const subjects = existing.subjects ?? [];
+  const missing = (desired.subjects ?? []).filter((subject) => !subjects.some((other) => sameSubject(subject, other)));
+  const metadata = withMissing(existing.metadata, desired.metadata);
+  return missing.length === 0 && semanticEqual(metadata, existing.metadata)
     ? undefined
-    : { ...present, metadata, ...(missing.length === 0 ? {} : { subjects: [...subjects, ...missing] }) };
+    : { ...existing, metadata, ...(missing.length === 0 ? {} : { subjects: [...subjects, ...missing] }) };
 }
 
 function isProtected({ metadata }: { readonly metadata?: ObjectMeta }): boolean {
   return metadata?.annotations?.[AUTO_UPDATE] === 'false';
 }
 
-/** Values that somebody gave to our labels and annotations stay as they are. */
-function withMissing(present: ObjectMeta = {}, wanted: ObjectMeta = {}): ObjectMeta {
+/** Adds missing labels and annotations; existing values win. */
+function withMissing(existing: ObjectMeta = {}, desired: ObjectMeta = {}): ObjectMeta {
   return {
-    ...present,
-    labels: { ...wanted.labels, ...present.labels },
-    annotations: { ...wanted.annotations, ...present.annotations },
+    ...existing,
+    labels: { ...desired.labels, ...existing.labels },
+    annotations: { ...desired.annotations, ...existing.annotations },
   };
 }
 
-/** A role that was not meant to collect others stops it. */
-function collected(
-  present: ClusterRole['aggregationRule'],
-  wanted: ClusterRole['aggregationRule'],
+/** The union of both selector lists. A default role without an aggregationRule loses the one it was given. */
+function mergedSelectors(
+  existing: ClusterRole['aggregationRule'],
+  desired: ClusterRole['aggregationRule'],
 ): readonly LabelSelector[] | undefined {
-  if (wanted === undefined) {
+  if (desired === undefined) {
     return undefined;
   }
-  const selectors = present?.clusterRoleSelectors ?? [];
-  const missing = (wanted.clusterRoleSelectors ?? []).filter(
+  const selectors = existing?.clusterRoleSelectors ?? [];
+  const missing = (desired.clusterRoleSelectors ?? []).filter(
     (selector) => !selectors.some((other) => semanticEqual(selector, other)),
   );
   return [...selectors, ...missing];
 }
 
-function isSame(left: Subject, right: Subject): boolean {
+function sameSubject(left: Subject, right: Subject): boolean {
   return left.kind === right.kind && left.name === right.name && (left.namespace ?? '') === (right.namespace ?? '');
 }

@@ -4,20 +4,20 @@ import type { ObjectReader } from '../cache/object-reader.ts';
 import type { VersionInfo } from '../discovery/version.ts';
 import type { KindTable } from '../resources/served-kind.ts';
 
-export interface DescribedServer {
+export interface ServerMetricsSources {
   readonly kinds: KindTable;
   readonly reader: ObjectReader;
   readonly version: VersionInfo;
 }
 
-/** What upstream's dashboards and alerts ask a server about itself: its version, how much it holds, whom it reaches. */
-export function describeServer(metrics: Metrics, { kinds, reader, version }: DescribedServer): void {
-  describeBuild(metrics, version);
-  describeObjects(metrics, kinds);
-  describeApiServices(metrics, reader);
+/** Registers the metrics about the server itself: build info, object counts and APIService availability. */
+export function registerServerMetrics(metrics: Metrics, { kinds, reader, version }: ServerMetricsSources): void {
+  registerBuildInfo(metrics, version);
+  registerObjectCounts(metrics, kinds);
+  registerApiServices(metrics, reader);
 }
 
-function describeBuild(metrics: Metrics, version: VersionInfo): void {
+function registerBuildInfo(metrics: Metrics, version: VersionInfo): void {
   const { major, minor, gitVersion, gitCommit, gitTreeState, buildDate, goVersion, compiler, platform } = version;
   const build = {
     major,
@@ -33,8 +33,8 @@ function describeBuild(metrics: Metrics, version: VersionInfo): void {
   metrics.gauge('kubernetes_build_info', 'Always 1; its labels tell the version', Object.keys(build)).set(build, 1);
 }
 
-function describeObjects(metrics: Metrics, kinds: KindTable): void {
-  const former = metrics.gauge(
+function registerObjectCounts(metrics: Metrics, kinds: KindTable): void {
+  const legacy = metrics.gauge(
     'apiserver_storage_objects',
     'Stored objects of each resource; newer dashboards ask for apiserver_resource_objects',
     ['resource'],
@@ -44,14 +44,14 @@ function describeObjects(metrics: Metrics, kinds: KindTable): void {
     'group',
     'resource',
   ]);
-  Object.assign(former, {
+  Object.assign(legacy, {
     collect: () => {
-      // A kind whose definition is gone is not told of any more.
-      for (const gauge of [former, objects, sizes]) gauge.reset();
-      for (const { stored } of kinds.all()) {
-        if (stored === undefined) continue;
-        const { group, resource, cache } = stored;
-        former.set({ resource: group === '' ? resource : `${resource}.${group}` }, cache.count);
+      // Drops the series of deleted CustomResourceDefinitions.
+      for (const gauge of [legacy, objects, sizes]) gauge.reset();
+      for (const { storedKind } of kinds.all()) {
+        if (storedKind === undefined) continue;
+        const { group, resource, cache } = storedKind;
+        legacy.set({ resource: group === '' ? resource : `${resource}.${group}` }, cache.count);
         objects.set({ group, resource }, cache.count);
         sizes.set({ group, resource }, cache.sizeBytes);
       }
@@ -59,13 +59,13 @@ function describeObjects(metrics: Metrics, kinds: KindTable): void {
   });
 }
 
-function describeApiServices(metrics: Metrics, reader: ObjectReader): void {
+function registerApiServices(metrics: Metrics, reader: ObjectReader): void {
   const unavailable = metrics.gauge(
     'aggregator_unavailable_apiservice',
     'Gauge of APIServices which are marked as unavailable broken down by APIService name.',
     ['name'],
   );
-  const losses = metrics.counter(
+  const outages = metrics.counter(
     'aggregator_unavailable_apiservice_total',
     'Counter of APIServices which are marked as unavailable broken down by APIService name and reason.',
     ['name', 'reason'],
@@ -81,7 +81,7 @@ function describeApiServices(metrics: Metrics, reader: ObjectReader): void {
   reader.onChange(resources.apiservices, ({ current, previous }) => {
     const now = availability(current?.object());
     if (now?.status !== 'False' || availability(previous?.object())?.status === 'False') return;
-    losses.inc({ name: current?.name ?? '', reason: now.reason ?? '' });
+    outages.inc({ name: current?.name ?? '', reason: now.reason ?? '' });
   });
 }
 

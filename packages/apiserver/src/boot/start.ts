@@ -23,11 +23,11 @@ import { bootstrap } from './bootstrap.ts';
 import type { FrontProxy } from './bootstrap-objects.ts';
 import { componentProbes } from './component-probes.ts';
 import type { ApiserverFlags } from './flags.ts';
-import { StartHooks } from './post-start-hooks.ts';
-import { Opening } from './startup-gate.ts';
+import { PostStartHooks } from './post-start-hooks.ts';
+import { StartupGate } from './startup-gate.ts';
 import { StoreHealth } from './store-health.ts';
 
-/** Between attempts with a store that is not there yet, or that others are filling. */
+/** Pause between attempts to load from or bootstrap the store. */
 const STORE_RETRY_MS = 100;
 
 export interface StartOptions {
@@ -39,7 +39,7 @@ export interface StartOptions {
   readonly nodeVersion: string;
 }
 
-/** Brings an API server up: listens at once (health says what is missing), is ready when bootstrap is done. */
+/** Starts an API server. It listens at once, with /readyz listing what is pending, and is ready after bootstrap. */
 export async function startApiserver(options: StartOptions): Promise<HttpServer> {
   const { flags, host, storage } = options;
   const { scope, logger } = host;
@@ -47,22 +47,22 @@ export async function startApiserver(options: StartOptions): Promise<HttpServer>
   const health = new Health();
   const files = await readFiles(flags);
   const auditor = await startAudit(flags, host);
-  const server = assembleFrom(options, files, health, auditor);
-  const store = new StoreHealth(storage, host.clock);
-  // Lines of the log are written at once; a process that cannot write them ends.
+  const server = assembleFromFlags(options, files, health, auditor);
+  const storeHealth = new StoreHealth(storage, host.clock);
+  // Always healthy: logging is synchronous, and a process that cannot log exits.
   health.addLive('log', () => undefined);
-  health.addLive('etcd', () => store.live(flags['etcd-healthcheck-timeout']));
-  health.addReady('etcd', () => store.ready(flags['etcd-readycheck-timeout']));
+  health.addLive('etcd', () => storeHealth.live(flags['etcd-healthcheck-timeout']));
+  health.addReady('etcd', () => storeHealth.ready(flags['etcd-readycheck-timeout']));
   health.addReady('informer-sync', () => (server.watchCache.live ? undefined : 'the watch on the store does not run'));
-  const hooks = new StartHooks(health, host.clock, flags['livez-grace-period']);
+  const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period']);
   health.addReady('shutdown', () => (scope.signal.aborted ? 'process is shutting down' : undefined));
   const handshakeErrors = host.metrics.counter(
     'apiserver_tls_handshake_errors_total',
     "Number of requests dropped with 'TLS handshake error from' error",
   );
-  const opening = new Opening(host.clock);
+  const gate = new StartupGate(host.clock);
   const http = await HttpServer.listen({
-    handle: opening.guard(server.handle),
+    handle: gate.guard(server.handle),
     host: flags['bind-address'],
     port: flags['secure-port'],
     certificate: files.certificate,
@@ -76,12 +76,12 @@ export async function startApiserver(options: StartOptions): Promise<HttpServer>
   scope.onClose(() => http.close());
   logger.info({ address: http.address }, 'listening');
   scope.run('start', async (signal) => {
-    await untilLoaded(server, options, signal);
+    await loadWithRetry(server, options, signal);
     hooks.finish('loaded');
-    opening.loaded();
-    await untilBootstrapped(server, options, http.address.port, files, signal);
+    gate.loaded();
+    await bootstrapWithRetry(server, options, http.address.port, files, signal);
     hooks.finish('bootstrapped');
-    opening.bootstrapped();
+    gate.bootstrapped();
     logger.info({ revision: server.watchCache.revision }, 'ready');
     runBackground(server, host, {
       storage,
@@ -93,7 +93,7 @@ export async function startApiserver(options: StartOptions): Promise<HttpServer>
   return http;
 }
 
-/** The Service by which pods reach the API has the first family; so must its endpoints. */
+/** default/kubernetes has the primary service IP family, so the advertised address must have it too. */
 function checkFamilies(flags: ApiserverFlags): void {
   const address = flags['advertise-address'];
   const [range] = parseServiceRanges(flags['service-cluster-ip-range']);
@@ -147,22 +147,22 @@ async function readFiles(flags: ApiserverFlags): Promise<Files> {
     verifyingKeys,
     tokenFile,
     admission,
-    proxy: await pairOf(flags['proxy-client-cert-file'], flags['proxy-client-key-file']),
-    proxyAuthority: await readIfNamed(flags['requestheader-client-ca-file']),
+    proxy: await readKeyPair(flags['proxy-client-cert-file'], flags['proxy-client-key-file']),
+    proxyAuthority: await readOptional(flags['requestheader-client-ca-file']),
     kubelet,
   };
 }
 
-async function readIfNamed(path: string | undefined): Promise<string | undefined> {
+async function readOptional(path: string | undefined): Promise<string | undefined> {
   return path === undefined ? undefined : await readFile(path, 'utf8');
 }
 
-async function pairOf(certificatePath?: string, keyPath?: string): Promise<ProxyCredentials | undefined> {
-  const [certificate, key] = await Promise.all([readIfNamed(certificatePath), readIfNamed(keyPath)]);
+async function readKeyPair(certificatePath?: string, keyPath?: string): Promise<ProxyCredentials | undefined> {
+  const [certificate, key] = await Promise.all([readOptional(certificatePath), readOptional(keyPath)]);
   return certificate === undefined || key === undefined ? undefined : { certificate, key };
 }
 
-/** Files that it names are looked for beside it, as upstream does. */
+/** As upstream, relative paths in the file are resolved against its directory. */
 async function admissionConfiguration(path: string | undefined): Promise<AdmissionConfiguration> {
   if (path === undefined) {
     return defaultConfiguration;
@@ -172,7 +172,12 @@ async function admissionConfiguration(path: string | undefined): Promise<Admissi
   return readAdmissionConfiguration(await parsed(path), parsed, read);
 }
 
-function assembleFrom(options: StartOptions, files: Files, health: Health, auditor: Auditor | undefined): Apiserver {
+function assembleFromFlags(
+  options: StartOptions,
+  files: Files,
+  health: Health,
+  auditor: Auditor | undefined,
+): Apiserver {
   const { flags, host, storage } = options;
   const [issuer, ...formerIssuers] = flags['service-account-issuer'];
   if (issuer === undefined) {
@@ -230,8 +235,8 @@ function assembleFrom(options: StartOptions, files: Files, health: Health, audit
   });
 }
 
-/** The store may come up after us; until it does, only health answers. */
-async function untilLoaded(server: Apiserver, { host }: StartOptions, signal: AbortSignal): Promise<void> {
+/** Retries until the store is reachable, since it may start after this server. */
+async function loadWithRetry(server: Apiserver, { host }: StartOptions, signal: AbortSignal): Promise<void> {
   const { scope, clock, logger } = host;
   for (;;) {
     try {
@@ -246,8 +251,8 @@ async function untilLoaded(server: Apiserver, { host }: StartOptions, signal: Ab
   }
 }
 
-/** The store may go away meanwhile: what is left is done by the next attempt. */
-async function untilBootstrapped(
+/** Bootstrap is idempotent, so a failed attempt is simply repeated. */
+async function bootstrapWithRetry(
   server: Apiserver,
   { flags, host }: StartOptions,
   securePort: number,
@@ -266,7 +271,7 @@ async function untilBootstrapped(
       });
       return;
     } catch (error) {
-      logger.warn({ err: error }, 'cannot lay down what every cluster has yet');
+      logger.warn({ err: error }, 'cannot create the bootstrap objects yet');
       if (!(await pause(clock, STORE_RETRY_MS, signal))) {
         throw error;
       }

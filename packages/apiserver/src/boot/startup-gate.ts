@@ -1,18 +1,18 @@
 import type { Clock } from '@wherry/daemon';
 import type { Handle } from '../request/exchange.ts';
 
-/** Tell how far the start has come, and need nothing of what is stored. */
+/** Paths that report startup progress and need no stored data. */
 const openPaths = /^\/(healthz|livez|readyz|version)(\/|$)/;
-/** So long a request waits before it is answered with what there is. */
+/** How long a request is held before it is served anyway. */
 const REQUEST_MS_MAX = 5_000;
-/** A store that takes no writes, for it is full, must not keep a server closed: deletions would make room. */
+/** A full store rejects the bootstrap writes. The gate opens anyway, so that deletions can free space. */
 const BOOTSTRAP_MS_MAX = 2_000;
 
 /**
- * Requests that come while a server starts. Without the roles in the store it would forbid everything to everybody but
- * administrators, and clients would not come back for seconds; so they wait, a few hundred milliseconds as a rule.
+ * Holds requests while the server starts, usually for a few hundred milliseconds. Before the RBAC objects are loaded,
+ * all users but administrators would get 403, and their clients would back off for seconds.
  */
-export class Opening {
+export class StartupGate {
   readonly #clock: Clock;
   readonly #open = Promise.withResolvers<void>();
   #isOpen = false;
@@ -21,7 +21,7 @@ export class Opening {
     this.#clock = clock;
   }
 
-  /** What is stored is known. What a new cluster begins with may yet have to be laid down. */
+  /** The watch cache is filled; the bootstrap objects may still be missing. */
   loaded(): void {
     this.#clock.setTimer(BOOTSTRAP_MS_MAX, () => this.bootstrapped());
   }
@@ -39,9 +39,9 @@ export class Opening {
   }
 
   async #wait(): Promise<void> {
-    const late = Promise.withResolvers<void>();
-    const timer = this.#clock.setTimer(REQUEST_MS_MAX, late.resolve);
-    await Promise.race([this.#open.promise, late.promise]);
+    const timeout = Promise.withResolvers<void>();
+    const timer = this.#clock.setTimer(REQUEST_MS_MAX, timeout.resolve);
+    await Promise.race([this.#open.promise, timeout.promise]);
     timer.cancel();
   }
 }

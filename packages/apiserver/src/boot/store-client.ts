@@ -3,7 +3,7 @@ import type { Host } from '@wherry/daemon';
 import { createStoreClient, networkConnector, type StoreClient } from '@wherry/store/client';
 import type { ApiserverFlags } from './flags.ts';
 
-/** @throws Error for flags that do not fit together */
+/** @throws Error for invalid or inconsistent --etcd-* flags */
 export async function storeClient(
   flags: ApiserverFlags,
   { clock, random, logger, faults }: Host,

@@ -24,7 +24,7 @@ const noLeader = async (): Promise<number> => {
   throw new Error('no leader');
 };
 
-it('asks the store once a second while it answers, and each time while it does not', async () => {
+it('caches a success for a second, and never a failure', async () => {
   expect(await health.ready(2000)).toBeUndefined();
   await clock.advance(900);
   expect(await health.ready(2000)).toBeUndefined();
@@ -37,14 +37,14 @@ it('asks the store once a second while it answers, and each time while it does n
   expect(asked).toBe(3);
 });
 
-it('says after its time that the store is silent', async () => {
+it('fails after the timeout when the store does not respond', async () => {
   currentRevision = () => new Promise(() => undefined);
   const answer = health.ready(2000);
   await clock.advance(2000);
   expect(await answer).toBe('no answer from the store within 2000 ms');
 });
 
-it('tells at once what it knows, for /livez', async () => {
+it('returns the last result at once for /livez', async () => {
   currentRevision = noLeader;
   expect(health.live(2000)).toBeUndefined();
   await clock.advance(1);

@@ -1,15 +1,15 @@
 import type { Clock } from '@wherry/daemon';
 import type { Storage } from '../storage/storage.ts';
 
-/** A balancer asks four times a second, and each question to the store is a round of all its members. */
-const GOOD_NEWS_MS_MAX = 1_000;
+/** How long a success is cached: a balancer probes four times a second, and each check is a quorum read. */
+const SUCCESS_TTL_MS = 1_000;
 
 /** Whether the store answers consistent reads. */
 export class StoreHealth {
   readonly #storage: Pick<Storage, 'currentRevision'>;
   readonly #clock: Clock;
-  #answeredAtMs = Number.NEGATIVE_INFINITY;
-  #asking: Promise<void> | undefined;
+  #succeededAtMs = Number.NEGATIVE_INFINITY;
+  #pendingCheck: Promise<void> | undefined;
   #problem: string | undefined;
 
   constructor(storage: Pick<Storage, 'currentRevision'>, clock: Clock) {
@@ -17,40 +17,40 @@ export class StoreHealth {
     this.#clock = clock;
   }
 
-  /** For `/readyz`. That it answered is believed for a second, that it did not is asked again. */
+  /** For `/readyz`. A success is cached for a second; a failure is not. */
   async ready(timeoutMs: number): Promise<string | undefined> {
-    if (this.#clock.monotonicMs() - this.#answeredAtMs < GOOD_NEWS_MS_MAX) return undefined;
-    this.#asking ??= this.#ask(timeoutMs);
-    await this.#asking;
+    if (this.#clock.monotonicMs() - this.#succeededAtMs < SUCCESS_TTL_MS) return undefined;
+    this.#pendingCheck ??= this.#check(timeoutMs);
+    await this.#pendingCheck;
     return this.#problem;
   }
 
   /**
-   * For `/livez`: what is known, at once, while the question is on its way. Balancers tell by this answer a server
-   * without a store from one that is paused.
+   * For `/livez`: returns the last result at once and refreshes it in the background. The immediate response lets a
+   * balancer tell a server without a store from a paused one.
    */
   live(timeoutMs: number): string | undefined {
     void this.ready(timeoutMs);
     return this.#problem;
   }
 
-  async #ask(timeoutMs: number): Promise<void> {
-    const askedAtMs = this.#clock.monotonicMs();
+  async #check(timeoutMs: number): Promise<void> {
+    const startedAtMs = this.#clock.monotonicMs();
     const timeout = new AbortController();
     const timer = this.#clock.setTimer(timeoutMs, () => timeout.abort());
-    const late = new Promise<never>((_, reject) => {
+    const timedOut = new Promise<never>((_, reject) => {
       const text = `no answer from the store within ${timeoutMs} ms`;
       timeout.signal.addEventListener('abort', () => reject(new Error(text)), { once: true });
     });
     try {
-      await Promise.race([this.#storage.currentRevision(), late]);
-      this.#answeredAtMs = askedAtMs;
+      await Promise.race([this.#storage.currentRevision(), timedOut]);
+      this.#succeededAtMs = startedAtMs;
       this.#problem = undefined;
     } catch (error) {
       this.#problem = error instanceof Error ? error.message : String(error);
     } finally {
       timer.cancel();
-      this.#asking = undefined;
+      this.#pendingCheck = undefined;
     }
   }
 }

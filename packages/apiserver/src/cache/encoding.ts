@@ -1,11 +1,11 @@
 import type { ApiObject } from '@wherry/api';
 import { goEscaped, parseJson } from '@wherry/formats';
-import { entriesText } from '../managedfields/entries-json.ts';
+import { entriesJson } from '../managedfields/entries-json.ts';
 
 /**
- * Stored bytes are JSON without resourceVersion, in one fixed order: kind, apiVersion, metadata, the rest. So the
- * revision, known only after the write, can be spliced in right after `"metadata":{` without parsing anything.
- * managedFields stand there too: their texts exist already, and would cost as much again to make anew.
+ * Objects are stored as JSON without resourceVersion, in a fixed order: kind, apiVersion, metadata, the rest. The
+ * revision, known only after the write, can then be spliced in after `"metadata":{` without parsing. managedFields are
+ * spliced in at the same place, because their JSON text already exists.
  */
 export interface Encoding {
   readonly prefix: Buffer;
@@ -32,14 +32,14 @@ export function encodeForStorage(encoding: Encoding, object: ApiObject): Buffer 
   }
   const at = encoding.prefix.length;
   const comma = text[at] === '}' ? '' : ',';
-  return Buffer.from(`${text.slice(0, at)}"managedFields":${entriesText(managedFields)}${comma}${text.slice(at)}`);
+  return Buffer.from(`${text.slice(0, at)}"managedFields":${entriesJson(managedFields)}${comma}${text.slice(at)}`);
 }
 
 /** The bytes to serve: the stored ones with `metadata.resourceVersion`. */
 export function withRevision(encoding: Encoding, stored: Buffer, revision: number): Buffer {
   const { prefix } = encoding;
   if (stored.compare(prefix, 0, prefix.length, 0, prefix.length) !== 0 || stored[prefix.length] !== 0x22) {
-    // Written by an operator's tool, or with empty metadata: bring it into our order first.
+    // Written by another tool, or with empty metadata: re-encode it in the fixed order.
     return reordered(encoding, stored, revision);
   }
   const field = `"resourceVersion":"${revision}",`;
@@ -65,10 +65,10 @@ function reordered(encoding: Encoding, stored: Buffer, revision: number): Buffer
 
 const REVISION_FIELD = Buffer.from('"resourceVersion":"');
 
-/** Served bytes of another revision of the same content: what a DELETED event carries. */
+/** Replaces the resourceVersion in served bytes, for the object of a DELETED event. */
 export function withOtherRevision(served: Buffer, revision: number): Buffer {
   const start = served.indexOf(REVISION_FIELD);
-  const from = start + REVISION_FIELD.length;
-  const to = served.indexOf(0x22, from);
-  return Buffer.concat([served.subarray(0, from), Buffer.from(String(revision)), served.subarray(to)]);
+  const valueStart = start + REVISION_FIELD.length;
+  const valueEnd = served.indexOf(0x22, valueStart);
+  return Buffer.concat([served.subarray(0, valueStart), Buffer.from(String(revision)), served.subarray(valueEnd)]);
 }

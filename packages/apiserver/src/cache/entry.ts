@@ -1,14 +1,14 @@
 import type { ApiObject } from '@wherry/api';
 import { parseJson } from '@wherry/formats';
-import type { Kept } from './protobuf-messages.ts';
+import type { CachedMessage } from './protobuf-messages.ts';
 
-/** What selectors look at, taken from an object once, when its revision arrives. */
+/** The labels and fields that selectors match, extracted once per revision. */
 export interface Attributes {
   readonly labels: Readonly<Record<string, string>>;
   readonly fields: Readonly<Record<string, string>>;
 }
 
-/** One revision of one object: the bytes that every client gets, and what selectors need. Never changes. */
+/** One revision of one object: the JSON that all clients get, and its selectable attributes. Immutable. */
 export class Entry {
   readonly key: string;
   readonly namespace: string;
@@ -16,10 +16,12 @@ export class Entry {
   readonly revision: number;
   readonly bytes: Buffer;
   readonly attributes: Attributes;
-  /** It is not stored as it is shown, and will be once somebody writes it. */
+  /**
+   * The stored bytes lack current defaults or are in an old version, so the next update writes even if nothing changed.
+   */
   readonly isOutdated: boolean;
-  /** Its message in protobuf; see ProtobufMessages, which alone writes here. */
-  protobuf: Kept | undefined;
+  /** The cached protobuf encoding; only ProtobufMessages writes it. */
+  protobuf: CachedMessage | undefined;
   #object: WeakRef<ApiObject>;
 
   constructor(
@@ -41,7 +43,7 @@ export class Entry {
     this.#object = new WeakRef(object);
   }
 
-  /** The decoded object; shared, never to be mutated. Decoded again if memory was short. */
+  /** The decoded object, which is shared and must not be mutated. It is held weakly and decoded again when needed. */
   object(): ApiObject {
     let object = this.#object.deref();
     if (object === undefined) {

@@ -1,17 +1,17 @@
 import { withOtherRevision } from './encoding.ts';
 import { Entry } from './entry.ts';
-import type { WatchForm } from './watch-encoder.ts';
+import type { WatchEncoder } from './watch-encoder.ts';
 
 export type EventType = 'ADDED' | 'MODIFIED' | 'DELETED';
 
-/** One change in a resource's history. Frames are made once per form and shared by all watchers. */
+/** One change in a resource's history. Its frames are encoded once per encoder and shared by all watchers. */
 export class ChangeEvent {
   readonly revision: number;
   /** Absent when the object was deleted. */
   readonly current: Entry | undefined;
   readonly previous: Entry | undefined;
-  /** Few, and looked for by each watcher. */
-  #frames: { readonly type: EventType; readonly form: string; readonly bytes: Buffer }[] | undefined;
+  /** An array, because it has few elements and every watcher searches it. */
+  #frames: { readonly type: EventType; readonly encoder: string; readonly bytes: Buffer }[] | undefined;
   #tombstone: Entry | undefined;
 
   constructor(revision: number, current: Entry | undefined, previous: Entry | undefined) {
@@ -28,12 +28,12 @@ export class ChangeEvent {
     return entry;
   }
 
-  /** The object before and after the change, where there is one. */
+  /** The entries before and after the change, where they exist. */
   get entries(): readonly Entry[] {
     return [this.previous, this.current].filter((entry) => entry !== undefined);
   }
 
-  /** The last state before the object left, under the revision at which it left. */
+  /** The object's last state, with the revision of this event. */
   get tombstone(): Entry {
     this.#tombstone ??= this.#makeTombstone();
     return this.#tombstone;
@@ -51,21 +51,21 @@ export class ChangeEvent {
     );
   }
 
-  /** What an event of that type shows. */
-  shown(type: EventType): Entry {
+  /** The entry that an event of this type carries. */
+  entryFor(type: EventType): Entry {
     return type === 'DELETED' ? this.tombstone : this.entry;
   }
 
-  /** A frame in the given form, made at most once. */
-  frame(type: EventType, form: WatchForm): Buffer {
+  /** The encoded watch event, cached per type and encoder. */
+  frame(type: EventType, encoder: WatchEncoder): Buffer {
     this.#frames ??= [];
-    for (const made of this.#frames) if (made.type === type && made.form === form.name) return made.bytes;
-    const bytes = unpooled(form.frame(type, this.shown(type)));
-    this.#frames.push({ type, form: form.name, bytes });
+    for (const cached of this.#frames) if (cached.type === type && cached.encoder === encoder.name) return cached.bytes;
+    const bytes = unpooled(encoder.frame(type, this.entryFor(type)));
+    this.#frames.push({ type, encoder: encoder.name, bytes });
     return bytes;
   }
 
-  /** Gives memory back; frames are made anew when someone still wants them. */
+  /** Frees the cached frames; they are encoded again on demand. */
   dropFrames(): void {
     this.#frames = undefined;
     this.#tombstone = undefined;
@@ -76,10 +76,13 @@ export class ChangeEvent {
   }
 }
 
-/** Small buffers are parts of a slab of 64 KiB. One that is kept even for seconds keeps all of that until a full collection. */
+/**
+ * Copies a buffer out of Node's pool: a pooled buffer that lives for seconds pins its whole 64 KiB slab until a full
+ * GC.
+ */
 function unpooled(bytes: Buffer): Buffer {
   if (bytes.length === bytes.buffer.byteLength) return bytes;
-  const own = Buffer.allocUnsafeSlow(bytes.length);
-  own.set(bytes);
-  return own;
+  const copy = Buffer.allocUnsafeSlow(bytes.length);
+  copy.set(bytes);
+  return copy;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';
 import { HISTORY_FRESH_MS, HISTORY_KEPT, HISTORY_KEPT_MS, HISTORY_MAX, HISTORY_MIN, History } from './history.ts';
-import type { WatchForm } from './watch-encoder.ts';
+import type { WatchEncoder } from './watch-encoder.ts';
 
 function change(revision: number): ChangeEvent {
   const bytes = Buffer.from(
@@ -24,7 +24,7 @@ describe('History', () => {
     expect(history.positionAfter(999)).toBe(history.end);
   });
 
-  it('knows nothing before its start', () => {
+  it('has no position before its start', () => {
     expect(new History(10).positionAfter(9)).toBeUndefined();
   });
 
@@ -67,7 +67,7 @@ describe('History', () => {
     const event = change(1);
     history.append(event, 0);
     const frame = vi.fn(() => Buffer.from('frame'));
-    const form = { name: 'any', frame } as Partial<WatchForm> as WatchForm;
+    const form = { name: 'any', frame } as Partial<WatchEncoder> as WatchEncoder;
     expect(event.frame('ADDED', form)).toBe(event.frame('ADDED', form));
     expect(event.frame('ADDED', form).buffer.byteLength).toBe('frame'.length);
     expect(event.tombstone.bytes.buffer.byteLength).toBe(event.sizeBytes);

@@ -1,78 +1,79 @@
 import type { ChangeEvent } from './event.ts';
 
-interface Room {
+interface Capacity {
   readonly events: number;
   readonly bytes: number;
 }
-/** Changes of one resource that late or slow watchers can still catch up from, however old they are: as many as upstream's. */
-export const HISTORY_MIN: Room = { events: 100, bytes: 4 << 20 };
-/** As long as the store keeps its past by default. Without an age, the room of every resource fills, over hours, and stays full. */
+/** Events of one resource that are kept regardless of age, as many as upstream's minimum. */
+export const HISTORY_MIN: Capacity = { events: 100, bytes: 4 << 20 };
+/** Matches the store's default compaction interval. Without an age limit, every history would fill up and stay full. */
 export const HISTORY_KEPT_MS = 300_000;
-export const HISTORY_KEPT: Room = { events: 10_000, bytes: 64 << 20 };
+export const HISTORY_KEPT: Capacity = { events: 10_000, bytes: 64 << 20 };
 /**
- * More of them are kept while they are as young as this, as upstream does: where thousands of pods start, the usual room is
- * that of seconds, and whoever lists all anew for want of it falls behind further.
+ * As upstream, events this young are kept up to a larger limit. While thousands of pods start, the normal limit covers
+ * only seconds, and a client that has to relist falls further behind.
  */
 export const HISTORY_FRESH_MS = 75_000;
-export const HISTORY_MAX: Room = { events: 102_400, bytes: 256 << 20 };
-/** Events whose encoded frames are kept: what most watchers still have to send. Others can be encoded again. */
+export const HISTORY_MAX: Capacity = { events: 102_400, bytes: 256 << 20 };
+/** The newest events keep their encoded frames, which most watchers still have to send. */
 const FRAMES_KEPT = 256;
-/** Forgotten events are dropped from the array in steps, because each drop moves the rest. */
+/** Old events are dropped in batches, because each drop copies the array. */
 const TRIM_STEP = 512;
 
 /**
- * A resource's recent past: an array with a moving base, so that a position stays valid while old events go.
- * Positions count all events ever appended.
+ * A resource's recent events. A position counts all events ever appended, so it stays valid while old events are
+ * dropped.
  */
 export class History {
   #events: ChangeEvent[] = [];
-  /** When each of them came. */
+  /** The arrival time of each event. */
   #timesMs: number[] = [];
   #base = 0;
   #bytes = 0;
-  /** Events at or below this revision are gone, or were never here. */
-  #forgottenRevision: number;
+  /** Events at or below this revision are not in the history. */
+  #droppedRevision: number;
 
   constructor(startRevision: number) {
-    this.#forgottenRevision = startRevision;
+    this.#droppedRevision = startRevision;
   }
 
   /**
    * @param nowMs monotonic
-   * @param wantedAfter a revision that somebody is about to watch from: what came after it counts as young
+   * @param pinnedAfter a revision from which a client is about to watch; later events count as young
    */
-  append(event: ChangeEvent, nowMs: number, wantedAfter = Number.POSITIVE_INFINITY): void {
+  append(event: ChangeEvent, nowMs: number, pinnedAfter = Number.POSITIVE_INFINITY): void {
     this.#events.push(event);
     this.#timesMs.push(nowMs);
     this.#bytes += event.sizeBytes;
     this.#events[this.#events.length - 1 - FRAMES_KEPT]?.dropFrames();
-    const room = this.#roomFor(Math.min(TRIM_STEP, this.#events.length >> 1), nowMs, wantedAfter);
-    if (this.#events.length > room.events + TRIM_STEP || this.#bytes > room.bytes) this.#trim(nowMs, wantedAfter);
+    const capacity = this.#capacityFor(Math.min(TRIM_STEP, this.#events.length >> 1), nowMs, pinnedAfter);
+    if (this.#events.length > capacity.events + TRIM_STEP || this.#bytes > capacity.bytes)
+      this.#trim(nowMs, pinnedAfter);
   }
 
-  /** Gives back what has grown old, and all frames, also those made for late watchers. Parameters as for `append`. */
-  sweep(nowMs: number, wantedAfter = Number.POSITIVE_INFINITY): void {
-    this.#trim(nowMs, wantedAfter);
+  /** Drops old events and all cached frames. The parameters are those of `append`. */
+  sweep(nowMs: number, pinnedAfter = Number.POSITIVE_INFINITY): void {
+    this.#trim(nowMs, pinnedAfter);
     for (const event of this.#events) event.dropFrames();
   }
 
-  /** What an event and all after it may take, by its age. */
-  #roomFor(index: number, nowMs: number, wantedAfter: number): Room {
+  /** The limit that applies to the event at `index` and all later ones, by its age. */
+  #capacityFor(index: number, nowMs: number, pinnedAfter: number): Capacity {
     const ageMs = nowMs - (this.#timesMs[index] ?? nowMs);
-    if (ageMs <= HISTORY_FRESH_MS || (this.#events[index]?.revision ?? 0) > wantedAfter) return HISTORY_MAX;
+    if (ageMs <= HISTORY_FRESH_MS || (this.#events[index]?.revision ?? 0) > pinnedAfter) return HISTORY_MAX;
     return ageMs <= HISTORY_KEPT_MS ? HISTORY_KEPT : HISTORY_MIN;
   }
 
-  #trim(nowMs: number, wantedAfter: number): void {
+  #trim(nowMs: number, pinnedAfter: number): void {
     let drop = 0;
     let bytes = this.#bytes;
-    const isOver = (room: Room) => this.#events.length - drop > room.events || bytes > room.bytes * 0.9;
-    while (this.#events.length - drop > 1 && isOver(this.#roomFor(drop, nowMs, wantedAfter))) {
+    const isOver = (capacity: Capacity) => this.#events.length - drop > capacity.events || bytes > capacity.bytes * 0.9;
+    while (this.#events.length - drop > 1 && isOver(this.#capacityFor(drop, nowMs, pinnedAfter))) {
       bytes -= this.#events[drop]?.sizeBytes ?? 0;
       drop += 1;
     }
     if (drop === 0) return;
-    this.#forgottenRevision = this.#events[drop - 1]?.revision ?? this.#forgottenRevision;
+    this.#droppedRevision = this.#events[drop - 1]?.revision ?? this.#droppedRevision;
     this.#events = this.#events.slice(drop);
     this.#timesMs = this.#timesMs.slice(drop);
     this.#base += drop;
@@ -85,17 +86,17 @@ export class History {
   }
 
   get oldestRevision(): number {
-    return this.#forgottenRevision;
+    return this.#droppedRevision;
   }
 
-  /** The event at a position; undefined when it was forgotten. */
+  /** Undefined when the event has been dropped. */
   at(position: number): ChangeEvent | undefined {
     return this.#events[position - this.#base];
   }
 
-  /** Position of the first event after `revision`; undefined when some of those were forgotten. */
+  /** The position of the first event after `revision`; undefined when some of those events have been dropped. */
   positionAfter(revision: number): number | undefined {
-    if (revision < this.#forgottenRevision) {
+    if (revision < this.#droppedRevision) {
       return undefined;
     }
     let low = 0;

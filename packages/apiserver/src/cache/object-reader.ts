@@ -5,7 +5,7 @@ import type { WatchCache } from './watch-cache.ts';
 
 const FRESH_MS_MAX = 3_000;
 
-/** How this server's own parts (authorization, admission) read objects: from the watch cache, at no cost. */
+/** Reads objects from the watch cache for the server's own components, as upstream's listers do. */
 export class ObjectReader {
   readonly #caches = new Map<string, ResourceCache>();
   readonly #watchCache: WatchCache;
@@ -18,12 +18,12 @@ export class ObjectReader {
     this.#caches.set(key(resource), cache);
   }
 
-  /** The resource is no more. */
+  /** Called when a CustomResourceDefinition is no longer served. */
   forget(resource: GroupResource): void {
     this.#caches.delete(key(resource));
   }
 
-  /** Undefined: no such resource is kept here. */
+  /** Undefined when the resource has no cache. */
   find(resource: GroupResource): ResourceCache | undefined {
     return this.#caches.get(key(resource));
   }
@@ -40,11 +40,11 @@ export class ObjectReader {
     return this.cacheOf(resource).get(namespace, name)?.object() as T | undefined;
   }
 
-  /** Like `read`, but a miss is only believed once the cache has caught up with the store. */
+  /** Like `read`, but on a miss it waits for the cache to catch up with the store and reads again. */
   async readFresh<T extends ApiObject>(resource: Resource<T>, namespace: string, name: string): Promise<T | undefined> {
-    const known = this.read(resource, namespace, name);
-    if (known !== undefined) {
-      return known;
+    const cached = this.read(resource, namespace, name);
+    if (cached !== undefined) {
+      return cached;
     }
     await this.#watchCache.fresh(FRESH_MS_MAX);
     return this.read(resource, namespace, name);

@@ -8,13 +8,14 @@ export type Snapshot = readonly (readonly Entry[])[];
 const LISTS_MAX = 16;
 
 /**
- * What lists saw that are being read in pages. A busy resource has changed by the second page; without this, all further pages
- * would be fetched from the store's past and decoded. It keeps little alive that the history does not keep as long.
+ * Snapshots of paginated lists that are in progress. A busy resource has changed by the second page, and without the
+ * snapshot every further page would be read from the store and decoded. A snapshot pins little that the history does
+ * not keep anyway.
  */
 export class PagedLists {
   readonly #clock: Clock;
-  /** Longest unused first. */
-  readonly #kept = new Map<
+  /** Least recently used first. */
+  readonly #snapshots = new Map<
     string,
     { readonly revision: number; readonly snapshot: Snapshot; readonly untilMs: number }
   >();
@@ -25,31 +26,31 @@ export class PagedLists {
 
   keep(revision: number, namespace: string | undefined, snapshot: Snapshot): void {
     const key = keyOf(revision, namespace);
-    this.#kept.delete(key);
-    this.#kept.set(key, { revision, snapshot, untilMs: this.#clock.monotonicMs() + HISTORY_FRESH_MS });
+    this.#snapshots.delete(key);
+    this.#snapshots.set(key, { revision, snapshot, untilMs: this.#clock.monotonicMs() + HISTORY_FRESH_MS });
     this.expire();
   }
 
   find(revision: number, namespace: string | undefined): Snapshot | undefined {
-    return this.#kept.get(keyOf(revision, namespace))?.snapshot;
+    return this.#snapshots.get(keyOf(revision, namespace))?.snapshot;
   }
 
-  /** Its reader will watch from there, however long the list has taken. Infinity when there is none. */
+  /** The oldest revision of a list in progress, from which its client will watch; Infinity when there is none. */
   get oldestRevision(): number {
     let oldest = Number.POSITIVE_INFINITY;
-    for (const { revision } of this.#kept.values()) oldest = Math.min(oldest, revision);
+    for (const { revision } of this.#snapshots.values()) oldest = Math.min(oldest, revision);
     return oldest;
   }
 
   expire(): void {
-    for (const [key, { untilMs }] of this.#kept) {
-      if (this.#kept.size <= LISTS_MAX && this.#clock.monotonicMs() < untilMs) return;
-      this.#kept.delete(key);
+    for (const [key, { untilMs }] of this.#snapshots) {
+      if (this.#snapshots.size <= LISTS_MAX && this.#clock.monotonicMs() < untilMs) return;
+      this.#snapshots.delete(key);
     }
   }
 
   clear(): void {
-    this.#kept.clear();
+    this.#snapshots.clear();
   }
 }
 

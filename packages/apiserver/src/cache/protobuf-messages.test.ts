@@ -40,7 +40,7 @@ describe('ProtobufMessages', () => {
     expect([messages.sizeBytes, messages.sizeOf(entry)]).toEqual([made.length, made.length]);
   });
 
-  it('gives up the oldest beyond its limit, but knows their sizes, and makes the same again', () => {
+  it('evicts the oldest beyond its limit, keeps their sizes, and encodes them again', () => {
     const messages = new ProtobufMessages(5_000);
     const { entries } = fill(messages, 20);
     const made = entries.map((entry) => messages.of(entry));
@@ -67,7 +67,7 @@ describe('ProtobufMessages', () => {
 });
 
 describe('Watcher', () => {
-  it('ends at an object that cannot be written, and spares the others', () => {
+  it('ends at an object that cannot be encoded, without affecting other watchers', () => {
     const messages = new ProtobufMessages();
     const { cache } = fill(messages, 0);
     const ends: (WatchEnd | string)[] = [];
@@ -89,6 +89,6 @@ describe('Watcher', () => {
     cache.apply({ kind: 'put', ...stored('bad', 2, { k: 7 }) });
     watcher.advance();
     expect([frames, ends]).toEqual([1, ['failed', 'field data must be a string, not 7']]);
-    expect(cache.followers.size).toBe(0);
+    expect(cache.watchers.size).toBe(0);
   });
 });

@@ -1,22 +1,22 @@
 import { encodableMessage, encodeMessage } from '../codecs/protobuf/encode.ts';
 import type { Entry } from './entry.ts';
 
-/** What all kept messages may take together: those of 40,000 Pods. */
+/** Limit on all cached messages together, enough for about 40,000 Pods. */
 export const PROTOBUF_BYTES_MAX = 64 * 1024 * 1024;
 
-/** A message of an entry, once somebody asked for it. The size stays known when the bytes are given up. */
-export interface Kept {
+/** An entry's protobuf encoding. The size stays known after the bytes are evicted. */
+export interface CachedMessage {
   readonly size: number;
   bytes: Buffer | undefined;
 }
 
 /**
- * The protobuf messages of cached entries: made when first asked for, kept as long as there is room, so that all
- * watchers and lists share them. A cluster whose clients speak JSON never makes one.
+ * Caches the protobuf encoding of entries for all watchers and lists. Entries are encoded on first use, so a cluster
+ * whose clients use JSON pays nothing.
  */
 export class ProtobufMessages {
-  /** Oldest first. Holds no entries, so what is forgotten elsewhere goes. */
-  readonly #kept = new Set<Kept>();
+  /** Oldest first. Holds no references to entries, so it does not keep them alive. */
+  readonly #cached = new Set<CachedMessage>();
   readonly #bytesMax: number;
   #bytes = 0;
 
@@ -28,44 +28,44 @@ export class ProtobufMessages {
     return this.#bytes;
   }
 
-  /** The message of an entry in its stored version. @throws EncodeError, NotEncodable */
+  /** The message of an entry in its storage version. @throws EncodeError, NotEncodable */
   of(entry: Entry): Buffer {
-    return entry.protobuf?.bytes ?? this.#make(entry);
+    return entry.protobuf?.bytes ?? this.#encode(entry);
   }
 
-  /** Its length; undefined as long as nobody asked for the message. */
+  /** The message's length; undefined until the entry has been encoded. */
   sizeOf(entry: Entry): number | undefined {
     return entry.protobuf?.size;
   }
 
-  /** Gives up the message of an entry that is no longer the present one. */
+  /** Evicts the message of an entry that has been replaced or deleted. */
   forget(entry: Entry): void {
     if (entry.protobuf !== undefined) {
-      this.#drop(entry.protobuf);
+      this.#evict(entry.protobuf);
     }
   }
 
-  #make(entry: Entry): Buffer {
+  #encode(entry: Entry): Buffer {
     const { kind = '', apiVersion = '' } = entry.object();
     const bytes = encodeMessage(encodableMessage(apiVersion, kind), entry.object());
-    const kept: Kept = entry.protobuf ?? { size: bytes.length, bytes };
-    kept.bytes = bytes;
-    entry.protobuf = kept;
-    this.#kept.add(kept);
+    const cached: CachedMessage = entry.protobuf ?? { size: bytes.length, bytes };
+    cached.bytes = bytes;
+    entry.protobuf = cached;
+    this.#cached.add(cached);
     this.#bytes += bytes.length;
-    for (const oldest of this.#kept) {
+    for (const oldest of this.#cached) {
       if (this.#bytes <= this.#bytesMax) {
         break;
       }
-      this.#drop(oldest);
+      this.#evict(oldest);
     }
     return bytes;
   }
 
-  #drop(kept: Kept): void {
-    if (this.#kept.delete(kept)) {
-      this.#bytes -= kept.size;
-      kept.bytes = undefined;
+  #evict(cached: CachedMessage): void {
+    if (this.#cached.delete(cached)) {
+      this.#bytes -= cached.size;
+      cached.bytes = undefined;
     }
   }
 }

@@ -11,51 +11,54 @@ import { SortedEntries } from './sorted-entries.ts';
 import { readStored } from './stored-object.ts';
 
 export interface CachedResource {
-  /** With a slash at the end: `/registry/pods/`. */
+  /** With a trailing slash: `/registry/pods/`. */
   readonly prefix: string;
   readonly namespaced: boolean;
   readonly encoding: Encoding;
   attributesOf(object: ApiObject): Attributes;
   /** For kinds whose objects are stored in several versions. */
   encodingOf?(object: ApiObject): Encoding;
-  /** Brings an object that was just read into today's form, in place or anew. The same object: it has that form. */
-  renew?(object: ApiObject): ApiObject;
+  /**
+   * Applies the current schema (version, pruning, defaults) to a stored object. Returns the same object if nothing
+   * changes.
+   */
+  normalize?(object: ApiObject): ApiObject;
 }
 
-/** A write of this process on its way through the store; saves decoding what we have just encoded. */
-export interface Offer {
+/** A write of this server that is on its way through the store. Remembering it saves decoding its watch event. */
+export interface PendingWrite {
   readonly key: string;
   readonly stored: Buffer;
   readonly object: ApiObject;
-  made: Entry | undefined;
+  entry: Entry | undefined;
 }
 
-/** The revision of what was only tried (dry-run): it has none that a client could see. */
+/** The revision of a dry-run create, which has no resourceVersion. */
 export const UNSTORED = 0;
 
-/** A watcher as its cache sees it: something to wake when there is more history. */
-export interface Follower {
+/** A watcher, as the cache sees it: `advance` is called when the history has new events. */
+export interface CacheWatcher {
   advance(): void;
-  /** The cache starts over; what this follower saw no longer joins what comes. */
+  /** Called when the cache is reset, after which the watcher cannot continue from its position. */
   cutOff(): void;
 }
 
-/** Everything this server knows of one resource: the present objects, the recent past, and who watches. */
+/** The cache of one resource: its current objects, recent history and watchers. */
 export class ResourceCache {
   #resource: CachedResource;
   readonly #clock: Clock;
   readonly protobuf: ProtobufMessages;
   history: History;
   readonly pagedLists: PagedLists;
-  readonly followers = new Set<Follower>();
+  readonly watchers = new Set<CacheWatcher>();
   readonly #namespaces = new Map<string, SortedEntries>();
-  readonly #offers = new Map<string, Offer>();
+  readonly #pendingWrites = new Map<string, PendingWrite>();
   readonly #listeners: ((event: ChangeEvent) => void)[] = [];
   #namespaceOrder: readonly string[] | undefined;
   #count = 0;
   #sizeBytes = 0;
   #changedAt = 0;
-  /** What it was filled with includes all changes up to here. */
+  /** The revision of the list that filled the cache. */
   #filledAt = 0;
 
   /** @param protobuf shared by all caches of a server */
@@ -75,7 +78,7 @@ export class ResourceCache {
     return this.#count;
   }
 
-  /** Of all objects, as JSON. */
+  /** The total size of all objects as JSON. */
   get sizeBytes(): number {
     return this.#sizeBytes;
   }
@@ -89,14 +92,14 @@ export class ResourceCache {
     return this.#namespaces.get(namespace)?.get(name);
   }
 
-  /** All entries (of one namespace), in key order, in arrays that will never change. */
+  /** All entries, or those of one namespace, in key order. The arrays are never modified. */
   snapshot(namespace: string | undefined): Snapshot {
     if (namespace !== undefined) {
       const entries = this.#namespaces.get(namespace);
-      return entries === undefined ? [] : [entries.lend()];
+      return entries === undefined ? [] : [entries.snapshot()];
     }
     this.#namespaceOrder ??= [...this.#namespaces.keys()].sort((left, right) => (`${left}/` < `${right}/` ? -1 : 1));
-    return this.#namespaceOrder.map((name) => this.#namespaces.get(name)?.lend() ?? []);
+    return this.#namespaceOrder.map((name) => this.#namespaces.get(name)?.snapshot() ?? []);
   }
 
   *entries(namespace?: string): Generator<Entry> {
@@ -105,19 +108,19 @@ export class ResourceCache {
     }
   }
 
-  /** Called after each change, and once for all objects at start; must not throw. */
+  /** The listener is called after each change, and for every object when the cache is filled. It must not throw. */
   onChange(listener: (event: ChangeEvent) => void): void {
     this.#listeners.push(listener);
   }
 
-  /** Starts over from a listing at `revision`, and from now on by the rules of `resource`. */
+  /** Replaces the contents with a list at `revision`, and optionally the resource's definition. */
   reset(items: readonly StoredValue[], revision: number, resource = this.#resource): void {
     this.#resource = resource;
-    for (const follower of [...this.followers]) {
-      follower.cutOff();
+    for (const watcher of [...this.watchers]) {
+      watcher.cutOff();
     }
-    const gone = [...this.entries()];
-    for (const entry of gone) {
+    const previousEntries = [...this.entries()];
+    for (const entry of previousEntries) {
       this.protobuf.forget(entry);
     }
     this.#namespaces.clear();
@@ -131,11 +134,11 @@ export class ResourceCache {
     for (const item of items) {
       const entry = this.#makeEntry(item.key, item.value, item.revision);
       this.#store(entry);
-      this.#tell(new ChangeEvent(item.revision, entry, undefined));
+      this.#notify(new ChangeEvent(item.revision, entry, undefined));
     }
-    for (const entry of gone) {
+    for (const entry of previousEntries) {
       if (this.get(entry.namespace, entry.name) === undefined) {
-        this.#tell(new ChangeEvent(revision, undefined, entry));
+        this.#notify(new ChangeEvent(revision, undefined, entry));
       }
     }
   }
@@ -159,49 +162,49 @@ export class ResourceCache {
     this.#changedAt = event.revision;
     this.pagedLists.expire();
     this.history.append(change, this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
-    this.#tell(change);
+    this.#notify(change);
   }
 
-  /** Forgets what has grown old while nothing changed. */
+  /** Drops expired history and list snapshots, also when no events arrive. */
   sweep(): void {
     this.pagedLists.expire();
     this.history.sweep(this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
   }
 
-  /** Announces a write; `made` of the result is filled by whoever sees the new revision first. */
-  offer(key: string, stored: Buffer, object: ApiObject): Offer {
-    const offer: Offer = { key, stored, object, made: undefined };
-    this.#offers.set(key, offer);
-    return offer;
+  /** Registers a write. Its `entry` is set by the store's response or by the watch event, whichever arrives first. */
+  beginWrite(key: string, stored: Buffer, object: ApiObject): PendingWrite {
+    const pending: PendingWrite = { key, stored, object, entry: undefined };
+    this.#pendingWrites.set(key, pending);
+    return pending;
   }
 
-  /** The write did not happen. */
-  withdraw(offer: Offer): void {
-    if (this.#offers.get(offer.key) === offer) {
-      this.#offers.delete(offer.key);
+  /** Forgets a write that failed. */
+  abandonWrite(pending: PendingWrite): void {
+    if (this.#pendingWrites.get(pending.key) === pending) {
+      this.#pendingWrites.delete(pending.key);
     }
   }
 
   /** The entry of a write that the store acknowledged. */
-  accept(offer: Offer, revision: number): Entry {
-    offer.made ??= this.#renewed(offer.key, offer.stored, revision, offer.object);
-    return offer.made;
+  commitWrite(pending: PendingWrite, revision: number): Entry {
+    pending.entry ??= this.#normalized(pending.key, pending.stored, revision, pending.object);
+    return pending.entry;
   }
 
-  /** An entry of bytes that came from the store otherwise: an old revision, or one newer than the cache. */
+  /** Decodes a value that was read directly from the store, outside the watch. */
   decode(item: StoredValue): Entry {
     const { json, object } = readStored(item.key, item.value);
-    return this.#renewed(item.key, json, item.revision, object);
+    return this.#normalized(item.key, json, item.revision, object);
   }
 
-  /** Our own writes pass through here too: what is stored may lack defaults, such as a new custom object's status. */
-  #renewed(key: string, stored: Buffer, revision: number, object: ApiObject): Entry {
-    const renewed = this.resource.renew?.(object) ?? object;
-    if (renewed === object) {
+  /** Also applied to this server's own writes, which may lack defaults, such as the status of a new custom object. */
+  #normalized(key: string, stored: Buffer, revision: number, object: ApiObject): Entry {
+    const normalized = this.resource.normalize?.(object) ?? object;
+    if (normalized === object) {
       const isOutdated = this.encodingOf(object) !== this.resource.encoding;
       return this.#build(key, stored, revision, object, isOutdated);
     }
-    return this.#build(key, this.encode(renewed), revision, renewed, true);
+    return this.#build(key, this.encode(normalized), revision, normalized, true);
   }
 
   /** The bytes to store. */
@@ -218,10 +221,10 @@ export class ResourceCache {
   }
 
   #makeEntry(key: string, stored: Buffer, revision: number): Entry {
-    const offer = this.#offers.get(key);
-    if (offer?.stored.equals(stored)) {
-      this.#offers.delete(key);
-      return this.accept(offer, revision);
+    const pending = this.#pendingWrites.get(key);
+    if (pending?.stored.equals(stored)) {
+      this.#pendingWrites.delete(key);
+      return this.commitWrite(pending, revision);
     }
     return this.decode({ key, value: stored, revision });
   }
@@ -280,7 +283,7 @@ export class ResourceCache {
     return previous;
   }
 
-  #tell(event: ChangeEvent): void {
+  #notify(event: ChangeEvent): void {
     for (const listener of this.#listeners) {
       listener(event);
     }

@@ -7,7 +7,7 @@ const entryOf = (name: string, revision: number) =>
   new Entry({ key: name, namespace: '', name }, revision, Buffer.alloc(0), {}, { labels: {}, fields: {} });
 const told = (entries: Iterable<Entry>) => [...entries].map(({ name, revision }) => `${name} ${revision}`);
 
-it('lends the entries of that moment in order, whatever changes before and after', () => {
+it('returns sorted snapshots that later changes do not affect', () => {
   const step = fc.tuple(fc.constantFrom('set', 'set', 'delete', 'delete', 'lend'), fc.nat(700).map(String));
   const property = fc.property(fc.array(step, { minLength: 40 }), (steps) => {
     const entries = new SortedEntries();
@@ -17,7 +17,7 @@ it('lends the entries of that moment in order, whatever changes before and after
     const first = Array.from({ length: 500 }, (_, index) => ['set', String(index)] as const);
     for (const [revision, [verb, name]] of [...first, ...steps].entries()) {
       const entry = entryOf(name, revision);
-      if (verb === 'lend') lent.push([entries.lend(), told(model.values()).sort()]);
+      if (verb === 'lend') lent.push([entries.snapshot(), told(model.values()).sort()]);
       else if (verb === 'delete') expect(entries.delete(name) !== undefined).toBe(model.delete(name));
       else {
         entries.set(entry);

@@ -1,11 +1,12 @@
 import type { Entry } from './entry.ts';
 
-/** The order is brought up to date when this part of the names has changed, if no list has asked before. */
+/** Pending changes are merged once they exceed this share of the entries, or earlier when a list needs them. */
 const CHANGED_SHARE_MAX = 1 / 64;
 
 /**
- * Entries of one namespace in name order, which is the store's key order. Lists take the array as it is, so one that is still
- * being sent keeps its revision. Changes are merged into a new array many at a time: each by itself would move half of all.
+ * The entries of one namespace, sorted by name as in the store. Lists use the array without copying it, so a list that
+ * is still being sent keeps its revision. Changes are merged into a new array in batches, because each single insertion
+ * would move half the array.
  */
 export class SortedEntries {
   readonly #byName = new Map<string, Entry>();
@@ -20,8 +21,8 @@ export class SortedEntries {
     return this.#byName.get(name);
   }
 
-  /** An array that will never change. */
-  lend(): readonly Entry[] {
+  /** The sorted entries; the array is never modified. */
+  snapshot(): readonly Entry[] {
     if (this.#changed.size > 0) this.#merge();
     return this.#sorted;
   }
@@ -29,17 +30,17 @@ export class SortedEntries {
   set(entry: Entry): Entry | undefined {
     const previous = this.#byName.get(entry.name);
     this.#byName.set(entry.name, entry);
-    this.#note(entry.name);
+    this.#markChanged(entry.name);
     return previous;
   }
 
   delete(name: string): Entry | undefined {
     const previous = this.#byName.get(name);
-    if (this.#byName.delete(name)) this.#note(name);
+    if (this.#byName.delete(name)) this.#markChanged(name);
     return previous;
   }
 
-  #note(name: string): void {
+  #markChanged(name: string): void {
     if (this.#changed.add(name).size > this.#sorted.length * CHANGED_SHARE_MAX) this.#merge();
   }
 

@@ -9,8 +9,8 @@ export interface StoredObject {
 }
 
 /**
- * A value of the store. We write JSON; upstream's kube-apiserver writes what is built in as protobuf, and a cluster may
- * have been served by it before.
+ * Decodes a stored value. Wherry writes JSON, but kube-apiserver writes built-in kinds as protobuf and may have served
+ * the cluster before.
  * @throws Error that names the key
  */
 export function readStored(key: string, value: Buffer): StoredObject {

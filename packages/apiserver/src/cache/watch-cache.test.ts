@@ -70,7 +70,7 @@ const compacted = (): never => {
   throw new StorageError('compacted', 'history is gone', undefined);
 };
 
-it('a store that goes away while the caches are filled again is only asked again', async () => {
+it('retries when the store is unreachable during a reload', async () => {
   const storage = new EmptyStorage();
   storage.onWatch = () => {
     if (storage.watchedFrom.length !== 1) return;
@@ -87,7 +87,7 @@ it('a store that goes away while the caches are filled again is only asked again
   expect(storage.watchedFrom).toEqual([2, 31]);
 });
 
-it('a server that starts knows the recent past, and is ready when it knows the present', async () => {
+it('a starting server loads recent history, and is ready once it has caught up', async () => {
   const storage = new EmptyStorage();
   storage.revision = PAST_REVISIONS + 700;
   const things = {
@@ -103,7 +103,7 @@ it('a server that starts knows the recent past, and is ready when it knows the p
   await scope.close();
 });
 
-it('a server that starts after a compaction begins with the present', async () => {
+it('a server that starts after a compaction loads the latest revision', async () => {
   const storage = new EmptyStorage();
   storage.revision = PAST_REVISIONS + 700;
   storage.onList = ({ revision }) => {
@@ -115,7 +115,7 @@ it('a server that starts after a compaction begins with the present', async () =
   await scope.close();
 });
 
-it('nobody is answered from caches that do not show the present yet', async () => {
+it('reads wait until the caches have caught up', async () => {
   const storage = new EmptyStorage();
   storage.revision = 700;
   const scope = new Scope('test', silentLogger, (_, error) => failures.push(error));

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch per resource.
 import type { Clock, Logger, Scope } from '@wherry/daemon';
 import { faultBook, pause } from '@wherry/daemon';
 import {
@@ -12,25 +13,25 @@ import type { Entry } from './entry.ts';
 import { ProtobufMessages } from './protobuf-messages.ts';
 import { type CachedResource, ResourceCache } from './resource-cache.ts';
 
-/** One page of the first listing. */
+/** Page size of the lists that fill the caches. */
 const PAGE_KEYS = 2_000;
-/** Followers woken per turn of the event loop, so that a fan-out to thousands does not stall everything else. */
-const FOLLOWERS_PER_TURN = 200;
-/** After so long without news a waiting read asks the store for the stream's progress. */
+/** Watchers woken per event loop iteration, so that a fan-out to thousands does not stall other requests. */
+const WATCHERS_PER_TURN = 200;
+/** A read that has waited this long for a revision requests a progress notification from the store. */
 const PROGRESS_AFTER_MS = 25;
-/** …and so often from then on. */
+/** The interval at which it repeats the request. */
 const PROGRESS_EVERY_MS = 100;
 const RESTART_PAUSE_MS = 250;
 const SWEEP_MS = 10_000;
 /**
- * The caches of a server that starts begin this many revisions ago, so that clients of another server that is gone go on
- * from where they were: with nothing but the present, all their watches would have to list again.
+ * A starting server fills its caches from this many revisions ago, so that the clients of a failed server can resume
+ * their watches here without relisting.
  */
 export const PAST_REVISIONS = 5_000;
 const CATCH_UP_MS = 5_000;
-/** Changes of one resource while its cache is being filled; with more it is filled again. */
+/** Events buffered for a resource while its cache is being filled. Beyond this, the fill starts over. */
 const MISSED_MAX = 100_000;
-/** Reads waiting for the cache at one time. */
+/** Limit on reads that wait for a revision. */
 export const WAITERS_MAX = 10_000;
 
 export const REGISTRY_PREFIX = '/registry/';
@@ -48,22 +49,22 @@ interface Waiter {
   resolve(reached: boolean): void;
 }
 
-/** One ordered watch on all of /registry/, split by resource. Its revision is the one all caches have reached. */
+/** One watch on all of /registry/, split into a cache per resource. All caches are at the same revision. */
 export class WatchCache {
-  /** Of all resources, so that they share one limit. */
+  /** Shared by all resources, so that one limit applies. */
   readonly protobuf = new ProtobufMessages();
   readonly #options: WatchCacheOptions;
   readonly #byPrefix = new Map<string, ResourceCache>();
   readonly #waiters = new Set<Waiter>();
   readonly #touched = new Set<ResourceCache>();
   readonly #progressListeners: (() => void)[] = [];
-  /** Changes of resources whose caches are being filled, by prefix. */
+  /** Events that arrived for caches that are being filled, by prefix. */
   readonly #missed = new Map<string, StorageEvent[]>();
-  /** Counts how often all caches were filled anew. */
-  #fillings = 0;
+  /** Counts the reloads of all caches. */
+  #reloads = 0;
   #revision = 0;
-  /** The present when this server started: until the caches are there they show the past, and nobody is answered. */
-  #answersFrom = Number.MAX_SAFE_INTEGER;
+  /** The store's revision at startup. Until the caches reach it they show the past, and reads wait. */
+  #startRevision = Number.MAX_SAFE_INTEGER;
   #live = false;
   #watch: StorageWatch | undefined;
 
@@ -81,17 +82,17 @@ export class WatchCache {
   }
 
   /**
-   * Fills a cache while the stream goes on: one for a resource that there was not before, or the present one anew, by
-   * other rules. Nobody sees it half full.
+   * Fills one cache while the watch keeps running: for a new resource, or for one whose definition has changed. Readers
+   * never see it partly filled.
    */
   async fill(resource: CachedResource, signal: AbortSignal): Promise<ResourceCache> {
     const { prefix } = resource;
     for (;;) {
-      const fillings = this.#fillings;
+      const reloads = this.#reloads;
       const missed: StorageEvent[] = [];
       this.#missed.set(prefix, missed);
-      const { items, revision } = await this.#present(prefix, signal);
-      if (fillings !== this.#fillings || missed.length > MISSED_MAX) continue;
+      const { items, revision } = await this.#listReached(prefix, signal);
+      if (reloads !== this.#reloads || missed.length > MISSED_MAX) continue;
       this.#missed.delete(prefix);
       const cache = this.#byPrefix.get(prefix) ?? new ResourceCache(resource, this.#options.clock, this.protobuf);
       cache.reset(items, revision, resource);
@@ -101,26 +102,26 @@ export class WatchCache {
     }
   }
 
-  /** All objects of a resource as of a revision that the stream has reached. */
-  async #present(prefix: string, signal: AbortSignal): Promise<{ items: StoredValue[]; revision: number }> {
+  /** Lists a resource at a revision that the watch has reached. */
+  async #listReached(prefix: string, signal: AbortSignal): Promise<{ items: StoredValue[]; revision: number }> {
     try {
       return await this.#list(prefix, this.#revision, signal);
     } catch (error) {
       if (!isStorageError(error, 'compacted')) throw error;
     }
     const newest = await this.#list(prefix, 0, signal);
-    // Before the stream runs there is nothing to wait for: what it then repeats, the cache knows.
+    // No need to wait before the watch runs: the cache skips events that the list already includes.
     while (this.#live && !(await this.reached(newest.revision, CATCH_UP_MS))) signal.throwIfAborted();
     return newest;
   }
 
-  /** What the store has of a resource now; while a server starts its caches still show the past. */
-  async stored(cache: ResourceCache, signal: AbortSignal): Promise<readonly Entry[]> {
+  /** Lists a resource from the store, for use during startup while the caches still show the past. */
+  async listFromStore(cache: ResourceCache, signal: AbortSignal): Promise<readonly Entry[]> {
     const { items } = await this.#list(cache.resource.prefix, 0, signal);
     return items.map((item) => cache.decode(item));
   }
 
-  /** The resource is no more. */
+  /** Removes the cache of a resource that is no longer served. */
   drop(cache: ResourceCache): void {
     cache.reset([], this.#revision);
     this.#byPrefix.delete(cache.resource.prefix);
@@ -130,13 +131,13 @@ export class WatchCache {
     return this.#revision;
   }
 
-  /** True while the stream from the store runs. */
+  /** True while the watch on the store is running. */
   get live(): boolean {
     return this.#live;
   }
 
-  /** Lets others have a turn in the midst of long work. */
-  turn(): Promise<void> {
+  /** Yields to the event loop during long work. */
+  yieldToEventLoop(): Promise<void> {
     return new Promise((resolve) => this.#options.defer(resolve));
   }
 
@@ -144,24 +145,23 @@ export class WatchCache {
     return this.#byPrefix.values();
   }
 
-  /** Called when the revision moved without a change for someone; used for bookmarks. */
+  /** The listener is called after every batch from the store. */
   onProgress(listener: () => void): void {
     this.#progressListeners.push(listener);
   }
 
   /**
-   * Loads everything, then follows the store until the scope closes. Resolves when the caches show the present.
-   *
-   * @param addMore caches that it fills see the same past as all others
+   * Fills the caches, then follows the store until the scope closes. Resolves when the caches have caught up.
+   * @param addMore runs before the watch starts, so that the caches that it fills get the same history
    */
   async start(scope: Scope, addMore?: () => Promise<void>): Promise<void> {
-    const present = await this.#options.storage.currentRevision(scope.signal);
-    this.#answersFrom = present;
-    await this.#loadPast(present, scope.signal);
+    const current = await this.#options.storage.currentRevision(scope.signal);
+    this.#startRevision = current;
+    await this.#loadPast(current, scope.signal);
     await addMore?.();
     scope.run('watch cache', (signal) => this.#follow(signal));
     scope.run('watch cache sweeper', (signal) => this.#sweep(signal));
-    while (!(await this.reached(present, CATCH_UP_MS))) scope.signal.throwIfAborted();
+    while (!(await this.reached(current, CATCH_UP_MS))) scope.signal.throwIfAborted();
   }
 
   async #sweep(signal: AbortSignal): Promise<void> {
@@ -170,9 +170,9 @@ export class WatchCache {
     }
   }
 
-  async #loadPast(present: number, signal: AbortSignal): Promise<void> {
+  async #loadPast(current: number, signal: AbortSignal): Promise<void> {
     try {
-      await this.#load(signal, Math.min(present, Math.max(1, present - PAST_REVISIONS)));
+      await this.#load(signal, Math.min(current, Math.max(1, current - PAST_REVISIONS)));
     } catch (error) {
       if (!isStorageError(error, 'compacted')) throw error;
       await this.#load(signal, 0);
@@ -183,7 +183,7 @@ export class WatchCache {
     let compacted = false;
     while (!signal.aborted) {
       try {
-        // Here, where a failure is one more reason to try again: the store may be away just then.
+        // Inside the try, because the store may be unreachable for the reload too.
         if (compacted) await this.#load(signal, 0);
         compacted = false;
         this.#watch = this.#options.storage.watch(REGISTRY_PREFIX, this.#revision + 1, signal);
@@ -207,7 +207,7 @@ export class WatchCache {
     }
   }
 
-  /** @param at as of this revision; 0: the newest */
+  /** @param at the revision to read at; 0 for the latest */
   async #list(prefix: string, at: number, signal: AbortSignal): Promise<{ items: StoredValue[]; revision: number }> {
     const items: StoredValue[] = [];
     let from = prefix;
@@ -235,7 +235,7 @@ export class WatchCache {
         items.set(cache, list);
       }
     }
-    this.#fillings += 1;
+    this.#reloads += 1;
     for (const cache of this.#byPrefix.values()) {
       cache.reset(items.get(cache) ?? [], revision);
     }
@@ -245,11 +245,11 @@ export class WatchCache {
 
   #apply(batch: StorageBatch): void {
     for (const event of batch.events) {
-      if (this.#missed.size > 0) this.#miss(event);
+      if (this.#missed.size > 0) this.#bufferMissed(event);
       const cache = this.#cacheOf(event.key);
       if (cache !== undefined) {
         cache.apply(event);
-        if (cache.followers.size > 0) {
+        if (cache.watchers.size > 0) {
           this.#touched.add(cache);
         }
       }
@@ -267,32 +267,32 @@ export class WatchCache {
     }
   }
 
-  #miss(event: StorageEvent): void {
+  #bufferMissed(event: StorageEvent): void {
     for (const [prefix, missed] of this.#missed) {
       if (event.key.startsWith(prefix) && missed.length <= MISSED_MAX) missed.push(event);
     }
   }
 
   #fanOut(cache: ResourceCache): void {
-    const followers = cache.followers;
-    if (followers.size <= FOLLOWERS_PER_TURN) {
-      for (const follower of followers) {
-        follower.advance();
+    const watchers = cache.watchers;
+    if (watchers.size <= WATCHERS_PER_TURN) {
+      for (const watcher of watchers) {
+        watcher.advance();
       }
       return;
     }
-    const all = [...followers];
+    const all = [...watchers];
     let next = 0;
-    const turn = (): void => {
-      const end = Math.min(next + FOLLOWERS_PER_TURN, all.length);
+    const wakeBatch = (): void => {
+      const end = Math.min(next + WATCHERS_PER_TURN, all.length);
       for (; next < end; next += 1) {
         all[next]?.advance();
       }
       if (next < all.length) {
-        this.#options.defer(turn);
+        this.#options.defer(wakeBatch);
       }
     };
-    turn();
+    wakeBatch();
   }
 
   #cacheOf(key: string): ResourceCache | undefined {
@@ -314,20 +314,17 @@ export class WatchCache {
     }
   }
 
-  /** Waits until everything acknowledged before the call is in the caches. False: it took longer than `timeoutMs`. */
+  /** Waits until the caches include every write acknowledged before the call. Returns false on timeout. */
   async fresh(timeoutMs: number): Promise<boolean> {
     const revision = await this.#options.storage.currentRevision();
     return this.#includes(revision) || this.reached(revision, timeoutMs);
   }
 
   #includes(revision: number): boolean {
-    return revision <= this.#revision && this.#answersFrom <= this.#revision;
+    return revision <= this.#revision && this.#startRevision <= this.#revision;
   }
 
-  /**
-   * Waits until the caches include `revision`, and in any case until they are filled. False: it took longer than
-   * `timeoutMs`.
-   */
+  /** Waits until the caches include `revision` and have caught up after startup. Returns false on timeout. */
   reached(revision: number, timeoutMs: number): Promise<boolean> {
     if (this.#includes(revision)) {
       return Promise.resolve(true);
@@ -337,12 +334,12 @@ export class WatchCache {
     }
     return new Promise((resolve) => {
       const { clock } = this.#options;
-      const ask = (): void => {
+      const requestProgress = (): void => {
         this.#watch?.requestProgress();
-        // An etcd that has not told a watch everything yet answers nothing at all.
-        progress = clock.setTimer(PROGRESS_EVERY_MS, ask);
+        // etcd ignores a progress request while the watch is still catching up, so it is repeated.
+        progress = clock.setTimer(PROGRESS_EVERY_MS, requestProgress);
       };
-      let progress = clock.setTimer(PROGRESS_AFTER_MS, ask);
+      let progress = clock.setTimer(PROGRESS_AFTER_MS, requestProgress);
       const timer = clock.setTimer(timeoutMs, () => waiter.resolve(false));
       const waiter: Waiter = {
         revision,

@@ -2,16 +2,16 @@ import type { Status } from '@wherry/api';
 import type { Entry } from './entry.ts';
 import type { EventType } from './event.ts';
 
-/** How a watch writes its events: encoding, plain objects or Tables or metadata, another API version. */
-export interface WatchForm {
-  /** Names the form, so that equal frames are made once. */
+/** Encodes the events of a watch for one combination of media type, form (object, Table, metadata) and API version. */
+export interface WatchEncoder {
+  /** The cache key of its frames: encoders with the same name produce the same bytes. */
   readonly name: string;
   readonly contentType: string;
-  /** The form of all events after the first, where that is another one. */
-  readonly after?: WatchForm;
-  /** What to wait for before an entry can be written; undefined: nothing. */
+  /** The encoder for all events after the first, if it differs. */
+  readonly after?: WatchEncoder;
+  /** Returns a promise if the entry must be converted before it can be encoded. */
   prepare?(entry: Entry): Promise<void> | undefined;
-  /** @throws what the encoding throws for a damaged object */
+  /** @throws when the stored object is corrupt */
   frame(type: EventType, entry: Entry): Buffer;
   bookmark(revision: number, initialEventsEnd: boolean): Buffer;
   error(status: Status): Buffer;

@@ -1,50 +1,49 @@
 import type { Entry } from './entry.ts';
 import type { ChangeEvent, EventType } from './event.ts';
-import type { Follower, ResourceCache } from './resource-cache.ts';
-import type { WatchForm } from './watch-encoder.ts';
+import type { CacheWatcher, ResourceCache } from './resource-cache.ts';
+import type { WatchEncoder } from './watch-encoder.ts';
 
 /** Bytes handed to a connection in one write. */
 const WRITE_BYTES_MAX = 256 * 1024;
 
-/** Where frames go. */
 export interface WatchOutput {
-  /** False: the connection is full; the output calls `resume` of its watcher once it has room. */
+  /** Returns false when the connection is full; call the watcher's `resume` once it has drained. */
   write(chunk: Buffer): boolean;
   end(): void;
 }
 
-/** What a watcher wants to see. Undefined parts do not restrict. */
+/** The objects that a watcher selects. An undefined namespace means all namespaces. */
 export interface Selection {
   readonly namespace: string | undefined;
   matches(entry: Entry): boolean;
-  /** What to wait for before `matches` can be asked about these entries; undefined: nothing. */
+  /** Returns a promise if the entries must be converted before `matches` can be called. */
   readonly prepare?: ((entries: Iterable<Entry>) => Promise<void> | undefined) | undefined;
-  /** True if `matches` depends on nothing but the name and namespace, so an object never moves in or out. */
+  /** True if `matches` depends only on name and namespace, so that an update never moves an object in or out. */
   readonly byIdentityOnly: boolean;
 }
 
-/** Why a watcher stopped by itself. */
+/** Why a watcher stopped on its own. */
 export type WatchEnd = 'fellBehind' | 'cutOff' | 'failed';
 
 export interface WatcherStart {
-  /** Those of them that the selection matches are sent as ADDED first. */
+  /** Initial state: the entries that match are sent as ADDED first. */
   readonly initial?: Iterator<Entry>;
   /** Send a bookmark with the initial-events-end annotation after `initial`. */
   readonly bookmarkAfterInitial?: number;
   /** First position in the history to send; see History. */
   readonly position: number;
-  /** Changes at or below this revision are known to the client (it may lie in the future). */
+  /** Events at or below this revision are skipped; it may be ahead of the cache. */
   readonly afterRevision: number;
 }
 
 /**
- * A cursor over a resource's history. It holds no events of its own: a connection that is slow simply stays behind,
- * and one that falls out of the history is cut off with 410, so watchers cost no memory that is not bounded.
+ * A cursor over a resource's history. It has no queue: a slow connection stays behind, and gets 410 once its position
+ * has left the history. A watcher therefore needs constant memory.
  */
-export class Watcher implements Follower {
+export class Watcher implements CacheWatcher {
   readonly #cache: ResourceCache;
   readonly #selection: Selection;
-  #form: WatchForm;
+  #encoder: WatchEncoder;
   readonly #output: WatchOutput;
   readonly #onEnd: (reason: WatchEnd, error?: unknown) => void;
   readonly #onSent: ((sizeBytes: number) => void) | undefined;
@@ -52,9 +51,9 @@ export class Watcher implements Follower {
   #bookmarkAfterInitial: number | undefined;
   #position: number;
   readonly #afterRevision: number;
-  /** Of `initial`, what had to wait. */
+  /** The entry of `initial` that is waiting for its conversion. */
   #heldBack: IteratorResult<Entry> | undefined;
-  #waits = false;
+  #waiting = false;
   #full = false;
   #ended = false;
 
@@ -62,7 +61,7 @@ export class Watcher implements Follower {
   constructor(
     cache: ResourceCache,
     selection: Selection,
-    form: WatchForm,
+    encoder: WatchEncoder,
     output: WatchOutput,
     start: WatcherStart,
     onEnd: (reason: WatchEnd, error?: unknown) => void,
@@ -70,7 +69,7 @@ export class Watcher implements Follower {
   ) {
     this.#cache = cache;
     this.#selection = selection;
-    this.#form = form;
+    this.#encoder = encoder;
     this.#output = output;
     this.#onEnd = onEnd;
     this.#onSent = onSent;
@@ -78,21 +77,21 @@ export class Watcher implements Follower {
     this.#bookmarkAfterInitial = start.bookmarkAfterInitial;
     this.#position = start.position;
     this.#afterRevision = start.afterRevision;
-    cache.followers.add(this);
+    cache.watchers.add(this);
   }
 
-  /** The connection has room again. */
+  /** Continues after the connection has drained. */
   resume(): void {
     this.#full = false;
     this.advance();
   }
 
-  get #isFree(): boolean {
-    return !this.#full && !this.#waits && !this.#ended;
+  get #canWrite(): boolean {
+    return !this.#full && !this.#waiting && !this.#ended;
   }
 
   advance(): void {
-    while (this.#isFree && (this.#initial !== undefined || this.#position < this.#cache.history.end)) {
+    while (this.#canWrite && (this.#initial !== undefined || this.#position < this.#cache.history.end)) {
       const frames: Buffer[] = [];
       const failure = this.#collect(frames);
       this.#write(frames);
@@ -102,7 +101,7 @@ export class Watcher implements Follower {
     }
   }
 
-  /** An object that cannot be encoded ends this watch, not the cache that feeds all of them. */
+  /** An object that cannot be encoded ends only this watch; the error must not reach the cache. */
   #collect(frames: Buffer[]): { readonly error: unknown } | undefined {
     try {
       if (this.#initial === undefined) {
@@ -132,7 +131,7 @@ export class Watcher implements Follower {
       if (next.done === true) {
         this.#initial = undefined;
         if (this.#bookmarkAfterInitial !== undefined) {
-          this.#push(frames, this.#form.bookmark(this.#bookmarkAfterInitial, true));
+          this.#push(frames, this.#encoder.bookmark(this.#bookmarkAfterInitial, true));
           this.#bookmarkAfterInitial = undefined;
         }
         return;
@@ -142,18 +141,18 @@ export class Watcher implements Follower {
       if (!isUndecided && !this.#selection.matches(entry)) {
         continue;
       }
-      if (isUndecided || this.#mustWait(this.#form.prepare?.(entry))) {
+      if (isUndecided || this.#mustWait(this.#encoder.prepare?.(entry))) {
         this.#heldBack = next;
         return;
       }
-      bytes += this.#push(frames, this.#form.frame('ADDED', entry));
+      bytes += this.#push(frames, this.#encoder.frame('ADDED', entry));
     }
   }
 
   #push(frames: Buffer[], frame: Buffer): number {
     frames.push(frame);
     this.#onSent?.(frame.length);
-    this.#form = this.#form.after ?? this.#form;
+    this.#encoder = this.#encoder.after ?? this.#encoder;
     return frame.length;
   }
 
@@ -172,24 +171,24 @@ export class Watcher implements Follower {
       }
       const type = inScope ? this.#typeOf(event) : undefined;
       if (type !== undefined) {
-        if (this.#mustWait(this.#form.prepare?.(event.shown(type)))) {
+        if (this.#mustWait(this.#encoder.prepare?.(event.entryFor(type)))) {
           return;
         }
-        bytes += this.#push(frames, event.frame(type, this.#form));
+        bytes += this.#push(frames, event.frame(type, this.#encoder));
       }
       this.#position += 1;
     }
   }
 
-  /** An entry that cannot be selected or written yet holds this watch up until it can, and no other. */
+  /** Pauses this watcher, and no other, until a pending conversion is done. Returns whether it has to wait. */
   #mustWait(ready: Promise<void> | undefined): boolean {
     if (ready === undefined) {
       return false;
     }
-    this.#waits = true;
+    this.#waiting = true;
     ready.then(
       () => {
-        this.#waits = false;
+        this.#waiting = false;
         this.advance();
       },
       (error: unknown) => this.#end('failed', error),
@@ -202,20 +201,20 @@ export class Watcher implements Follower {
     return event.revision > this.#afterRevision && (namespace === undefined || event.entry.namespace === namespace);
   }
 
-  /** What the change looks like through the selection: an object that moves out of it is DELETED for this watcher. */
+  /** The event type under the selection: an object that stops matching is DELETED for this watcher. */
   #typeOf(event: ChangeEvent): EventType | undefined {
     const { current, previous } = event;
-    const now = current !== undefined && this.#selection.matches(current);
-    const before =
+    const matchesNow = current !== undefined && this.#selection.matches(current);
+    const matchedBefore =
       previous !== undefined &&
-      (this.#selection.byIdentityOnly && current !== undefined ? now : this.#selection.matches(previous));
-    if (now) {
-      return before ? 'MODIFIED' : 'ADDED';
+      (this.#selection.byIdentityOnly && current !== undefined ? matchesNow : this.#selection.matches(previous));
+    if (matchesNow) {
+      return matchedBefore ? 'MODIFIED' : 'ADDED';
     }
-    return before ? 'DELETED' : undefined;
+    return matchedBefore ? 'DELETED' : undefined;
   }
 
-  /** Tells the client how far it has come, unless there is still something to send first. */
+  /** Sends a bookmark, unless events are still pending. */
   bookmark(revision: number): void {
     if (
       revision > 0 &&
@@ -226,7 +225,7 @@ export class Watcher implements Follower {
       revision >= this.#afterRevision
     ) {
       const frames: Buffer[] = [];
-      this.#push(frames, this.#form.bookmark(revision, false));
+      this.#push(frames, this.#encoder.bookmark(revision, false));
       this.#write(frames);
     }
   }
@@ -244,6 +243,6 @@ export class Watcher implements Follower {
 
   close(): void {
     this.#ended = true;
-    this.#cache.followers.delete(this);
+    this.#cache.watchers.delete(this);
   }
 }

@@ -35,7 +35,7 @@ describe('parseBody', () => {
     expect(yaml('')).toBe(null);
   });
 
-  it('refuses a YAML text that unfolds to more than it says', () => {
+  it('rejects YAML with excessive aliasing', () => {
     const lines = ['a0: &a0 [x, x, x, x, x, x, x, x, x, x]'];
     for (let level = 1; level < 9; level += 1) {
       lines.push(`a${level}: &a${level} [${Array.from({ length: 10 }, () => `*a${level - 1}`).join(', ')}]`);

@@ -1,3 +1,5 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/handlers/rest.go, transformDecodeError.
+
 import {
   badRequest,
   groupVersion,
@@ -10,21 +12,22 @@ import {
 import { readYaml, yamlProblem } from '@wherry/client';
 import { isObject, type Json, jsonSyntaxProblem, parseJson } from '@wherry/formats';
 import { isNestedTooDeeply, NESTING_MAX } from '../patch/nesting.ts';
+import { mediaTypes } from './negotiate.ts';
 import { decodeProtobuf } from './protobuf/decode.ts';
 import { ProtobufError } from './protobuf/errors.ts';
 
-/** Upstream's limit of a request body. */
+/** Upstream's limit on a request body. */
 export const BODY_BYTES_MAX = 3 * 1024 * 1024;
 
-/** Of a body that is no message at all, so much is shown. */
+/** How much of an undecodable body an error message quotes. */
 const SUMMARY_BYTES = 30;
 
 export type BodyType = 'json' | 'yaml' | 'protobuf';
 
-const PROTOBUF = 'application/vnd.kubernetes.protobuf';
+const PROTOBUF = mediaTypes.protobuf;
 
 /**
- * @param protobuf false for kinds that have no messages, such as custom resources
+ * @param protobuf false for kinds without a protobuf encoding, such as custom resources
  * @throws StatusError UnsupportedMediaType
  */
 export function bodyType(contentType: string | undefined, protobuf = true): BodyType {
@@ -48,24 +51,24 @@ export function mediaType(contentType: string | undefined): string {
   return (contentType ?? '').split(';')[0]?.trim().toLowerCase() ?? '';
 }
 
-/** What a body is taken for where it does not say, and in refusals. */
+/** The expected kind: the default for a body that names none, and the name used in errors. */
 export interface BodyKind {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
 }
 
-/** A body as its reader finds it. */
+/** A parsed body, not yet checked against a schema. */
 export interface Body {
   readonly value: Json;
   /**
-   * All that a strict reader minds, in upstream's words and in the order of the text.
-   * @param unknownFields what the kind does not know: `unknown field "spec.foo"`
+   * The strict decoding errors, with upstream's messages and in document order.
+   * @param unknownFields errors from the schema check, such as `unknown field "spec.foo"`
    */
   strictProblems(unknownFields: readonly string[]): readonly string[];
 }
 
-/** @throws StatusError BadRequest in upstream's words for a body that is no object of any kind */
+/** @throws StatusError BadRequest, with upstream's message, when the body is not an API object */
 export function parseBody(bytes: Buffer, type: BodyType, expected: BodyKind): Body {
   const body = parsers[type](bytes, expected);
   checkNesting(body.value);
@@ -88,18 +91,18 @@ const parsers: Readonly<Record<BodyType, (bytes: Buffer, expected: BodyKind) => 
   protobuf: parseProtobuf,
 };
 
-const sameProblems = (unknownFields: readonly string[]): readonly string[] => unknownFields;
+const onlyUnknownFields = (unknownFields: readonly string[]): readonly string[] => unknownFields;
 
 function parseProtobuf(bytes: Buffer, expected: BodyKind): Body {
   try {
     const value = decodeProtobuf(bytes, { apiVersion: groupVersion(expected), kind: expected.kind });
-    return { value, strictProblems: sameProblems };
+    return { value, strictProblems: onlyUnknownFields };
   } catch (cause) {
     throw cause instanceof ProtobufError ? undecodable(cause, bytes, expected) : cause;
   }
 }
 
-/** Upstream's words for a body that cannot be read. */
+/** Upstream's error for a protobuf body that cannot be decoded. */
 function undecodable(cause: ProtobufError, bytes: Buffer, expected: BodyKind): StatusError {
   const { named, message } = cause;
   if (named === undefined) {
@@ -111,13 +114,13 @@ function undecodable(cause: ProtobufError, bytes: Buffer, expected: BodyKind): S
   });
 }
 
-/** Upstream's words for a body that does not say what it is. */
-export function unrecognized(why: string, bytes: Buffer, { kind }: BodyKind, cause?: unknown): StatusError {
-  const text = `the object provided is unrecognized (must be of type ${kind}): ${why} (${summary(bytes)})`;
+/** Upstream's error for a body whose kind cannot be determined. */
+export function unrecognized(reason: string, bytes: Buffer, { kind }: BodyKind, cause?: unknown): StatusError {
+  const text = `the object provided is unrecognized (must be of type ${kind}): ${reason} (${summary(bytes)})`;
   return badRequest(text, { cause });
 }
 
-/** The beginning of a body that is not what it should be: as text if it looks like JSON. */
+/** The first bytes of a body: as text if it looks like JSON, otherwise in hex. */
 function summary(bytes: Buffer): string {
   if (bytes.length === 0) {
     return '<empty>';
@@ -138,23 +141,23 @@ function parseJsonBody(bytes: Buffer, expected: BodyKind): Body {
 
 const NO_TYPE = "couldn't get version/kind; json parse error: ";
 
-/** What upstream takes a body for while it looks for its kind. */
-const TYPE_META = `struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`;
+/** The Go type into which upstream decodes a body to find its kind; it appears in error messages. */
+export const TYPE_META = `struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`;
 
-/** Before anything else a body must tell its kind, or leave it out. @throws StatusError BadRequest */
+/** `apiVersion` and `kind` must be well-formed strings or absent. @throws StatusError BadRequest */
 function checkTypeMeta(value: Json, bytes: Buffer, expected: BodyKind): void {
   if (value === null) {
     return;
   }
   if (!isObject(value)) {
-    const why = `${NO_TYPE}json: cannot unmarshal ${jsonKind(value)} into Go value of type ${TYPE_META}`;
-    throw unrecognized(why, bytes, expected);
+    const reason = `${NO_TYPE}json: cannot unmarshal ${jsonKind(value)} into Go value of type ${TYPE_META}`;
+    throw unrecognized(reason, bytes, expected);
   }
   for (const field of ['apiVersion', 'kind']) {
     const given = value[field] ?? '';
     if (typeof given !== 'string') {
-      const why = `${NO_TYPE}json: cannot unmarshal ${jsonKind(given)} into Go struct field .${field} of type string`;
-      throw unrecognized(why, bytes, expected);
+      const reason = `${NO_TYPE}json: cannot unmarshal ${jsonKind(given)} into Go struct field .${field} of type string`;
+      throw unrecognized(reason, bytes, expected);
     }
   }
   const { apiVersion } = value;

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/handlers/negotiation/negotiate.go.
 import { notAcceptable } from '@wherry/api';
 import type { ApiRequest } from '../request/exchange.ts';
 import { noSuchRepresentation } from '../request/router-errors.ts';
@@ -5,13 +6,13 @@ import { noSuchRepresentation } from '../request/router-errors.ts';
 export type Encoding = 'json' | 'yaml' | 'protobuf';
 export type ObjectForm = 'object' | 'table' | 'partial';
 
-/** How the client wants its answer. */
+/** The negotiated form of a response. */
 export interface Representation {
   readonly encoding: Encoding;
   readonly form: ObjectForm;
   /** Version of `meta.k8s.io` in which Tables and PartialObjectMetadata are written. */
   readonly metaVersion: 'v1' | 'v1beta1';
-  /** Whether the plural of PartialObjectMetadata was asked for. */
+  /** Whether the client asked for PartialObjectMetadataList. */
   readonly partialList: boolean;
   readonly pretty: boolean;
 }
@@ -23,7 +24,7 @@ interface MediaRange {
 }
 
 const ACCEPT_CACHE_MAX = 256;
-const parsed = new Map<string, readonly MediaRange[]>();
+const acceptCache = new Map<string, readonly MediaRange[]>();
 
 export const mediaTypes: Readonly<Record<Encoding, string>> = {
   json: 'application/json',
@@ -31,9 +32,9 @@ export const mediaTypes: Readonly<Record<Encoding, string>> = {
   protobuf: 'application/vnd.kubernetes.protobuf',
 };
 
-/** In the order in which a wildcard is served. */
+/** In order of preference for wildcard media ranges. */
 const allEncodings: readonly Encoding[] = ['json', 'yaml', 'protobuf'];
-/** In what watches can be written. */
+/** The encodings that a watch supports. */
 const streamEncodings: readonly Encoding[] = ['json', 'protobuf'];
 
 export const plainJson: Representation = {
@@ -44,28 +45,32 @@ export const plainJson: Representation = {
   pretty: false,
 };
 
-/** What people hold in their hands; upstream indents for them unless asked not to. */
-const peoplesClients = /^(?:curl|Wget|Mozilla\/5\.0)/;
+/** User agents for which upstream indents by default. */
+const interactiveClients = /^(?:curl|Wget|Mozilla\/5\.0)/;
 
-/** Whether an answer is to be indented. */
+/** Whether to indent the response. */
 export function isPretty(request: Pick<ApiRequest, 'header'>, query: URLSearchParams): boolean {
-  const asked = query.get('pretty') ?? '';
-  return asked === '' ? peoplesClients.test(request.header('user-agent') ?? '') : /^(?:1|t|true)$/i.test(asked);
+  const parameter = query.get('pretty') ?? '';
+  return parameter === ''
+    ? interactiveClients.test(request.header('user-agent') ?? '')
+    : /^(?:1|t|true)$/i.test(parameter);
 }
 
-/** What can be made of the things that a client asks for. */
+/** What an endpoint can produce. */
 export interface Offer {
   /** @default all */
   readonly encodings?: readonly Encoding[];
-  /** False for kinds that have no form in protobuf, such as custom resources; their metadata has one. @default true */
+  /**
+   * False for kinds without a protobuf encoding, such as custom resources; their metadata still has one. @default true
+   */
   readonly hasMessage?: boolean;
-  /** There is a watch of them too. @default false */
+  /** The endpoint also serves watches. @default false */
   readonly isCollection?: boolean;
 }
 
 /**
- * The first media range of the client's that can be made (upstream's NegotiateMediaTypeOptions).
- * @throws StatusError NotAcceptable when nothing the client takes can be made
+ * Picks the first of the client's media ranges that the endpoint can produce.
+ * @throws StatusError NotAcceptable when there is none
  */
 export function negotiate(
   accept: string | undefined,
@@ -78,39 +83,40 @@ export function negotiate(
   }
   for (const range of ranges(accept)) {
     for (const encoding of encodings) {
-      const made = matches(range.type, encoding)
-        ? representation(range, encoding, forms, pretty, hasMessage)
+      const candidate = matches(range.type, encoding)
+        ? representationFor(range, encoding, forms, pretty, hasMessage)
         : undefined;
-      if (made !== undefined) {
-        return made;
+      if (candidate !== undefined) {
+        return candidate;
       }
     }
   }
   const types = encodings.map((encoding) => mediaTypes[encoding]);
-  // Upstream's router knows the types of its own kinds; those of custom resources are first asked for here.
+  // Upstream's router rejects unknown types for built-in kinds; for custom resources the handler does, with another
+  // text.
   const isRouted =
     !hasMessage ||
     !encodings.includes('protobuf') ||
     ranges(accept).some(({ type }) => encodings.some((encoding) => matches(type, encoding)));
   throw isRouted
     ? notAcceptable(acceptedText(types))
-    : noSuchRepresentation(isCollection ? [...types, ...streams] : types);
+    : noSuchRepresentation(isCollection ? [...types, ...streamTypes] : types);
 }
 
-/** What a watch of the same things could be. */
-const streams = streamEncodings.map((encoding) => `${mediaTypes[encoding]};stream=watch`);
+/** The media types of a watch. */
+const streamTypes = streamEncodings.map((encoding) => `${mediaTypes[encoding]};stream=watch`);
 
-/** The same for a watch. @throws StatusError NotAcceptable */
+/** `negotiate` for a watch. @throws StatusError NotAcceptable */
 export function negotiateStream(
   accept: string | undefined,
   forms: readonly ObjectForm[],
   offer: Offer = {},
 ): Representation {
-  const how = negotiate(accept, false, forms, { ...offer, isCollection: true });
-  if (!streamEncodings.includes(how.encoding)) {
-    throw notAcceptable(acceptedText(streams));
+  const representation = negotiate(accept, false, forms, { ...offer, isCollection: true });
+  if (!streamEncodings.includes(representation.encoding)) {
+    throw notAcceptable(acceptedText(streamTypes));
   }
-  return how;
+  return representation;
 }
 
 function acceptedText(types: readonly string[]): string {
@@ -121,8 +127,8 @@ function matches(type: string, encoding: Encoding): boolean {
   return type === mediaTypes[encoding] || type === 'application/*' || type === '*/*';
 }
 
-/** Undefined: the range asks for something that cannot be made in this encoding. */
-function representation(
+/** Undefined when the media range asks for a form that this encoding cannot produce. */
+function representationFor(
   { parameters }: MediaRange,
   encoding: Encoding,
   forms: readonly ObjectForm[],
@@ -157,22 +163,22 @@ function formOf(as: string | undefined, encoding: Encoding): ObjectForm | undefi
 
 /** Media ranges in order of preference. */
 export function ranges(accept: string): readonly MediaRange[] {
-  let result = parsed.get(accept);
+  let result = acceptCache.get(accept);
   if (result === undefined) {
     result = accept
       .split(',')
       .map(parseRange)
       .filter((range) => range.quality > 0)
       .toSorted((left, right) => right.quality - left.quality || wildcards(left.type) - wildcards(right.type));
-    if (parsed.size >= ACCEPT_CACHE_MAX) {
-      parsed.clear();
+    if (acceptCache.size >= ACCEPT_CACHE_MAX) {
+      acceptCache.clear();
     }
-    parsed.set(accept, result);
+    acceptCache.set(accept, result);
   }
   return result;
 }
 
-/** What is named comes before what is merely allowed. */
+/** A specific type sorts before a wildcard. */
 function wildcards(type: string): number {
   return type === '*/*' ? 2 : type.endsWith('/*') ? 1 : 0;
 }

@@ -22,31 +22,31 @@ export function textResponse(status: number, text: string, headers: Headers = {}
   };
 }
 
-/** A value that is encoded for this one answer. */
+/** Encodes a value in the negotiated representation. */
 export function valueResponse(
   status: number,
   value: object,
-  how: Representation,
+  representation: Representation,
   headers: Headers = {},
 ): BytesResponse {
   return {
     kind: 'bytes',
     status,
-    headers: { 'content-type': mediaTypes[how.encoding], ...headers },
-    body: encodeValue(value, how),
+    headers: { 'content-type': mediaTypes[representation.encoding], ...headers },
+    body: encodeValue(value, representation),
   };
 }
 
 /** @throws StatusError NotAcceptable for a kind that has no protobuf form */
-export function encodeValue(value: object, how: Representation): Buffer {
-  if (how.encoding === 'protobuf') {
+export function encodeValue(value: object, representation: Representation): Buffer {
+  if (representation.encoding === 'protobuf') {
     return encodeAsProtobuf(value);
   }
-  if (how.encoding === 'yaml') {
-    // Through JSON first: it leaves out what is undefined, and managedFields may be held as texts.
+  if (representation.encoding === 'yaml') {
+    // The JSON round trip drops undefined fields and expands managedFields that are held as text.
     return Buffer.from(dump(parseJson(JSON.stringify(value)), yamlOptions));
   }
-  return Buffer.from(how.pretty ? JSON.stringify(value, null, 2) : JSON.stringify(value));
+  return Buffer.from(representation.pretty ? JSON.stringify(value, null, 2) : JSON.stringify(value));
 }
 
 function encodeAsProtobuf(value: object): Buffer {
@@ -57,26 +57,26 @@ function encodeAsProtobuf(value: object): Buffer {
   }
 }
 
-/** Bytes that are JSON already; only another encoding costs anything. */
+/** Sends JSON bytes as they are, or re-encodes them if the client wants another encoding or indentation. */
 export function jsonBytesResponse(
   status: number,
   bytes: Buffer,
-  how: Representation,
+  representation: Representation,
   headers: Headers = {},
 ): BytesResponse {
-  if (how.encoding !== 'json' || how.pretty) {
-    return valueResponse(status, parseJson(bytes.toString()) as object, how, headers);
+  if (representation.encoding !== 'json' || representation.pretty) {
+    return valueResponse(status, parseJson(bytes.toString()) as object, representation, headers);
   }
   return { kind: 'bytes', status, headers: { 'content-type': 'application/json', ...headers }, body: bytes };
 }
 
-export function statusResponse(error: StatusError, how: Representation): BytesResponse {
+export function statusResponse(error: StatusError, representation: Representation): BytesResponse {
   const headers: Headers = {};
   const retryAfter = error.status.details?.retryAfterSeconds;
   if (retryAfter !== undefined && retryAfter > 0) {
     headers['retry-after'] = String(retryAfter);
   }
-  return valueResponse(error.code, error.status, how, headers);
+  return valueResponse(error.code, error.status, representation, headers);
 }
 
 export function success(details?: Status['details']): Status {
@@ -89,11 +89,11 @@ export function success(details?: Status['details']): Status {
   };
 }
 
-/** Upstream's limits: clients refuse answers with too many headers. */
+/** Upstream's limits, because clients reject responses with oversized headers. */
 const WARNINGS_LENGTH_MAX = 4_096;
-const CUT_WARNING_LENGTH = 256;
+const TRUNCATED_WARNING_LENGTH = 256;
 
-/** Warning headers: each text once; where all are too long together, each is cut, and the last ones are left out. */
+/** Deduplicated Warning headers. If they are too long in total, each is truncated and the last ones are dropped. */
 export function warningHeaders(warnings: readonly string[]): readonly string[] {
   const texts = [...new Set(warnings)].filter((text) => text !== '');
   const lengthOf = (all: readonly string[]) => all.reduce((sum, text) => sum + text.length, 0);
@@ -102,16 +102,16 @@ export function warningHeaders(warnings: readonly string[]): readonly string[] {
   let length = 0;
   for (const text of texts) {
     if (length >= WARNINGS_LENGTH_MAX) break;
-    headers.push(warningHeader(text.slice(0, CUT_WARNING_LENGTH)));
-    length += Math.min(text.length, CUT_WARNING_LENGTH);
+    headers.push(warningHeader(text.slice(0, TRUNCATED_WARNING_LENGTH)));
+    length += Math.min(text.length, TRUNCATED_WARNING_LENGTH);
   }
   return headers;
 }
 
-/** A Warning header (RFC 7234, code 299); quotes and control characters cannot stand in it as they are. */
+/** A Warning header (RFC 7234, code 299), with quotes escaped and control characters replaced. */
 function warningHeader(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must go
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the point is to replace them
   const clean = text.replace(/[\u0000-\u001f\u007f]/g, ' ').replace(/["\\]/g, '\\$&');
-  // Node takes each character of a header for a byte, and refuses those that are none.
+  // Node writes each character of a header as one byte and rejects larger code points.
   return Buffer.from(`299 - "${clean}"`).toString('latin1');
 }

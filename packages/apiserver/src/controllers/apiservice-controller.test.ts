@@ -1,15 +1,15 @@
 import { getEventListeners } from 'node:events';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { Wakes } from './wakeups.ts';
+import { Wakeups } from './wakeups.ts';
 
-it('waits for a change, for a time or for the end, and leaves nothing with the signal', async () => {
+it('Wakeups waits for a change, a timeout or the abort, and removes its listener', async () => {
   const clock = new VirtualClock();
-  const wakes = new Wakes(clock);
+  const wakeups = new Wakeups(clock);
   const end = new AbortController();
   let turns = 0;
   const turn = async () => {
-    await wakes.next(1_000, end.signal);
+    await wakeups.next(1_000, end.signal);
     turns++;
   };
   const byTime = turn();
@@ -19,7 +19,7 @@ it('waits for a change, for a time or for the end, and leaves nothing with the s
   await byTime;
   expect(getEventListeners(end.signal, 'abort')).toHaveLength(0);
   const byChange = turn();
-  wakes.wake();
+  wakeups.wake();
   await clock.advance(100);
   await byChange;
   end.abort();

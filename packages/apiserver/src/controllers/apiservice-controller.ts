@@ -1,106 +1,111 @@
-// Keeps APIServices true: those of our own APIs exist, and each says whether its server can be reached.
+// Registers the APIServices of local group versions, and maintains the Available condition of all APIServices.
 
 import { type APIService, type ApiObject, isNotFound, resources } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { localVerdict, type Verdict } from '../aggregation/availability.ts';
+import { type Availability, locallyAvailable } from '../aggregation/availability.ts';
 import { checkExtension } from '../aggregation/discovery-check.ts';
 import { AUTOMANAGED, localServices } from '../aggregation/local-services.ts';
-import type { ToldVersion } from '../aggregation/merged-discovery.ts';
+import type { RemoteVersion } from '../aggregation/merged-discovery.ts';
 import type { ControllerContext } from './context.ts';
 import { changeExisting, createIfMissing } from './loopback-writes.ts';
-import { Wakes } from './wakeups.ts';
+import { Wakeups } from './wakeups.ts';
 
-/** Upstream's resync: a server may fall silent without any object changing. */
+/** Upstream's resync period: a server can fail without any object changing. */
 const EVERY_MS = 30_000;
-/** After a failure, doubled up to EVERY_MS. */
+/** The first retry delay; it doubles up to EVERY_MS. */
 const RETRY_MS = 250;
 const GROUP = 'apiregistration.k8s.io';
 
-export async function keepApiServices(
+export async function runApiServiceController(
   server: ControllerContext,
   clock: Clock,
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
-  const wakes = new Wakes(clock);
-  server.aggregation.servers.onChange(() => wakes.wake());
-  server.kinds.onChange(() => wakes.wake());
+  const wakeups = new Wakeups(clock);
+  server.aggregation.servers.onChange(() => wakeups.wake());
+  server.kinds.onChange(() => wakeups.wake());
   let retryMs = RETRY_MS;
   while (!signal.aborted) {
-    let isWell = false;
+    let allAvailable = false;
     try {
-      await keepLocalServices(server);
-      isWell = await checkAll(server, clock, signal);
+      await syncLocalServices(server);
+      allAvailable = await checkAll(server, clock, signal);
     } catch (error) {
       if (signal.aborted) return;
-      logger.warn({ err: error }, 'upkeep of APIServices failed');
+      logger.warn({ err: error }, 'cannot reconcile APIServices');
     }
-    retryMs = isWell ? RETRY_MS : Math.min(retryMs * 2, EVERY_MS);
-    await wakes.next(isWell ? EVERY_MS : retryMs, signal);
+    retryMs = allAvailable ? RETRY_MS : Math.min(retryMs * 2, EVERY_MS);
+    await wakeups.next(allAvailable ? EVERY_MS : retryMs, signal);
   }
 }
 
-async function keepLocalServices({ registry, kinds }: ControllerContext): Promise<void> {
-  const wanted = localServices([...kinds.all()].map(({ resource }) => resource));
-  for (const service of wanted) await createIfMissing(registry, kinds, GROUP, 'apiservices', service as ApiObject);
-  const names = new Set(wanted.map(({ metadata }) => metadata?.name));
+async function syncLocalServices({ registry, kinds }: ControllerContext): Promise<void> {
+  const desired = localServices([...kinds.all()].map(({ resource }) => resource));
+  for (const service of desired) await createIfMissing(registry, kinds, GROUP, 'apiservices', service as ApiObject);
+  const names = new Set(desired.map(({ metadata }) => metadata?.name));
   for (const { metadata } of [...registry.reader.all(resources.apiservices)]) {
     if (metadata?.labels?.[AUTOMANAGED] === undefined || names.has(metadata.name)) continue;
     await changeExisting(registry, kinds, GROUP, 'apiservices', '', metadata.name ?? '', () => 'remove');
   }
 }
 
-/** @returns false when one of them has to be asked again soon */
+/** @returns false if an APIService is unavailable and should be checked again soon */
 async function checkAll(server: ControllerContext, clock: Clock, signal: AbortSignal): Promise<boolean> {
   const { registry, aggregation } = server;
   const { servers, client, discovery } = aggregation;
   for (const service of [...registry.reader.all(resources.apiservices)]) {
-    if (service.spec?.service === undefined) await tell(server, service, localVerdict, clock);
+    if (service.spec?.service === undefined) await setAvailability(server, service, locallyAvailable, clock);
   }
   const extensions = servers.list();
   client.forgetOthers(extensions);
   const checked = await Promise.all(
     extensions.map(async (extension) => ({ extension, ...(await checkExtension(extension, servers, client, signal)) })),
   );
-  discovery.tell(
-    checked.map(({ extension, told }): ToldVersion => {
+  discovery.setRemote(
+    checked.map(({ extension, remote }): RemoteVersion => {
       const last = discovery.lastOf(extension) ?? { resources: [], openApiUrl: undefined };
-      return { server: extension, ...(told ?? last), isStale: told === undefined };
+      return { server: extension, ...(remote ?? last), isStale: remote === undefined };
     }),
   );
-  for (const { extension, verdict } of checked) await tell(server, extension.object, verdict, clock);
-  return checked.every(({ verdict }) => verdict.status === 'True');
+  for (const { extension, availability } of checked)
+    await setAvailability(server, extension.object, availability, clock);
+  return checked.every(({ availability }) => availability.status === 'True');
 }
 
-function isSaid({ status }: APIService, verdict: Verdict): boolean {
-  const said = status?.conditions?.find(({ type }) => type === 'Available');
-  return said?.status === verdict.status && said.reason === verdict.reason && said.message === verdict.message;
+function hasCondition({ status }: APIService, availability: Availability): boolean {
+  const condition = status?.conditions?.find(({ type }) => type === 'Available');
+  return (
+    condition?.status === availability.status &&
+    condition.reason === availability.reason &&
+    condition.message === availability.message
+  );
 }
 
-async function tell(
+async function setAvailability(
   { registry, kinds }: ControllerContext,
   service: APIService,
-  verdict: Verdict,
+  availability: Availability,
   clock: Clock,
 ): Promise<void> {
-  if (isSaid(service, verdict)) return;
+  if (hasCondition(service, availability)) return;
   try {
     await changeExisting(registry, kinds, GROUP, 'apiservices', '', service.metadata?.name ?? '', (object) => {
-      const present = object as APIService;
-      if (isSaid(present, verdict)) return undefined;
-      const all = present.status?.conditions ?? [];
+      const existing = object as APIService;
+      if (hasCondition(existing, availability)) return undefined;
+      const all = existing.status?.conditions ?? [];
       const before = all.find(({ type }) => type === 'Available');
-      const isSame = before?.status === verdict.status;
+      const isSame = before?.status === availability.status;
       const lastTransitionTime = isSame ? before.lastTransitionTime : rfc3339(clock.now());
       const conditions = [
-        ...all.filter((one) => one !== before),
-        { type: 'Available', ...verdict, lastTransitionTime },
+        ...all.filter((other) => other !== before),
+        { type: 'Available', ...availability, lastTransitionTime },
       ];
-      return { ...present, status: { ...present.status, conditions } } as ApiObject;
+      return { ...existing, status: { ...existing.status, conditions } } as ApiObject;
     });
   } catch (error) {
-    // Deleted meanwhile: there is nothing to say about it any more.
+    // Deleted meanwhile.
     if (!isNotFound(error)) throw error;
   }
 }

@@ -1,6 +1,6 @@
 import type { ExtensionClient } from '../aggregation/extension-client.ts';
 import type { ExtensionServers } from '../aggregation/extension-servers.ts';
-import type { ComposedDiscovery } from '../aggregation/merged-discovery.ts';
+import type { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { Registry } from '../registry/context.ts';
 import type { CustomKinds } from '../registry/custom/custom-kinds.ts';
 import type { KindTable } from '../resources/served-kind.ts';
@@ -8,7 +8,7 @@ import type { KindTable } from '../resources/served-kind.ts';
 export interface Aggregation {
   readonly servers: ExtensionServers;
   readonly client: ExtensionClient;
-  readonly discovery: ComposedDiscovery;
+  readonly discovery: MergedDiscovery;
 }
 
 /** The parts of an API server that its built-in controllers use. */

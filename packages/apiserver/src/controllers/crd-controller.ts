@@ -1,4 +1,6 @@
-// Keeps the conditions of CustomResourceDefinitions true, and clears away the objects of those that are being deleted.
+// Maintains the conditions of CustomResourceDefinitions, and deletes the objects of those that are terminating.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/controller/status/naming_controller.go and
+// k8s.io/apiextensions-apiserver/pkg/controller/finalizer/crd_finalizer.go.
 
 import { type CustomResourceDefinition, isNotFound, resources, StatusError } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
@@ -10,50 +12,51 @@ import {
   nextCrdStatus,
   withCrdCondition,
 } from '@wherry/kinds';
+import { aggregated } from '../auth/authorizer.ts';
 import { removeObject } from '../registry/verbs/delete.ts';
 import { isFinished } from '../registry/verbs/update.ts';
 import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 import type { ControllerContext } from './context.ts';
 import { changeExisting } from './loopback-writes.ts';
-import { Wakes } from './wakeups.ts';
+import { Wakeups } from './wakeups.ts';
 
 const GROUP = 'apiextensions.k8s.io';
 const RESOURCE = 'customresourcedefinitions';
-/** Definitions change rarely, and each change is told. */
+/** The resync period; every change also wakes the controller. */
 const EVERY_MS = 60_000;
-/** While objects are still to go, doubled up to a second. */
+/** The first retry delay while objects remain; it doubles up to the maximum. */
 const RETRY_MS = 50;
 const RETRY_MS_MAX = 1_000;
-/** Deletions under way at a time. */
+/** Concurrent deletions. */
 const WORKERS = 16;
 
-export async function keepDefinitions(
+export async function runCrdController(
   server: ControllerContext,
   clock: Clock,
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
   const { reader } = server.registry;
-  const wakes = new Wakes(clock);
-  reader.onChange(resources.customresourcedefinitions, () => wakes.wake());
+  const wakeups = new Wakeups(clock);
+  reader.onChange(resources.customresourcedefinitions, () => wakeups.wake());
   let retryMs = RETRY_MS;
   while (!signal.aborted) {
     let isDone = true;
     for (const [definition, others] of byGroup(reader.all(resources.customresourcedefinitions))) {
       try {
-        isDone = (await keep(server, definition, others, rfc3339(clock.now()))) && isDone;
+        isDone = (await reconcile(server, definition, others, rfc3339(clock.now()))) && isDone;
       } catch (error) {
         if (signal.aborted) return;
         isDone = false;
-        logger.warn({ err: error, name: definition.metadata?.name }, 'upkeep of a custom resource definition failed');
+        logger.warn({ err: error, name: definition.metadata?.name }, 'cannot reconcile a CustomResourceDefinition');
       }
     }
     retryMs = isDone ? RETRY_MS : Math.min(retryMs * 2, RETRY_MS_MAX);
-    await wakes.next(isDone ? EVERY_MS : retryMs, signal);
+    await wakeups.next(isDone ? EVERY_MS : retryMs, signal);
   }
 }
 
-/** Each definition with the others that it shares names with. */
+/** Each CRD with the others of its group, with which its names may conflict. */
 function* byGroup(
   all: Iterable<CustomResourceDefinition>,
 ): Generator<readonly [CustomResourceDefinition, readonly CustomResourceDefinition[]]> {
@@ -63,8 +66,8 @@ function* byGroup(
   }
 }
 
-/** @returns whether nothing is left to do */
-async function keep(
+/** @returns false if the CRD needs another pass */
+async function reconcile(
   server: ControllerContext,
   definition: CustomResourceDefinition,
   others: readonly CustomResourceDefinition[],
@@ -72,10 +75,10 @@ async function keep(
 ): Promise<boolean> {
   const { deletionTimestamp, finalizers = [] } = definition.metadata ?? {};
   if (deletionTimestamp !== undefined) {
-    return finalizers.includes(CLEANUP_FINALIZER) ? clear(server, definition, now) : true;
+    return finalizers.includes(CLEANUP_FINALIZER) ? finalize(server, definition, now) : true;
   }
   if (nextCrdStatus(definition, others, now) !== undefined) {
-    await change(server, definition, (current) => {
+    await updateCrd(server, definition, (current) => {
       const status = nextCrdStatus(current, others, now);
       return status === undefined ? undefined : { ...current, status };
     });
@@ -83,24 +86,28 @@ async function keep(
   return true;
 }
 
-async function clear(server: ControllerContext, definition: CustomResourceDefinition, now: string): Promise<boolean> {
+async function finalize(
+  server: ControllerContext,
+  definition: CustomResourceDefinition,
+  now: string,
+): Promise<boolean> {
   const { spec, status } = definition;
   const resource = status?.acceptedNames?.plural ?? '';
   const storage = spec.versions.find((version) => version.storage)?.name ?? '';
   let condition: CrdCondition;
   if (server.kinds.isBuiltIn({ group: spec.group, resource: spec.names.plural })) {
-    condition = ended('OverlappingBuiltInResource', 'instances overlap with built-in resources in storage');
+    condition = notTerminating('OverlappingBuiltInResource', 'instances overlap with built-in resources in storage');
   } else if (!isCrdConditionTrue(definition, 'Established')) {
-    condition = ended('NeverEstablished', 'resource was never established');
+    condition = notTerminating('NeverEstablished', 'resource was never established');
   } else {
-    await server.registry.store.fresh();
+    await server.registry.objects.fresh();
     await server.customKinds.settled();
-    const stored = storedKind(server, spec.group, resource, storage);
-    const failure = stored === undefined ? undefined : await removeAll(server, stored);
-    condition = failure ?? ended('InstanceDeletionCompleted', 'removed all instances');
-    if (failure === undefined && stored !== undefined && stored.cache.count > 0) return false;
+    const storedKind = findStoredKind(server, spec.group, resource, storage);
+    const failure = storedKind === undefined ? undefined : await removeAll(server, storedKind);
+    condition = failure ?? notTerminating('InstanceDeletionCompleted', 'removed all instances');
+    if (failure === undefined && storedKind !== undefined && storedKind.cache.count > 0) return false;
   }
-  await change(server, definition, (current) => {
+  await updateCrd(server, definition, (current) => {
     const conditions = withCrdCondition(current.status?.conditions ?? [], condition, now);
     const next = { ...current, status: { ...current.status, conditions } };
     return condition.status === 'True' ? next : withoutFinalizer(next);
@@ -108,31 +115,34 @@ async function clear(server: ControllerContext, definition: CustomResourceDefini
   return condition.status === 'False';
 }
 
-function ended(reason: string, message: string): CrdCondition {
+function notTerminating(reason: string, message: string): CrdCondition {
   return { type: 'Terminating', status: 'False', reason, message };
 }
 
-/** Any served version will do: all have the same objects. */
-function storedKind(
+/** Any served version will do, since all share the same storage. */
+function findStoredKind(
   { kinds }: ControllerContext,
   group: string,
   resource: string,
   storage: string,
 ): StoredKind | undefined {
-  const known = kinds.find(group, storage, resource);
-  const isOther = ({ resource: one }: ServedKind): boolean => one.group === group && one.resource === resource;
-  return (known ?? [...kinds.all()].find(isOther))?.stored;
+  const exact = kinds.find(group, storage, resource);
+  const isSameResource = ({ resource: served }: ServedKind): boolean =>
+    served.group === group && served.resource === resource;
+  return (exact ?? [...kinds.all()].find(isSameResource))?.storedKind;
 }
 
-/** Undefined: all are deleted, though some may have to wait for their finalizers. */
-async function removeAll({ registry }: ControllerContext, stored: StoredKind): Promise<CrdCondition | undefined> {
-  const left = [...stored.cache.entries()].filter((entry) => entry.object().metadata?.deletionTimestamp === undefined);
+/** Returns a condition on failure. Objects with finalizers may remain after success. */
+async function removeAll({ registry }: ControllerContext, storedKind: StoredKind): Promise<CrdCondition | undefined> {
+  const remaining = [...storedKind.cache.entries()].filter(
+    (entry) => entry.object().metadata?.deletionTimestamp === undefined,
+  );
   const problems = new Set<string>();
-  const from = { registry, stored };
+  const target = { registry, storedKind };
   const work = async (): Promise<void> => {
-    for (let entry = left.pop(); entry !== undefined; entry = left.pop()) {
+    for (let entry = remaining.pop(); entry !== undefined; entry = remaining.pop()) {
       try {
-        await removeObject(from, entry.namespace, entry.name, noWishes);
+        await removeObject(target, entry.namespace, entry.name, defaultDeletion);
       } catch (error) {
         if (!(error instanceof StatusError)) throw error;
         if (!isNotFound(error)) problems.add(error.message);
@@ -141,13 +151,12 @@ async function removeAll({ registry }: ControllerContext, stored: StoredKind): P
   };
   await Promise.all(Array.from({ length: WORKERS }, work));
   if (problems.size === 0) return undefined;
-  const texts = [...problems];
-  const text = texts.length === 1 ? texts[0] : `[${texts.join(', ')}]`;
-  const message = `could not issue all deletes: ${text}`;
+
+  const message = `could not issue all deletes: ${aggregated([...problems])}`;
   return { type: 'Terminating', status: 'True', reason: 'InstanceDeletionFailed', message };
 }
 
-const noWishes = {
+const defaultDeletion = {
   gracePeriodSeconds: undefined,
   propagation: undefined,
   uid: undefined,
@@ -161,7 +170,7 @@ function withoutFinalizer(definition: CustomResourceDefinition): CustomResourceD
   return { ...definition, metadata: kept.length === 0 ? metadata : { ...metadata, finalizers: kept } };
 }
 
-async function change(
+async function updateCrd(
   { registry, kinds }: ControllerContext,
   { metadata }: CustomResourceDefinition,
   next: (current: CustomResourceDefinition) => CustomResourceDefinition | undefined,
@@ -169,7 +178,7 @@ async function change(
   try {
     await changeExisting(registry, kinds, GROUP, RESOURCE, '', metadata?.name ?? '', (object) => {
       const current = object as CustomResourceDefinition;
-      // Another of that name may have taken its place.
+      // The CRD may have been deleted and recreated.
       const changed = current.metadata?.uid === metadata?.uid ? next(current) : undefined;
       return changed !== undefined && isFinished(changed, RESOURCE) ? 'remove' : changed;
     });

@@ -2,13 +2,13 @@ import type { EndpointSlice } from '@wherry/api';
 import { systemClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
-import { OwnEndpoints } from './endpoint-reconciler.ts';
+import { EndpointReconciler } from './endpoint-reconciler.ts';
 
 const target = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes';
 
 test('the slice of the API servers has the family of their addresses, also when that becomes another', async () => {
   await using api = await startTestServer();
-  const own = (address: string) => new OwnEndpoints(api.server, systemClock, address, 6443);
+  const own = (address: string) => new EndpointReconciler(api.server, systemClock, address, 6443);
   const told = async () => {
     const { addressType, endpoints } = (await api.request('GET', target)).json as unknown as EndpointSlice;
     return [addressType, ...endpoints.flatMap(({ addresses }) => addresses)];

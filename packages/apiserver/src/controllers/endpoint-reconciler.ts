@@ -1,18 +1,19 @@
+// Upstream: pkg/controlplane/reconcilers/lease.go.
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
 import { type Clock, pause } from '@wherry/daemon';
 import { isIpv6 as isIpv6Address, type Json, jsonEqual } from '@wherry/formats';
 import type { ControllerContext } from './context.ts';
 import { createIfMissing, createOrChange } from './loopback-writes.ts';
 
-/** Upstream's lease of an API server's address: a server that dies is out of the endpoints after this time. */
+/** The TTL of an API server's lease: a dead server leaves the endpoints after this time. */
 const LEASE_SECONDS = 15;
 const RENEW_EVERY_MS = 10_000;
 const WITHDRAW_MS_MAX = 1_000;
-const WATCH_AGAIN_MS = 1_000;
+const WATCH_RETRY_MS = 1_000;
 const LEASES_PREFIX = '/registry/masterleases/';
 
-/** Keeps the endpoints of default/kubernetes equal to the API servers that are alive. */
-export class OwnEndpoints {
+/** Keeps the endpoints of default/kubernetes equal to the API servers that hold a lease. */
+export class EndpointReconciler {
   readonly #server: ControllerContext;
   readonly #clock: Clock;
   readonly #address: string;
@@ -34,13 +35,13 @@ export class OwnEndpoints {
         logger.warn({ err: error }, 'could not publish the API server among the endpoints of default/kubernetes');
       }
     } while (await pause(this.#clock, RENEW_EVERY_MS, signal));
-    // A store that is gone too must not hold the process up; then the lease runs out.
+    // An unreachable store must not delay shutdown; the lease then expires by itself.
     await Promise.race([this.withdraw(), this.#clock.sleep(WITHDRAW_MS_MAX)]);
   }
 
   /**
-   * Rewrites the endpoints as soon as the lease of another server is gone, instead of at this server's next renewal:
-   * nobody should be sent to a dead server for longer than its lease.
+   * Rewrites the endpoints as soon as another server's lease expires, not at this server's next renewal, so that
+   * clients are sent to a dead server no longer than its lease lasts.
    */
   async followLeases(signal: AbortSignal): Promise<void> {
     const { storage, logger } = this.#server.registry;
@@ -49,21 +50,21 @@ export class OwnEndpoints {
         const { revision } = await storage.list(LEASES_PREFIX, { revision: 0, limit: 1, signal });
         for await (const batch of storage.watch(LEASES_PREFIX, revision + 1, signal)) {
           if (batch.events.some(({ kind, key }) => kind === 'delete' && key !== this.#key())) {
-            await this.#write(await this.#alive());
+            await this.#write(await this.#leasedAddresses());
           }
         }
       } catch (error) {
         if (!signal.aborted) logger.warn({ err: error }, 'could not follow the leases of other API servers');
       }
-    } while (await pause(this.#clock, WATCH_AGAIN_MS, signal));
+    } while (await pause(this.#clock, WATCH_RETRY_MS, signal));
   }
 
   async publish(): Promise<void> {
     await this.#renew();
-    await this.#write(await this.#alive());
+    await this.#write(await this.#leasedAddresses());
   }
 
-  /** Leaves the endpoints in an orderly way. */
+  /** Deletes this server's lease and removes its address from the endpoints. */
   async withdraw(): Promise<void> {
     const { storage, logger } = this.#server.registry;
     try {
@@ -71,7 +72,7 @@ export class OwnEndpoints {
       if (lease !== undefined) {
         await storage.delete(lease.key, lease.revision);
       }
-      const others = (await this.#alive()).filter((address) => address !== this.#address);
+      const others = (await this.#leasedAddresses()).filter((address) => address !== this.#address);
       if (others.length > 0) {
         await this.#write(others);
       }
@@ -95,15 +96,15 @@ export class OwnEndpoints {
       }),
     );
     const options = { ttlSeconds: LEASE_SECONDS };
-    const present = await storage.get(this.#key());
-    if (present === undefined) {
+    const existing = await storage.get(this.#key());
+    if (existing === undefined) {
       await storage.create(this.#key(), value, options);
     } else {
-      await storage.update(this.#key(), value, present.revision, options);
+      await storage.update(this.#key(), value, existing.revision, options);
     }
   }
 
-  async #alive(): Promise<readonly string[]> {
+  async #leasedAddresses(): Promise<readonly string[]> {
     const { storage } = this.#server.registry;
     const leases = await storage.list(LEASES_PREFIX, { revision: 0, limit: 0 });
     return leases.items.map(({ key }) => key.slice(LEASES_PREFIX.length)).sort();
@@ -115,7 +116,9 @@ export class OwnEndpoints {
     await this.#ensure('discovery.k8s.io', 'endpointslices', slice(addresses, this.#port));
   }
 
-  /** Validation refuses loopback addresses in new objects, but a cluster that is bound to loopback has no others. */
+  /**
+   * Creates the objects empty: validation rejects loopback addresses on create, and a loopback cluster has no others.
+   */
   async #createEmpty(): Promise<void> {
     const { registry, kinds } = this.#server;
     const { subsets: _subsets, ...noEndpoints } = endpoints([], this.#port);
@@ -124,17 +127,19 @@ export class OwnEndpoints {
       await createIfMissing(registry, kinds, '', 'endpoints', noEndpoints),
       await createIfMissing(registry, kinds, 'discovery.k8s.io', 'endpointslices', noSlice),
     ];
-    if (created.includes(true)) await registry.store.fresh();
+    if (created.includes(true)) await registry.objects.fresh();
   }
 
-  async #ensure(group: string, resource: string, wanted: ApiObject): Promise<void> {
+  async #ensure(group: string, resource: string, desired: ApiObject): Promise<void> {
     const { registry, kinds } = this.#server;
-    const { metadata: _metadata, ...content } = wanted;
-    await createOrChange(registry, kinds, group, resource, wanted, (present) => {
-      const { metadata: _present, ...now } = present;
-      // Its family is the one thing that a slice cannot change.
-      if ((present as EndpointSlice).addressType !== (wanted as EndpointSlice).addressType) return 'recreate';
-      return jsonEqual(now as unknown as Json, content as unknown as Json) ? undefined : { ...present, ...content };
+    const { metadata: _metadata, ...content } = desired;
+    await createOrChange(registry, kinds, group, resource, desired, (existing) => {
+      const { metadata: _existing, ...existingContent } = existing;
+      // `addressType` is immutable.
+      if ((existing as EndpointSlice).addressType !== (desired as EndpointSlice).addressType) return 'recreate';
+      return jsonEqual(existingContent as unknown as Json, content as unknown as Json)
+        ? undefined
+        : { ...existing, ...content };
     });
   }
 }
@@ -152,7 +157,7 @@ function endpoints(addresses: readonly string[], port: number): Endpoints {
   };
 }
 
-/** A slice has addresses of one family: IPv6 where no server has told another. */
+/** A slice holds addresses of one family: IPv6 only if all servers advertise IPv6. */
 function slice(all: readonly string[], port: number): EndpointSlice {
   const isIpv6 = all.every(isIpv6Address);
   const addresses = all.filter((address) => isIpv6Address(address) === isIpv6);

@@ -1,15 +1,16 @@
+// Writes that the API server makes itself, where upstream uses its loopback client.
 import { type ApiObject, isAlreadyExists } from '@wherry/api';
 import { parseJson } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
 import type { Registry } from '../registry/context.ts';
-import { ownManager } from '../registry/field-tracking.ts';
+import { apiServerManager } from '../registry/field-tracking.ts';
 import { createObject } from '../registry/verbs/create.ts';
 import type { KindTable } from '../resources/served-kind.ts';
 
-/** Who the API server is when it writes by itself. */
-export const self: UserInfo = { name: 'system:apiserver', uid: '', groups: [groups.masters], extra: {} };
+/** The user of the API server's own writes. */
+export const loopbackUser: UserInfo = { name: 'system:apiserver', uid: '', groups: [groups.masters], extra: {} };
 
-/** Creates an object of the stored version, as a client would. False: it exists. */
+/** Creates an object in the storage version, with admission and validation. Returns false if it already exists. */
 export async function createIfMissing(
   registry: Registry,
   kinds: KindTable,
@@ -18,26 +19,23 @@ export async function createIfMissing(
   object: ApiObject,
 ): Promise<boolean> {
   const kind = kinds.storedVersion(group, resource);
-  const { stored } = kind;
-  if (stored === undefined) {
-    throw new Error(`${resource} is not stored`);
-  }
+  const storedKind = kinds.storedKind(group, resource);
   const namespace = object.metadata?.namespace ?? '';
-  if (stored.cache.get(namespace, object.metadata?.name ?? '') !== undefined) {
+  if (storedKind.cache.get(namespace, object.metadata?.name ?? '') !== undefined) {
     return false;
   }
   try {
     // Defaulting changes objects in place; bootstrap data is shared.
-    const own = parseJson(JSON.stringify(object)) as ApiObject;
+    const copy = parseJson(JSON.stringify(object)) as ApiObject;
     await createObject(registry, {
       kind,
-      stored,
+      storedKind,
       namespace,
-      object: own,
-      user: self,
+      object: copy,
+      user: loopbackUser,
       dryRun: false,
       warnings: [],
-      managed: ownManager,
+      managed: apiServerManager,
     });
     return true;
   } catch (error) {
@@ -49,34 +47,34 @@ export async function createIfMissing(
 }
 
 /**
- * Creates an object, or makes the one that exists right: `change` answers what it is to be, undefined when all is well,
- * or 'recreate' when another must take its place.
+ * Creates an object, or reconciles the existing one. `change` returns the new object, undefined to leave it alone, or
+ * 'recreate' to delete it and create `desired`.
  */
 export async function createOrChange(
   registry: Registry,
   kinds: KindTable,
   group: string,
   resource: string,
-  wanted: ApiObject,
-  change: (present: ApiObject) => ApiObject | 'recreate' | undefined,
+  desired: ApiObject,
+  change: (existing: ApiObject) => ApiObject | 'recreate' | undefined,
 ): Promise<void> {
-  if (await createIfMissing(registry, kinds, group, resource, wanted)) {
+  if (await createIfMissing(registry, kinds, group, resource, desired)) {
     return;
   }
-  const { namespace = '', name = '' } = wanted.metadata ?? {};
+  const { namespace = '', name = '' } = desired.metadata ?? {};
   let isRemoved = false;
-  await changeExisting(registry, kinds, group, resource, namespace, name, (present) => {
-    const next = change(present);
+  await changeExisting(registry, kinds, group, resource, namespace, name, (existing) => {
+    const next = change(existing);
     isRemoved = next === 'recreate';
     return next === 'recreate' ? 'remove' : next;
   });
   if (isRemoved) {
-    await registry.store.fresh();
-    await createIfMissing(registry, kinds, group, resource, wanted);
+    await registry.objects.fresh();
+    await createIfMissing(registry, kinds, group, resource, desired);
   }
 }
 
-/** Changes a stored object that exists, or removes it. `change` answers undefined when all is well. */
+/** Updates or removes an existing object. `change` returns undefined to leave it alone. */
 export async function changeExisting(
   registry: Registry,
   kinds: KindTable,
@@ -86,11 +84,8 @@ export async function changeExisting(
   name: string,
   change: (object: ApiObject) => ApiObject | 'remove' | undefined,
 ): Promise<void> {
-  const { stored } = kinds.storedVersion(group, resource);
-  if (stored === undefined) {
-    throw new Error(`${resource} is not stored`);
-  }
-  await registry.store.update(stored, namespace, name, { dryRun: false }, (current) => {
+  const storedKind = kinds.storedKind(group, resource);
+  await registry.objects.update(storedKind, namespace, name, { dryRun: false }, (current) => {
     const next = change(current.object());
     if (next === undefined) {
       return { kind: 'keep' };

@@ -1,28 +1,28 @@
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import type { ServiceAllocation } from '../registry/allocation/service-allocation.ts';
-import { NO_TURN, type Storage } from '../storage/storage.ts';
+import { NEVER_COMPACTED, type Storage } from '../storage/storage.ts';
 
 const REPAIR_EVERY_MS = 180_000;
 
-/** Forgets the store's history up to where it stood one interval ago; of several servers one does it. */
+/** Compacts the store up to its revision of one interval ago. Of several API servers, only one does so each time. */
 export async function compactRegularly(
-  storage: Pick<Storage, 'compactInTurn'>,
+  storage: Pick<Storage, 'compactIfFirst'>,
   clock: Clock,
   logger: Logger,
   everyMs: number,
   signal: AbortSignal,
 ): Promise<void> {
-  let turn = NO_TURN;
+  let state = NEVER_COMPACTED;
   while (await pause(clock, everyMs, signal)) {
     try {
-      turn = await storage.compactInTurn(turn);
+      state = await storage.compactIfFirst(state);
     } catch (error) {
       logger.warn({ err: error }, 'compaction failed');
     }
   }
 }
 
-/** Looks now and then whether allocations and Services agree. */
+/** Periodically repairs the allocations of cluster IPs and node ports. */
 export async function repairRegularly(
   allocation: ServiceAllocation,
   clock: Clock,

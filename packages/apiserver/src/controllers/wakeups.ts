@@ -1,10 +1,10 @@
 import type { Clock } from '@wherry/daemon';
 
-/** Changes that come together are looked at once. */
+/** Debounces changes that arrive together. */
 const SETTLE_MS = 20;
 
-/** Waits for a change or for a time, whichever comes first. */
-export class Wakes {
+/** Lets a controller wait for the next change or a timeout, whichever comes first. */
+export class Wakeups {
   readonly #clock: Clock;
   #due = false;
   #waiting: (() => void) | undefined;

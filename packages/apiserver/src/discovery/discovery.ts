@@ -8,11 +8,14 @@ export interface Document {
 }
 
 export function document(value: unknown): Document {
-  const bytes = Buffer.from(JSON.stringify(value));
+  return documentOf(Buffer.from(JSON.stringify(value)));
+}
+
+export function documentOf(bytes: Buffer): Document {
   return { bytes, etag: `"${createHash('sha512').update(bytes).digest('hex').toUpperCase()}"` };
 }
 
-/** What the server serves, told in upstream's two ways: classic documents per group and version, and aggregated ones. */
+/** The discovery documents in both of upstream's formats: per group and version, and aggregated. */
 export interface Discovery {
   readonly core: Document;
   readonly groups: Document;
@@ -24,10 +27,10 @@ export interface Discovery {
   readonly resources: ReadonlyMap<string, Document>;
 }
 
-/** Under which apiVersion the objects of a resource are kept; undefined for what is not kept. */
+/** A resource's storage version; undefined if it is not stored. */
 type StoredAs = (resource: ServedResource) => string | undefined;
 
-export interface DiscoveryFacts {
+export interface DiscoveryOptions {
   readonly serverAddress: string;
   readonly storedAs: StoredAs;
   isCustomGroup(group: string): boolean;
@@ -35,7 +38,7 @@ export interface DiscoveryFacts {
 
 export function buildDiscovery(
   table: readonly ServedResource[],
-  { serverAddress, storedAs, isCustomGroup }: DiscoveryFacts,
+  { serverAddress, storedAs, isCustomGroup }: DiscoveryOptions,
 ): Discovery {
   const byGroup = grouped(table);
   const named = [...byGroup].filter(([name]) => name !== '');
@@ -113,7 +116,7 @@ function resourceList(name: string, resources: readonly ServedResource[], stored
         name: `${resource.resource}/${subresource.name}`,
         singularName: '',
         namespaced: resource.namespaced,
-        ...foreign(resource, subresource),
+        ...otherGroupVersion(resource, subresource),
         kind: subresource.kind,
         verbs: subresource.verbs,
       })),
@@ -121,7 +124,7 @@ function resourceList(name: string, resources: readonly ServedResource[], stored
   };
 }
 
-/** Changes when objects have to be written anew. */
+/** The storageVersionHash, which changes when stored objects need migrating. */
 function storageVersion(apiVersion: string | undefined, kind: string): { readonly storageVersionHash?: string } {
   if (apiVersion === undefined) return {};
   const group = apiVersion.includes('/') ? '' : '/';
@@ -129,7 +132,7 @@ function storageVersion(apiVersion: string | undefined, kind: string): { readonl
   return { storageVersionHash: hash.subarray(0, 8).toString('base64') };
 }
 
-function foreign(resource: ServedResource, subresource: ServedSubresource) {
+function otherGroupVersion(resource: ServedResource, subresource: ServedSubresource) {
   return subresource.group === resource.group && subresource.version === resource.version
     ? {}
     : { group: subresource.group, version: subresource.version };
@@ -153,9 +156,9 @@ function aggregated(groups: readonly (readonly [string, Versions])[], isCustomGr
 
 function aggregatedResource(resource: ServedResource, isCustom: boolean) {
   const responseKind = ({ group, kind, version }: Pick<ServedSubresource, 'group' | 'kind' | 'version'>) => {
-    // Upstream names group and version of built-in kinds only where they are others than the resource's.
-    const isOwn = !isCustom && group === resource.group && version === resource.version;
-    return isOwn ? { group: '', version: '', kind } : { group, version, kind };
+    // For built-in kinds, upstream states group and version only where they differ from the resource's.
+    const isImplied = !isCustom && group === resource.group && version === resource.version;
+    return isImplied ? { group: '', version: '', kind } : { group, version, kind };
   };
   return {
     resource: resource.resource,

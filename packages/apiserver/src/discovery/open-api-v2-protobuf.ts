@@ -1,5 +1,5 @@
-// The OpenAPI v2 document in the protobuf form of the openapi.v2 package: the only one that kubectl's client-side
-// validation reads. Field numbers are facts of that format; JSON keys without an entry are not part of it.
+// Encodes the OpenAPI v2 document as an openapi.v2.Document of google/gnostic, the only form that kubectl's client-side
+// validation reads. JSON keys without a field number here are dropped.
 import { putUnsigned, varintLength } from '@wherry/formats';
 
 type Json = unknown;
@@ -125,7 +125,7 @@ const document: Shape = {
   extensions: 16,
 };
 
-/** @param value the JSON form, as `openApiV2Document` makes it; security definitions are not carried over */
+/** @param value the result of `openApiV2Document`; security definitions are dropped */
 export function openApiV2Protobuf(value: Json): Buffer {
   return encodeMessage(value, document);
 }
@@ -135,8 +135,8 @@ function encodeMessage(value: Json, shape: Shape): Buffer {
   for (const [key, item] of Object.entries(value as JsonObject)) {
     const field = shape.fields[key];
     if (field !== undefined) {
-      for (const one of field.repeated === true ? (item as readonly Json[]) : [item])
-        parts.push(encodeField(field, one));
+      for (const element of field.repeated === true ? (item as readonly Json[]) : [item])
+        parts.push(encodeField(field, element));
     } else if (key.startsWith('x-') && shape.extensions !== undefined) {
       parts.push(bytesField(shape.extensions, encodePair(key, encodeAny(item))));
     }
@@ -171,20 +171,20 @@ function encodePair(name: string, value: Buffer): Buffer {
   return Buffer.concat([textField(1, name), bytesField(2, value)]);
 }
 
-/** Any JSON, as YAML text: every JSON text is one. */
+/** gnostic's Any holds YAML text, and JSON is valid YAML. */
 function encodeAny(value: Json): Buffer {
   return textField(2, JSON.stringify(value));
 }
 
 function encodeParameter(value: Json): Buffer {
-  const place = (value as JsonObject)['in'];
-  if (place === 'body') return bytesField(1, bytesField(1, encodeMessage(value, bodyParameter)));
-  const [number, shape] = place === 'path' ? ([4, pathParameter] as const) : ([3, queryParameter] as const);
+  const location = (value as JsonObject)['in'];
+  if (location === 'body') return bytesField(1, bytesField(1, encodeMessage(value, bodyParameter)));
+  const [number, shape] = location === 'path' ? ([4, pathParameter] as const) : ([3, queryParameter] as const);
   return bytesField(1, bytesField(2, bytesField(number, encodeMessage(value, shape))));
 }
 
 function encodeResponses(value: Json): Buffer {
-  const wrapped = Object.entries(value as JsonObject).map(([code, answer]) => [code, { response: answer }] as const);
+  const wrapped = Object.entries(value as JsonObject).map(([code, body]) => [code, { response: body }] as const);
   return encodeNamed(Object.fromEntries(wrapped), responseValue, 1);
 }
 

@@ -1,5 +1,5 @@
-// The OpenAPI v2 document tells of all kinds: it changes with every definition, and clients ask for it again. So what it says
-// of each kind is written once, and the document is put together from that.
+// The OpenAPI v2 document covers all kinds and changes with every CRD. Each kind's part is therefore encoded once, and
+// the document is concatenated from the parts.
 import { type CustomKind, customOpenApiV2Part, openApiV2Document, type ServedResource } from '@wherry/api';
 import { openApiV2Protobuf } from './open-api-v2-protobuf.ts';
 import { KUBERNETES_VERSION } from './version.ts';
@@ -19,28 +19,28 @@ export class OpenApiV2 {
   json(kinds: readonly CustomKind[]): Buffer {
     this.#builtInTexts ??= builtInTexts();
     const builtIn = this.#builtInTexts;
-    const parts = [builtIn, ...kinds.map((kind) => writtenOnce(this.#texts, kind, textsOf))];
+    const parts = [builtIn, ...kinds.map((kind) => encodeOnce(this.#texts, kind, textsOf))];
     const fields = (name: keyof Texts): string => parts.map((part) => part[name]).join();
     return Buffer.from(`{${builtIn.others},"paths":{${fields('paths')}},"definitions":{${fields('definitions')}}}`);
   }
 
-  /** In protobuf, a message that is there in several pieces is merged by whoever reads it. */
+  /** Concatenated protobuf messages are merged by the reader. */
   protobuf(kinds: readonly CustomKind[]): Buffer {
     this.#builtInMessage ??= openApiV2Protobuf(openApiV2Document(KUBERNETES_VERSION));
     return Buffer.concat([
       this.#builtInMessage,
-      ...kinds.map((kind) => writtenOnce(this.#messages, kind, openApiV2Protobuf)),
+      ...kinds.map((kind) => encodeOnce(this.#messages, kind, openApiV2Protobuf)),
     ]);
   }
 }
 
 type Part = ReturnType<typeof customOpenApiV2Part>;
 
-function writtenOnce<T>(written: WeakMap<ServedResource, T>, kind: CustomKind, write: (part: Part) => T): T {
-  let found = written.get(kind.resource);
+function encodeOnce<T>(cache: WeakMap<ServedResource, T>, kind: CustomKind, encode: (part: Part) => T): T {
+  let found = cache.get(kind.resource);
   if (found === undefined) {
-    found = write(customOpenApiV2Part(kind));
-    written.set(kind.resource, found);
+    found = encode(customOpenApiV2Part(kind));
+    cache.set(kind.resource, found);
   }
   return found;
 }

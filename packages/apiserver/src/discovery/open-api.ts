@@ -1,5 +1,5 @@
-// The documents that describe all kinds to clients, for kubectl explain and for checks before anything is sent.
-import { createHash } from 'node:crypto';
+// Serves the OpenAPI v2 and v3 documents, which kubectl uses for explain and client-side validation.
+
 import {
   type CustomKind,
   customOpenApiV3Document,
@@ -12,15 +12,16 @@ import { negotiate } from '../codecs/negotiate.ts';
 import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
 import type { KindTable } from '../resources/served-kind.ts';
 import type { Document } from './discovery.ts';
+import { documentOf } from './discovery.ts';
 import { OpenApiV2 } from './open-api-v2.ts';
 
-/** The answer's media type; clients ask for it by this name or with an `@`, which no Content-Type may have. */
+/** The response's media type. Clients may also request it with an `@`, which is not valid in a Content-Type. */
 const PROTOBUF_TYPE = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
 const protobufAccepted = [PROTOBUF_TYPE, 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf'] as const;
 
 type Paths = ReturnType<typeof openApiV3Index>['paths'];
 
-/** Documents are made when somebody first asks for them, and kept until what they tell of has changed. */
+/** Builds each document on first request and caches it until its kinds change. */
 export class OpenApi {
   readonly #kinds: KindTable;
   readonly #remotePaths: () => Paths;
@@ -56,15 +57,15 @@ export class OpenApi {
       this.#builtInPaths ??= openApiV3Index().paths;
       this.#customPaths ??= this.#indexOfCustom();
       const paths = { ...this.#builtInPaths, ...this.#customPaths, ...this.#remotePaths() };
-      return answerWith(request, documentOf(Buffer.from(JSON.stringify({ paths }))), {});
+      return documentResponse(request, documentOf(Buffer.from(JSON.stringify({ paths }))), {});
     }
     negotiate(request.header('accept'), false, ['object'], { encodings: ['json'] });
     const found = this.#v3(path);
-    // The hash in the URL stands for this content, so it may be kept for ever.
+    // A URL with a hash identifies the content, so clients may cache it indefinitely.
     const headers = query.has('hash') ? { 'cache-control': 'public, immutable', vary: 'Accept' } : {};
     return found === undefined
       ? { kind: 'bytes', status: 404, headers: {}, body: Buffer.alloc(0) }
-      : answerWith(request, found, headers);
+      : documentResponse(request, found, headers);
   }
 
   #v2(request: ApiRequest): ApiResponse {
@@ -73,19 +74,19 @@ export class OpenApi {
     if (!isProtobuf) negotiate(accept === '' ? undefined : accept, false, ['object'], { encodings: ['json'] });
     const kinds = this.#kinds.custom();
     const found = isProtobuf
-      ? kept(this.#custom, 'v2 protobuf', () => this.#version2.protobuf(kinds))
-      : kept(this.#custom, 'v2', () => this.#version2.json(kinds));
-    return answerWith(request, found, isProtobuf ? { 'content-type': PROTOBUF_TYPE } : {});
+      ? cached(this.#custom, 'v2 protobuf', () => this.#version2.protobuf(kinds))
+      : cached(this.#custom, 'v2', () => this.#version2.json(kinds));
+    return documentResponse(request, found, isProtobuf ? { 'content-type': PROTOBUF_TYPE } : {});
   }
 
   #v3(path: string): Document | undefined {
     const known = this.#builtIn.get(path) ?? this.#custom.get(path);
     if (known !== undefined) return known;
     const builtIn = openApiV3Document(path);
-    if (builtIn !== undefined) return kept(this.#builtIn, path, () => Buffer.from(JSON.stringify(builtIn)));
+    if (builtIn !== undefined) return cached(this.#builtIn, path, () => Buffer.from(JSON.stringify(builtIn)));
     const kinds = this.#kinds.custom().filter((kind) => pathOf(kind) === path);
     if (kinds.length === 0) return undefined;
-    return kept(this.#custom, path, () => Buffer.from(JSON.stringify(customOpenApiV3Document(kinds))));
+    return cached(this.#custom, path, () => Buffer.from(JSON.stringify(customOpenApiV3Document(kinds))));
   }
 
   #indexOfCustom(): Paths {
@@ -101,20 +102,16 @@ function pathOf({ resource }: CustomKind): string {
   return `apis/${groupVersion(resource)}`;
 }
 
-function kept(documents: Map<string, Document>, name: string, make: () => Buffer): Document {
+function cached(documents: Map<string, Document>, name: string, build: () => Buffer): Document {
   let found = documents.get(name);
   if (found === undefined) {
-    found = documentOf(make());
+    found = documentOf(build());
     documents.set(name, found);
   }
   return found;
 }
 
-function documentOf(bytes: Buffer): Document {
-  return { bytes, etag: `"${createHash('sha512').update(bytes).digest('hex').toUpperCase()}"` };
-}
-
-function answerWith(request: ApiRequest, { bytes, etag }: Document, headers: Headers): ApiResponse {
+function documentResponse(request: ApiRequest, { bytes, etag }: Document, headers: Headers): ApiResponse {
   const known = request.header('if-none-match')?.split(/,\s*/) ?? [];
   const all = { 'content-type': 'application/json', etag, ...headers };
   return known.includes(etag)

@@ -1,4 +1,4 @@
-/** What /version answers: the upstream version whose behaviour this server has. */
+/** The body of /version: the Kubernetes release whose behaviour this server implements. */
 export interface VersionInfo {
   readonly major: string;
   readonly minor: string;

@@ -1,16 +1,17 @@
-// What upstream shows under /debug/api_priority_and_fairness: tables in text, for people who ask who waits for whom.
+// The text tables under /debug/api_priority_and_fairness.
+// Upstream: k8s.io/apiserver/pkg/util/flowcontrol/apf_controller_debug.go.
 import type { Level, Levels } from './fairness/levels.ts';
 import type { Ticket } from './fairness/queue-set.ts';
 
 type Row = readonly (string | number | boolean)[];
 
 export interface DumpMoment {
-  /** The clock of the queues, and what the calendar says at the same moment. */
+  /** The same instant on the queues' monotonic clock and on the wall clock. */
   readonly nowSeconds: number;
   readonly nowMs: number;
 }
 
-/** The table of this name; undefined: there is none. Who waits is told, not who is served: that is only counted. */
+/** The table of this name; undefined if there is none. Waiting requests are listed, executing ones only counted. */
 export function flowDump(name: string, levels: Levels, moment: DumpMoment, withDetails: boolean): string | undefined {
   const all = [...levels.byName].sort(([left], [right]) => (left < right ? -1 : 1));
   switch (name) {
@@ -47,7 +48,7 @@ function levelRow([name, { queues, totals }]: readonly [string, Level]): Row {
   const executing = dispatched - ended;
   const active = queues?.lengths.filter((length) => length > 0).length ?? 0;
   const isIdle = waiting + executing === 0;
-  // A level that was deleted is gone at once here, so none is ever quiescing.
+  // A deleted level is removed at once, so none is ever quiescing.
   return [name, active, isIdle, false, waiting, executing, dispatched, rejected, timedOut, cancelled];
 }
 
@@ -100,7 +101,7 @@ function detailsOf({ request: { info, userName } }: Ticket): Row {
   return [userName, info.verb, info.path, info.namespace, info.name, version, info.resource, info.subresource];
 }
 
-/** Columns as wide as their widest cell, with commas: for eyes and for spreadsheets. */
+/** Aligned, comma-separated columns, as upstream prints them. */
 function table(header: readonly string[], rows: readonly Row[]): string {
   const cells = [header, ...rows].map((row) =>
     row.map((cell, index) => (index < row.length - 1 ? `${cell},` : `${cell}`)),

@@ -2,11 +2,11 @@ import { resources } from '@wherry/api';
 import { createMetrics, Scope, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
 import { groups, type UserInfo } from '../auth/user.ts';
-import { keepFlowControlObjects } from '../controllers/flowcontrol-controller.ts';
+import { runFlowControlController } from '../controllers/flowcontrol-controller.ts';
 import { parseRequestInfo } from '../request/request-info.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 import { FlowControl } from './flow-control.ts';
-import type { Passage } from './max-in-flight.ts';
+import type { Permit } from './max-in-flight.ts';
 
 const flowcontrol = '/apis/flowcontrol.apiserver.k8s.io/v1';
 const noxu: UserInfo = { name: 'noxu', uid: '', groups: [groups.authenticated], extra: {} };
@@ -46,13 +46,13 @@ function controlOf(test: TestServer) {
   const metrics = createMetrics();
   const control = new FlowControl({ reader, clock, metrics, seats: 2 });
   const info = parseRequestInfo('GET', '/version', new URLSearchParams());
-  const enter = async (user: UserInfo, signal = new AbortController().signal): Promise<Passage> =>
+  const enter = async (user: UserInfo, signal = new AbortController().signal): Promise<Permit> =>
     control.enter(user, info, new URLSearchParams(), signal);
   return { clock, control, enter, metrics };
 }
 
 describe('priority and fairness', () => {
-  it('tells which schema and level a request fell under', async () => {
+  it('reports the FlowSchema and priority level in headers', async () => {
     await using test = await startTestServer();
     const [schema, level] = await addLevel(test, { type: 'Reject' });
     const { headers } = await test.request('GET', '/version', { user: { name: noxu.name, groups: [] } });
@@ -73,7 +73,7 @@ describe('priority and fairness', () => {
     expect((await enter(noxu)).admitted).toBe(true);
   });
 
-  it('lets requests wait for a seat: in turn, 15 s at most, and not when their client is gone', async () => {
+  it('queues requests in order, for at most 15 s, until their client disconnects', async () => {
     await using test = await startTestServer();
     await addLevel(test, { type: 'Queue', queuing: { queues: 1, handSize: 1, queueLengthLimit: 3 } });
     const { clock, enter, metrics } = controlOf(test);
@@ -97,7 +97,7 @@ describe('priority and fairness', () => {
     );
   });
 
-  it('shows who waits', async () => {
+  it('dumps the waiting requests', async () => {
     await using test = await startTestServer();
     await addLevel(test, { type: 'Queue', queuing: { queues: 1, handSize: 1, queueLengthLimit: 3 } });
     const { clock, control, enter } = controlOf(test);
@@ -123,12 +123,12 @@ describe('priority and fairness', () => {
   });
 });
 
-describe('keepFlowControlObjects', () => {
-  /** One round of upkeep. */
+describe('runFlowControlController', () => {
+  /** One pass of the controller. */
   async function keep({ server }: TestServer): Promise<void> {
     const scope = new Scope('test', silentLogger);
     const ended = AbortSignal.abort();
-    await keepFlowControlObjects(server, systemClock, silentLogger, ended);
+    await runFlowControlController(server, systemClock, silentLogger, ended);
     await scope.close();
   }
   const shares = async (test: TestServer, name: string) =>
@@ -139,7 +139,7 @@ describe('keepFlowControlObjects', () => {
       body: { metadata: { annotations }, spec: { limited: { nominalConcurrencyShares: 7 } } },
     });
 
-  it('mends the mandatory ones, and the suggested ones unless somebody took them over', async () => {
+  it('restores the mandatory objects, and the suggested ones unless they opted out', async () => {
     await using test = await startTestServer();
     await keep(test);
     const own = { 'apf.kubernetes.io/autoupdate-spec': 'false' };
@@ -154,7 +154,7 @@ describe('keepFlowControlObjects', () => {
     expect(await shares(test, 'node-high')).toMatchObject({ nominalConcurrencyShares: 40 });
   });
 
-  it('says whether the level that a schema names exists', async () => {
+  it('sets the Dangling condition', async () => {
     await using test = await startTestServer();
     await addLevel(test, { type: 'Reject' });
     const dangling = async () => {

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/util/flowcontrol/apf_controller.go.
 import { type FlowSchema, type PriorityLevelConfiguration, resources } from '@wherry/api';
 import { type Clock, type Metrics, pause } from '@wherry/daemon';
 import { mandatoryLevels, mandatorySchemas } from '@wherry/kinds';
@@ -6,54 +7,57 @@ import type { ObjectReader } from '../cache/object-reader.ts';
 import type { RequestInfo } from '../request/request-info.ts';
 import { flowDump } from './dumps.ts';
 import { distinguisherOf, schemaFor } from './fairness/flow-schemas.ts';
-import { arrange, type Level, type Levels, lend, noLevels } from './fairness/levels.ts';
+import { configureLevels, type Level, type Levels, lend, noLevels } from './fairness/levels.ts';
 import { listSeats } from './fairness/list-seats.ts';
 import type { QueueSet, Ticket } from './fairness/queue-set.ts';
 import { FlowMetrics, type RejectionReason } from './flow-metrics.ts';
-import { type Passage, type RequestLimits, unlimited } from './max-in-flight.ts';
+import { type Permit, type RequestLimiter, unlimited } from './max-in-flight.ts';
 
-/** A request waits at most so long for its turn (upstream: a quarter of --request-timeout). */
+/** The longest wait in a queue: as upstream, a quarter of the request timeout. */
 const WAIT_MS_MAX = 15_000;
-/** How often idle seats are lent anew. */
+/** How often seats are redistributed between levels. */
 const LEND_EVERY_MS = 10_000;
 
 export interface FlowControlOptions {
   readonly reader: ObjectReader;
   readonly clock: Clock;
   readonly metrics: Metrics;
-  /** What the levels divide among themselves: upstream's --max-requests-inflight + --max-mutating-requests-inflight. */
+  /** The server's total: --max-requests-inflight plus --max-mutating-requests-inflight. */
   readonly seats: number;
 }
 
-/** API Priority and Fairness (KEP-1040): who must wait, and for whom, while a server has more to do than it can. */
-export class FlowControl implements RequestLimits {
+/**
+ * API Priority and Fairness (KEP-1040). Unlike upstream, a write takes no extra seats for the watchers that it
+ * notifies, because an event is encoded once for all of them.
+ */
+export class FlowControl implements RequestLimiter {
   readonly #options: FlowControlOptions;
   readonly #metrics: FlowMetrics;
   #levels: Levels = noLevels;
-  #isOld = true;
+  #isStale = true;
 
   constructor(options: FlowControlOptions) {
     this.#options = options;
     this.#metrics = new FlowMetrics(options.metrics, () => this.levels);
     const { reader } = options;
     const changed = () => {
-      this.#isOld = true;
+      this.#isStale = true;
     };
     reader.onChange(resources.flowschemas, changed);
     reader.onChange(resources.prioritylevelconfigurations, changed);
   }
 
-  /** As the newest configuration has them. */
+  /** The levels of the current configuration. */
   get levels(): Levels {
-    if (this.#isOld) this.#rearrange();
+    if (this.#isStale) this.#reconfigure();
     return this.#levels;
   }
 
-  enter(user: UserInfo, info: RequestInfo, query: URLSearchParams, signal: AbortSignal): Passage | Promise<Passage> {
+  enter(user: UserInfo, info: RequestInfo, query: URLSearchParams, signal: AbortSignal): Permit | Promise<Permit> {
     const { byName, schemas } = this.levels;
     const schema = schemaFor(schemas, user, info);
     const level = byName.get(schema?.spec?.priorityLevelConfiguration.name ?? '');
-    // The mandatory schemas leave nobody out; a user in no group at all is nobody we let in.
+    // The mandatory catch-all schema matches every user that authentication can produce.
     if (schema === undefined || level === undefined) return unlimited;
     const headers = headersOf(schema, level);
     const { queues } = level;
@@ -72,30 +76,30 @@ export class FlowControl implements RequestLimits {
       { flow, seats, start: () => start(), userName: user.name, info },
       nowSeconds,
     );
-    this.#noteDemand(level);
+    this.#recordDemand(level);
     const leave = () => {
       queues.finish(ticket, this.#now());
-      this.#noteDemand(level);
+      this.#recordDemand(level);
       count.ended(work, this.#now() - startSeconds);
     };
-    const refuse = (reason: RejectionReason): Passage => {
+    const reject = (reason: RejectionReason): Permit => {
       count.rejected(reason, this.#now() - nowSeconds);
       return { ...unlimited, headers, admitted: false };
     };
-    if (outcome === 'refused') return refuse(queuesOf(level) ? 'queue-full' : 'concurrency-limit');
+    if (outcome === 'refused') return reject(hasQueues(level) ? 'queue-full' : 'concurrency-limit');
     if (outcome === 'runs') {
       count.started(work, 0);
       return { headers, admitted: true, leave };
     }
     count.waits(1);
     return new Promise((resolve) => {
-      const giveUp = this.#patience(queues, ticket, signal, (reason) => {
+      const timeout = this.#waitTimeout(queues, ticket, signal, (reason) => {
         count.waits(-1);
-        this.#noteDemand(level);
-        resolve(refuse(reason));
+        this.#recordDemand(level);
+        resolve(reject(reason));
       });
       start = () => {
-        giveUp.cancel();
+        timeout.cancel();
         count.waits(-1);
         startSeconds = this.#now();
         count.started(work, startSeconds - nowSeconds);
@@ -104,28 +108,28 @@ export class FlowControl implements RequestLimits {
     });
   }
 
-  /** @param name of upstream's table; undefined: there is no such */
+  /** A debug table by upstream's name; undefined if there is none. */
   dump(name: string, withDetails: boolean): string | undefined {
     const { clock } = this.#options;
     return flowDump(name, this.levels, { nowSeconds: this.#now(), nowMs: clock.now() }, withDetails);
   }
 
-  /** Lends idle seats from time to time. */
+  /** Redistributes seats periodically, until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
     while (await pause(this.#options.clock, LEND_EVERY_MS, signal)) lend(this.levels, this.#now());
   }
 
-  /** Takes a waiting request out of its queue when its time is over or its client is gone. */
-  #patience(
+  /** Removes a queued request when it times out or its client disconnects. */
+  #waitTimeout(
     queues: QueueSet,
     ticket: Ticket,
     signal: AbortSignal,
-    over: (reason: RejectionReason) => void,
+    onRejected: (reason: RejectionReason) => void,
   ): { cancel(): void } {
     const stop = (reason: RejectionReason) => {
       cancel();
       queues.leave(ticket, this.#now());
-      over(reason);
+      onRejected(reason);
     };
     const cancelled = () => stop('cancelled');
     const timer = this.#options.clock.setTimer(WAIT_MS_MAX, () => stop('time-out'));
@@ -145,19 +149,19 @@ export class FlowControl implements RequestLimits {
     return cache === undefined ? 1 : listSeats(cache, Number(query.get('limit') ?? 0), seats.nominal);
   }
 
-  #noteDemand({ queues, demand }: Level): void {
+  #recordDemand({ queues, demand }: Level): void {
     if (queues !== undefined) demand.set(queues.seatsInUse + queues.seatsWaiting, this.#now());
   }
 
-  #rearrange(): void {
-    this.#isOld = false;
+  #reconfigure(): void {
+    this.#isStale = false;
     const { reader, seats } = this.#options;
     const schemas = withMandatory<FlowSchema>(reader.all(resources.flowschemas), mandatorySchemas);
     const levels = withMandatory<PriorityLevelConfiguration>(
       reader.all(resources.prioritylevelconfigurations),
       mandatoryLevels,
     );
-    this.#levels = arrange(this.#levels, schemas, levels, seats, this.#now());
+    this.#levels = configureLevels(this.#levels, schemas, levels, seats, this.#now());
   }
 
   #now(): number {
@@ -165,17 +169,17 @@ export class FlowControl implements RequestLimits {
   }
 }
 
-/** Until the first server has written them, and should somebody delete them, they count all the same. */
+/** The mandatory objects apply even before they are created, or after they are deleted. */
 function withMandatory<T extends { readonly metadata?: { readonly name?: string } }>(
-  present: Iterable<T>,
+  existing: Iterable<T>,
   mandatory: readonly T[],
 ): readonly T[] {
-  const all = [...present];
+  const all = [...existing];
   const names = new Set(all.map(({ metadata }) => metadata?.name));
   return [...all, ...mandatory.filter(({ metadata }) => !names.has(metadata?.name))];
 }
 
-function queuesOf({ configuration }: Level): boolean {
+function hasQueues({ configuration }: Level): boolean {
   return configuration.spec?.limited?.limitResponse?.type === 'Queue';
 }
 

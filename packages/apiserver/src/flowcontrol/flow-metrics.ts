@@ -6,15 +6,15 @@ export type RejectionReason = 'queue-full' | 'concurrency-limit' | 'time-out' | 
 
 export interface Work {
   readonly seats: number;
-  /** Watches take up seats until they have begun. */
+  /** A watch holds its seats only until it is established. */
   readonly type: 'regular' | 'watch';
 }
 
-/** Counts the requests of one schema. Durations in seconds. */
+/** The metrics of one FlowSchema. Durations are in seconds. */
 export interface FlowCounts {
   waits(change: 1 | -1): void;
   started(work: Work, waited: number): void;
-  ended(work: Work, taken: number): void;
+  ended(work: Work, execution: number): void;
   rejected(reason: RejectionReason, waited: number): void;
 }
 
@@ -27,14 +27,14 @@ const totalOf: Readonly<Record<RejectionReason, keyof LevelTotals>> = {
 };
 const labels = ['priority_level', 'flow_schema'];
 
-/** Upstream's metrics of priority and fairness. Label sets are looked up once for each schema. */
+/** The apiserver_flowcontrol_* metrics. Their series are cached per FlowSchema. */
 export class FlowMetrics {
   readonly #dispatched;
   readonly #rejected;
   readonly #inQueue;
   readonly #executing;
   readonly #seats;
-  readonly #taken;
+  readonly #execution;
   readonly #waited;
   readonly #counts = new WeakMap<FlowSchema, FlowCounts>();
 
@@ -65,7 +65,7 @@ export class FlowMetrics {
       'Concurrency (number of seats) occupied by the currently executing (initial stage for a WATCH, any stage otherwise) requests in the API Priority and Fairness subsystem',
       labels,
     );
-    this.#taken = new QuickHistogram(
+    this.#execution = new QuickHistogram(
       metrics.registry,
       name('request_execution_seconds'),
       'Duration of initial stage (for a WATCH) or any (for a non-WATCH) stage of request execution in the API Priority and Fairness subsystem',
@@ -99,9 +99,10 @@ export class FlowMetrics {
   #count(level: string, schema: string, totals: LevelTotals): FlowCounts {
     const dispatched = this.#dispatched.labels(level, schema);
     const executing = this.#executing.labels(level, schema);
-    const seatsTaken = this.#seats.labels(level, schema);
-    const takenBy = (type: Work['type']) => this.#taken.labels({ priority_level: level, flow_schema: schema, type });
-    const taken = { regular: takenBy('regular'), watch: takenBy('watch') };
+    const seatsInUse = this.#seats.labels(level, schema);
+    const executionOf = (type: Work['type']) =>
+      this.#execution.labels({ priority_level: level, flow_schema: schema, type });
+    const execution = { regular: executionOf('regular'), watch: executionOf('watch') };
     const inQueue = this.#inQueue.labels(level, schema);
     const waitedFor = {
       true: this.#waited.labels(level, schema, 'true'),
@@ -113,14 +114,14 @@ export class FlowMetrics {
         totals.dispatched++;
         dispatched.inc();
         executing.inc();
-        seatsTaken.inc(seats);
+        seatsInUse.inc(seats);
         waitedFor.true.observe(waited);
       },
       ended: ({ seats, type }, seconds) => {
         totals.ended++;
         executing.dec();
-        seatsTaken.dec(seats);
-        taken[type].observe(seconds);
+        seatsInUse.dec(seats);
+        execution[type].observe(seconds);
       },
       rejected: (reason, waited) => {
         totals[totalOf[reason]]++;

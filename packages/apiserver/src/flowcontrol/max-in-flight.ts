@@ -1,22 +1,20 @@
+// Upstream: k8s.io/apiserver/pkg/server/filters/maxinflight.go.
 import { groups, type UserInfo } from '../auth/user.ts';
 import type { RequestInfo } from '../request/request-info.ts';
 import { isLongRunning, isMutating } from '../request/request-info.ts';
 
-/** What limits made of a request. */
-export interface Passage {
+/** The result of asking the limiter to run a request. */
+export interface Permit {
   readonly admitted: boolean;
-  /** To be sent with the answer, also with a refusal. */
+  /** Response headers, also for a rejection. */
   readonly headers: Readonly<Record<string, string>>;
-  /** To be called once when an admitted request is done. */
+  /** Releases the permit; call it once when an admitted request is done. */
   leave(): void;
 }
 
-/**
- * Keeps a server from taking on more than it can do. Two ways: `MaxInFlight` counts and refuses, `FlowControl` makes
- * requests wait their turn.
- */
-export interface RequestLimits {
-  enter(user: UserInfo, info: RequestInfo, query: URLSearchParams, signal: AbortSignal): Passage | Promise<Passage>;
+/** Limits concurrent requests. `MaxInFlight` counts and rejects; `FlowControl` queues. */
+export interface RequestLimiter {
+  enter(user: UserInfo, info: RequestInfo, query: URLSearchParams, signal: AbortSignal): Permit | Promise<Permit>;
 }
 
 /** Upstream's --max-requests-inflight and --max-mutating-requests-inflight. */
@@ -25,12 +23,12 @@ export interface InflightLimits {
   readonly mutating: number;
 }
 
-/** Passes without being counted. */
-export const unlimited: Passage = { admitted: true, headers: {}, leave: () => undefined };
-const refused: Passage = { ...unlimited, admitted: false };
+/** The permit of a request that is exempt from limits. */
+export const unlimited: Permit = { admitted: true, headers: {}, leave: () => undefined };
+const rejected: Permit = { ...unlimited, admitted: false };
 
-/** Counts requests in flight and says no beyond the limits: --enable-priority-and-fairness=false. */
-export class MaxInFlight implements RequestLimits {
+/** Rejects requests beyond the limits. Used with --enable-priority-and-fairness=false. */
+export class MaxInFlight implements RequestLimiter {
   readonly #readOnly: Counter;
   readonly #mutating: Counter;
 
@@ -39,8 +37,8 @@ export class MaxInFlight implements RequestLimits {
     this.#mutating = new Counter(mutating);
   }
 
-  enter(user: UserInfo, info: RequestInfo): Passage {
-    // Administrators must get through to a server that others keep busy.
+  enter(user: UserInfo, info: RequestInfo): Permit {
+    // Administrators must be able to reach an overloaded server.
     if (isLongRunning(info.verb, info.subresource) || user.groups.includes(groups.masters)) {
       return unlimited;
     }
@@ -50,24 +48,24 @@ export class MaxInFlight implements RequestLimits {
 
 class Counter {
   readonly #max: number;
-  readonly #passage: Passage;
-  #now = 0;
+  readonly #permit: Permit;
+  #inFlight = 0;
 
   constructor(max: number) {
     this.#max = max;
-    this.#passage = {
+    this.#permit = {
       ...unlimited,
       leave: () => {
-        this.#now -= 1;
+        this.#inFlight -= 1;
       },
     };
   }
 
-  enter(): Passage {
-    if (this.#now >= this.#max) {
-      return refused;
+  enter(): Permit {
+    if (this.#inFlight >= this.#max) {
+      return rejected;
     }
-    this.#now += 1;
-    return this.#passage;
+    this.#inFlight += 1;
+    return this.#permit;
   }
 }

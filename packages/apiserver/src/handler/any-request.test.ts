@@ -5,8 +5,8 @@ import { startTestServer } from '../testing/test-server.ts';
 
 const RUNS = 1_500;
 
-/** A defect shows as 500, as a request without an answer, or as an answer that is no JSON though it says so. */
-it('whatever is asked, the server has an answer, and it is no defect', { timeout: 120_000 }, async () => {
+/** A bug shows as a 500, a missing response, or a JSON response that does not parse. */
+it('no generated request causes an internal error', { timeout: 120_000 }, async () => {
   await using api = await startTestServer();
   await fc.assert(
     fc.asyncProperty(anyRequest, async ({ method, target, options }) => {

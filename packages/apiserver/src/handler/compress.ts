@@ -3,14 +3,14 @@ import { promisify } from 'node:util';
 import { constants, createGzip, gzip } from 'node:zlib';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 
-/** Smaller answers are not worth it (upstream's limit). */
+/** Upstream's threshold: smaller responses are not worth compressing. */
 const COMPRESS_BYTES_MIN = 128 * 1024;
-/** Upstream's choice as well: the fastest. */
+/** The fastest level, as upstream. */
 const level = constants.Z_BEST_SPEED;
 
 const gzipAsync = promisify(gzip);
 
-/** Compresses large lists and objects for clients that ask for it; streams are never compressed. */
+/** Compresses large lists and objects for clients that accept gzip. Streams are never compressed. */
 export async function compress(request: ApiRequest, response: ApiResponse): Promise<ApiResponse> {
   if (response.kind === 'stream' || response.kind === 'upgrade' || response.headers['content-encoding'] !== undefined) {
     return response;

@@ -2,11 +2,11 @@ import type { ApiResponse } from '../request/exchange.ts';
 
 export interface CountedResponse {
   readonly response: ApiResponse;
-  /** So far. Of an upgraded connection nothing is counted. */
+  /** Bytes sent so far. Upgraded connections count as 0. */
   sizeBytes(): number;
 }
 
-/** The same response, which counts what is taken from it. */
+/** Wraps a response to count the bytes that the transport takes from it. */
 export function counted(response: ApiResponse): CountedResponse {
   let size = 0;
   const count = (chunk: Uint8Array): void => {

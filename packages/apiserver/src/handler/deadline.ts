@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/filters/request_deadline.go.
 import { badRequest, timeout } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
@@ -5,11 +6,11 @@ import { isMutating } from '../request/request-info.ts';
 
 /** Upstream's --request-timeout. */
 const REQUEST_MS_MAX = 60_000;
-/** Upstream's for writes: whoever waits for a webhook must not wait for ever. Of a collection many objects go, in their time. */
+/** Upstream's timeout for writes, which bounds the wait for webhooks. A deletecollection gets the longer one. */
 const WRITE_MS_MAX = 34_000;
 
 /**
- * How long a request may take: what the client asks for with `?timeout=`, if that is less than the server's own limit.
+ * The request's timeout: `?timeout=` if that is shorter than the server's limit.
  * @throws StatusError BadRequest
  */
 export function deadlineMs(query: URLSearchParams, verb: string): number {
@@ -18,14 +19,14 @@ export function deadlineMs(query: URLSearchParams, verb: string): number {
   if (text === '') {
     return allowedMs;
   }
-  const asked = parseDuration(text);
-  if (asked === undefined) {
+  const requestedMs = parseDuration(text);
+  if (requestedMs === undefined) {
     throw badRequest(`invalid timeout specified in the request URL - ${durationProblem(text)}`);
   }
-  return asked > 0 ? Math.min(asked, allowedMs) : allowedMs;
+  return requestedMs > 0 ? Math.min(requestedMs, allowedMs) : allowedMs;
 }
 
-/** As Go's time.ParseDuration says it. */
+/** The error message of Go's time.ParseDuration. */
 function durationProblem(text: string): string {
   const quoted = JSON.stringify(text);
   return /^[+-]?\d+(?:\.\d*)?$/.test(text)
@@ -33,14 +34,14 @@ function durationProblem(text: string): string {
     : `time: invalid duration ${quoted}`;
 }
 
-/** @param onLate called when it is refused because its time is over */
-export function withDeadline<T>(answer: Promise<T>, clock: Clock, ms: number, onLate: () => void): Promise<T> {
+/** Rejects with 504 after `ms`; the work itself is not cancelled. */
+export function withDeadline<T>(work: Promise<T>, clock: Clock, ms: number, onTimeout: () => void): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = clock.setTimer(ms, () => {
-      onLate();
+      onTimeout();
       reject(timeout('request did not complete within the allotted timeout'));
     });
-    answer.then(
+    work.then(
       (value) => {
         timer.cancel();
         resolve(value);

@@ -1,9 +1,9 @@
 import { methodNotSupported, notFound } from '@wherry/api';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import type { Bookmarks } from '../registry/bookmarks.ts';
-import type { ResourceRequest, StoredRequest } from '../registry/context.ts';
+import type { RequestContext, StoredContext } from '../registry/context.ts';
 import { bind } from '../registry/subresources/binding.ts';
-import type { NodeConnections } from '../registry/subresources/connect.ts';
+import type { ConnectHandler } from '../registry/subresources/connect.ts';
 import { connectOptions } from '../registry/subresources/connect-options.ts';
 import { evict } from '../registry/subresources/eviction.ts';
 import { scale } from '../registry/subresources/scale.ts';
@@ -20,20 +20,20 @@ import type { Reviews } from '../registry/virtual/reviews.ts';
 import type { ApiResponse } from '../request/exchange.ts';
 import { notAllowed, pageNotFound } from '../request/router-errors.ts';
 import { deprecationOf, removedRelease } from '../resources/deprecation.ts';
-import type { KindTable, StoredKind } from '../resources/served-kind.ts';
+import type { KindTable } from '../resources/served-kind.ts';
 
 export interface DispatchOptions {
   readonly kinds: KindTable;
   readonly reviews: Reviews;
   readonly tokens: ServiceAccountTokens;
   readonly bookmarks: Bookmarks;
-  readonly nodes: NodeConnections;
+  readonly nodes: ConnectHandler;
   readonly probes: ComponentProbes;
 }
 
 const connectSubresources = new Set(['log', 'exec', 'attach', 'portforward', 'proxy']);
 
-/** Leads a request on a resource to the function that carries it out. */
+/** Routes a resource request to its verb or subresource handler. */
 export class Dispatcher {
   readonly #options: DispatchOptions;
 
@@ -42,52 +42,52 @@ export class Dispatcher {
   }
 
   /** @throws StatusError */
-  dispatch(from: ResourceRequest): Promise<ApiResponse> {
-    const { info, kind } = from;
+  dispatch(context: RequestContext): Promise<ApiResponse> {
+    const { info, kind } = context;
     const warning = deprecationOf(kind);
     if (warning !== undefined) {
-      from.warnings.push(warning);
-      from.trail?.annotate('k8s.io/deprecated', 'true');
+      context.warnings.push(warning);
+      context.trail?.annotate('k8s.io/deprecated', 'true');
       const release = removedRelease(warning);
-      if (release !== '') from.trail?.annotate('k8s.io/removed-release', release);
+      if (release !== '') context.trail?.annotate('k8s.io/removed-release', release);
     }
     if (connectSubresources.has(info.subresource)) {
-      this.#checkSubresource(from);
-      return info.subresource === 'log' ? this.#options.nodes.connect(from) : this.#connect(from);
+      this.#checkSubresource(context);
+      return info.subresource === 'log' ? this.#options.nodes.connect(context) : this.#connect(context);
     }
-    if (!this.#offers(from)) {
+    if (!this.#supports(context)) {
       return Promise.reject(kind.custom === undefined ? notAllowed() : methodNotSupported(kind.resource, info.verb));
     }
-    if (kind.stored === undefined) {
-      return this.#virtual(from);
+    if (kind.storedKind === undefined) {
+      return this.#virtual(context);
     }
     return info.subresource === ''
-      ? this.#object({ ...from, stored: kind.stored })
-      : this.#subresource({ ...from, stored: kind.stored });
+      ? this.#object({ ...context, storedKind: kind.storedKind })
+      : this.#subresource({ ...context, storedKind: kind.storedKind });
   }
 
-  async #connect(from: ResourceRequest): Promise<ApiResponse> {
-    const { registry, info, user, warnings } = from;
+  async #connect(context: RequestContext): Promise<ApiResponse> {
+    const { registry, info, user, warnings } = context;
     const { subresource, namespace, name } = info;
-    const object = connectOptions(from);
-    const about = { operation: 'CONNECT', subresource, namespace, name, object, old: undefined } as const;
-    await registry.admission.admitUnstored({ ...about, user, dryRun: false, warnings, from }, object);
-    return this.#options.nodes.connect(from);
+    const object = connectOptions(context);
+    const common = { operation: 'CONNECT', subresource, namespace, name, object, old: undefined } as const;
+    await registry.admission.admitUnstored({ ...common, user, dryRun: false, warnings, context }, object);
+    return this.#options.nodes.connect(context);
   }
 
-  #offers(from: ResourceRequest): boolean {
-    const { info, kind, request } = from;
+  #supports(context: RequestContext): boolean {
+    const { info, kind, request } = context;
     if (request.method === 'HEAD') {
       return false;
     }
     if (info.subresource === '') {
-      return kind.resource.verbs.includes(info.verb) && isRoute(from);
+      return kind.resource.verbs.includes(info.verb) && isRoute(context);
     }
-    const subresource = this.#checkSubresource(from);
+    const subresource = this.#checkSubresource(context);
     return subresource.verbs.includes(info.verb);
   }
 
-  #checkSubresource({ info, kind }: ResourceRequest) {
+  #checkSubresource({ info, kind }: RequestContext) {
     const found = kind.resource.subresources.find(({ name }) => name === info.subresource);
     if (found === undefined) {
       throw kind.custom === undefined ? pageNotFound() : notFound(kind.resource, info.name);
@@ -95,86 +95,78 @@ export class Dispatcher {
     return found;
   }
 
-  #object(from: StoredRequest): Promise<ApiResponse> {
-    switch (from.info.verb) {
+  #object(context: StoredContext): Promise<ApiResponse> {
+    switch (context.info.verb) {
       case 'get':
-        return get(from);
+        return get(context);
       case 'list':
-        return list(from);
+        return list(context);
       case 'watch':
-        return watch(from, this.#options.bookmarks);
+        return watch(context, this.#options.bookmarks);
       case 'create':
-        return create(from);
+        return create(context);
       case 'update':
-        return update(from);
+        return update(context);
       case 'patch':
-        return patch(from);
+        return patch(context);
       case 'delete':
-        return remove(from);
+        return remove(context);
       case 'deletecollection':
-        return deleteCollection(from);
+        return deleteCollection(context);
       default:
         return Promise.reject(notAllowed());
     }
   }
 
-  #subresource(from: StoredRequest): Promise<ApiResponse> {
-    switch (from.info.subresource) {
+  #subresource(context: StoredContext): Promise<ApiResponse> {
+    switch (context.info.subresource) {
       case 'scale':
-        return scale(from);
+        return scale(context);
       case 'binding':
-        return bind(from, from.stored);
+        return bind(context, context.storedKind);
       case 'eviction':
-        return evict(from, this.#storedKind('policy', 'poddisruptionbudgets'));
+        return evict(context, this.#options.kinds.storedKind('policy', 'poddisruptionbudgets'));
       case 'token':
-        return requestToken(from, this.#options.tokens);
+        return requestToken(context, this.#options.tokens);
       default:
-        return this.#ownShape(from);
+        return this.#objectSubresource(context);
     }
   }
 
-  /** status, finalize, approval, ephemeralcontainers, resize: the object itself, other parts of it writable. */
-  #ownShape(from: StoredRequest): Promise<ApiResponse> {
-    switch (from.info.verb) {
+  /** status, finalize, approval, ephemeralcontainers and resize: the whole object, with different writable fields. */
+  #objectSubresource(context: StoredContext): Promise<ApiResponse> {
+    switch (context.info.verb) {
       case 'get':
-        return get(from);
+        return get(context);
       case 'update':
-        return update(from);
+        return update(context);
       case 'patch':
-        return patch(from);
+        return patch(context);
       default:
         return Promise.reject(notAllowed());
     }
   }
 
-  #virtual(from: ResourceRequest): Promise<ApiResponse> {
-    switch (from.kind.resource.resource) {
+  #virtual(context: RequestContext): Promise<ApiResponse> {
+    switch (context.kind.resource.resource) {
       case 'bindings':
-        return bind(from, this.#storedKind('', 'pods'));
+        return bind(context, this.#options.kinds.storedKind('', 'pods'));
       case 'componentstatuses':
-        return componentStatuses(from, this.#options.probes);
+        return componentStatuses(context, this.#options.probes);
       default:
-        return this.#options.reviews.create(from);
+        return this.#options.reviews.create(context);
     }
-  }
-
-  #storedKind(group: string, resource: string): StoredKind {
-    const { stored } = this.#options.kinds.storedVersion(group, resource);
-    if (stored === undefined) {
-      throw new Error(`${resource} is not stored`);
-    }
-    return stored;
   }
 }
 
-const ofObjects = new Set(['get', 'update', 'patch', 'delete']);
+const namedVerbs = new Set(['get', 'update', 'patch', 'delete']);
 
-/** Objects are made in collections and changed under their names; all namespaces at once can only be read. */
-function isRoute({ info, kind, request }: ResourceRequest): boolean {
+/** Creates go to a collection and other writes to a name. Requests across all namespaces can only read. */
+function isRoute({ info, kind, request }: RequestContext): boolean {
   if (info.verb === 'list' || info.verb === 'watch') {
     return request.method === 'GET';
   }
-  // The name of a deletecollection is one that its selector asks for.
-  const ofOne = info.verb !== 'deletecollection' && info.name !== '';
-  return (!kind.resource.namespaced || info.namespace !== '') && ofObjects.has(info.verb) === ofOne;
+  // A deletecollection's name comes from its field selector.
+  const isNamed = info.verb !== 'deletecollection' && info.name !== '';
+  return (!kind.resource.namespaced || info.namespace !== '') && namedVerbs.has(info.verb) === isNamed;
 }

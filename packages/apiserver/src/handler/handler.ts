@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/server/config.go, DefaultBuildHandlerChain.
 import {
   badRequest,
   type FieldRequirement,
@@ -9,7 +10,7 @@ import {
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import type { ExtensionProxy } from '../aggregation/extension-proxy.ts';
 import type { Auditor, AuditTrail } from '../audit/auditor.ts';
-import type { AccessMetrics } from '../auth/auth-metrics.ts';
+import type { AuthMetrics } from '../auth/auth-metrics.ts';
 import type { Authenticator } from '../auth/authenticate.ts';
 import { type Authorizer, attributesOf, forbiddenText } from '../auth/authorizer.ts';
 import { impersonated } from '../auth/impersonate.ts';
@@ -24,11 +25,11 @@ import {
 } from '../codecs/negotiate.ts';
 import { messageOf } from '../codecs/protobuf/messages.ts';
 import { statusResponse, textResponse, warningHeaders } from '../codecs/respond.ts';
-import { type RequestLimits, unlimited } from '../flowcontrol/max-in-flight.ts';
-import type { Registry, ResourceRequest } from '../registry/context.ts';
+import { type RequestLimiter, unlimited } from '../flowcontrol/max-in-flight.ts';
+import type { Registry, RequestContext } from '../registry/context.ts';
 import type { CustomKinds } from '../registry/custom/custom-kinds.ts';
 import type { ApiRequest, ApiResponse, Handle } from '../request/exchange.ts';
-import { Delays } from '../request/latency-tracker.ts';
+import { LatencyTracker } from '../request/latency-tracker.ts';
 import {
   isLongRunning,
   isMutating,
@@ -49,7 +50,7 @@ import type { ObservedRequest, RequestMetrics } from './request-metrics.ts';
 export interface HandlerOptions {
   readonly authenticator: Authenticator;
   readonly authorizer: Authorizer;
-  readonly limits: RequestLimits;
+  readonly limits: RequestLimiter;
   readonly kinds: KindTable;
   readonly customKinds: CustomKinds;
   readonly registry: Registry;
@@ -57,8 +58,8 @@ export interface HandlerOptions {
   readonly routes: Routes;
   readonly extensions: ExtensionProxy;
   readonly metrics: RequestMetrics;
-  readonly access: AccessMetrics;
-  /** Undefined: nobody wants to know. */
+  readonly authMetrics: AuthMetrics;
+  /** Undefined when auditing is off. */
   readonly auditor: Auditor | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -70,7 +71,10 @@ const allForms: readonly ObjectForm[] = ['object', 'table', 'partial'];
 const objectOnly: readonly ObjectForm[] = ['object'];
 const withoutTable: readonly ObjectForm[] = ['object', 'partial'];
 
-/** The whole way of a request: limits, who, whether, what. */
+/**
+ * The handler chain: request info, audit, authentication, impersonation, flow control, authorization, then the
+ * aggregator, a non-resource route or a resource's verb.
+ */
 export function createHandler(options: HandlerOptions): Handle {
   const { clock, metrics, logger, random } = options;
   return async (request, signal) => {
@@ -84,20 +88,20 @@ export function createHandler(options: HandlerOptions): Handle {
       if (!(error instanceof MalformedPath)) {
         throw error;
       }
-      const refused = badRequest(error.message, { cause: error });
-      return withHeader(statusResponse(refused, errorForm(request, query)), 'audit-id', auditId);
+      const malformed = badRequest(error.message, { cause: error });
+      return withHeader(statusResponse(malformed, errorRepresentation(request, query)), 'audit-id', auditId);
     }
     const warnings: string[] = [];
     const headers: Record<string, string> = {};
     const trail = options.auditor?.begin(auditId, request, info);
-    const delays = new Delays();
+    const latency = new LatencyTracker();
     let response: ApiResponse;
     try {
-      response = await serve(options, request, info, query, { warnings, headers, trail, delays }, signal);
+      response = await serve(options, request, info, query, { warnings, headers, trail, latency }, signal);
     } catch (error) {
-      response = refusal(error, request, info, query, logger);
+      response = errorResponse(error, request, info, query, logger);
     }
-    trail?.answered(response);
+    trail?.finish(response);
     response = withHeader(response, 'audit-id', auditId);
     Object.assign(response.headers, headers);
     response.headers['cache-control'] ??= 'no-cache, private';
@@ -105,17 +109,17 @@ export function createHandler(options: HandlerOptions): Handle {
       response = withHeader(response, 'warning', warningHeaders(warnings));
     }
     const observed = {
-      ...known(info, options.kinds),
+      ...forMetrics(info, options.kinds),
       request,
       elapsedMs: () => clock.monotonicMs() - startedMs,
-      delayedMs: () => delays.totalMs,
+      delayedMs: () => latency.totalMs,
     };
     return metrics.observe(observed, await compress(request, response), signal);
   };
 }
 
-/** Labels of metrics are what this server serves, never what somebody made up. */
-function known(info: RequestInfo, kinds: KindTable): Pick<ObservedRequest, 'info' | 'deprecation'> {
+/** Drops unknown resources and subresources from the request info, so that clients cannot create metric labels. */
+function forMetrics(info: RequestInfo, kinds: KindTable): Pick<ObservedRequest, 'info' | 'deprecation'> {
   const { group, version, resource, subresource } = info;
   const kind = info.isResourceRequest ? kinds.find(group, version, resource) : undefined;
   if (kind === undefined) {
@@ -126,26 +130,26 @@ function known(info: RequestInfo, kinds: KindTable): Pick<ObservedRequest, 'info
   return { info: isKnown ? info : { ...info, subresource: '' }, deprecation: deprecationOf(kind) };
 }
 
-function refusal(
+function errorResponse(
   error: unknown,
   request: ApiRequest,
   info: RequestInfo,
   query: URLSearchParams,
   logger: Logger,
 ): ApiResponse {
-  const how = errorForm(request, query);
+  const representation = errorRepresentation(request, query);
   if (error instanceof StatusError) {
     if (error.code >= 500) {
       logger.warn({ err: error, method: request.method, path: info.path }, 'request failed');
     }
-    return statusResponse(error, how);
+    return statusResponse(error, representation);
   }
-  logger.error({ err: error, method: request.method, path: info.path }, 'request met a defect');
-  return statusResponse(internalError(error instanceof Error ? error.message : String(error)), how);
+  logger.error({ err: error, method: request.method, path: info.path }, 'unhandled error in request');
+  return statusResponse(internalError(error instanceof Error ? error.message : String(error)), representation);
 }
 
-/** A Status comes as the client takes it; one who takes nothing that we have gets JSON, not another error. */
-function errorForm(request: ApiRequest, query: URLSearchParams): Representation {
+/** Errors use the encoding that the client accepts, and JSON if it accepts none of ours. */
+function errorRepresentation(request: ApiRequest, query: URLSearchParams): Representation {
   try {
     return negotiate(request.header('accept'), isPretty(request, query), objectOnly);
   } catch {
@@ -158,12 +162,12 @@ function withHeader(response: ApiResponse, name: string, value: string | readonl
   return response;
 }
 
-/** What is told with an answer, whatever it is. */
-interface Remarks {
+/** Collected while the request is served, and reported with errors as well. */
+interface RequestState {
   readonly warnings: string[];
   readonly headers: Record<string, string>;
   readonly trail: AuditTrail | undefined;
-  readonly delays: Delays;
+  readonly latency: LatencyTracker;
 }
 
 async function serve(
@@ -171,75 +175,78 @@ async function serve(
   received: ApiRequest,
   info: RequestInfo,
   query: URLSearchParams,
-  { warnings, headers, trail, delays }: Remarks,
+  { warnings, headers, trail, latency }: RequestState,
   signal: AbortSignal,
 ): Promise<ApiResponse> {
   const longRunning = isLongRunning(info.verb, info.subresource);
-  const withinMs = longRunning ? Number.POSITIVE_INFINITY : deadlineMs(query, info.verb);
+  const timeoutMs = longRunning ? Number.POSITIVE_INFINITY : deadlineMs(query, info.verb);
   const { clock, metrics } = options;
   const caller = await authenticated(options, received);
-  const request = trail?.known(caller) ?? received;
+  const request = trail?.setCaller(caller) ?? received;
   const user = impersonated(request, caller, options.authorizer);
-  trail?.actsAs(user);
-  // A watch is limited until it has begun, what is passed on to a node never.
+  trail?.setImpersonatedUser(user);
+  // A watch holds its seats only until it is established. Other long-running requests take none.
   const arrivedMs = clock.monotonicMs();
-  const passage =
+  const permit =
     longRunning && info.verb !== 'watch' ? unlimited : await options.limits.enter(user, info, query, signal);
-  delays.add(clock.monotonicMs() - arrivedMs);
-  Object.assign(headers, passage.headers);
-  const terminated = (code: number) => metrics.terminated(known(info, options.kinds).info, request, code);
-  if (!passage.admitted) {
+  latency.add(clock.monotonicMs() - arrivedMs);
+  Object.assign(headers, permit.headers);
+  const terminated = (code: number) => metrics.terminated(forMetrics(info, options.kinds).info, request, code);
+  if (!permit.admitted) {
     terminated(429);
     return textResponse(429, 'Too many requests, please try again later.\n', { 'retry-after': '1' });
   }
   const ended = metrics.begin(isMutating(info.verb));
   try {
     authorize(options, user, info, query);
-    const other = options.extensions.serverOf(info.path);
-    if (other !== undefined) {
-      return await options.extensions.answer(other, request, user, signal);
+    const extensionServer = options.extensions.serverOf(info.path);
+    if (extensionServer !== undefined) {
+      return await options.extensions.serve(extensionServer, request, user, signal);
     }
     if (!info.isResourceRequest) {
       return (await options.routes.answer(request, query)) ?? textResponse(404, '404 page not found\n');
     }
-    const endsAtMs = clock.monotonicMs() + withinMs;
-    const answer = resource(options, { request, info, query, user, warnings, signal, endsAtMs, delays, trail });
-    return await (longRunning ? answer : withDeadline(answer, clock, withinMs, () => terminated(504)));
+    const endsAtMs = clock.monotonicMs() + timeoutMs;
+    const response = serveResource(options, { request, info, query, user, warnings, signal, endsAtMs, latency, trail });
+    return await (longRunning ? response : withDeadline(response, clock, timeoutMs, () => terminated(504)));
   } finally {
     ended();
-    passage.leave();
+    permit.leave();
   }
 }
 
-async function authenticated({ authenticator, access, clock }: HandlerOptions, request: ApiRequest): Promise<UserInfo> {
+async function authenticated(
+  { authenticator, authMetrics, clock }: HandlerOptions,
+  request: ApiRequest,
+): Promise<UserInfo> {
   try {
     const user = await authenticator.authenticate(request);
-    access.authenticated(request.peer, clock.now());
+    authMetrics.authenticated(request.peer, clock.now());
     return user;
   } catch (error) {
-    access.refused();
+    authMetrics.authenticationFailed();
     throw error;
   }
 }
 
 function authorize(
-  { authorizer, access }: HandlerOptions,
+  { authorizer, authMetrics }: HandlerOptions,
   user: UserInfo,
   info: RequestInfo,
   query: URLSearchParams,
 ): void {
-  const attributes = attributesOf(user, info, fieldsOf(query));
+  const attributes = attributesOf(user, info, fieldRequirements(query));
   const decision = authorizer.authorize(attributes);
-  access.decided(decision);
+  authMetrics.decided(decision);
   if (decision.kind !== 'allow') {
-    const about = info.isResourceRequest ? { group: info.group, resource: info.resource } : undefined;
-    throw forbidden(about, info.name, forbiddenText(attributes, decision.reason));
+    const groupResource = info.isResourceRequest ? { group: info.group, resource: info.resource } : undefined;
+    throw forbidden(groupResource, info.name, forbiddenText(attributes, decision.reason));
   }
 }
 
 const noFields: readonly FieldRequirement[] = [];
 
-function fieldsOf(query: URLSearchParams): readonly FieldRequirement[] {
+function fieldRequirements(query: URLSearchParams): readonly FieldRequirement[] {
   const text = query === noQuery ? null : query.get('fieldSelector');
   if (text === null || text === '') {
     return noFields;
@@ -247,40 +254,40 @@ function fieldsOf(query: URLSearchParams): readonly FieldRequirement[] {
   try {
     return parseFieldSelector(text);
   } catch {
-    // The list itself will refuse it, with the right words; a right that depends on it is not given.
+    // The verb reports the bad selector. Here it only means that no permission based on a selector applies.
     return noFields;
   }
 }
 
-async function resource(
+async function serveResource(
   options: HandlerOptions,
-  asked: Omit<ResourceRequest, 'registry' | 'kind' | 'how'>,
+  partial: Omit<RequestContext, 'registry' | 'kind' | 'representation'>,
 ): Promise<ApiResponse> {
-  const { request, info, query } = asked;
+  const { request, info, query } = partial;
   const { group, version, resource: name } = info;
   const kind = options.kinds.find(group, version, name) ?? (await options.customKinds.find(group, version, name));
   if (kind === undefined) {
-    // Groups of definitions are not known to have anything else.
+    // As upstream, only built-in groups answer with a Status.
     return options.kinds.hasGroup(info.group) && !options.kinds.isCustomGroup(info.group)
-      ? statusResponse(pageNotFound(), errorForm(request, query))
+      ? statusResponse(pageNotFound(), errorRepresentation(request, query))
       : textResponse(404, '404 page not found\n');
   }
-  const how = representation(request, info, query, kind);
-  return options.dispatcher.dispatch({ ...asked, registry: options.registry, kind, how });
+  const representation = negotiateRepresentation(request, info, query, kind);
+  return options.dispatcher.dispatch({ ...partial, registry: options.registry, kind, representation });
 }
 
-function representation(
+function negotiateRepresentation(
   request: ApiRequest,
   info: RequestInfo,
   query: URLSearchParams,
   kind: ServedKind,
 ): Representation {
   if (isLongRunning('', info.subresource)) {
-    // What is passed through from a node or a pod is in whatever form it has.
+    // Proxied responses keep the content type that the node or pod gave them.
     return plainJson;
   }
-  const whole = withTables.has(info.subresource);
-  const forms = !whole || !hasTable(kind) ? objectOnly : isWatchList(info, query) ? withoutTable : allForms;
+  const supportsTable = tableSubresources.has(info.subresource);
+  const forms = !supportsTable || !hasTable(kind) ? objectOnly : isWatchList(info, query) ? withoutTable : allForms;
   const accept = request.header('accept');
   const offer = {
     hasMessage: messageOf(kind.apiVersion, kind.resource.kind) !== undefined,
@@ -291,15 +298,15 @@ function representation(
     : negotiate(accept, isPretty(request, query), forms, offer);
 }
 
-/** A list that comes as a watch is for programs, which want objects: upstream makes no Table of it. */
+/** A WatchList request (KEP-3157), for which upstream offers no Table. */
 function isWatchList({ verb }: RequestInfo, query: URLSearchParams): boolean {
   return verb === 'watch' && isTrue(query.get('sendInitialEvents')) && isTrue(query.get('allowWatchBookmarks'));
 }
 
-/** The object itself, and what shows all of it or its size. */
-const withTables: ReadonlySet<string> = new Set(['', 'status', 'scale']);
+/** The subresources that can be shown as a Table; '' is the object itself. */
+const tableSubresources: ReadonlySet<string> = new Set(['', 'status', 'scale']);
 
-/** Reviews and bindings are answered, not kept: there is nothing to make rows of. */
-function hasTable({ stored, resource: { verbs } }: ServedKind): boolean {
-  return stored !== undefined || verbs.includes('list');
+/** Reviews and bindings are not stored, so they have no Table. */
+function hasTable({ storedKind, resource: { verbs } }: ServedKind): boolean {
+  return storedKind !== undefined || verbs.includes('list');
 }

@@ -1,5 +1,5 @@
 import type { Health, Metrics } from '@wherry/daemon';
-import type { ComposedDiscovery } from '../aggregation/merged-discovery.ts';
+import type { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import { isPretty, mediaTypes, negotiate, plainJson, ranges } from '../codecs/negotiate.ts';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
@@ -19,44 +19,43 @@ export interface RouteOptions {
   readonly metrics: Metrics;
   readonly tokens: ServiceAccountTokens;
   readonly version: VersionInfo;
-  /** `host:port` that clients are told. */
+  /** The `host:port` that discovery advertises. */
   readonly serverAddress: string;
-  /** Where the keys of service account tokens are. */
+  /** The jwks_uri of OIDC discovery. */
   readonly jwksUri: string;
-  /** Undefined: requests are only counted. */
+  /** Undefined with --enable-priority-and-fairness=false. */
   readonly flowControl: FlowControl | undefined;
-  /** What other servers serve. */
-  readonly others: ComposedDiscovery;
+  readonly mergedDiscovery: MergedDiscovery;
 }
 
-/** Everything that is not a resource: discovery, OpenAPI, version, health, metrics, OIDC discovery. */
+/** The non-resource paths: discovery, OpenAPI, version, health, metrics and OIDC discovery. */
 export class Routes {
   readonly #options: RouteOptions;
-  /** Undefined after the kinds have changed. */
-  #own: Discovery | undefined;
+  /** Undefined after the served kinds have changed, until the next request. */
+  #local: Discovery | undefined;
   readonly #openApi: OpenApi;
 
   constructor(options: RouteOptions) {
     this.#options = options;
-    this.#openApi = new OpenApi(options.kinds, () => options.others.openApiPaths());
+    this.#openApi = new OpenApi(options.kinds, () => options.mergedDiscovery.openApiPaths());
     options.kinds.onChange(() => {
-      this.#own = undefined;
+      this.#local = undefined;
     });
   }
 
   get #discovery(): Discovery {
-    const { kinds, serverAddress, others } = this.#options;
-    this.#own ??= buildDiscovery(kinds.resources(), {
+    const { kinds, serverAddress, mergedDiscovery } = this.#options;
+    this.#local ??= buildDiscovery(kinds.resources(), {
       serverAddress,
-      storedAs: ({ group, version, resource }) => kinds.find(group, version, resource)?.stored?.apiVersion,
+      storedAs: ({ group, version, resource }) => kinds.find(group, version, resource)?.storedKind?.apiVersion,
       isCustomGroup: (group) => kinds.isCustomGroup(group),
     });
-    return others.with(this.#own);
+    return mergedDiscovery.with(this.#local);
   }
 
-  /** Undefined: no such path. @throws StatusError for documents that are asked for otherwise than by GET */
+  /** Undefined for an unknown path. @throws StatusError MethodNotAllowed for a document requested other than by GET */
   async answer(request: ApiRequest, query: URLSearchParams): Promise<ApiResponse | undefined> {
-    const found = await this.#found(request, query);
+    const found = await this.#route(request, query);
     const isDocument = /^\/(?:apis?|version|openid|\.well-known)(?:\/|$)/.test(request.path);
     if (found !== undefined && isDocument && request.method !== 'GET') {
       throw notAllowed();
@@ -64,7 +63,7 @@ export class Routes {
     return found;
   }
 
-  async #found(request: ApiRequest, query: URLSearchParams): Promise<ApiResponse | undefined> {
+  async #route(request: ApiRequest, query: URLSearchParams): Promise<ApiResponse | undefined> {
     const path = request.path.length > 1 && request.path.endsWith('/') ? request.path.slice(0, -1) : request.path;
     const [, first = '', second, third, ...rest] = path.split('/');
     switch (first) {
@@ -220,9 +219,9 @@ export class Routes {
     const { resources, group } = this.#discovery;
     const groups = [...group.keys()].map((name) => `/apis/${name}`);
     const versions = [...resources.keys()].map((name) => (name === 'v1' ? '/api/v1' : `/apis/${name}`));
-    const others = ['/.well-known/openid-configuration', '/api', '/apis', '/healthz', '/livez', '/metrics'];
+    const mergedDiscovery = ['/.well-known/openid-configuration', '/api', '/apis', '/healthz', '/livez', '/metrics'];
     return [
-      ...others,
+      ...mergedDiscovery,
       '/openapi/v2',
       '/openapi/v3',
       '/openid/v1/jwks',
@@ -234,13 +233,13 @@ export class Routes {
   }
 }
 
-/** Others may sign tokens, but nobody can look them up. */
+/** OIDC discovery needs an https issuer without query or fragment. Other issuers still sign tokens. */
 function isOpenIdIssuer(issuer: string): boolean {
   const url = URL.canParse(issuer) ? new URL(issuer) : undefined;
   return url?.protocol === 'https:' && url.search === '' && url.hash === '';
 }
 
-/** Undefined: the client wants, or also takes first, the classic documents. */
+/** The encoding of aggregated discovery; undefined if the client prefers the unaggregated documents. */
 function aggregatedType(request: ApiRequest): 'json' | 'protobuf' | undefined {
   const accept = request.header('accept');
   if (accept === undefined) {
@@ -249,8 +248,8 @@ function aggregatedType(request: ApiRequest): 'json' | 'protobuf' | undefined {
   for (const { type, parameters } of ranges(accept)) {
     const encoding = type === mediaTypes.protobuf ? 'protobuf' : 'json';
     if (encoding === 'protobuf' || type === mediaTypes.json || type === '*/*') {
-      const asked = parameters['as'] === 'APIGroupDiscoveryList' && parameters['g'] === 'apidiscovery.k8s.io';
-      if (asked && parameters['v'] === 'v2') {
+      const isAggregated = parameters['as'] === 'APIGroupDiscoveryList' && parameters['g'] === 'apidiscovery.k8s.io';
+      if (isAggregated && parameters['v'] === 'v2') {
         return encoding;
       }
       if (parameters['as'] === undefined) {

@@ -1,4 +1,5 @@
-// How upstream's request metrics call a request: rules and dashboards ask for these words.
+// The labels of the request metrics, with upstream's values, which recording rules and dashboards depend on.
+// Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go, CleanScope.
 import { ownValue } from '@wherry/formats';
 import type { ApiRequest } from '../request/exchange.ts';
 import type { RequestInfo } from '../request/request-info.ts';
@@ -21,15 +22,15 @@ export function labelsOf(info: RequestInfo, request: ApiRequest): RequestLabels 
 }
 
 const methods = new Set(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS', 'CONNECT']);
-/** What upstream calls the API's verbs here. */
-const reported: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', deletecollection: 'DELETE' };
-const connections = new Set(['attach', 'exec', 'log', 'portforward', 'proxy']);
+/** API verbs that upstream reports under an HTTP method. */
+const reportedVerbs: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', deletecollection: 'DELETE' };
+const connectSubresources = new Set(['attach', 'exec', 'log', 'portforward', 'proxy']);
 
 function verbOf({ isResourceRequest, verb, subresource }: RequestInfo, request: ApiRequest): string {
   if (!isResourceRequest) return methods.has(request.method) ? request.method : 'other';
-  if (connections.has(subresource)) return 'CONNECT';
+  if (connectSubresources.has(subresource)) return 'CONNECT';
   if (verb === 'patch' && request.header('content-type') === 'application/apply-patch+yaml') return 'APPLY';
-  return ownValue(reported, verb) ?? verb.toUpperCase();
+  return ownValue(reportedVerbs, verb) ?? verb.toUpperCase();
 }
 
 function healthPath(path: string): string {
@@ -38,7 +39,7 @@ function healthPath(path: string): string {
 
 const collectionVerbs = new Set(['list', 'watch', 'deletecollection']);
 
-/** Of a collection also when only one name in it is asked for. */
+/** A collection request has namespace or cluster scope even when it selects a single name. */
 function scopeOf({ isResourceRequest, namespace, name, verb }: RequestInfo): string {
   if (!isResourceRequest) return '';
   if (!collectionVerbs.has(verb) && (name !== '' || verb === 'create')) return 'resource';

@@ -36,7 +36,7 @@ test.each([
   ['DELETE', pods, '', { ...ofPods, verb: 'DELETE', dry_run: '', scope: 'namespace' }],
   ['GET', `${pods}/x/log`, '', { verb: 'CONNECT' }],
   ['GET', '/healthz', '', { subresource: '/healthz', scope: '', component: '' }],
-])('%s %s is told as upstream tells it', async (method, path, query, labels) => {
+])('%s %s has upstream’s labels', async (method, path, query, labels) => {
   const metrics = createMetrics();
   new RequestMetrics(metrics).observe(asked(method, path, query), bytes, open);
   expect(await read(metrics, 'apiserver_request_total')).toMatchObject([
@@ -45,7 +45,7 @@ test.each([
 });
 
 describe('an answered request', () => {
-  it('counts by its size, and by the time that this server took', async () => {
+  it('records its size, and its duration without webhooks', async () => {
     const metrics = createMetrics();
     const requests = new RequestMetrics(metrics);
     requests.observe(asked('GET', `${pods}/x`), bytes, open);
@@ -65,7 +65,7 @@ describe('an answered request', () => {
     ]);
   });
 
-  it('tells of APIs that are given up', async () => {
+  it('reports deprecated APIs', async () => {
     const metrics = createMetrics();
     const observed = new RequestMetrics(metrics);
     observed.observe(asked('GET', '/api/v1/endpoints'), bytes, open);

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go.
 import { type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import type { RequestInfo } from '../request/request-info.ts';
@@ -9,42 +10,41 @@ import { labelsOf, type RequestLabels } from './request-labels.ts';
 const DURATION_BUCKETS = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
 ] as const;
-/** Of answers that count by how fast they are. */
 const SLI_BUCKETS = DURATION_BUCKETS.slice(2);
 const SIZE_BUCKETS = [1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9] as const;
-/** Only what is read is measured by its size. */
+/** Response sizes are observed for reads only. */
 const sizedVerbs = new Set(['GET', 'LIST', 'WATCH']);
-/** Unknown paths and resources must not make labels without end. */
+/** Caps the number of series. */
 const LABEL_SETS_MAX = 10_000;
 const labelNames = ['verb', 'group', 'version', 'resource', 'subresource', 'scope', 'component'];
 
 export interface ObservedRequest {
-  /** Of what this server serves, never what somebody made up. */
+  /** Without unknown resources and subresources, which would let clients create labels. */
   readonly info: RequestInfo;
   readonly request: ApiRequest;
-  /** What clients of an API are told that upstream gives up. */
+  /** The deprecation warning of the requested API, if any. */
   readonly deprecation: string | undefined;
   elapsedMs(): number;
-  /** The part of that which others took. */
+  /** The part of the elapsed time that was spent in queues and webhooks. */
   delayedMs(): number;
 }
 
-/** What is counted under one set of labels, looked up once, since every request counts. */
+/** The series of one label set, cached because every request updates them. */
 interface Series {
   readonly labels: RequestLabels;
   readonly sli: Observer;
   readonly size: Observer | undefined;
   /** By `dry_run`. */
-  readonly writes: Map<string, WriteSeries>;
+  readonly writes: Map<string, DryRunSeries>;
 }
 
-interface WriteSeries {
+interface DryRunSeries {
   readonly duration: Observer;
-  /** By status. */
+  /** By status code. */
   readonly total: Map<number, { inc(): void }>;
 }
 
-/** Upstream's request metrics. */
+/** The apiserver_request_* metrics. */
 export class RequestMetrics {
   readonly #total;
   readonly #duration;
@@ -111,7 +111,7 @@ export class RequestMetrics {
     });
   }
 
-  /** A request is being served; call what is returned when it no longer is. */
+  /** Counts a request as in flight until the returned function is called. */
   begin(mutating: boolean): () => void {
     const kind = mutating ? 'mutating' : 'readOnly';
     this.#inflight[kind] += 1;
@@ -121,24 +121,23 @@ export class RequestMetrics {
   }
 
   /**
-   * Counts a request once its answer is sent.
-   *
-   * @param signal aborts when its connection, or its stream of one, is closed
-   * @returns what to answer with instead
+   * Records a request once its response has been sent.
+   * @param signal aborts when the request's connection or HTTP/2 stream closes
+   * @returns the response to send, wrapped to count its bytes
    */
-  observe(asked: ObservedRequest, response: ApiResponse, signal: AbortSignal): ApiResponse {
-    const series = this.#seriesOf(asked);
+  observe(observed: ObservedRequest, response: ApiResponse, signal: AbortSignal): ApiResponse {
+    const series = this.#seriesOf(observed);
     if (series === undefined) return response;
     const sent = counted(response);
     if (response.kind === 'bytes' || signal.aborted) {
-      this.#count(series, asked, sent);
+      this.#count(series, observed, sent);
       return response;
     }
-    const running = this.#running(series, asked.info);
+    const running = this.#running(series, observed.info);
     running?.inc();
     const ended = (): void => {
       running?.dec();
-      this.#count(series, asked, sent);
+      this.#count(series, observed, sent);
     };
     signal.addEventListener('abort', ended, { once: true });
     return sent.response;
@@ -146,17 +145,17 @@ export class RequestMetrics {
 
   #running({ labels }: Series, { verb, subresource, name }: RequestInfo) {
     if (!isLongRunning(verb, subresource)) return undefined;
-    // Here a watch on one name is one of that object.
+    // In this metric, a watch on one name has resource scope.
     return this.#longRunning.labels(name === '' ? labels : { ...labels, scope: 'resource' });
   }
 
-  /** The server has broken a request off, to keep itself well. */
+  /** Counts a request that the server rejected or timed out to protect itself. */
   terminated(info: RequestInfo, request: ApiRequest, code: number): void {
     this.#terminations.inc({ ...labelsOf(info, request), code });
   }
 
-  #count(series: Series, asked: ObservedRequest, { response, sizeBytes }: CountedResponse): void {
-    const dryRun = asked.info.isResourceRequest && asked.request.query.includes('dryRun=All') ? 'All' : '';
+  #count(series: Series, observed: ObservedRequest, { response, sizeBytes }: CountedResponse): void {
+    const dryRun = observed.info.isResourceRequest && observed.request.query.includes('dryRun=All') ? 'All' : '';
     let writes = series.writes.get(dryRun);
     if (writes === undefined) {
       writes = { duration: this.#duration.labels({ ...series.labels, dry_run: dryRun }), total: new Map() };
@@ -167,10 +166,10 @@ export class RequestMetrics {
       total = this.#total.labels({ ...series.labels, dry_run: dryRun, code: String(response.status) });
       writes.total.set(response.status, total);
     }
-    const elapsedMs = asked.elapsedMs();
+    const elapsedMs = observed.elapsedMs();
     total.inc();
     writes.duration.observe(elapsedMs / 1000);
-    series.sli.observe((elapsedMs - asked.delayedMs()) / 1000);
+    series.sli.observe((elapsedMs - observed.delayedMs()) / 1000);
     series.size?.observe(sizeBytes());
   }
 
@@ -178,19 +177,19 @@ export class RequestMetrics {
     const labels = labelsOf(info, request);
     const { verb, group, version, resource, subresource, scope } = labels;
     const key = `${verb} ${group} ${version} ${resource} ${subresource} ${scope}`;
-    const known = this.#series.get(key);
-    if (known !== undefined || this.#series.size >= LABEL_SETS_MAX) return known;
+    const cached = this.#series.get(key);
+    if (cached !== undefined || this.#series.size >= LABEL_SETS_MAX) return cached;
     if (deprecation !== undefined) {
       const removed_release = removedRelease(deprecation);
       this.#deprecated.set({ group, version, resource, subresource, removed_release }, 1);
     }
-    const made: Series = {
+    const created: Series = {
       labels,
       sli: this.#sli.labels(labels),
       size: sizedVerbs.has(verb) ? this.#sizes.labels(labels) : undefined,
       writes: new Map(),
     };
-    this.#series.set(key, made);
-    return made;
+    this.#series.set(key, created);
+    return created;
   }
 }

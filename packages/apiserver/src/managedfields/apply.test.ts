@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { trackedOf, World } from '../testing/managed-object.ts';
+import { ManagedObject, trackedOf } from '../testing/managed-object.ts';
 import { ApplyConflicts } from './conflicts.ts';
 import { writeFilter } from './reset-fields.ts';
 import { trackCreate } from './track-update.ts';
-import type { Bag } from './values.ts';
+import type { Fields } from './values.ts';
 
-const pod = (spec: Bag, metadata: Bag = {}): Bag => ({
+const pod = (spec: Fields, metadata: Fields = {}): Fields => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name: 'p', ...metadata },
   spec,
 });
-const c = (name: string, more: Bag = {}): Bag => ({ name, ...more });
-const pods = () => new World('', 'v1', 'Pod');
-const spec = (world: World): Bag => world.object?.['spec'] as Bag;
+const c = (name: string, more: Fields = {}): Fields => ({ name, ...more });
+const pods = () => new ManagedObject('', 'v1', 'Pod');
+const spec = (world: ManagedObject): Fields => world.object?.['spec'] as Fields;
 
 interface Case {
-  readonly live: Bag;
-  readonly config: Bag;
-  readonly expected: Bag;
+  readonly live: Fields;
+  readonly config: Fields;
+  readonly expected: Fields;
 }
 
 describe('an applied configuration', () => {
@@ -77,7 +77,7 @@ describe('an applied configuration', () => {
       'takes null for what shall not be stated',
       {
         live: { containers: [c('a')], serviceAccountName: 'x' },
-        config: { containers: null, serviceAccountName: null } as unknown as Bag,
+        config: { containers: null, serviceAccountName: null } as unknown as Fields,
         expected: { containers: [c('a')] },
       },
     ],
@@ -85,23 +85,23 @@ describe('an applied configuration', () => {
     const world = pods().update('creator', pod(live)).apply('applier', pod(config), true);
     expect(JSON.parse(JSON.stringify(spec(world)))).toMatchObject(expected);
     expect(Object.keys(spec(world)).sort()).toEqual(Object.keys(expected).sort());
-    expect(JSON.stringify((spec(world)['containers'] as Bag[]).map(({ name }) => name))).toBe(
-      JSON.stringify((expected['containers'] as Bag[]).map(({ name }) => name)),
+    expect(JSON.stringify((spec(world)['containers'] as Fields[]).map(({ name }) => name))).toBe(
+      JSON.stringify((expected['containers'] as Fields[]).map(({ name }) => name)),
     );
   });
 
   it('adds to a set and takes only its own out again', () => {
     const withFinalizers = (...finalizers: readonly string[]) => pod({ containers: [c('a')] }, { finalizers });
     const world = pods().apply('one', withFinalizers('a/a', 'b/b')).apply('two', withFinalizers('b/b', 'c/c'));
-    expect((world.object?.['metadata'] as Bag)['finalizers']).toEqual(['a/a', 'b/b', 'c/c']);
+    expect((world.object?.['metadata'] as Fields)['finalizers']).toEqual(['a/a', 'b/b', 'c/c']);
     world.apply('one', withFinalizers('a/a'));
-    expect((world.object?.['metadata'] as Bag)['finalizers']).toEqual(['a/a', 'b/b', 'c/c']);
+    expect((world.object?.['metadata'] as Fields)['finalizers']).toEqual(['a/a', 'b/b', 'c/c']);
     world.apply('two', pod({ containers: [c('a')] }));
-    expect((world.object?.['metadata'] as Bag)['finalizers']).toEqual(['a/a']);
+    expect((world.object?.['metadata'] as Fields)['finalizers']).toEqual(['a/a']);
     expect(world.owners['one Apply']).toContain('"f:finalizers":{"v:\\"a/a\\"":{}}');
   });
 
-  it('removes an element that it states no more, with what nobody else states of it', () => {
+  it('removes a list item that it no longer applies, with the fields that no other manager applies', () => {
     const world = pods().apply('one', pod({ containers: [c('a'), c('b', { image: 'i' })] }));
     world.apply('one', pod({ containers: [c('a')] }));
     expect(spec(world)['containers']).toMatchObject([{ name: 'a' }]);
@@ -112,7 +112,7 @@ describe('an applied configuration', () => {
     world.apply('two', pod({ containers: [c('b', { image: 'i' })] }));
     world.apply('one', pod({ containers: [c('a')] }));
     expect(spec(world)['containers']).toMatchObject([{ name: 'a' }, { name: 'b', image: 'i' }]);
-    expect((spec(world)['containers'] as Bag[])[1]).not.toHaveProperty('workingDir');
+    expect((spec(world)['containers'] as Fields[])[1]).not.toHaveProperty('workingDir');
   });
 
   it('removes an element of its own although an updater added to it', () => {
@@ -123,7 +123,7 @@ describe('an applied configuration', () => {
     expect(Object.keys(world.owners)).toEqual(['one Apply']);
   });
 
-  it('shares what it states alike, and says when only if the object changed', () => {
+  it('shares fields with equal values, and updates its time only if the object changed', () => {
     const world = pods().apply('one', pod({ containers: [c('a', { image: 'i' })] }));
     const { object } = world;
     world.apply('two', pod({ containers: [c('a', { image: 'i' })] }));
@@ -135,7 +135,7 @@ describe('an applied configuration', () => {
     });
   });
 
-  it('may give up what it shares, and gets no say in what others own', () => {
+  it('can release shared fields, and conflicts on those of other managers', () => {
     const world = pods().apply('one', pod({ containers: [c('a', { image: 'i' })] }));
     world.apply('two', pod({ containers: [c('a', { image: 'i' })] })).apply('one', pod({ containers: [c('a')] }));
     expect(spec(world)['containers']).toMatchObject([{ image: 'i' }]);
@@ -157,7 +157,7 @@ describe('an applied configuration', () => {
     );
   });
 
-  it('finds an owner for what was there before', () => {
+  it('assigns existing fields to before-first-apply', () => {
     const world = pods().update('creator', pod({ containers: [c('a', { image: 'i' })] }));
     world.managed = undefined;
     expect(() => world.apply('one', pod({ containers: [c('a', { image: 'j' })] }))).toThrow(
@@ -167,7 +167,7 @@ describe('an applied configuration', () => {
     expect(Object.keys(world.owners)).toEqual(['one Apply', 'before-first-apply Update']);
   });
 
-  it('stops owning anything when it states nothing', () => {
+  it('owns nothing after applying an empty configuration', () => {
     const world = pods().update('creator', pod({ containers: [c('a')] }));
     world.apply('one', pod({ hostname: 'x' })).apply('one', { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' } });
     expect(Object.keys(world.owners)).toEqual(['creator Update']);
@@ -177,8 +177,8 @@ describe('an applied configuration', () => {
 
 describe('other writes', () => {
   it('move the time of an entry only with its fields', () => {
-    const world = new World('', 'v1', 'ConfigMap');
-    const map = (data: Bag) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'm' }, data });
+    const world = new ManagedObject('', 'v1', 'ConfigMap');
+    const map = (data: Fields) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'm' }, data });
     world
       .update('one', map({ a: '1', b: '1' }))
       .update('two', map({ a: '2', b: '1' }))
@@ -193,8 +193,8 @@ describe('other writes', () => {
   });
 
   it('merge the oldest of more than ten updaters, for each version apart', () => {
-    const world = new World('', 'v1', 'ConfigMap');
-    let data: Bag = {};
+    const world = new ManagedObject('', 'v1', 'ConfigMap');
+    let data: Fields = {};
     for (let index = 0; index < 13; index += 1) {
       data = { ...data, [`k${index}`]: 'v' };
       world.update(`m${index}`, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'm' }, data });
@@ -205,14 +205,14 @@ describe('other writes', () => {
   });
 });
 
-describe('what a subresource has no say in', () => {
+describe('a field that a subresource resets', () => {
   const filter = writeFilter({ group: 'apps', resource: 'deployments', subresource: 'status', hasStatus: true });
   const deployment = { metadata: { name: 'd', labels: { a: 'b' } }, spec: { replicas: 1 }, status: { replicas: 1 } };
 
   it.each([
     ['made', {}],
     ['applied to', { metadata: { annotations: { x: 'y' } } }],
-  ])('is owned by nobody once an object is %s through it', (_name, more) => {
+  ])('has no manager once an object is %s through it', (_name, more) => {
     const kind = trackedOf('apps', 'v1', 'Deployment');
     const writer = { manager: 'm', subresource: 'status', filter, now: '2026-01-01T00:00:00Z' };
     const entries = trackCreate(kind, { ...deployment, ...more }, undefined, writer);

@@ -1,4 +1,5 @@
-// Server-side apply: a configuration is laid over an object, and what its manager stated before and states no more goes.
+// Server-side apply: merges a configuration into an object, and removes the fields that its manager no longer applies.
+// Upstream: sigs.k8s.io/structured-merge-diff/merge/update.go, Apply.
 
 import { jsonEqual } from '@wherry/formats';
 import { ApplyConflicts, type Conflict, conflictsOf } from './conflicts.ts';
@@ -12,59 +13,59 @@ import { fieldElement } from './path-element.ts';
 import { removeFields, unionOf, withNamedFields } from './remove.ts';
 import { type Entries, identityOf, trackCreate, type Writer } from './track-update.ts';
 import { type TrackedKind, withBlanks } from './tracked-kind.ts';
-import type { Bag } from './values.ts';
+import type { Fields } from './values.ts';
 
-export interface Application {
+export interface ApplyRequest {
   readonly kind: TrackedKind;
-  /** The object as it is, or undefined: it is to be made. In the version of the configuration. */
-  readonly live: Bag | undefined;
+  /** The live object in the configuration's version; undefined if it does not exist. */
+  readonly live: Fields | undefined;
   readonly managed: Entries;
-  /** As the client sent it, checked with `problemsOf`. */
-  readonly config: Bag;
+  /** As the client sent it, validated by `problemsOf`. */
+  readonly config: Fields;
   readonly writer: Writer;
-  /** Take fields from whoever owns them. */
+  /** Take over fields that other managers own. */
   readonly force: boolean;
 }
 
 export interface Applied {
-  /** Not decoded: what was taken out of it may have left nulls. */
-  readonly object: Bag;
+  /** Not yet decoded; removals may have left nulls. */
+  readonly object: Fields;
   readonly managed: Entries;
 }
 
-/** Who owned an object's fields before anybody was asked to say so. */
+/** The manager of the fields of an object that had no managedFields before its first apply. */
 const beforeFirstApply = 'before-first-apply';
-/** Its applies go on where those of older clients, which keep what they applied in an annotation, ended. */
+/** This manager takes over from client-side apply, using the last-applied annotation. */
 const kubectl = 'kubectl';
 
 /** @throws ApplyConflicts */
-export function applyConfiguration(application: Application): Applied {
-  const { writer, config } = application;
-  const prepared = { ...application, managers: managersBefore(application) };
+export function applyConfiguration(applyRequest: ApplyRequest): Applied {
+  const { writer, config } = applyRequest;
+  const prepared = { ...applyRequest, managers: managersBefore(applyRequest) };
   const applied = writer.manager === kubectl ? applyAsKubectl(prepared) : applyOnce(prepared);
   return writer.manager === kubectl ? { ...applied, object: updatedLastApplied(applied.object, config) } : applied;
 }
 
-type Prepared = Application & { readonly managers: readonly Manager[] };
+type Prepared = ApplyRequest & { readonly managers: readonly Manager[] };
 
-function managersBefore({ kind, live, managed, writer }: Application): readonly Manager[] {
+function managersBefore({ kind, live, managed, writer }: ApplyRequest): readonly Manager[] {
   const managers = managersOf(managed);
   if (managers.length > 0 || live === undefined) return managers;
   return managersOf(trackCreate(kind, live, undefined, { ...writer, manager: beforeFirstApply }));
 }
 
-/** Conflicts about fields that have the value that was last applied by an older kubectl are none. */
-function applyAsKubectl(application: Prepared): Applied {
+/** Ignores conflicts on fields that still have the value of the last client-side apply. */
+function applyAsKubectl(applyRequest: Prepared): Applied {
   try {
-    return applyOnce(application);
+    return applyOnce(applyRequest);
   } catch (error) {
-    const { kind, live } = application;
+    const { kind, live } = applyRequest;
     const allowed = error instanceof ApplyConflicts && live !== undefined ? lastAppliedOf(kind, live) : undefined;
     if (!(error instanceof ApplyConflicts) || allowed === undefined) throw error;
     const forbidden = error.conflicts.filter(({ path }) => !has(allowed, path));
-    const wanted = setOf(...error.conflicts.map(({ path }: Conflict) => path));
-    if (!isEmpty(difference(wanted, allowed))) throw new ApplyConflicts(forbidden);
-    return applyOnce({ ...application, force: true });
+    const conflicting = setOf(...error.conflicts.map(({ path }: Conflict) => path));
+    if (!isEmpty(difference(conflicting, allowed))) throw new ApplyConflicts(forbidden);
+    return applyOnce({ ...applyRequest, force: true });
   }
 }
 
@@ -73,25 +74,25 @@ function applyOnce({ kind, live, managers, config, writer, force }: Prepared): A
   const identity = identityOf(kind, writer, 'Apply');
   const last = managers.find((manager) => sameManager(manager, identity));
   const others = managers.filter((manager) => manager !== last);
-  const stated = writer.filter.apply(fieldSetOf(kind.shape, config));
+  const appliedFields = writer.filter.apply(fieldSetOf(kind.shape, config));
   const merged = mergeObjects(kind.shape, before, config);
-  const mine: Manager = { ...identity, fields: stated, time: last?.time };
-  const after = last === undefined || isEmpty(last.fields) ? merged : pruned(kind, merged, last, [...others, mine]);
+  const applier: Manager = { ...identity, fields: appliedFields, time: last?.time };
+  const after = last === undefined || isEmpty(last.fields) ? merged : pruned(kind, merged, last, [...others, applier]);
   const change = new ObjectChange(kind, before, after, writer.filter);
   const taken = takenFields(others, change);
   if (!force && taken.length > 0) throw new ApplyConflicts(conflictsOf(taken));
-  // Nothing of the object changes: then nothing is said about when.
+  // A no-op apply keeps the manager's timestamp.
   const unchanged = jsonEqual(before, after);
-  const left = afterChange(others, change);
-  const owner: Manager = unchanged ? mine : { ...mine, time: writer.now };
+  const remaining = afterChange(others, change);
+  const owner: Manager = unchanged ? applier : { ...applier, time: writer.now };
   return {
     object: unchanged ? before : after,
-    managed: entriesOf(isEmpty(stated) ? left : [...left, owner]),
+    managed: entriesOf(isEmpty(appliedFields) ? remaining : [...remaining, owner]),
   };
 }
 
-/** Takes out what the manager stated last time, unless anybody states it now. */
-function pruned(kind: TrackedKind, merged: Bag, last: Manager, managers: readonly Manager[]): Bag {
+/** Removes the fields that the manager applied last time, unless any manager owns them now. */
+function pruned(kind: TrackedKind, merged: Fields, last: Manager, managers: readonly Manager[]): Fields {
   if (last.apiVersion === kind.apiVersion) return prunedAt(kind, merged, last.fields, managers);
   const other = kind.inVersion(last.apiVersion);
   return other === undefined
@@ -99,11 +100,11 @@ function pruned(kind: TrackedKind, merged: Bag, last: Manager, managers: readonl
     : other.convertBack(prunedAt(other.kind, other.convert(merged), last.fields, managers));
 }
 
-/** What identifies an object stays, whoever stated something beside it. */
+/** `metadata` itself is never removed. */
 const metadataItself = setOf([fieldElement('metadata')]);
 
-/** In the version in which the manager spoke last. */
-function prunedAt(kind: TrackedKind, merged: Bag, last: FieldSet, managers: readonly Manager[]): Bag {
+/** Prunes in the version of the manager's last apply. */
+function prunedAt(kind: TrackedKind, merged: Fields, last: FieldSet, managers: readonly Manager[]): Fields {
   const { shape } = kind;
   const lastNamed = difference(withNamedFields(shape, last), metadataItself);
   const without = removeFields(shape, merged, lastNamed);
@@ -113,8 +114,8 @@ function prunedAt(kind: TrackedKind, merged: Bag, last: FieldSet, managers: read
   return removeFields(shape, merged, intersection(difference(mergedSet, keptSet), lastNamed));
 }
 
-/** Puts back what any manager owns, version by version, its own first. */
-function withOwned(kind: TrackedKind, merged: Bag, without: Bag, managers: readonly Manager[]): Bag {
+/** Restores the fields that any manager owns, version by version, starting with the request's. */
+function withOwned(kind: TrackedKind, merged: Fields, without: Fields, managers: readonly Manager[]): Fields {
   const versions = new Set([kind.apiVersion, ...managers.map(({ apiVersion }) => apiVersion)]);
   let kept = without;
   for (const version of versions) {
@@ -130,7 +131,7 @@ function withOwned(kind: TrackedKind, merged: Bag, without: Bag, managers: reado
   return kept;
 }
 
-function withOwnedAt({ shape }: TrackedKind, merged: Bag, without: Bag, owned: FieldSet): Bag {
+function withOwnedAt({ shape }: TrackedKind, merged: Fields, without: Fields, owned: FieldSet): Fields {
   const mergedSet = withNamedFields(shape, fieldSetOf(shape, merged));
   const keptSet = unionOf([withNamedFields(shape, fieldSetOf(shape, without)), withNamedFields(shape, owned)]);
   return removeFields(shape, merged, difference(mergedSet, keptSet));

@@ -1,14 +1,14 @@
 import { elementText, fieldElement } from './path-element.ts';
 import type { Shape } from './shape.ts';
-import { isBag } from './values.ts';
+import { isFields } from './values.ts';
 
-/** Paths of the lists, maps and objects in a value that can only be replaced as a whole. */
+/** The paths of the atomic lists, maps and structs in a value. */
 export function atomicParts(shape: Shape, value: unknown, path = ''): readonly string[] {
   switch (shape.kind) {
     case 'atomic':
-      return isBag(value) || Array.isArray(value) ? [path, ...atomicParts(shape.inner, value, path)] : [];
+      return isFields(value) || Array.isArray(value) ? [path, ...atomicParts(shape.inner, value, path)] : [];
     case 'struct':
-      return Object.entries(isBag(value) ? value : {}).flatMap(([name, part]) => {
+      return Object.entries(isFields(value) ? value : {}).flatMap(([name, part]) => {
         const field = shape.fields.get(name);
         return field === undefined ? [] : atomicParts(field.shape, part, path + elementText(fieldElement(name)));
       });
@@ -18,7 +18,9 @@ export function atomicParts(shape: Shape, value: unknown, path = ''): readonly s
       return (Array.isArray(value) ? value : []).flatMap((item, index) =>
         atomicParts(shape.items, item, `${path}[${index}]`),
       );
-    default:
+    case 'scalar':
+    case 'map':
+    case 'any':
       return [];
   }
 }

@@ -1,11 +1,12 @@
-// What changed between two versions of an object.
+// The fields that were added, modified and removed between two states of an object.
+// Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go.
 import { jsonEqual, ownValue } from '@wherry/formats';
-import { wholeOf } from './extract.ts';
+import { subtreeOf } from './extract.ts';
 import { type FieldSet, isEmpty, leaf, nodeOf } from './field-set.ts';
 import { itemsByElement, sameKeys } from './list-items.ts';
 import { fieldElement } from './path-element.ts';
 import { fieldOf, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
-import { type Bag, isBag, isEmptyBag, isEmptyList } from './values.ts';
+import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
 export interface Comparison {
   readonly added: FieldSet;
@@ -13,7 +14,7 @@ export interface Comparison {
   readonly removed: FieldSet;
 }
 
-/** The three kinds of changes below one step; undefined: none. */
+/** The changes below one path element; undefined for none. */
 interface Change {
   readonly added: FieldSet | undefined;
   readonly modified: FieldSet | undefined;
@@ -23,12 +24,12 @@ interface Change {
 const modified: Change = { added: undefined, modified: leaf, removed: undefined };
 const none: Comparison = { added: leaf, modified: leaf, removed: leaf };
 
-/** @param skipped fields of the object itself that are not looked at */
+/** @param skipped top-level fields that are not compared */
 export function compareObjects(
   shape: StructShape,
-  before: Bag,
-  after: Bag,
-  skipped: ReadonlySet<string> = nothing,
+  before: Fields,
+  after: Fields,
+  skipped: ReadonlySet<string> = noneSkipped,
 ): Comparison {
   const change = compareFields(shape, before, after, skipped);
   return change === undefined
@@ -36,13 +37,13 @@ export function compareObjects(
     : { added: change.added ?? leaf, modified: change.modified ?? leaf, removed: change.removed ?? leaf };
 }
 
-const nothing: ReadonlySet<string> = new Set();
+const noneSkipped: ReadonlySet<string> = new Set();
 
 export function isSame({ added, modified: changed, removed }: Comparison): boolean {
   return isEmpty(added) && isEmpty(changed) && isEmpty(removed);
 }
 
-/** Collects changes by step. */
+/** Collects changes by path element. */
 class Changes {
   #added: [string, FieldSet][] | undefined;
   #modified: [string, FieldSet][] | undefined;
@@ -77,25 +78,27 @@ function asNode(children: readonly (readonly [string, FieldSet])[] | undefined):
   return children === undefined ? undefined : nodeOf(children, false);
 }
 
-/** Both are there. */
+/** Compares two values that are both present. */
 function compareValues(shape: Shape, before: unknown, after: unknown): Change | undefined {
   switch (shape.kind) {
     case 'struct':
-      if (isEmptyBag(before) && isEmptyBag(after)) return compareWhole(before, after);
-      return compareFields(shape, asBag(before), asBag(after), nothing);
+      if (hasNoFields(before) && hasNoFields(after)) return compareWhole(before, after);
+      return compareFields(shape, asFields(before), asFields(after), noneSkipped);
     case 'map':
-      if (isEmptyBag(before) && isEmptyBag(after)) return compareWhole(before, after);
-      return compareEntries(shape.values, asBag(before), asBag(after));
+      if (hasNoFields(before) && hasNoFields(after)) return compareWhole(before, after);
+      return compareEntries(shape.values, asFields(before), asFields(after));
     case 'list':
     case 'set':
       if (isEmptyList(before) && isEmptyList(after)) return compareWhole(before, after);
       return compareItems(shape, before, after);
     case 'any':
-      if (isBag(before) && isBag(after) && !(isEmptyBag(before) && isEmptyBag(after))) {
+      if (isFields(before) && isFields(after) && !(hasNoFields(before) && hasNoFields(after))) {
         return compareEntries(shape, before, after);
       }
       return compareWhole(before, after);
-    default:
+    case 'scalar':
+    case 'atomic':
+    case 'array':
       return compareWhole(before, after);
   }
 }
@@ -104,13 +107,18 @@ function compareWhole(before: unknown, after: unknown): Change | undefined {
   return jsonEqual(before, after) ? undefined : modified;
 }
 
-const empty: Bag = {};
+const empty: Fields = {};
 
-function asBag(value: unknown): Bag {
-  return isBag(value) ? value : empty;
+function asFields(value: unknown): Fields {
+  return isFields(value) ? value : empty;
 }
 
-function compareFields(shape: StructShape, before: Bag, after: Bag, skipped: ReadonlySet<string>): Change | undefined {
+function compareFields(
+  shape: StructShape,
+  before: Fields,
+  after: Fields,
+  skipped: ReadonlySet<string>,
+): Change | undefined {
   let changes: Changes | undefined;
   for (const name in after) {
     const old = ownValue(before, name);
@@ -120,10 +128,10 @@ function compareFields(shape: StructShape, before: Bag, after: Bag, skipped: Rea
     if (field === undefined || field.untracked || skipped.has(name)) continue;
     if (next === undefined) {
       changes ??= new Changes();
-      changes.removed(field.element, wholeOf(field.shape, old));
+      changes.removed(field.element, subtreeOf(field.shape, old));
     } else if (old === undefined) {
       changes ??= new Changes();
-      changes.added(field.element, wholeOf(field.shape, next));
+      changes.added(field.element, subtreeOf(field.shape, next));
     } else {
       const change = compareValues(field.shape, old, next);
       if (change === undefined) continue;
@@ -136,26 +144,26 @@ function compareFields(shape: StructShape, before: Bag, after: Bag, skipped: Rea
     const field = fieldOf(shape, name);
     if (field === undefined || field.untracked || skipped.has(name)) continue;
     changes ??= new Changes();
-    changes.removed(field.element, wholeOf(field.shape, before[name]));
+    changes.removed(field.element, subtreeOf(field.shape, before[name]));
   }
   return changes?.all;
 }
 
-function compareEntries(values: Shape, before: Bag, after: Bag): Change | undefined {
+function compareEntries(values: Shape, before: Fields, after: Fields): Change | undefined {
   let changes: Changes | undefined;
   for (const name in after) {
-    // Clients choose the names, and may choose those that all objects inherit.
+    // Map keys come from clients and may be names such as `constructor`.
     const old = ownValue(before, name);
     const next = after[name];
     if (old === next) continue;
     changes ??= new Changes();
-    if (old === undefined) changes.added(fieldElement(name), wholeOf(values, next));
+    if (old === undefined) changes.added(fieldElement(name), subtreeOf(values, next));
     else changes.below(fieldElement(name), compareValues(values, old, next));
   }
   for (const name in before) {
     if (Object.hasOwn(after, name)) continue;
     changes ??= new Changes();
-    changes.removed(fieldElement(name), wholeOf(values, before[name]));
+    changes.removed(fieldElement(name), subtreeOf(values, before[name]));
   }
   const all = changes?.all;
   return all?.added === undefined && all?.modified === undefined && all?.removed === undefined ? undefined : all;
@@ -178,30 +186,30 @@ function allSame(shape: ListShape, old: readonly unknown[], next: readonly unkno
   return old.every((item, at) => compareValues(shape.items, item, next[at]) === undefined);
 }
 
-/** Repeated elements have one owner together, and no parts. */
+/** List items with a duplicate key are owned together, as one atomic value. */
 function compareIndexed(
   shape: ListShape | SetShape,
   old: ReadonlyMap<string, readonly unknown[]>,
   next: ReadonlyMap<string, readonly unknown[]>,
 ): Change | undefined {
   const changes = new Changes();
-  for (const [element, theirs] of next) {
-    const mine = old.get(element) ?? [];
-    if (theirs.length === 1 && mine.length === 1) {
-      changes.below(element, compareValues(shape.items, mine[0], theirs[0]));
-    } else if (theirs.length > 1 && mine.length > 1) {
-      changes.below(element, compareWhole(mine, theirs));
-    } else if (theirs.length > 1) {
-      if (mine.length === 1) changes.removed(element, wholeOf(shape.items, mine[0]));
+  for (const [element, newItems] of next) {
+    const oldItems = old.get(element) ?? [];
+    if (newItems.length === 1 && oldItems.length === 1) {
+      changes.below(element, compareValues(shape.items, oldItems[0], newItems[0]));
+    } else if (newItems.length > 1 && oldItems.length > 1) {
+      changes.below(element, compareWhole(oldItems, newItems));
+    } else if (newItems.length > 1) {
+      if (oldItems.length === 1) changes.removed(element, subtreeOf(shape.items, oldItems[0]));
       changes.added(element, leaf);
     } else {
-      changes.added(element, wholeOf(shape.items, theirs[0]));
-      if (mine.length > 1) changes.removed(element, leaf);
+      changes.added(element, subtreeOf(shape.items, newItems[0]));
+      if (oldItems.length > 1) changes.removed(element, leaf);
     }
   }
-  for (const [element, mine] of old) {
+  for (const [element, oldItems] of old) {
     if (next.has(element)) continue;
-    changes.removed(element, mine.length === 1 ? wholeOf(shape.items, mine[0]) : leaf);
+    changes.removed(element, oldItems.length === 1 ? subtreeOf(shape.items, oldItems[0]) : leaf);
   }
   const { added, modified: changed, removed } = changes.all;
   return added === undefined && changed === undefined && removed === undefined

@@ -3,13 +3,13 @@ import { type ManagerIdentity, managerId } from './managers.ts';
 import type { Taken } from './ownership.ts';
 import { compareText, pathText } from './path-element.ts';
 
-/** One field that the configuration wants to change and somebody else owns. */
+/** A field that the configuration would change and another manager owns. */
 export interface Conflict {
   readonly manager: ManagerIdentity;
   readonly path: readonly string[];
 }
 
-/** An applied configuration that would take fields from others. */
+/** The apply conflicts with other managers. */
 export class ApplyConflicts extends Error {
   override readonly name = 'ApplyConflicts';
   readonly conflicts: readonly Conflict[];
@@ -19,7 +19,7 @@ export class ApplyConflicts extends Error {
     this.conflicts = conflicts;
   }
 
-  /** What a Status says about each. */
+  /** The causes for the Status. */
   get causes(): readonly { readonly reason: string; readonly message: string; readonly field: string }[] {
     return this.conflicts.map(({ manager, path }) => ({
       reason: 'FieldManagerConflict',

@@ -1,29 +1,29 @@
-/** A step with the texts in which it stands in a set. */
-export interface Step {
+/** A path element with its precomputed JSON fragments. */
+export interface EncodedElement {
   readonly element: string;
-  /** When nothing below it is a member: `"f:name":{}`. */
+  /** As a leaf: `"f:name":{}`. */
   readonly leafText: string;
-  /** Before what is below it: `"f:name":{`. */
+  /** Before its children: `"f:name":{`. */
   readonly openText: string;
 }
 
-export function stepOf(element: string): Step {
+export function encodeElement(element: string): EncodedElement {
   const name = JSON.stringify(element);
   return { element, leafText: `${name}:{}`, openText: `${name}:{` };
 }
 
-/** Steps that a list remembers; names of containers and ports come again and again. */
+/** Limit per cache. Caching pays because the names of containers and ports repeat. */
 const REMEMBERED_MAX = 4_000;
 
-type Level = Map<unknown, Level | Step>;
+type Level = Map<unknown, Level | EncodedElement>;
 
-/** Steps by the values that they are made of. */
-export class StepCache {
+/** Path elements by their key values. */
+export class ElementCache {
   #root: Level = new Map();
   #size = 0;
 
-  /** @param values always as many */
-  get(values: readonly unknown[], make: () => string): Step {
+  /** @param values the same number in every call */
+  get(values: readonly unknown[], build: () => string): EncodedElement {
     let level = this.#root;
     const last = values.length - 1;
     for (let at = 0; at < last; at += 1) {
@@ -34,18 +34,18 @@ export class StepCache {
       }
       level = next;
     }
-    return (level.get(values[last]) as Step | undefined) ?? this.#add(level, values[last], make());
+    return (level.get(values[last]) as EncodedElement | undefined) ?? this.#add(level, values[last], build());
   }
 
-  #add(level: Level, value: unknown, element: string): Step {
-    const step = stepOf(element);
+  #add(level: Level, value: unknown, element: string): EncodedElement {
+    const encoded = encodeElement(element);
     if (this.#size >= REMEMBERED_MAX) {
       this.#root = new Map();
       this.#size = 0;
     } else {
-      level.set(value, step);
+      level.set(value, encoded);
       this.#size += 1;
     }
-    return step;
+    return encoded;
   }
 }

@@ -16,7 +16,7 @@ import { compareElements, elementText, pathText } from './path-element.ts';
 
 const set = (text: string): FieldSet => readFieldSet(JSON.parse(text));
 
-describe('steps', () => {
+describe('path elements', () => {
   it('are ordered as upstream orders them: fields, keys, values, positions, numbers by value', () => {
     const ordered = [
       '.',
@@ -38,7 +38,7 @@ describe('steps', () => {
     expect([...ordered].reverse().sort(compareElements)).toEqual(ordered);
   });
 
-  it('are shown to people', () => {
+  it('are formatted for messages', () => {
     expect(pathText(['f:spec', 'f:ports', 'k:{"port":80,"protocol":"TCP"}', 'f:name'])).toBe(
       '.spec.ports[port=80,protocol="TCP"].name',
     );

@@ -1,9 +1,10 @@
+// Upstream: sigs.k8s.io/structured-merge-diff/fieldpath/set.go.
 import { canonicalElement, compareElements, isKnownElement, self } from './path-element.ts';
 
 /**
- * A set of fields, in the very form of fieldsV1: an object whose keys are steps. A node without children is a member;
- * one with children is a member if `.` is among them. The root stands for the whole object, which nobody owns, so an
- * empty root is the empty set. Keys are in upstream's order; sets are never changed and share what is equal.
+ * A set of fields, held directly in fieldsV1 form: an object whose keys are path elements. A node without children is a
+ * member; one with children is a member if it has the key `.`. The root is never a member, so an empty root is the
+ * empty set. Keys are in upstream's order. Sets are immutable and share equal subtrees.
  */
 export interface FieldSet {
   readonly [element: string]: FieldSet;
@@ -11,7 +12,7 @@ export interface FieldSet {
 
 type Draft = Record<string, FieldSet>;
 
-/** The empty set, and as a node a member without children. */
+/** The empty set; as a child, a member without children. */
 export const leaf: FieldSet = Object.freeze({});
 
 export function isEmpty(node: FieldSet): boolean {
@@ -27,7 +28,7 @@ export function withSelf(node: FieldSet): FieldSet {
   return isMember(node) ? node : { [self]: leaf, ...node };
 }
 
-/** A node of these children, which need not be in order. */
+/** Builds a node from children in any order. */
 export function nodeOf(children: readonly (readonly [string, FieldSet])[], member: boolean): FieldSet {
   const sorted = children.length > 1 ? [...children].sort(([left], [right]) => compareElements(left, right)) : children;
   const node: Draft = {};
@@ -50,7 +51,7 @@ export function has(set: FieldSet, path: readonly string[]): boolean {
   return path.length > 0 && node !== undefined && isMember(node);
 }
 
-/** What is below a step; empty if nothing is. */
+/** The subtree under a path element; empty if there is none. */
 export function below(set: FieldSet, element: string): FieldSet {
   return set[element] ?? leaf;
 }
@@ -60,7 +61,7 @@ export function hasChildren(node: FieldSet): boolean {
   return false;
 }
 
-/** What is in either. Answers `left` itself if `right` adds nothing. */
+/** Returns `left` itself if `right` adds nothing. */
 export function union(left: FieldSet, right: FieldSet): FieldSet {
   if (isEmpty(left)) return right;
   return isEmpty(right) || left === right ? left : mergeNodes(left, right);
@@ -76,13 +77,13 @@ function mergeNodes(left: FieldSet, right: FieldSet): FieldSet {
   let changed: Draft | undefined;
   let added = false;
   for (const element in right) {
-    const mine = left[element];
-    const theirs = right[element] as FieldSet;
-    const merged = mine === undefined ? theirs : unionNodes(mine, theirs);
-    if (merged !== mine) {
+    const leftChild = left[element];
+    const rightChild = right[element] as FieldSet;
+    const merged = leftChild === undefined ? rightChild : unionNodes(leftChild, rightChild);
+    if (merged !== leftChild) {
       changed ??= {};
       changed[element] = merged;
-      added ||= mine === undefined;
+      added ||= leftChild === undefined;
     }
   }
   if (changed === undefined) return left;
@@ -96,14 +97,14 @@ function sorted(node: Draft): FieldSet {
 }
 
 /**
- * What is in `left` and not in `right`. A field stays although the one it is part of goes, and the other way round.
- * Answers `left` itself if `right` takes nothing.
+ * The members of `left` that are not in `right`. Removing a parent does not remove its children, nor the reverse.
+ * Returns `left` itself if nothing is removed.
  */
 export function difference(left: FieldSet, right: FieldSet): FieldSet {
   return subtract(left, right, false) ?? leaf;
 }
 
-/** As `difference`, but with a field goes all that is below it. */
+/** Like `difference`, but removing a field also removes its children. */
 export function recursiveDifference(left: FieldSet, right: FieldSet): FieldSet {
   return subtract(left, right, true) ?? leaf;
 }
@@ -112,10 +113,10 @@ export function recursiveDifference(left: FieldSet, right: FieldSet): FieldSet {
 function subtract(left: FieldSet, right: FieldSet, recursive: boolean): FieldSet | undefined {
   let changed: Map<string, FieldSet | undefined> | undefined;
   for (const element in right) {
-    const mine = left[element];
-    if (mine === undefined || element === self) continue;
-    const kept = subtractNodes(mine, right[element] as FieldSet, recursive);
-    if (kept !== mine) changed = (changed ?? new Map<string, FieldSet | undefined>()).set(element, kept);
+    const leftChild = left[element];
+    if (leftChild === undefined || element === self) continue;
+    const kept = subtractNodes(leftChild, right[element] as FieldSet, recursive);
+    if (kept !== leftChild) changed = (changed ?? new Map<string, FieldSet | undefined>()).set(element, kept);
   }
   if (changed === undefined) return left;
   const node: Draft = {};
@@ -130,10 +131,10 @@ function subtract(left: FieldSet, right: FieldSet, recursive: boolean): FieldSet
 }
 
 function subtractNodes(left: FieldSet, right: FieldSet, recursive: boolean): FieldSet | undefined {
-  const taken = isMember(right);
-  if (taken && recursive) return undefined;
-  if (isEmpty(left)) return taken ? undefined : left;
-  const member = left[self] !== undefined && !taken;
+  const isRemoved = isMember(right);
+  if (isRemoved && recursive) return undefined;
+  if (isEmpty(left)) return isRemoved ? undefined : left;
+  const member = left[self] !== undefined && !isRemoved;
   const kept = subtract(left, right, recursive);
   if (kept === undefined) return member ? leaf : undefined;
   if (member || kept[self] === undefined) return kept;
@@ -141,13 +142,12 @@ function subtractNodes(left: FieldSet, right: FieldSet, recursive: boolean): Fie
   return children;
 }
 
-/** What is in both. */
 export function intersection(left: FieldSet, right: FieldSet): FieldSet {
   const node: Draft = {};
   for (const element in left) {
-    const theirs = right[element];
-    if (theirs === undefined || element === self) continue;
-    const common = intersectNodes(left[element] as FieldSet, theirs);
+    const rightChild = right[element];
+    if (rightChild === undefined || element === self) continue;
+    const common = intersectNodes(left[element] as FieldSet, rightChild);
     if (common !== undefined) node[element] = common;
   }
   return node;
@@ -161,7 +161,7 @@ function intersectNodes(left: FieldSet, right: FieldSet): FieldSet | undefined {
   return member ? withSelf(common) : common;
 }
 
-/** All members' paths: those of a level before those below it, as upstream walks a set. */
+/** The paths of all members, in upstream's order: a node's members before their descendants. */
 export function* pathsOf(set: FieldSet, prefix: readonly string[] = []): Generator<readonly string[]> {
   for (const element in set) {
     if (element !== self && isMember(set[element] as FieldSet)) yield [...prefix, element];
@@ -171,7 +171,7 @@ export function* pathsOf(set: FieldSet, prefix: readonly string[] = []): Generat
   }
 }
 
-/** The set that a fieldsV1 of unknown origin describes. @throws Error for a step that cannot be read */
+/** Parses and canonicalizes a client's fieldsV1. @throws Error for a malformed path element */
 export function readFieldSet(fields: unknown): FieldSet {
   if (fields === undefined || fields === null) return leaf;
   const { node } = readNode(fields);
@@ -191,8 +191,8 @@ function readNode(value: unknown): { readonly node: FieldSet; readonly member: b
       const child = readNode(below);
       const node = child.member ? withSelf(child.node) : child.node;
       const canonical = canonicalElement(element);
-      const known = children.get(canonical);
-      children.set(canonical, known === undefined ? node : unionNodes(known, node));
+      const existing = children.get(canonical);
+      children.set(canonical, existing === undefined ? node : unionNodes(existing, node));
     }
   }
   return { node: nodeOf([...children], false), member: member || children.size === 0 };

@@ -1,27 +1,27 @@
 import { type FieldSet, isEmpty } from './field-set.ts';
 
-/** Sets by their text: objects of one kind, made the same way, nearly always have the same few. */
+/** Caches parsed sets by their text, since objects of one kind usually share a few. */
 const SETS_MAX = 2_000;
 const sets = new Map<string, FieldSet>();
 
 /**
- * A fieldsV1 in memory: its text, which is what is stored and sent, and on demand the set. Making the text once and
- * reading it as good as never is what keeps tracking cheap. In JSON it is the set.
+ * A fieldsV1 held as its JSON text, which is what gets stored and sent, and parsed only on demand. That keeps field
+ * tracking cheap. JSON.stringify writes it as the set.
  */
-export class OwnedFields {
-  /** JSON in upstream's order. Own and enumerable, so that equal objects have equal texts. */
+export class FieldsV1 {
+  /** JSON in upstream's order. An enumerable own property, so that deep equality compares it. */
   readonly text: string;
   #set: FieldSet | undefined;
 
   constructor(text: string, set?: FieldSet) {
-    // Put together from hundreds of pieces, which are freed once it is read.
+    // Flattens V8's rope string, which frees the hundreds of pieces that it was concatenated from.
     text.charCodeAt(0);
     this.text = text;
     this.#set = set;
   }
 
-  static of(set: FieldSet): OwnedFields {
-    return new OwnedFields(textOfSet(set), set);
+  static of(set: FieldSet): FieldsV1 {
+    return new FieldsV1(textOfSet(set), set);
   }
 
   get set(): FieldSet {
@@ -44,7 +44,7 @@ function parsed(text: string): FieldSet {
   return set;
 }
 
-/** Steps as they stand in the text, with the colon. */
+/** Caches path elements as JSON keys, with the colon. */
 const QUOTED_MAX = 20_000;
 const quoted = new Map<string, string>();
 

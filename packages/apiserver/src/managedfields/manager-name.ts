@@ -1,27 +1,26 @@
 import { type FieldError, invalidValue } from '@wherry/api';
 
-/** Bytes of a manager's name. */
 const NAME_BYTES_MAX = 128;
 
-/** What Go prints as it is: letters, marks, numbers, punctuation, symbols, and the plain space. */
+/** Go's unicode.IsPrint: letters, marks, numbers, punctuation, symbols and the ASCII space. */
 const printable = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
-/** What nearly all programs are called: there is nothing to leave out. */
+/** A fast path for short ASCII names. */
 const plain = /^[ -~]{0,128}$/;
 
-/** Whom a write is ascribed to: who it says it is, or what program sent it. */
+/** The manager of a write: the fieldManager parameter, or else the program in the User-Agent. */
 export function managerName(fieldManager: string, userAgent: string | undefined): string {
   return fieldManager === '' ? programName(userAgent ?? '') : fieldManager;
 }
 
-/** The program's name in a User-Agent: what stands before the first slash, as far as it can be shown. */
+/** The printable characters of the User-Agent before its first slash. */
 function programName(userAgent: string): string {
-  const [whole = ''] = userAgent.split('/', 1);
-  if (plain.test(whole)) return whole;
+  const [prefix = ''] = userAgent.split('/', 1);
+  if (plain.test(prefix)) return prefix;
   const encoder = new TextEncoder();
   let name = '';
   let sizeBytes = 0;
-  for (const char of whole) {
+  for (const char of prefix) {
     if (!printable.test(char)) continue;
     sizeBytes += encoder.encode(char).length;
     if (sizeBytes > NAME_BYTES_MAX) break;
@@ -30,7 +29,7 @@ function programName(userAgent: string): string {
   return name;
 }
 
-/** What is wrong with the name that a request gives (upstream's ValidateFieldManager). */
+/** Upstream's ValidateFieldManager. */
 export function managerNameErrors(name: string): readonly FieldError[] {
   const errors: FieldError[] = [];
   if (new TextEncoder().encode(name).length > NAME_BYTES_MAX) {

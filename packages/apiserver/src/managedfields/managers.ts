@@ -1,13 +1,13 @@
-// The managers of an object's fields, as metadata.managedFields lists them.
+// Converts between managers and the entries of metadata.managedFields.
 import type { ManagedFieldsEntry } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { type FieldSet, readFieldSet, union } from './field-set.ts';
-import { OwnedFields, quotedElement } from './fields-v1.ts';
+import { FieldsV1, quotedElement } from './fields-v1.ts';
 import { compareText } from './path-element.ts';
 
 export type Operation = 'Apply' | 'Update';
 
-/** Who owns: appliers whatever version they speak, updaters for each version apart. */
+/** Identifies a manager. The apiVersion is part of an updater's identity, but not of an applier's. */
 export interface ManagerIdentity {
   readonly manager: string;
   readonly operation: Operation;
@@ -19,11 +19,11 @@ export interface Manager extends ManagerIdentity {
   readonly fields: FieldSet;
   /** RFC 3339, whole seconds; undefined on entries that never changed the object. */
   readonly time: string | undefined;
-  /** The entry that says all this, while nothing has changed. */
+  /** The entry that it was read from, as long as it is unchanged. */
   readonly entry?: ManagedFieldsEntry;
 }
 
-/** Updaters that an object remembers; older ones become one. */
+/** Upstream's limit on Update entries; older ones are merged. */
 const UPDATERS_MAX = 10;
 const ancient = 'ancient-changes';
 
@@ -36,7 +36,7 @@ export function sameManager(left: ManagerIdentity, right: ManagerIdentity): bool
   );
 }
 
-/** Upstream's name of a manager, by which it sorts: the entry as JSON, without what it owns. */
+/** Upstream's manager identifier, by which it sorts: the entry as JSON, without fields and time. */
 export function managerId({ manager, operation, apiVersion, subresource }: ManagerIdentity): string {
   return JSON.stringify({
     ...(manager === '' ? {} : { manager }),
@@ -46,12 +46,12 @@ export function managerId({ manager, operation, apiVersion, subresource }: Manag
   });
 }
 
-/** Entries that this server wrote are taken as they are. */
+/** Wraps stored entries without validating them. */
 export function managersOf(entries: readonly ManagedFieldsEntry[] | undefined): readonly Manager[] {
   return (entries ?? []).map((entry) => new ListedManager(entry));
 }
 
-/** A manager as an entry lists it; what it owns is only read when that matters. */
+/** A manager that parses its field set only on demand. */
 class ListedManager implements Manager {
   readonly manager: string;
   readonly operation: Operation;
@@ -69,22 +69,22 @@ class ListedManager implements Manager {
     this.entry = entry;
   }
 
-  /** Entries that came from the store hold plain sets, those that were made here texts. */
+  /** Entries decoded from the store hold plain sets; those created in this process hold a FieldsV1. */
   get fields(): FieldSet {
     const fields: unknown = this.entry.fieldsV1;
-    return fields instanceof OwnedFields ? fields.set : ((fields ?? {}) as FieldSet);
+    return fields instanceof FieldsV1 ? fields.set : ((fields ?? {}) as FieldSet);
   }
 }
 
-/** Whether a manager can own anything of a set: false is certain. */
+/** A quick test on the text: false means that the manager owns no field of the set. */
 export function mayOwn(manager: Manager, set: FieldSet): boolean {
   const fields: unknown = manager.entry?.fieldsV1;
-  if (!(fields instanceof OwnedFields)) return true;
+  if (!(fields instanceof FieldsV1)) return true;
   for (const element in set) if (fields.text.includes(quotedElement(element))) return true;
   return false;
 }
 
-/** Entries that somebody sent. A text: what is wrong with them, in upstream's words. */
+/** Validates entries from a client. Returns upstream's error message if they are invalid. */
 export function readManagers(entries: readonly ManagedFieldsEntry[]): readonly Manager[] | string {
   const managers: Manager[] = [];
   for (const [index, entry] of entries.entries()) {
@@ -102,9 +102,9 @@ export function readManagers(entries: readonly ManagedFieldsEntry[]): readonly M
       return `error decoding versioned set: ${error instanceof Error ? error.message : String(error)}`;
     }
     const manager = managerOf(entry, fields);
-    const known = managers.findIndex((other) => sameManager(other, manager));
-    if (known === -1) managers.push(manager);
-    else managers[known] = manager;
+    const existing = managers.findIndex((other) => sameManager(other, manager));
+    if (existing === -1) managers.push(manager);
+    else managers[existing] = manager;
   }
   return managers;
 }
@@ -120,18 +120,18 @@ function managerOf(entry: ManagedFieldsEntry, fields: FieldSet): Manager {
   };
 }
 
-/** In upstream's order; undefined when nobody owns anything. */
+/** The entries in upstream's order; undefined when there are no managers. */
 export function entriesOf(managers: readonly Manager[]): readonly ManagedFieldsEntry[] | undefined {
   return managers.length === 0 ? undefined : [...managers].sort(compareManagers).map(entryOf);
 }
 
-function entryOf(of: Manager): ManagedFieldsEntry {
-  return of.entry ?? newEntry(of, OwnedFields.of(of.fields), of.time);
+function entryOf(manager: Manager): ManagedFieldsEntry {
+  return manager.entry ?? newEntry(manager, FieldsV1.of(manager.fields), manager.time);
 }
 
 export function newEntry(
   { manager, operation, apiVersion, subresource }: ManagerIdentity,
-  fields: OwnedFields,
+  fields: FieldsV1,
   time: string | undefined,
 ): ManagedFieldsEntry {
   return {
@@ -155,7 +155,7 @@ function compareManagers(left: Manager, right: Manager): number {
   );
 }
 
-/** At most so many updaters: the oldest are merged, for each version apart. */
+/** Merges the oldest updaters, per apiVersion, until at most UPDATERS_MAX remain. */
 export function capUpdaters(managers: readonly Manager[]): readonly Manager[] {
   const updaters = managers.filter(({ operation }) => operation === 'Update');
   if (updaters.length <= UPDATERS_MAX) return managers;
@@ -191,7 +191,7 @@ export function capUpdaters(managers: readonly Manager[]): readonly Manager[] {
   return [...kept];
 }
 
-/** Whether two lists of entries say the same. */
+/** Whether two lists of entries are equal. */
 export function sameEntries(
   left: readonly ManagedFieldsEntry[],
   right: readonly ManagedFieldsEntry[],
@@ -219,6 +219,6 @@ function sameEntry(
 }
 
 function sameFields(left: unknown, right: unknown): boolean {
-  if (left instanceof OwnedFields && right instanceof OwnedFields) return left.text === right.text;
-  return jsonEqual(left instanceof OwnedFields ? left.set : left, right instanceof OwnedFields ? right.set : right);
+  if (left instanceof FieldsV1 && right instanceof FieldsV1) return left.text === right.text;
+  return jsonEqual(left instanceof FieldsV1 ? left.set : left, right instanceof FieldsV1 ? right.set : right);
 }

@@ -1,48 +1,52 @@
-// Lays an applied configuration over the object that is there.
+// Merges an applied configuration into the live object.
+// Upstream: sigs.k8s.io/structured-merge-diff/typed/merge.go.
 import { ownValue, setOwn } from '@wherry/formats';
-import { itemStep } from './list-items.ts';
+import { itemElement } from './list-items.ts';
 import type { AnyShape, ListShape, SetShape, Shape, StructShape } from './shape.ts';
-import { type Bag, isBag, isEmptyBag, isEmptyList } from './values.ts';
+import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
 const any: AnyShape = { kind: 'any' };
 
-/** Nothing is removed by this; where both say something the configuration wins. Null stays, as what was stated. */
-export function mergeObjects(shape: StructShape, live: Bag, config: Bag): Bag {
-  return mergeValues(shape, live, config) as Bag;
+/** The configuration wins where both have a value. Nothing is removed, and explicit nulls are kept. */
+export function mergeObjects(shape: StructShape, live: Fields, config: Fields): Fields {
+  return mergeValues(shape, live, config) as Fields;
 }
 
-/** Undefined: not there. */
+/** Undefined means absent. */
 function mergeValues(shape: Shape, live: unknown, config: unknown): unknown {
   if (config === undefined) return live;
   if (live === undefined) return config;
   switch (shape.kind) {
     case 'struct':
-      return isEmptyBag(live) && isEmptyBag(config)
+      return hasNoFields(live) && hasNoFields(config)
         ? config
-        : mergeBags((name) => shape.fields.get(name)?.shape ?? any, live, config);
+        : mergeFields((name) => shape.fields.get(name)?.shape ?? any, live, config);
     case 'map':
-      return isEmptyBag(live) && isEmptyBag(config) ? config : mergeBags(() => shape.values, live, config);
+      return hasNoFields(live) && hasNoFields(config) ? config : mergeFields(() => shape.values, live, config);
     case 'any':
-      return isBag(live) && isBag(config) && !(isEmptyBag(live) && isEmptyBag(config))
-        ? mergeBags(() => any, live, config)
+      return isFields(live) && isFields(config) && !(hasNoFields(live) && hasNoFields(config))
+        ? mergeFields(() => any, live, config)
         : config;
     case 'list':
     case 'set':
       return isEmptyList(live) && isEmptyList(config) ? config : mergeLists(shape, live, config);
-    default:
+    case 'scalar':
+    case 'atomic':
+    case 'array':
       return config;
   }
 }
 
-function mergeBags(shapeOf: (name: string) => Shape, live: unknown, config: unknown): Bag {
-  const mine: Bag = isBag(live) ? live : {};
-  const theirs: Bag = isBag(config) ? config : {};
+function mergeFields(shapeOf: (name: string) => Shape, live: unknown, config: unknown): Fields {
+  const fromLive: Fields = isFields(live) ? live : {};
+  const fromConfig: Fields = isFields(config) ? config : {};
   const merged: Record<string, unknown> = {};
-  for (const name of Object.keys(mine)) {
-    const stated = ownValue(theirs, name);
-    setOwn(merged, name, mergeValues(shapeOf(name), mine[name], stated));
+  for (const name of Object.keys(fromLive)) {
+    const configured = ownValue(fromConfig, name);
+    setOwn(merged, name, mergeValues(shapeOf(name), fromLive[name], configured));
   }
-  for (const name of Object.keys(theirs)) if (!Object.hasOwn(mine, name)) setOwn(merged, name, theirs[name]);
+  for (const name of Object.keys(fromConfig))
+    if (!Object.hasOwn(fromLive, name)) setOwn(merged, name, fromConfig[name]);
   return merged;
 }
 
@@ -51,16 +55,13 @@ interface Item {
   readonly value: unknown;
 }
 
-/**
- * Elements of the configuration keep the order that they have there; those that only the object has stay between the
- * same neighbours as far as that goes.
- */
+/** Items of the configuration keep its order. Live-only items stay between the same neighbours where possible. */
 function mergeLists(shape: ListShape | SetShape, live: unknown, config: unknown): unknown[] {
-  const mine = itemsOf(shape, live);
-  const theirs = itemsOf(shape, config);
-  const stated = new Set(theirs.map(({ element }) => element));
-  const present = presentValues(mine);
-  const shared = theirs.filter(({ element }) => present.has(element)).map(({ element }) => element);
+  const fromLive = itemsOf(shape, live);
+  const fromConfig = itemsOf(shape, config);
+  const configured = new Set(fromConfig.map(({ element }) => element));
+  const present = presentValues(fromLive);
+  const shared = fromConfig.filter(({ element }) => present.has(element)).map(({ element }) => element);
   const placed = new Set<string>();
   const merged: unknown[] = [];
   let nextShared = 0;
@@ -70,33 +71,33 @@ function mergeLists(shape: ListShape | SetShape, live: unknown, config: unknown)
   };
   let left = 0;
   let right = 0;
-  while (left < mine.length || right < theirs.length) {
-    const own = mine[left];
-    const their = theirs[right];
-    if (own !== undefined && their !== undefined) {
-      if (own.element === their.element) {
-        place(their);
+  while (left < fromLive.length || right < fromConfig.length) {
+    const liveItem = fromLive[left];
+    const configItem = fromConfig[right];
+    if (liveItem !== undefined && configItem !== undefined) {
+      if (liveItem.element === configItem.element) {
+        place(configItem);
         left += 1;
         right += 1;
         nextShared += 1;
         continue;
       }
-      const wanted = shared[nextShared];
-      if (stated.has(own.element) && wanted !== undefined && wanted !== own.element) {
+      const nextInConfig = shared[nextShared];
+      if (configured.has(liveItem.element) && nextInConfig !== undefined && nextInConfig !== liveItem.element) {
         left += 1;
         continue;
       }
     }
-    if (own !== undefined && !stated.has(own.element)) {
-      merged.push(own.value);
+    if (liveItem !== undefined && !configured.has(liveItem.element)) {
+      merged.push(liveItem.value);
       left += 1;
       continue;
     }
-    if (own !== undefined && placed.has(own.element)) left += 1;
-    if (their !== undefined) {
-      place(their);
+    if (liveItem !== undefined && placed.has(liveItem.element)) left += 1;
+    if (configItem !== undefined) {
+      place(configItem);
       right += 1;
-      if (shared[nextShared] === their.element) nextShared += 1;
+      if (shared[nextShared] === configItem.element) nextShared += 1;
     }
   }
   return merged;
@@ -105,13 +106,13 @@ function mergeLists(shape: ListShape | SetShape, live: unknown, config: unknown)
 function itemsOf(shape: ListShape | SetShape, list: unknown): readonly Item[] {
   const items: Item[] = [];
   for (const value of Array.isArray(list) ? list : []) {
-    const step = itemStep(shape, value);
-    if ('element' in step) items.push({ element: step.element, value });
+    const encoded = itemElement(shape, value);
+    if ('element' in encoded) items.push({ element: encoded.element, value });
   }
   return items;
 }
 
-/** Values by element; of repeated elements none is the one to merge with. */
+/** The live items by path element. A duplicated key maps to null, since none of its items can be merged. */
 function presentValues(items: readonly Item[]): ReadonlyMap<string, unknown> {
   const values = new Map<string, unknown>();
   for (const { element, value } of items) values.set(element, values.has(element) ? null : value);

@@ -1,98 +1,105 @@
-// The set of an object that is new, written at once: the commonest way in which one comes to be.
+// A fast path for creates: writes a new object's fieldsV1 as JSON text in one pass, without building the set.
 import { jsonEqual, ownValue } from '@wherry/formats';
-import type { Step } from './element-cache.ts';
+import type { EncodedElement } from './element-cache.ts';
 import { sortedItems } from './list-items.ts';
 import { compareText, fieldElement } from './path-element.ts';
-import { entrySteps, fieldsIn, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
-import { type Bag, isBag, isEmptyBag, isEmptyList } from './values.ts';
+import { fieldsIn, type ListShape, mapKeyElements, type SetShape, type Shape, type StructShape } from './shape.ts';
+import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
 const anyValues: Shape = { kind: 'any' };
 const selfText = '".":{}';
 
 /**
- * What comparing `blank` with the object finds, as text; `{}` if that is nothing.
- * @param blank the kind's fields that are there even if nobody gave them
+ * The fields that comparing `blank` with the object would find as added; `{}` if none.
+ * @param blank the fields that every object of the kind has
  */
-export function createdText(shape: StructShape, blank: Bag, object: Bag, skipped: ReadonlySet<string>): string {
+export function newObjectFields(
+  shape: StructShape,
+  blank: Fields,
+  object: Fields,
+  skipped: ReadonlySet<string>,
+): string {
   return `{${addedFields(shape, blank, object, skipped)}}`;
 }
 
-const nothing: ReadonlySet<string> = new Set();
+const noneSkipped: ReadonlySet<string> = new Set();
 
-/** Of an object that was there, empty: its fields, without itself. */
-function addedFields(shape: StructShape, blank: Bag, value: Bag, skipped: ReadonlySet<string>): string {
+/** The fields of a struct that `blank` already has, without the struct itself. */
+function addedFields(shape: StructShape, blank: Fields, value: Fields, skipped: ReadonlySet<string>): string {
   let text = '';
-  for (const { name, step, shape: inner, untracked } of fieldsIn(shape, value)) {
-    const given = value[name];
-    if (given === undefined || untracked || skipped.has(name)) continue;
+  for (const { name, encoded, shape: inner, untracked } of fieldsIn(shape, value)) {
+    const fieldValue = value[name];
+    if (fieldValue === undefined || untracked || skipped.has(name)) continue;
     const before = ownValue(blank, name);
     let part: string;
     if (before === undefined) {
-      part = withBelow(step, whole(inner, given));
+      part = withChildren(encoded, subtree(inner, fieldValue));
     } else {
-      const below = addedTo(inner, before, given);
-      if (below === undefined) continue;
-      part = withBelow(step, below);
+      const children = addedTo(inner, before, fieldValue);
+      if (children === undefined) continue;
+      part = withChildren(encoded, children);
     }
     text = text === '' ? part : `${text},${part}`;
   }
   return text;
 }
 
-/** What is below a value that was there; '' if it is itself another, undefined if nothing changed. */
+/** The children of a value that `blank` has; '' if the value itself changed, undefined if nothing did. */
 function addedTo(shape: Shape, before: unknown, value: unknown): string | undefined {
-  if (shape.kind === 'struct' && isBag(before) && isBag(value)) {
-    return addedFields(shape, before, value, nothing) || undefined;
+  if (shape.kind === 'struct' && isFields(before) && isFields(value)) {
+    return addedFields(shape, before, value, noneSkipped) || undefined;
   }
-  if (shape.kind === 'map' && isEmptyBag(before) && !isEmptyBag(value)) return entries(shape.values, value as Bag);
+  if (shape.kind === 'map' && hasNoFields(before) && !hasNoFields(value)) return entries(shape.values, value as Fields);
   if ((shape.kind === 'list' || shape.kind === 'set') && isEmptyList(before) && !isEmptyList(value)) {
     return items(shape, value);
   }
   return jsonEqual(before, value) ? undefined : '';
 }
 
-function withBelow({ leafText, openText }: Step, below: string): string {
-  return below === '' ? leafText : `${openText}${below}}`;
+function withChildren({ leafText, openText }: EncodedElement, children: string): string {
+  return children === '' ? leafText : `${openText}${children}}`;
 }
 
-/** Of a value that was not there: itself and all below it; '' for one that has no parts. */
-function whole(shape: Shape, value: unknown): string {
+/** A value that `blank` lacks, with all its children; '' for a leaf. */
+function subtree(shape: Shape, value: unknown): string {
   switch (shape.kind) {
     case 'struct':
-      return isEmptyBag(value) ? '' : wholeFields(shape, value as Bag);
+      return hasNoFields(value) ? '' : subtreeOfStruct(shape, value as Fields);
     case 'map':
-      return isEmptyBag(value) ? '' : `${selfText},${entries(shape.values, value as Bag)}`;
+      return hasNoFields(value) ? '' : `${selfText},${entries(shape.values, value as Fields)}`;
     case 'any':
-      return isEmptyBag(value) ? '' : `${selfText},${entries(anyValues, value as Bag)}`;
+      return hasNoFields(value) ? '' : `${selfText},${entries(anyValues, value as Fields)}`;
     case 'list':
     case 'set':
       return isEmptyList(value) ? '' : withSelf(items(shape, value));
-    default:
+    case 'scalar':
+    case 'atomic':
+    case 'array':
       return '';
   }
 }
 
-/** Elements without their keys have no step, so there may be nothing below a list that has some. */
-function withSelf(below: string): string {
-  return below === '' ? selfText : `${selfText},${below}`;
+/** List items without their keys have no path element, so a non-empty list may have no children. */
+function withSelf(children: string): string {
+  return children === '' ? selfText : `${selfText},${children}`;
 }
 
-function wholeFields(shape: StructShape, value: Bag): string {
+function subtreeOfStruct(shape: StructShape, value: Fields): string {
   let text = selfText;
-  for (const { name, step, shape: inner, untracked } of fieldsIn(shape, value)) {
-    const given = value[name];
-    if (given !== undefined && !untracked) text += `,${withBelow(step, whole(inner, given))}`;
+  for (const { name, encoded, shape: inner, untracked } of fieldsIn(shape, value)) {
+    const fieldValue = value[name];
+    if (fieldValue !== undefined && !untracked) text += `,${withChildren(encoded, subtree(inner, fieldValue))}`;
   }
   return text;
 }
 
-function entries(values: Shape, value: Bag): string {
+function entries(values: Shape, value: Fields): string {
   const names = Object.keys(value);
   if (names.length > 1) names.sort(compareText);
   let text = '';
   for (const name of names) {
-    const step = entrySteps.get([name], () => fieldElement(name));
-    const part = withBelow(step, whole(values, value[name]));
+    const encoded = mapKeyElements.get([name], () => fieldElement(name));
+    const part = withChildren(encoded, subtree(values, value[name]));
     text = text === '' ? part : `${text},${part}`;
   }
   return text;
@@ -100,8 +107,8 @@ function entries(values: Shape, value: Bag): string {
 
 function items(shape: ListShape | SetShape, value: unknown): string {
   let text = '';
-  for (const { step, value: item, repeated } of sortedItems(shape, value as readonly unknown[])) {
-    const part = withBelow(step, repeated ? '' : whole(shape.items, item));
+  for (const { encoded, value: item, repeated } of sortedItems(shape, value as readonly unknown[])) {
+    const part = withChildren(encoded, repeated ? '' : subtree(shape.items, item));
     text = text === '' ? part : `${text},${part}`;
   }
   return text;

@@ -1,30 +1,30 @@
-// Who owns what once an object has changed.
+// Updates the ownership of fields after a change.
 import { type Comparison, compareObjects, isSame } from './compare.ts';
 import { difference, type FieldSet, intersection, isEmpty, union } from './field-set.ts';
 import { type Manager, type ManagerIdentity, mayOwn, sameManager } from './managers.ts';
 import type { WriteFilter } from './reset-fields.ts';
 import { type TrackedKind, withBlanks } from './tracked-kind.ts';
-import type { Bag } from './values.ts';
+import type { Fields } from './values.ts';
 
-/** A change of an object, compared in whatever versions its managers speak. */
+/** A change to an object, compared on demand in each version that its managers use. */
 export class ObjectChange {
   readonly #kind: TrackedKind;
-  readonly #before: Bag;
-  readonly #after: Bag;
+  readonly #before: Fields;
+  readonly #after: Fields;
   readonly #filter: WriteFilter;
-  readonly #known = new Map<string, Comparison | undefined>();
+  readonly #byVersion = new Map<string, Comparison | undefined>();
 
-  constructor(kind: TrackedKind, before: Bag, after: Bag, filter: WriteFilter) {
+  constructor(kind: TrackedKind, before: Fields, after: Fields, filter: WriteFilter) {
     this.#kind = kind;
     this.#before = withBlanks(kind, before);
     this.#after = after;
     this.#filter = filter;
   }
 
-  /** Undefined: no such version is served. */
+  /** Undefined when the version is no longer served. */
   in(apiVersion: string): Comparison | undefined {
-    if (!this.#known.has(apiVersion)) this.#known.set(apiVersion, this.#compare(apiVersion));
-    return this.#known.get(apiVersion);
+    if (!this.#byVersion.has(apiVersion)) this.#byVersion.set(apiVersion, this.#compare(apiVersion));
+    return this.#byVersion.get(apiVersion);
   }
 
   get own(): Comparison {
@@ -51,13 +51,13 @@ export class ObjectChange {
   }
 }
 
-/** What a manager owned and this change gives another value. */
+/** The fields of a manager that a change adds or modifies. */
 export interface Taken {
   readonly manager: Manager;
   readonly fields: FieldSet;
 }
 
-/** The fields of others that a change touches. */
+/** The fields that a change would take from each manager. */
 export function takenFields(managers: readonly Manager[], change: ObjectChange): readonly Taken[] {
   const taken: Taken[] = [];
   for (const manager of managers) {
@@ -74,28 +74,28 @@ export function withFields({ manager, operation, apiVersion, subresource, time }
 }
 
 /**
- * What is left to managers after a change by someone; those with nothing, and of versions gone, are dropped.
- * @param writer the one of them who made it, and only loses what is there no more
+ * The managers after a change. Those left without fields, and those of versions no longer served, are dropped.
+ * @param writer the manager that made the change, which loses only the removed fields
  */
 export function afterChange(
   managers: readonly Manager[],
   change: ObjectChange,
   writer?: ManagerIdentity,
 ): readonly Manager[] {
-  const left: Manager[] = [];
+  const remaining: Manager[] = [];
   for (const manager of managers) {
     const comparison = change.in(manager.apiVersion);
     if (comparison === undefined) continue;
     const { added, modified, removed } = comparison;
     if (!mayOwn(manager, added) && !mayOwn(manager, modified) && !mayOwn(manager, removed)) {
-      left.push(manager);
+      remaining.push(manager);
       continue;
     }
-    const own = writer !== undefined && sameManager(manager, writer);
-    const kept = own ? manager.fields : difference(difference(manager.fields, added), modified);
+    const isWriter = writer !== undefined && sameManager(manager, writer);
+    const kept = isWriter ? manager.fields : difference(difference(manager.fields, added), modified);
     const fields = difference(kept, removed);
-    if (fields === manager.fields) left.push(manager);
-    else if (!isEmpty(fields)) left.push(withFields(manager, fields));
+    if (fields === manager.fields) remaining.push(manager);
+    else if (!isEmpty(fields)) remaining.push(withFields(manager, fields));
   }
-  return left;
+  return remaining;
 }

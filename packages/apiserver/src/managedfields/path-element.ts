@@ -1,13 +1,14 @@
-// One step of a path: a field (`f:name`), an element of a list by its keys (`k:{"name":"a"}`), by its value
-// (`v:"a"`) or by its position (`i:0`). Sets keep steps in the form in which fieldsV1 has them.
+// Path elements in their fieldsV1 form: a field (`f:name`), or a list item by its keys (`k:{"name":"a"}`), its value
+// (`v:"a"`) or its index (`i:0`).
+// Upstream: sigs.k8s.io/structured-merge-diff/fieldpath/serialize-pe.go.
 import { byNumericValue, isJsonNumber, parseJson } from '@wherry/formats';
 
-/** Stands for the node itself among its children. */
+/** The key that makes a node with children a member itself. */
 export const self = '.';
 
 type Scalar = string | number | bigint | boolean | null;
 
-/** Parsed steps that order depends on; bounded, for clients may invent any number of keys. */
+/** Caches parsed elements for sorting. Bounded, because clients can send any number of keys. */
 const PARSED_MAX = 20_000;
 const parsed = new Map<string, readonly (readonly [string, unknown])[]>();
 
@@ -29,7 +30,7 @@ export function valueElement(value: unknown): string {
   return `v:${goJson(value)}`;
 }
 
-/** JSON as Go's encoder writes it: what could end a script element is escaped. */
+/** JSON with the HTML escaping of Go's encoder. */
 function goJson(value: unknown): string {
   const text = JSON.stringify(value) ?? 'null';
   return /[<>&\u2028\u2029]/.test(text)
@@ -37,7 +38,7 @@ function goJson(value: unknown): string {
     : text;
 }
 
-/** Whether upstream reads this step; steps of kinds it does not know are dropped. @throws for a malformed one */
+/** False for elements of an unknown type, which upstream drops. @throws for a malformed element */
 export function isKnownElement(element: string): boolean {
   if (element.length < 2) throw new Error('key must be 2 characters long:');
   if (element[1] !== ':') throw new Error(`missing colon: ${element}`);
@@ -56,7 +57,7 @@ export function isKnownElement(element: string): boolean {
   }
 }
 
-/** The step in the one form that sets hold: keys sorted by name. */
+/** The canonical form of an element, with its keys sorted by name. */
 export function canonicalElement(element: string): string {
   switch (element[0]) {
     case 'k':
@@ -68,7 +69,7 @@ export function canonicalElement(element: string): string {
   }
 }
 
-/** The keys of a `k:` step, sorted by name, or the value of a `v:` step under the name ''. */
+/** The keys of a `k:` element sorted by name, or the value of a `v:` element under the name ''. */
 function pairsOf(element: string): readonly (readonly [string, unknown])[] {
   let pairs = parsed.get(element);
   if (pairs === undefined) {
@@ -83,7 +84,7 @@ function pairsOf(element: string): readonly (readonly [string, unknown])[] {
   return pairs;
 }
 
-/** Upstream's order: fields, keys, values, positions; each kind by what it holds. The node itself comes first. */
+/** Upstream's order: `.`, then fields, keys, values and indexes, each sorted by content. */
 export function compareElements(left: string, right: string): number {
   if (left === right) return 0;
   const difference = rank(left) - rank(right);
@@ -139,14 +140,15 @@ function scalarRank(value: unknown): number {
   return order === -1 ? 3 : order;
 }
 
-/** The order of the texts' UTF-8 bytes, in which Go compares. It differs from ours only beyond the basic plane. */
+/** Compares by UTF-8 bytes, as Go does. That differs from UTF-16 order only for surrogate pairs. */
 export function compareText(left: string, right: string): number {
   if (left === right) return 0;
   const length = Math.min(left.length, right.length);
   for (let at = 0; at < length; at += 1) {
-    const one = left.charCodeAt(at);
-    const other = right.charCodeAt(at);
-    if (one !== other) return isSurrogate(one) !== isSurrogate(other) ? (isSurrogate(one) ? 1 : -1) : one - other;
+    const leftCode = left.charCodeAt(at);
+    const rightCode = right.charCodeAt(at);
+    if (leftCode !== rightCode)
+      return isSurrogate(leftCode) !== isSurrogate(rightCode) ? (isSurrogate(leftCode) ? 1 : -1) : leftCode - rightCode;
   }
   return left.length - right.length;
 }
@@ -155,7 +157,7 @@ function isSurrogate(code: number): boolean {
   return code >= 0xd800 && code <= 0xdfff;
 }
 
-/** How people are shown a path: `.spec.containers[name="a"].image`. */
+/** A path as in messages: `.spec.containers[name="a"].image`. */
 export function pathText(path: readonly string[]): string {
   return path.map(elementText).join('');
 }

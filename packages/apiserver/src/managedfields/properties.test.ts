@@ -1,7 +1,7 @@
 import { jsonEqual } from '@wherry/formats';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { trackedOf, World } from '../testing/managed-object.ts';
+import { ManagedObject, trackedOf } from '../testing/managed-object.ts';
 import { compareObjects } from './compare.ts';
 import { ApplyConflicts } from './conflicts.ts';
 import { fieldSetOf } from './extract.ts';
@@ -18,10 +18,10 @@ import {
 } from './field-set.ts';
 import { textOfSet } from './fields-v1.ts';
 import { mergeObjects } from './merge.ts';
-import { createdText } from './new-object-fields.ts';
+import { newObjectFields } from './new-object-fields.ts';
 import { removeFields } from './remove.ts';
 import { problemsOf } from './validate.ts';
-import type { Bag } from './values.ts';
+import type { Fields } from './values.ts';
 
 const name = fc.constantFrom('a', 'b', 'c', 'constructor', '<x>');
 const text = fc.constantFrom('1', '2', '3');
@@ -58,7 +58,7 @@ const pod = fc
       securityContext: maybe(fc.record({ fsGroup: maybe(fc.constantFrom(1, 2)) })),
     }),
   })
-  .map((value) => withoutEmpty(JSON.parse(JSON.stringify(value))) as Bag);
+  .map((value) => withoutEmpty(JSON.parse(JSON.stringify(value))) as Fields);
 
 /** What is empty is dropped when an object is decoded, which upstream's rules then take for a change. */
 function withoutEmpty(value: unknown): unknown {
@@ -86,7 +86,7 @@ const kind = trackedOf('', 'v1', 'Pod');
 const paths = (of: FieldSet) => [...pathsOf(of)].map((path) => path.join(' ')).sort();
 
 describe('sets', () => {
-  it('are what they are written as', () => {
+  it('survive a round trip through their text', () => {
     fc.assert(
       fc.property(set, (one) => {
         expect(textOfSet(readFieldSet(JSON.parse(textOfSet(one))))).toBe(textOfSet(one));
@@ -114,7 +114,7 @@ describe('objects', () => {
     fc.assert(
       fc.property(pod, (object) => {
         const { added, modified } = compareObjects(kind.shape, kind.blank, object);
-        expect(createdText(kind.shape, kind.blank, object, new Set())).toBe(textOfSet(union(added, modified)));
+        expect(newObjectFields(kind.shape, kind.blank, object, new Set())).toBe(textOfSet(union(added, modified)));
       }),
     );
   });
@@ -161,9 +161,9 @@ describe('objects', () => {
 });
 
 describe('apply', () => {
-  const world = (object: Bag) => new World('', 'v1', 'Pod').update('creator', object);
+  const world = (object: Fields) => new ManagedObject('', 'v1', 'Pod').update('creator', object);
 
-  it('done twice does nothing the second time', () => {
+  it('is idempotent', () => {
     fc.assert(
       fc.property(pod, pod, (live, config) => {
         const once = world(live).apply('one', config, true);
@@ -176,13 +176,13 @@ describe('apply', () => {
     );
   });
 
-  it('of less takes away what nobody else owns, and only that', () => {
+  it('of fewer fields removes exactly those that no other manager owns', () => {
     fc.assert(
       fc.property(pod, pod, (config, others) => {
-        const both = new World('', 'v1', 'Pod').apply('one', config).apply('two', others, true);
+        const both = new ManagedObject('', 'v1', 'Pod').apply('one', config).apply('two', others, true);
         both.apply('one', { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' } });
         expect(Object.keys(both.owners)).toEqual(['two Apply']);
-        const alone = new World('', 'v1', 'Pod').apply('two', others);
+        const alone = new ManagedObject('', 'v1', 'Pod').apply('two', others);
         expect(fieldSetOf(kind.shape, both.object ?? {})).toEqual(fieldSetOf(kind.shape, alone.object ?? {}));
         expect(both.owners).toEqual(alone.owners);
       }),

@@ -1,56 +1,58 @@
-// Takes fields out of a value.
+// Removes the members of a field set from a value.
+// Upstream: sigs.k8s.io/structured-merge-diff/typed/remove.go.
 import { setOwn } from '@wherry/formats';
 import { below, type FieldSet, has, hasChildren, isEmpty, leaf, union, withSelf } from './field-set.ts';
-import { itemStep } from './list-items.ts';
+import { itemElement } from './list-items.ts';
 import { fieldElement, self } from './path-element.ts';
 import type { AnyShape, ListShape, SetShape, Shape, StructShape } from './shape.ts';
-import { type Bag, isBag } from './values.ts';
+import { type Fields, isFields } from './values.ts';
 
 const any: AnyShape = { kind: 'any' };
 
-/** The object without the members of the set; what is emptied by it becomes null. */
-export function removeFields(shape: StructShape, object: Bag, set: FieldSet): Bag {
-  return isEmpty(set) ? object : ((removeFrom(shape, object, set) as Bag | null) ?? {});
+/** The object without the members of the set. A container that becomes empty becomes null. */
+export function removeFields(shape: StructShape, object: Fields, set: FieldSet): Fields {
+  return isEmpty(set) ? object : ((removeFrom(shape, object, set) as Fields | null) ?? {});
 }
 
 function removeFrom(shape: Shape, value: unknown, set: FieldSet): unknown {
   switch (shape.kind) {
     case 'struct':
-      return removeFromBag((name) => shape.fields.get(name)?.shape ?? any, value, set);
+      return removeFromObject((name) => shape.fields.get(name)?.shape ?? any, value, set);
     case 'map':
-      return removeFromBag(() => shape.values, value, set);
+      return removeFromObject(() => shape.values, value, set);
     case 'any':
-      return isBag(value) ? removeFromBag(() => any, value, set) : Array.isArray(value) ? null : value;
+      return isFields(value) ? removeFromObject(() => any, value, set) : Array.isArray(value) ? null : value;
     case 'list':
     case 'set':
       return removeFromList(shape, value, set);
     case 'scalar':
       return value;
-    default:
-      // Only whole can it go.
+    case 'atomic':
+    case 'array':
+      // An atomic value can only be removed as a whole.
       return null;
   }
 }
 
-function removeFromBag(shapeOf: (name: string) => Shape, value: unknown, set: FieldSet): Bag | null {
-  if (!isBag(value)) return null;
+function removeFromObject(shapeOf: (name: string) => Shape, value: unknown, set: FieldSet): Fields | null {
+  if (!isFields(value)) return null;
   const kept: Record<string, unknown> = {};
-  let any = false;
+  let hasFields = false;
   for (const name of Object.keys(value)) {
     const element = fieldElement(name);
     if (has(set, [element])) continue;
     const part = below(set, element);
     setOwn(kept, name, hasChildren(part) ? removeFrom(shapeOf(name), value[name], part) : value[name]);
-    any = true;
+    hasFields = true;
   }
-  return any ? kept : null;
+  return hasFields ? kept : null;
 }
 
 function removeFromList(shape: ListShape | SetShape, value: unknown, set: FieldSet): unknown[] | null {
   const kept: unknown[] = [];
   for (const item of Array.isArray(value) ? value : []) {
-    const step = itemStep(shape, item);
-    const element = 'element' in step ? step.element : '';
+    const encoded = itemElement(shape, item);
+    const element = 'element' in encoded ? encoded.element : '';
     if (has(set, [element])) continue;
     const part = below(set, element);
     kept.push(hasChildren(part) ? removeFrom(shape.items, item, part) : item);
@@ -58,7 +60,7 @@ function removeFromList(shape: ListShape | SetShape, value: unknown, set: FieldS
   return kept.length === 0 ? null : kept;
 }
 
-/** The set with all named fields that lead to a member, which are otherwise only implied. */
+/** Adds the struct fields on the way to each member as members (upstream's EnsureNamedFieldsAreMembers). */
 export function withNamedFields(shape: Shape, set: FieldSet): FieldSet {
   const node: Record<string, FieldSet> = {};
   for (const element in set) {
@@ -79,7 +81,6 @@ function innerShape(shape: Shape, element: string): Shape {
   return shape.kind === 'list' && element.startsWith('k:') ? shape.items : any;
 }
 
-/** The union of many sets. */
 export function unionOf(sets: Iterable<FieldSet>): FieldSet {
   let all = leaf;
   for (const set of sets) all = union(all, set);

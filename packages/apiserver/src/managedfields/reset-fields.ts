@@ -1,20 +1,20 @@
-// Which fields a write through a resource or subresource cannot change, and hence nobody comes to own by it
-// (upstream: the strategies' GetResetFields).
+// The fields that a write to a resource or subresource cannot change, and that its manager therefore does not come to
+// own. Upstream's strategies list them in GetResetFields.
 import type { ManagedFieldsEntry } from '@wherry/api';
 import { type FieldSet, isEmpty, leaf, nodeOf, recursiveDifference, setOf } from './field-set.ts';
 import { fieldElement, self } from './path-element.ts';
 
-/** What of a set a writer may own. */
+/** Restricts a field set to what a writer may own. */
 export interface WriteFilter {
-  /** Fields of the object itself that need not even be compared. */
+  /** Top-level fields that need not be compared at all. */
   readonly skipped: ReadonlySet<string>;
-  /** Whether nothing else is left out. */
+  /** Whether `skipped` is all that the filter removes. */
   readonly skipsOnly: boolean;
-  /** Answers the set itself if all of it may be owned. */
+  /** Returns the set itself if nothing is removed. */
   apply(set: FieldSet): FieldSet;
 }
 
-/** Where a write differs from the rule that the object has no say in `status` and `status` none in `spec`. */
+/** Exceptions to the rule that a write to the object resets `status` and a write to `status` resets `spec`. */
 const excluded: Readonly<Record<string, readonly string[]>> = {
   '/pods/status': ['spec', 'metadata.deletionTimestamp', 'metadata.ownerReferences'],
   '/namespaces/finalize': ['status'],
@@ -33,7 +33,7 @@ const excluded: Readonly<Record<string, readonly string[]>> = {
   'storage.k8s.io/volumeattachments/status': ['metadata', 'spec'],
 };
 
-/** Writes that have a say in these fields only; `*` is any element. */
+/** Subresources that can change only these fields; `*` matches any list item. */
 const included: Readonly<Record<string, readonly string[]>> = {
   '/pods/resize': [
     'spec.containers.*.resources',
@@ -51,7 +51,7 @@ const filters = new Map<string, WriteFilter>();
 export interface WriteTarget {
   readonly group: string;
   readonly resource: string;
-  /** `''`: the object itself. */
+  /** '' for the object itself. */
   readonly subresource: string;
   /** Whether the resource has a `status` subresource. */
   readonly hasStatus: boolean;
@@ -89,7 +89,7 @@ function including(paths: readonly string[]): WriteFilter {
   return { skipped: noneSkipped, skipsOnly: false, apply: (fields) => matching(fields, patterns) };
 }
 
-/** The members that any pattern leads to, with all below them. */
+/** The members under any of the patterns. */
 function matching(set: FieldSet, patterns: readonly (readonly string[])[]): FieldSet {
   const children: [string, FieldSet][] = [];
   for (const element in set) {
@@ -110,8 +110,8 @@ function matching(set: FieldSet, patterns: readonly (readonly string[])[]): Fiel
   return children.length === 0 ? leaf : nodeOf(children, false);
 }
 
-/** Whether a client asks to forget all owners: an empty list, or a list of one empty entry. */
-export function forgetsManagers(entries: readonly ManagedFieldsEntry[] | undefined): boolean {
+/** Whether a client asks to reset managedFields, with an empty list or a list of one empty entry. */
+export function resetsManagerList(entries: readonly ManagedFieldsEntry[] | undefined): boolean {
   if (entries === undefined) return false;
   return entries.length === 0 || (entries.length === 1 && Object.keys(entries[0] ?? {}).length === 0);
 }

@@ -1,4 +1,4 @@
-// A Scale shows one field of its object. Who owns that field is told in the terms of either.
+// Maps the ownership of the replica count between an object and its Scale.
 import { difference, type FieldSet, has, isEmpty, setOf, union } from './field-set.ts';
 import { entriesOf, type Manager, managersOf, sameManager } from './managers.ts';
 import { withFields } from './ownership.ts';
@@ -7,13 +7,13 @@ import type { Entries } from './track-update.ts';
 
 export const scaleApiVersion = 'autoscaling/v1';
 
-/** In a Scale. */
+/** The path in a Scale. */
 const replicas: readonly string[] = ['f:spec', 'f:replicas'];
 const replicasOnly: FieldSet = setOf(replicas);
 
 /**
- * The object's entries as those of its Scale.
- * @param path names of the fields that lead to the number in the object
+ * The managedFields of an object's Scale.
+ * @param path the field names that lead to the replica count in the object
  */
 export function scaleEntries(entries: Entries, path: readonly string[]): Entries {
   const inObject = path.map(fieldElement);
@@ -22,8 +22,8 @@ export function scaleEntries(entries: Entries, path: readonly string[]): Entries
 }
 
 /**
- * The entries of the object once its Scale has these. As upstream, an entry's time is the one that it had in the
- * object, so one that is new here has none.
+ * The object's managedFields after a write to its Scale. As upstream, an entry keeps the time that it had in the
+ * object, so a new entry has none.
  */
 export function parentEntries(parent: Entries, scale: Entries, apiVersion: string, path: readonly string[]): Entries {
   const inObject = setOf(path.map(fieldElement));

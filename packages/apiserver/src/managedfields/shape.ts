@@ -1,18 +1,19 @@
-// Schemas as field tracking walks them: which values have parts of their own, and which are one.
+// Schemas reduced to what field tracking needs: which values are granular and which are atomic.
+// Upstream: sigs.k8s.io/structured-merge-diff/schema/elements.go.
 import type { Field, ObjectNode, SchemaNode } from '@wherry/api';
-import { type Step, StepCache, stepOf } from './element-cache.ts';
+import { ElementCache, type EncodedElement, encodeElement } from './element-cache.ts';
 import { compareText, fieldElement } from './path-element.ts';
-import type { Bag } from './values.ts';
+import type { Fields } from './values.ts';
 
 export type Shape = ScalarShape | AtomicShape | StructShape | MapShape | SetShape | ListShape | ArrayShape | AnyShape;
 
 export interface ScalarShape {
   readonly kind: 'scalar';
-  /** `untyped` takes any scalar: quantities, times, numbers or texts. */
+  /** `untyped` accepts any scalar, as for Quantity, Time and IntOrString. */
   readonly scalar: 'string' | 'numeric' | 'boolean' | 'untyped';
 }
 
-/** A list, a map or an object that has one owner; its parts only matter when it is checked. */
+/** A list, map or struct that is owned as a whole. `inner` is used only for validation. */
 export interface AtomicShape {
   readonly kind: 'atomic';
   readonly inner: Shape;
@@ -21,9 +22,9 @@ export interface AtomicShape {
 export interface StructShape {
   readonly kind: 'struct';
   readonly fields: ReadonlyMap<string, StructField>;
-  /** In the order of sets. */
+  /** Sorted as in a field set. */
   readonly sorted: readonly StructField[];
-  /** Other fields may be there, of any shape. */
+  /** Unknown fields are preserved. */
   readonly isOpen: boolean;
 }
 
@@ -31,24 +32,24 @@ export function fieldOf(shape: StructShape, name: string): StructField | undefin
   return shape.fields.get(name) ?? (shape.isOpen ? openField(name) : undefined);
 }
 
-/** Those that a value can have, in the order of sets. */
-export function fieldsIn(shape: StructShape, value: Bag): readonly StructField[] {
+/** The fields that a value can have, sorted as in a field set. */
+export function fieldsIn(shape: StructShape, value: Fields): readonly StructField[] {
   if (!shape.isOpen) return shape.sorted;
   const others = Object.keys(value).filter((name) => !shape.fields.has(name));
   return others.length === 0 ? shape.sorted : [...shape.sorted, ...others.map(openField)].sort(byName);
 }
 
 function openField(name: string): StructField {
-  const step = entrySteps.get([name], () => fieldElement(name));
-  return { name, element: step.element, step, shape: any, untracked: false };
+  const encoded = mapKeyElements.get([name], () => fieldElement(name));
+  return { name, element: encoded.element, encoded, shape: any, untracked: false };
 }
 
 export interface StructField {
   readonly name: string;
   readonly element: string;
-  readonly step: Step;
+  readonly encoded: EncodedElement;
   readonly shape: Shape;
-  /** Owned by nobody: what identifies an object, and what only the server sets. */
+  /** Never owned: the object's identity, and server-set metadata. */
   readonly untracked: boolean;
 }
 
@@ -57,38 +58,38 @@ export interface MapShape {
   readonly values: Shape;
 }
 
-/** A list of scalars, each at most once. */
+/** A list of unique scalars (listType set). */
 export interface SetShape {
   readonly kind: 'set';
   readonly items: Shape;
-  readonly steps: StepCache;
+  readonly elements: ElementCache;
 }
 
-/** A list of objects that are known by some of their fields. */
+/** A list of objects that are identified by key fields (listType map). */
 export interface ListShape {
   readonly kind: 'list';
   /** Sorted by name. */
   readonly keys: readonly ListKey[];
   readonly items: Shape;
-  readonly steps: StepCache;
+  readonly elements: ElementCache;
 }
 
 export interface ListKey {
   readonly name: string;
-  /** Taken when an element lacks the field; undefined: there is none. */
-  readonly preset: string | number | bigint | boolean | undefined;
+  /** Used when an item lacks the field. */
+  readonly defaultValue: string | number | bigint | boolean | undefined;
 }
 
-/** A map's entries, whatever map: labels, annotations and data have names that come again. */
-export const entrySteps = new StepCache();
+/** The path elements of map keys, shared by all maps, since label and annotation keys repeat. */
+export const mapKeyElements = new ElementCache();
 
-/** A list by position; only found inside atomic ones. */
+/** A list by index; occurs only inside an atomic shape. */
 export interface ArrayShape {
   readonly kind: 'array';
   readonly items: Shape;
 }
 
-/** JSON of any shape: maps have parts, lists have not. */
+/** Schemaless JSON, in which maps are granular and lists atomic. */
 export interface AnyShape {
   readonly kind: 'any';
 }
@@ -104,7 +105,7 @@ const scalars = {
 const rawExtension = 'io.k8s.apimachinery.pkg.runtime.RawExtension';
 const objectMeta = 'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta';
 
-/** Metadata that no manager ever owns, as upstream strips it. */
+/** Metadata that upstream strips from every field set. */
 const untrackedMetadata = new Set([
   'name',
   'namespace',
@@ -120,7 +121,7 @@ const untrackedMetadata = new Set([
 const roots = new WeakMap<ObjectNode, StructShape>();
 const structs = new WeakMap<ObjectNode, StructShape>();
 
-/** The shape of a kind, below which its identity is owned by nobody. */
+/** The shape of a kind, with its identity and system metadata untracked. */
 export function shapeOfKind(node: ObjectNode): StructShape {
   let root = roots.get(node);
   if (root === undefined) {
@@ -136,10 +137,10 @@ export function shapeOfKind(node: ObjectNode): StructShape {
   return root;
 }
 
-type Difference = { readonly untracked?: boolean; readonly shape?: Shape };
+type FieldOverride = { readonly untracked?: boolean; readonly shape?: Shape };
 
-/** Made when first walked, for definitions may refer to each other in a circle. */
-function struct(node: ObjectNode, differs: (field: Field) => Difference): StructShape {
+/** Fields are resolved lazily, because schemas can be recursive. */
+function struct(node: ObjectNode, overrideOf: (field: Field) => FieldOverride): StructShape {
   let fields: ReadonlyMap<string, StructField> | undefined;
   let sorted: readonly StructField[] | undefined;
   return {
@@ -148,10 +149,10 @@ function struct(node: ObjectNode, differs: (field: Field) => Difference): Struct
     get fields() {
       fields ??= new Map(
         [...node.fields.values()].map((field) => {
-          const { untracked = false, shape } = differs(field);
+          const { untracked = false, shape } = overrideOf(field);
           const { name } = field;
-          const step = stepOf(fieldElement(name));
-          return [name, { name, element: step.element, step, shape: shape ?? shapeOfField(field), untracked }];
+          const encoded = encodeElement(fieldElement(name));
+          return [name, { name, element: encoded.element, encoded, shape: shape ?? shapeOfField(field), untracked }];
         }),
       );
       return fields;
@@ -187,13 +188,13 @@ function structShape(node: ObjectNode): StructShape {
 function listShape(field: Field, items: SchemaNode): Shape {
   switch (field.listType) {
     case 'set':
-      return { kind: 'set', items: shapeOf(items), steps: new StepCache() };
+      return { kind: 'set', items: shapeOf(items), elements: new ElementCache() };
     case 'map':
       return {
         kind: 'list',
         keys: field.listMapKeys.map((name) => listKey(name, items)).sort(byName),
         items: shapeOf(items),
-        steps: new StepCache(),
+        elements: new ElementCache(),
       };
     default:
       return { kind: 'atomic', inner: { kind: 'array', items: shapeOf(items) } };
@@ -204,14 +205,14 @@ function byName(left: { readonly name: string }, right: { readonly name: string 
   return compareText(left.name, right.name);
 }
 
-/** Keys that the schema requires have Go's zero value as their default there. */
+/** A required key defaults to Go's zero value. */
 function listKey(name: string, items: SchemaNode): ListKey {
   const field = items.type === 'object' ? items.fields.get(name) : undefined;
-  if (field === undefined) return { name, preset: undefined };
-  if (field.default !== undefined) return { name, preset: field.default };
-  // References to objects by name alone: optional in the schema, and yet with a default.
+  if (field === undefined) return { name, defaultValue: undefined };
+  if (field.default !== undefined) return { name, defaultValue: field.default };
+  // LocalObjectReference's name is optional in the schema but has a default.
   const named = items.type === 'object' && items.definition === 'io.k8s.api.core.v1.LocalObjectReference';
-  return { name, preset: field.required || named ? zeroOf(field.node) : undefined };
+  return { name, defaultValue: field.required || named ? zeroOf(field.node) : undefined };
 }
 
 function zeroOf(node: SchemaNode): string | number | boolean {
@@ -237,7 +238,10 @@ function shapeOf(node: SchemaNode): Shape {
       return scalars.boolean;
     case 'any':
       return node.definition === rawExtension ? { kind: 'atomic', inner: any } : any;
-    default:
+    case 'quantity':
+    case 'time':
+    case 'microTime':
+    case 'intOrString':
       return scalars.untyped;
   }
 }

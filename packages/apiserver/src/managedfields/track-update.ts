@@ -1,8 +1,9 @@
-// Field tracking of everything but apply.
+// Field tracking for all writes but apply.
+// Upstream: sigs.k8s.io/structured-merge-diff/merge/update.go, Update.
 import type { ManagedFieldsEntry } from '@wherry/api';
 import { isSame } from './compare.ts';
 import { difference, isEmpty, union } from './field-set.ts';
-import { OwnedFields } from './fields-v1.ts';
+import { FieldsV1 } from './fields-v1.ts';
 import {
   capUpdaters,
   entriesOf,
@@ -14,88 +15,99 @@ import {
   sameEntries,
   sameManager,
 } from './managers.ts';
-import { createdText } from './new-object-fields.ts';
+import { newObjectFields } from './new-object-fields.ts';
 import { afterChange, ObjectChange } from './ownership.ts';
-import { forgetsManagers, type WriteFilter } from './reset-fields.ts';
+import { resetsManagerList, type WriteFilter } from './reset-fields.ts';
 import type { TrackedKind } from './tracked-kind.ts';
-import type { Bag } from './values.ts';
+import type { Fields } from './values.ts';
 
 export type Entries = readonly ManagedFieldsEntry[] | undefined;
 
 export interface Writer {
-  /** As the client names itself; '' becomes `unknown`. */
+  /** '' becomes `unknown`. */
   readonly manager: string;
-  /** `''`: the object itself. */
+  /** '' for the object itself. */
   readonly subresource: string;
   readonly filter: WriteFilter;
   /** RFC 3339, whole seconds. */
   readonly now: string;
 }
 
-/** The entries of an object that is made. */
-export function trackCreate(kind: TrackedKind, object: Bag, sent: Entries, writer: Writer): Entries {
-  const managers = forgetsManagers(sent) ? [] : (readable(sent ?? []) ?? []);
-  if (managers.length > 0 || !writer.filter.skipsOnly) return tracked(kind, kind.blank, object, managers, writer);
-  const text = createdText(kind.shape, kind.blank, object, writer.filter.skipped);
-  return text === '{}' ? undefined : [newEntry(identityOf(kind, writer, 'Update'), new OwnedFields(text), writer.now)];
+/** The managedFields of a new object. */
+export function trackCreate(kind: TrackedKind, object: Fields, sent: Entries, writer: Writer): Entries {
+  const managers = resetsManagerList(sent) ? [] : (readable(sent ?? []) ?? []);
+  if (managers.length > 0 || !writer.filter.skipsOnly) return trackChange(kind, kind.blank, object, managers, writer);
+  const text = newObjectFields(kind.shape, kind.blank, object, writer.filter.skipped);
+  return text === '{}' ? undefined : [newEntry(identityOf(kind, writer, 'Update'), new FieldsV1(text), writer.now)];
 }
 
 /**
- * The entries of an object after a write. Objects that nobody owned before stay that way until they are applied.
- * @param live the entries that the object has
- * @param sent those that the client sent with it, which count unless it writes a subresource
+ * The managedFields after an update. An object without any stays untracked until its first apply.
+ * @param live the object's current entries
+ * @param sent the entries in the request, which replace them unless a subresource is written
  */
 export function trackUpdate(
   kind: TrackedKind,
-  before: Bag,
-  after: Bag,
+  before: Fields,
+  after: Fields,
   live: Entries,
   sent: Entries,
   writer: Writer,
 ): Entries {
-  const read = managersSent(live, sent, writer.subresource !== '');
-  if (read === undefined && (live === undefined || live.length === 0)) return undefined;
-  if (read?.length === 0) return undefined;
+  const replacements = managersSent(live, sent, writer.subresource !== '');
+  if (replacements === undefined && (live === undefined || live.length === 0)) return undefined;
+  if (replacements?.length === 0) return undefined;
   const change = new ObjectChange(kind, before, after, writer.filter);
-  if (read === undefined && isSame(change.own) && !speaksOthers(kind, live)) return live;
-  return changed(kind, change, read ?? managersOf(live), writer);
+  if (replacements === undefined && isSame(change.own) && !hasOtherVersions(kind, live)) return live;
+  return entriesAfterChange(kind, change, replacements ?? managersOf(live), writer);
 }
 
-/** Those that count instead of the object's own; undefined: none do. */
+/** The managers that replace the object's own; undefined if the request's entries do not count. */
 function managersSent(live: Entries, sent: Entries, subresource: boolean): readonly Manager[] | undefined {
   if (subresource || sent === undefined || sent === live) return undefined;
-  if (forgetsManagers(sent)) return [];
-  // Clients that read, change and write send what they were given.
+  if (resetsManagerList(sent)) return [];
+  // A read-modify-write client sends back the entries that it read.
   if (live !== undefined && sameEntries(sent, live, 'compare')) return undefined;
-  const read = readable(sent);
-  return read === undefined || read.length === 0 ? undefined : read;
+  const replacements = readable(sent);
+  return replacements === undefined || replacements.length === 0 ? undefined : replacements;
 }
 
-/** If any of them cannot be used, upstream ignores them all. */
+/** If any entry is invalid, upstream ignores them all. */
 function readable(entries: NonNullable<Entries>): readonly Manager[] | undefined {
-  const read = readManagers(entries);
-  return typeof read === 'string' ? undefined : read;
+  const replacements = readManagers(entries);
+  return typeof replacements === 'string' ? undefined : replacements;
 }
 
-/** Versions that are served no more are dropped even if nothing else changes. */
-function speaksOthers({ apiVersion }: TrackedKind, entries: Entries): boolean {
+/** Entries of versions that are no longer served must be dropped even in a no-op. */
+function hasOtherVersions({ apiVersion }: TrackedKind, entries: Entries): boolean {
   return (entries ?? []).some((entry) => entry.apiVersion !== apiVersion);
 }
 
-function tracked(kind: TrackedKind, before: Bag, after: Bag, managers: readonly Manager[], writer: Writer): Entries {
-  return changed(kind, new ObjectChange(kind, before, after, writer.filter), managers, writer);
+function trackChange(
+  kind: TrackedKind,
+  before: Fields,
+  after: Fields,
+  managers: readonly Manager[],
+  writer: Writer,
+): Entries {
+  return entriesAfterChange(kind, new ObjectChange(kind, before, after, writer.filter), managers, writer);
 }
 
-function changed(kind: TrackedKind, change: ObjectChange, managers: readonly Manager[], writer: Writer): Entries {
+function entriesAfterChange(
+  kind: TrackedKind,
+  change: ObjectChange,
+  managers: readonly Manager[],
+  writer: Writer,
+): Entries {
   const identity = identityOf(kind, writer, 'Update');
-  const left = afterChange(managers, change, identity);
+  const remaining = afterChange(managers, change, identity);
   const { added, modified, removed } = change.own;
-  const won = isSame(change.own) ? added : difference(union(modified, added), removed);
-  if (isEmpty(won)) return entriesOf(capUpdaters(left));
-  const mine = left.find((manager) => sameManager(manager, identity));
-  const fields = mine === undefined ? won : union(mine.fields, won);
+  const acquired = isSame(change.own) ? added : difference(union(modified, added), removed);
+  if (isEmpty(acquired)) return entriesOf(capUpdaters(remaining));
+  const existing = remaining.find((manager) => sameManager(manager, identity));
+  const fields = existing === undefined ? acquired : union(existing.fields, acquired);
   const next: Manager = { ...identity, fields, time: writer.now };
-  return entriesOf(capUpdaters([...left.filter((manager) => manager !== mine), next]));
+  return entriesOf(capUpdaters([...remaining.filter((manager) => manager !== existing), next]));
 }
 
 export function identityOf(

@@ -1,6 +1,7 @@
-// Checks an applied configuration against its schema; it may lack anything, but nothing may be unknown.
+// Validates an applied configuration against its schema. Any field may be missing, but none may be unknown.
+// Upstream: sigs.k8s.io/structured-merge-diff/typed/validate.go.
 import { isJsonNumber } from '@wherry/formats';
-import { itemStep } from './list-items.ts';
+import { itemElement } from './list-items.ts';
 import { elementText, fieldElement } from './path-element.ts';
 import {
   type ArrayShape,
@@ -11,14 +12,14 @@ import {
   type Shape,
   type StructShape,
 } from './shape.ts';
-import { type Bag, isBag } from './values.ts';
+import { type Fields, isFields } from './values.ts';
 
 interface Problem {
   readonly path: string;
   readonly text: string;
 }
 
-/** Upstream's text; undefined: nothing is wrong. */
+/** Upstream's error message; undefined if the value is valid. */
 export function problemsOf(shape: StructShape, value: unknown): string | undefined {
   const problems: Problem[] = [];
   check(shape, value, '', problems);
@@ -38,7 +39,7 @@ function check(shape: Shape, value: unknown, path: string, problems: Problem[]):
     case 'struct':
     case 'map':
       if (value === null) return;
-      if (!isBag(value)) {
+      if (!isFields(value)) {
         problems.push({ path, text: `expected map, got ${goPointer(value)}` });
       } else if (shape.kind === 'struct') {
         checkFields(shape, value, path, problems);
@@ -48,7 +49,9 @@ function check(shape: Shape, value: unknown, path: string, problems: Problem[]):
       return;
     case 'any':
       return;
-    default:
+    case 'list':
+    case 'set':
+    case 'array':
       if (value === null) return;
       if (Array.isArray(value)) checkItems(shape, value, path, problems);
       else problems.push({ path, text: `expected list, got ${goPointer(value)}` });
@@ -56,15 +59,15 @@ function check(shape: Shape, value: unknown, path: string, problems: Problem[]):
 }
 
 /** As upstream, stops at the first field that is not known. */
-function checkFields(shape: StructShape, value: Bag, path: string, problems: Problem[]): void {
+function checkFields(shape: StructShape, value: Fields, path: string, problems: Problem[]): void {
   for (const name in value) {
     const field = fieldOf(shape, name);
-    const below = path + elementText(fieldElement(name));
+    const fieldPath = path + elementText(fieldElement(name));
     if (field === undefined) {
-      problems.push({ path: below, text: 'field not declared in schema' });
+      problems.push({ path: fieldPath, text: 'field not declared in schema' });
       return;
     }
-    check(field.shape, value[name], below, problems);
+    check(field.shape, value[name], fieldPath, problems);
   }
 }
 
@@ -78,12 +81,12 @@ function checkItems(
   for (const [position, item] of list.entries()) {
     let element = `i:${position}`;
     if (shape.kind !== 'array') {
-      const step = itemStep(shape, item);
-      if ('problem' in step) {
-        problems.push({ path, text: `element ${position}: ${step.problem}` });
+      const encoded = itemElement(shape, item);
+      if ('problem' in encoded) {
+        problems.push({ path, text: `element ${position}: ${encoded.problem}` });
         return;
       }
-      element = step.element;
+      element = encoded.element;
       if (seen.has(element)) problems.push({ path, text: `duplicate entries for key ${elementText(element)}` });
       seen.add(element);
     }
@@ -106,14 +109,14 @@ function checkScalar({ scalar }: ScalarShape, value: unknown, path: string, prob
     case 'boolean':
       if (type !== 'boolean') problems.push({ path, text: `expected boolean, got ${goPointer(value)}` });
       return;
-    default:
+    case 'untyped':
       if (type === 'object') problems.push({ path, text: `expected any scalar, got ${goPointer(value)}` });
   }
 }
 
 function goType(value: unknown): string {
   if (Array.isArray(value)) return '[]interface {}';
-  if (isBag(value)) return 'map[string]interface {}';
+  if (isFields(value)) return 'map[string]interface {}';
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
@@ -125,7 +128,7 @@ function goPointer(value: unknown): string {
 function goValue(value: unknown): string {
   if (value === null) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(goValue).join(' ')}]`;
-  if (!isBag(value)) return String(value);
+  if (!isFields(value)) return String(value);
   const entries = Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1));
   return `map[${entries.map(([name, item]) => `${name}:${goValue(item)}`).join(' ')}]`;
 }
@@ -134,7 +137,7 @@ function goValue(value: unknown): string {
 function goSyntax(value: unknown): string {
   if (value === null) return 'interface {}(nil)';
   if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`;
-  if (!isBag(value)) return JSON.stringify(value);
+  if (!isFields(value)) return JSON.stringify(value);
   const entries = Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1));
   return `map[string]interface {}{${entries.map(([name, item]) => `${JSON.stringify(name)}:${goSyntax(item)}`).join(', ')}}`;
 }

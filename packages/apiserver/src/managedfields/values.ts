@@ -1,13 +1,13 @@
 /** A JSON object, for reading. */
-export type Bag = Readonly<Record<string, unknown>>;
+export type Fields = Readonly<Record<string, unknown>>;
 
-export function isBag(value: unknown): value is Bag {
+export function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Nothing in it: absent, null, or an object without fields. */
-export function isEmptyBag(value: unknown): boolean {
-  if (!isBag(value)) return true;
+/** True for an empty object and for anything that is not an object. */
+export function hasNoFields(value: unknown): boolean {
+  if (!isFields(value)) return true;
   for (const _name in value) return false;
   return true;
 }

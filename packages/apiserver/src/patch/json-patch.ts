@@ -1,15 +1,16 @@
+// Follows gopkg.in/evanphx/json-patch.v4, upstream's library, where that departs from RFC 6902.
 import { isList, isObject, type Json, jsonEqual, privateCopy, setOwn } from '@wherry/formats';
 import { isNestedTooDeeply, NESTING_MAX } from './nesting.ts';
 import { PatchError } from './patch-error.ts';
 
-/** Upstream refuses longer patches with 413. */
+/** Upstream rejects longer patches with 413. */
 export const JSON_PATCH_OPERATIONS_MAX = 10_000;
-/** What the `copy` operations of one patch may add, as upstream: each can double the document. */
+/** Upstream's limit on the bytes that `copy` operations add, since each can double the document. */
 const COPIED_BYTES_MAX = 3 * 1024 * 1024;
-/** List items that the insertions and removals of one patch may move. */
+/** Limit on the list items that the insertions and removals of one patch shift. */
 const SHIFTED_ITEMS_MAX = 200_000_000;
 
-/** An operation `test` found something else. */
+/** A `test` operation did not match. */
 export class FailedTest extends PatchError {
   constructor(path: string) {
     super('unprocessable', `testing value ${path} failed: test failed`);
@@ -25,8 +26,8 @@ interface Operation {
 }
 
 /**
- * JSON patch (RFC 6902).
- * @throws {PatchError} 'malformed' when the patch is no patch, 'unprocessable' when it does not fit the document.
+ * Applies a JSON patch (RFC 6902) without mutating the document.
+ * @throws {PatchError} 'malformed' for an invalid patch, 'unprocessable' when it does not apply to the document
  */
 export function applyJsonPatch(document: Json, patch: Json): Json {
   if (!isList(patch)) {
@@ -55,7 +56,7 @@ function checkNesting(value: Json): void {
 
 const operationFields = new Set(['op', 'path', 'from', 'value']);
 
-/** Fields that no operation has, as upstream names them: `unknown field "[0].foo"`. */
+/** Strict decoding errors for unknown fields of operations: `unknown field "[0].foo"`. */
 export function unknownOperationFields(patch: Json): readonly string[] {
   return (isList(patch) ? patch : []).flatMap((item, index) =>
     Object.keys(isObject(item) ? item : {})
@@ -103,7 +104,7 @@ function parsePointer(pointer: string): readonly string[] {
 
 type Container = Json[] | Record<string, Json>;
 
-/** A document while it is patched. Each list or object is copied once, when it is first changed. */
+/** A copy-on-write document: each list or object is copied once, on its first change. */
 class Draft {
   root: Json;
   readonly #copies = new Set<Json>();
@@ -132,7 +133,7 @@ class Draft {
     }
   }
 
-  /** Upstream also "replaces" members that are not there: many a webhook counts on it. */
+  /** As upstream, `replace` also sets a missing member, which many webhooks rely on. */
   #put(op: 'add' | 'replace', path: readonly string[], value: Json, text: string): void {
     const name = path.at(-1);
     if (name === undefined) {
@@ -157,8 +158,8 @@ class Draft {
     } else if (Object.hasOwn(parent, name)) {
       delete parent[name];
     } else {
-      const why = `Unable to remove nonexistent key: ${name}: missing value`;
-      throw new PatchError('unprocessable', `error in remove for path: '${text}': ${why}`);
+      const reason = `Unable to remove nonexistent key: ${name}: missing value`;
+      throw new PatchError('unprocessable', `error in remove for path: '${text}': ${reason}`);
     }
   }
 
@@ -174,20 +175,20 @@ class Draft {
     checkNesting(value);
     this.#copiedBytes += Buffer.byteLength(JSON.stringify(value));
     if (this.#copiedBytes > COPIED_BYTES_MAX) {
-      const why = `the accumulated size increase of copy is ${this.#copiedBytes}, exceeding the limit ${COPIED_BYTES_MAX}`;
-      throw new PatchError('unprocessable', `Unable to complete the copy, ${why}`);
+      const reason = `the accumulated size increase of copy is ${this.#copiedBytes}, exceeding the limit ${COPIED_BYTES_MAX}`;
+      throw new PatchError('unprocessable', `Unable to complete the copy, ${reason}`);
     }
     return privateCopy(value);
   }
 
-  /** What holds the end of a path, ready to be changed. */
+  /** The writable container of the path's last segment. */
   #parentOf(path: readonly string[], op: string, text: string): Container {
-    const own = (node: Json | undefined): Container => {
+    const writable = (node: Json | undefined): Container => {
       if (!isList(node) && !isObject(node)) {
-        const shown = op === 'replace' ? text : `"${text}"`;
+        const pathText = op === 'replace' ? text : `"${text}"`;
         throw new PatchError(
           'unprocessable',
-          `${op} operation does not apply: doc is missing path: ${shown}: missing value`,
+          `${op} operation does not apply: doc is missing path: ${pathText}: missing value`,
         );
       }
       if (this.#copies.has(node)) return node as Container;
@@ -195,11 +196,11 @@ class Draft {
       this.#copies.add(copy);
       return copy;
     };
-    let parent = own(this.root);
+    let parent = writable(this.root);
     this.root = parent;
     for (const name of path.slice(0, -1)) {
       const key = Array.isArray(parent) ? String(listIndex(name, parent.length, text)) : name;
-      const child = own(childOf(parent, key));
+      const child = writable(childOf(parent, key));
       setOwn(parent as Record<string, Json>, key, child);
       parent = child;
     }
@@ -216,7 +217,7 @@ function lookup(document: Json, path: readonly string[]): Json | undefined {
   return path.reduce<Json | undefined>(childOf, document);
 }
 
-/** A member that is not there counts as null, as upstream, where its parent is there. */
+/** As upstream, `copy` treats a missing member of an existing object as null. */
 function find(document: Json, path: readonly string[], operation: string, text: string): Json {
   const value = lookup(document, path);
   if (value === undefined && operation === 'copy' && isObject(lookup(document, path.slice(0, -1)))) {
@@ -231,10 +232,10 @@ function find(document: Json, path: readonly string[], operation: string, text: 
   return value;
 }
 
-/** As upstream's library reads it: with leading zeros, and from the end if negative. -1: none below `length`. */
+/** As upstream, allows leading zeros and counts negative indexes from the end. -1 if out of range. */
 function indexOf(name: string, length: number): number {
-  const given = /^[+-]?\d+$/.test(name) ? Number(name) : Number.NaN;
-  const index = given < 0 ? given + length : given;
+  const parsed = /^[+-]?\d+$/.test(name) ? Number(name) : Number.NaN;
+  const index = parsed < 0 ? parsed + length : parsed;
   return index >= 0 && index < length ? index : -1;
 }
 

@@ -1,6 +1,8 @@
 import type { Json } from '@wherry/formats';
 
-/** Deepest nesting of a body or a patched object; Go's decoder stops at 10,000, JSON.stringify's stack earlier. */
+/**
+ * Maximum nesting of a body or a patched object. Go allows 10,000, but JSON.stringify would overflow the stack first.
+ */
 export const NESTING_MAX = 1_000;
 
 /** Recurses no deeper than `limit`, however deep the value is. */

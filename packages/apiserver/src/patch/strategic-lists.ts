@@ -1,10 +1,10 @@
+// Upstream: k8s.io/apimachinery/pkg/util/strategicpatch/patch.go, normalizeElementOrder.
 import { isObject, type Json, type JsonObject } from '@wherry/formats';
 import { PatchError } from './patch-error.ts';
 
 /**
- * Order rules of strategic merge (Kubernetes design document "preserve order in strategic merge patch"):
- * items of the patch come in the patch's order, items only the server has keep their own order, and the two
- * are woven so that pairs both of which the server knew stay in the server's order.
+ * Orders a merged list. Items in the patch follow the patch's order, and server-only items keep theirs. The two
+ * sequences are interleaved so that any two items that the server had stay in the server's order.
  */
 export function orderList(
   merged: readonly Json[],
@@ -22,7 +22,7 @@ export function orderList(
     merged.filter((item) => inPatch.of(item) < 0),
     onServer,
   );
-  return weave(serverOnly, fromPatch, onServer);
+  return interleave(serverOnly, fromPatch, onServer);
 }
 
 function sorted(items: readonly Json[], order: Positions): readonly Json[] {
@@ -30,7 +30,7 @@ function sorted(items: readonly Json[], order: Positions): readonly Json[] {
   return ranked.sort((left, right) => left.rank - right.rank).map(({ item }) => item);
 }
 
-function weave(left: readonly Json[], right: readonly Json[], onServer: Positions): readonly Json[] {
+function interleave(left: readonly Json[], right: readonly Json[], onServer: Positions): readonly Json[] {
   const result: Json[] = [];
   const leftRanks = left.map((item) => onServer.of(item));
   let next = 0;
@@ -42,7 +42,7 @@ function weave(left: readonly Json[], right: readonly Json[], onServer: Position
   return result.concat(left.slice(next));
 }
 
-/** Where items first stand in a list, by their merge key or else their value. Searching the list for each is quadratic. */
+/** Indexes the first position of each item by merge key, or else by value, to avoid quadratic searches. */
 export class Positions {
   readonly #mergeKey: string | undefined;
   readonly #first = new Map<string, number>();
@@ -57,7 +57,7 @@ export class Positions {
     if (!this.#first.has(identity)) this.#first.set(identity, index);
   }
 
-  /** -1: nowhere. */
+  /** -1 if absent. */
   of(item: Json): number {
     return this.#first.get(this.#identityOf(item)) ?? -1;
   }
@@ -68,7 +68,7 @@ export class Positions {
   }
 }
 
-/** A list of scalars keeps the first of equal values. */
+/** Merges lists of scalars, keeping the first of equal values. */
 export function unionOfScalars(left: readonly Json[], right: readonly Json[]): readonly Json[] {
   return [...new Set([...left, ...right])];
 }
@@ -80,7 +80,7 @@ export interface SpecialElements {
   readonly replaced: boolean;
 }
 
-/** Takes `$patch: delete|replace` elements out of a patch list and carries out the deletions. */
+/** Removes the `$patch: delete|replace` elements from a patch list and applies the deletions. */
 export function takeSpecialElements(
   original: readonly Json[],
   patch: readonly Json[],

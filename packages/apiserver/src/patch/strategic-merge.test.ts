@@ -1,11 +1,11 @@
 import { facts } from '@wherry/api';
 import type { Json, JsonObject } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
-import { mergeFacts } from '../registry/verbs/patch-meta.ts';
+import { patchMeta } from '../registry/verbs/patch-meta.ts';
 import { applyStrategicMerge } from './strategic-merge.ts';
 
 const node = facts.ofKind('', 'v1', 'Pod');
-const podFacts = node === undefined ? undefined : mergeFacts(node);
+const podFacts = node === undefined ? undefined : patchMeta(node);
 const merge = (original: JsonObject, patch: Json): JsonObject => applyStrategicMerge(original, patch, podFacts);
 const containers = (...items: JsonObject[]): JsonObject => ({ spec: { containers: items } });
 

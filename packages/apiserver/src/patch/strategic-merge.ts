@@ -1,22 +1,23 @@
+// Upstream: k8s.io/apimachinery/pkg/util/strategicpatch/patch.go.
 import { isList, isObject, type Json, type JsonObject, setOwn } from '@wherry/formats';
 import { PatchError } from './patch-error.ts';
 import { keyOf, orderList, Positions, takeSpecialElements, unionOfScalars } from './strategic-lists.ts';
 
-/** What strategic merge must know about an object's fields; `undefined` means merge as plain JSON. */
-export interface MergeFacts {
+/** The patch strategies of an object's fields. A field without any is merged as plain JSON. */
+export interface PatchMeta {
   field(name: string): MergeField | undefined;
 }
 
 export interface MergeField {
-  /** Facts of the value, of a list's items, or of a map's values. */
-  readonly facts: MergeFacts | undefined;
+  /** The strategies within the value, a list's items or a map's values. */
+  readonly meta: PatchMeta | undefined;
   readonly mergeKey: string | undefined;
   readonly merge: boolean;
   readonly replace: boolean;
   readonly retainKeys: boolean;
 }
 
-/** Items of one list with the same merge key: each is merged into all that the others made. */
+/** Limit on patch items with the same merge key, since each is merged into the result of those before it. */
 const SAME_KEY_MAX = 32;
 
 const ORDER = '$setElementOrder/';
@@ -28,14 +29,14 @@ const PATCH = '$patch';
  * Strategic merge patch, with the directives `$patch`, `$retainKeys`, `$setElementOrder/<list>` and
  * `$deleteFromPrimitiveList/<list>` (Kubernetes API conventions, "strategic merge patch").
  */
-export function applyStrategicMerge(original: JsonObject, patch: Json, facts: MergeFacts | undefined): JsonObject {
+export function applyStrategicMerge(original: JsonObject, patch: Json, meta: PatchMeta | undefined): JsonObject {
   if (!isObject(patch)) {
     throw new PatchError('malformed', 'a strategic merge patch is a JSON object');
   }
-  return mergeMap(original, patch, facts);
+  return mergeMap(original, patch, meta);
 }
 
-function mergeMap(original: JsonObject, patch: JsonObject, facts: MergeFacts | undefined): JsonObject {
+function mergeMap(original: JsonObject, patch: JsonObject, meta: PatchMeta | undefined): JsonObject {
   const directive = patch[PATCH];
   if (directive === 'replace') {
     const { [PATCH]: _directive, ...rest } = patch;
@@ -58,13 +59,13 @@ function mergeMap(original: JsonObject, patch: JsonObject, facts: MergeFacts | u
   for (const key of Object.keys(patch)) {
     if (key.startsWith(ORDER)) {
       const name = key.slice(ORDER.length);
-      mergeOrdered(result, name, patch, patch[key], facts?.field(name));
+      mergeOrdered(result, name, patch, patch[key], meta?.field(name));
       handled.add(key).add(name);
     }
   }
   for (const key of Object.keys(patch)) {
     if (!handled.has(key)) {
-      mergeField(result, key, patch[key] ?? null, facts?.field(key));
+      mergeField(result, key, patch[key] ?? null, meta?.field(key));
     }
   }
   return result;
@@ -160,7 +161,7 @@ function mergeField(result: Record<string, Json>, key: string, value: Json, fiel
     setOwn(
       result,
       key,
-      isObject(current) && !replaces ? mergeMap(current, value, field?.facts) : (dropDirectives(value) as JsonObject),
+      isObject(current) && !replaces ? mergeMap(current, value, field?.meta) : (dropDirectives(value) as JsonObject),
     );
   } else if (isList(value) && isList(current) && field?.merge) {
     setOwn(result, key, mergeList(current, value, field));
@@ -185,7 +186,7 @@ function mergeList(original: readonly Json[], patch: readonly Json[], field: Mer
     throw new PatchError('malformed', 'cannot merge lists without merge key');
   }
   const special = takeSpecialElements(original, patch, mergeKey);
-  // As it is, whatever of it shares a key: a node has an InternalIP of each family.
+  // Items with the same key are all kept: a node has an InternalIP per IP family.
   if (special.replaced) return dropDirectives(special.patch) as readonly Json[];
   const merged: Json[] = [...special.original];
   const positions = new Positions(merged, mergeKey);
@@ -206,7 +207,7 @@ function mergeList(original: readonly Json[], patch: readonly Json[], field: Mer
         );
       }
       merges.set(at, count);
-      merged[at] = mergeMap(current, item, field.facts);
+      merged[at] = mergeMap(current, item, field.meta);
     } else {
       positions.add(item, merged.length);
       merged.push(dropDirectives(item) as JsonObject);
@@ -215,7 +216,7 @@ function mergeList(original: readonly Json[], patch: readonly Json[], field: Mer
   return orderList(merged, special.patch, original, mergeKey);
 }
 
-/** A value that meets nothing to merge with is stored without its directives and nulls. */
+/** Strips directives and nulls from a value that has no counterpart to merge with. */
 function dropDirectives(value: Json): Json | undefined {
   if (isList(value)) {
     return value

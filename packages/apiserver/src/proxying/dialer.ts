@@ -6,28 +6,28 @@ import type { PodName, PodTunnels } from './pod-tunnel.ts';
 export interface Destination {
   readonly host: string;
   readonly port: number;
-  /** Whose address this is, where a pod's. */
+  /** The pod that has this address, if any. */
   readonly pod?: PodName | undefined;
 }
 
-/** Opens connections to pods and whatever else has an address. Keystrokes must not wait for more to send with them. */
+/** Opens connections, directly or through a pod's kubelet. They use TCP_NODELAY, since some carry keystrokes. */
 export class Dialer {
   readonly #tunnels: PodTunnels | undefined;
 
-  /** @param tunnels undefined: this server is in the pods' network */
+  /** @param tunnels undefined when this server can reach pod IPs directly */
   constructor(tunnels: PodTunnels | undefined) {
     this.#tunnels = tunnels;
   }
 
   /** Emits `connect`. */
-  plain(to: Destination): Duplex {
-    return this.#tunnel(to) ?? connect({ host: to.host, port: to.port, noDelay: true });
+  plain(destination: Destination): Duplex {
+    return this.#tunnel(destination) ?? connect({ host: destination.host, port: destination.port, noDelay: true });
   }
 
   /** Emits `secureConnect`. */
-  secure(to: Destination, tls: ConnectionOptions): TLSSocket {
-    const direct = { ...tls, host: to.host, port: to.port, noDelay: true };
-    const tunnel = this.#tunnel(to);
+  secure(destination: Destination, tls: ConnectionOptions): TLSSocket {
+    const direct = { ...tls, host: destination.host, port: destination.port, noDelay: true };
+    const tunnel = this.#tunnel(destination);
     if (tunnel === undefined) {
       return connectTls(direct);
     }

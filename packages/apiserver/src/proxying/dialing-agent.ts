@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import type { ConnectionOptions } from 'node:tls';
 import type { Destination, Dialer } from './dialer.ts';
 
-/** Keeps connections, and has them opened by the dialer. */
+/** A keep-alive agent that opens its connections through the Dialer. */
 export class DialingAgent extends Agent {
   readonly #dialer: Dialer;
   readonly #tls: ConnectionOptions;
@@ -16,13 +16,13 @@ export class DialingAgent extends Agent {
   }
 
   override createConnection(
-    to: ClientRequestArgs,
+    options: ClientRequestArgs,
     opened: (error: Error | null, stream: Duplex) => void,
   ): Duplex | undefined {
     try {
-      return this.#dialer.secure(to as Destination, this.#tls);
+      return this.#dialer.secure(options as Destination, this.#tls);
     } catch (error) {
-      // Thrown from here it would reach nobody: a request may have waited for its turn.
+      // Passed to the callback: a queued request calls this later, when a throw would be uncaught.
       opened(error as Error, undefined as unknown as Duplex);
       return undefined;
     }

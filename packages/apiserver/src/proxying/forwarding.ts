@@ -10,38 +10,34 @@ const hopHeaders = new Set([
   'trailer',
   'upgrade',
   'proxy-authenticate',
-  // Answered by this server already.
+  // This server has already answered it.
   'expect',
 ]);
 const callerHeaders = new Set(['authorization', 'host', 'proxy-authorization']);
-/** The last are what a server believes of an aggregator: only ours may say it. */
+/** Extension API servers trust x-remote-*, so clients must not be able to send them. */
 const callerPrefixes = [':', 'impersonate-', 'x-remote-'];
 
-/** Whether a header speaks of one connection, not of the request or answer. */
-export function isOfConnection(name: string): boolean {
+/** Whether a header is hop-by-hop (RFC 9110, section 7.6.1). */
+export function isHopByHop(name: string): boolean {
   return hopHeaders.has(name.toLowerCase());
 }
 
-/** What a request says to whom it is passed on: nothing of the connection, and nothing of who the caller claims to be. */
+/** The headers to forward: all but hop-by-hop headers and those that carry credentials or an identity. */
 export function forwardedHeaders(request: ApiRequest): Record<string, readonly string[]> {
   const headers: Record<string, readonly string[]> = {};
   for (const name of request.headerNames()) {
-    if (
-      !isOfConnection(name) &&
-      !callerHeaders.has(name) &&
-      !callerPrefixes.some((prefix) => name.startsWith(prefix))
-    ) {
+    if (!isHopByHop(name) && !callerHeaders.has(name) && !callerPrefixes.some((prefix) => name.startsWith(prefix))) {
       setOwn(headers, name, request.headers(name));
     }
   }
   return headers;
 }
 
-/** An answer from elsewhere, as it comes. */
-export function passed(response: IncomingMessage, defaults: Headers): ChunksResponse {
+/** Streams a backend's response to the client. */
+export function proxiedResponse(response: IncomingMessage, defaults: Headers): ChunksResponse {
   const headers: Headers = { ...defaults };
   for (const [name, value] of Object.entries(response.headers)) {
-    if (value !== undefined && !isOfConnection(name)) {
+    if (value !== undefined && !isHopByHop(name)) {
       headers[name] = value;
     }
   }

@@ -7,9 +7,9 @@ import type { ApiRequest } from '../request/exchange.ts';
 import type { Dialer } from './dialer.ts';
 import { pump, unreachable } from './send-request.ts';
 
-const ANSWER_MS_MAX = 30_000;
+const RESPONSE_TIMEOUT_MS = 30_000;
 
-/** Plain HTTP(S) requests to pods and services; their certificates mean nothing to us, as upstream. */
+/** Proxies HTTP and HTTPS requests to pods and Services. As upstream, their certificates are not verified. */
 export class HttpProxy {
   readonly #dialer: Dialer;
   readonly #clock: Clock;
@@ -21,7 +21,7 @@ export class HttpProxy {
 
   request(
     target: ProxyTarget,
-    from: ApiRequest,
+    incoming: ApiRequest,
     path: string,
     headers: Record<string, readonly string[]>,
     signal: AbortSignal,
@@ -30,7 +30,7 @@ export class HttpProxy {
       const options = {
         host: target.host,
         port: target.port,
-        method: from.method,
+        method: incoming.method,
         path,
         headers: { ...headers, host: formatHostPort(target.host, target.port) } as Record<string, string | string[]>,
         signal,
@@ -41,13 +41,13 @@ export class HttpProxy {
             resolve,
           )
         : httpRequest({ ...options, createConnection: () => this.#dialer.plain(target) }, resolve);
-      const patience = this.#clock.setTimer(ANSWER_MS_MAX, () =>
-        outgoing.destroy(new Error(`no answer in ${ANSWER_MS_MAX} ms`)),
+      const timer = this.#clock.setTimer(RESPONSE_TIMEOUT_MS, () =>
+        outgoing.destroy(new Error(`no answer in ${RESPONSE_TIMEOUT_MS} ms`)),
       );
-      outgoing.once('close', () => patience.cancel());
-      outgoing.once('response', () => patience.cancel());
+      outgoing.once('close', () => timer.cancel());
+      outgoing.once('response', () => timer.cancel());
       outgoing.on('error', (cause) => reject(unreachable(target, cause)));
-      void pump(from.bodyStream(), outgoing);
+      void pump(incoming.bodyStream(), outgoing);
     });
   }
 }

@@ -8,7 +8,7 @@ export interface KubeletClientOptions {
   /** PEM texts. */
   readonly certificate: string;
   readonly key: string;
-  /** Undefined: the kubelets' certificates are not checked (they may be self-signed, as upstream's default). */
+  /** Undefined skips verification, upstream's default, since kubelet certificates may be self-signed. */
   readonly authority: string | undefined;
   readonly clock: Clock;
   /** In order of preference. */
@@ -25,7 +25,7 @@ export class KubeletClient {
     this.#agent = new Agent({ keepAlive: true, ...this.tls() });
   }
 
-  /** @throws StatusError ServiceUnavailable when the node tells no address */
+  /** @throws StatusError ServiceUnavailable when the node has no address of the preferred types */
   addressOf(node: Node): KubeletAddress {
     const address = kubeletAddressOf(node, this.#options.addressTypes);
     if (address !== undefined) return address;

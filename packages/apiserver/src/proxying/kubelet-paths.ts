@@ -1,16 +1,18 @@
+// The kubelet's URLs for the logs and streams of a pod.
+// Upstream: pkg/registry/core/pod/strategy.go, LogLocation.
 import { badRequest, type Container, type Pod } from '@wherry/api';
 
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
-/** The container a request means. @throws StatusError BadRequest when it names none of the pod's or cannot be guessed */
-export function containerOf(pod: Pod, asked: string): string {
+/** The requested or default container. @throws StatusError BadRequest when it is unknown or ambiguous */
+export function containerOf(pod: Pod, requested: string): string {
   const { spec, metadata } = pod;
   const all = [...(spec?.initContainers ?? []), ...(spec?.containers ?? []), ...(spec?.ephemeralContainers ?? [])];
-  if (asked !== '') {
-    if (!all.some(({ name }) => name === asked)) {
-      throw badRequest(`container ${asked} is not valid for pod ${metadata?.name ?? ''}`);
+  if (requested !== '') {
+    if (!all.some(({ name }) => name === requested)) {
+      throw badRequest(`container ${requested} is not valid for pod ${metadata?.name ?? ''}`);
     }
-    return asked;
+    return requested;
   }
   const containers: readonly Container[] = spec?.containers ?? [];
   const only = containers[0];
@@ -55,7 +57,7 @@ export function logPath(pod: Pod, query: URLSearchParams): string {
   return `/containerLogs/${namespace}/${name}/${container}${text === '' ? '' : `?${text}`}`;
 }
 
-/** Upstream's names of the streams towards kubelets differ from those towards clients. */
+/** The kubelet's query parameters have other names than the API's. */
 const streams = { stdin: 'input', stdout: 'output', stderr: 'error', tty: 'tty' } as const;
 
 export function execPath(kind: 'exec' | 'attach', pod: Pod, query: URLSearchParams): string {
@@ -65,10 +67,10 @@ export function execPath(kind: 'exec' | 'attach', pod: Pod, query: URLSearchPara
   for (const command of query.getAll('command')) {
     parameters.append('command', command);
   }
-  for (const [from, to] of Object.entries(streams)) {
-    const value = query.get(from);
+  for (const [apiName, kubeletName] of Object.entries(streams)) {
+    const value = query.get(apiName);
     if (value === 'true' || value === '1') {
-      parameters.set(to, '1');
+      parameters.set(kubeletName, '1');
     }
   }
   return `/${kind}/${namespace}/${name}/${container}?${parameters.toString()}`;

@@ -1,5 +1,4 @@
-// Connections to pods through their kubelets, by the port forwarding that kubectl uses too: an API server outside the
-// pods' network reaches them like one inside.
+// Connects to pods through their kubelets' port forwarding, for an API server outside the pod network.
 
 import { Duplex } from 'node:stream';
 import { type Endpoint, type Pod, resources, serviceUnavailable } from '@wherry/api';
@@ -12,7 +11,7 @@ import { portForwardPath } from './kubelet-paths.ts';
 const PROTOCOL = 'v4.channel.k8s.io';
 const DATA = 0;
 const ERROR = 1;
-/** The channel's number, and of its first message the port in two bytes. */
+/** A channel's first message starts with the channel number and the two-byte port. */
 const HEADER_BYTES = 3;
 
 export interface PodName {
@@ -20,7 +19,7 @@ export interface PodName {
   readonly name: string;
 }
 
-/** Undefined for an endpoint that is no pod's. */
+/** Undefined for an endpoint that is not a pod. */
 export function podOf({ targetRef }: Endpoint): PodName | undefined {
   const { kind, namespace = '', name = '' } = targetRef ?? {};
   return kind === 'Pod' ? { namespace, name } : undefined;
@@ -35,7 +34,7 @@ export class PodTunnels {
     this.#reader = reader;
   }
 
-  /** Emits `connect` once the kubelet has agreed. @throws StatusError ServiceUnavailable when the pod is on no node */
+  /** The stream emits `connect` after the handshake. @throws StatusError ServiceUnavailable when the pod has no node */
   open({ namespace, name }: PodName, port: number): Duplex {
     const pod = this.#reader.read(resources.pods, namespace, name);
     const node = this.#reader.read(resources.nodes, '', pod?.spec?.nodeName ?? '');
@@ -59,7 +58,7 @@ class PodTunnel extends Duplex {
   readonly #begun = new Set<number>();
 
   constructor(socket: WebSocket) {
-    // The protocol cannot say that only one side has ended.
+    // The protocol has no half-close.
     super({ allowHalfOpen: false });
     this.#socket = socket;
     socket.on('open', () => this.emit('connect'));

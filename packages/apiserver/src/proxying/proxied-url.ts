@@ -1,16 +1,16 @@
-/** Through which door a page was reached. */
+/** The proxy through which a page was fetched. */
 export interface Proxied {
   /** Path of the proxy: `/api/v1/namespaces/default/pods/web/proxy`. */
   readonly prefix: string;
-  /** `host:port` as the page's server was called; links to it are links to itself. */
+  /** The backend's host, with and without its port. Links to these are rewritten. */
   readonly hosts: readonly string[];
 }
 
-const parts = /^(?:[a-z][a-z0-9+.-]*:)?(?:\/\/([^/?#]*))?(\/[^?#]*)?(.*)$/is;
+const urlPattern = /^(?:[a-z][a-z0-9+.-]*:)?(?:\/\/([^/?#]*))?(\/[^?#]*)?(.*)$/is;
 
-/** An address on a page, or in a redirect, as it is reached from outside. Other hosts and relative paths stay. */
+/** Rewrites a link or redirect to go through the proxy. Relative paths and other hosts are left alone. */
 export function proxiedUrl(url: string, { hosts, prefix }: Proxied): string {
-  const [, host = '', path = '', rest = ''] = parts.exec(url) ?? [];
+  const [, host = '', path = '', rest = ''] = urlPattern.exec(url) ?? [];
   if ((host !== '' && !hosts.includes(host)) || path === '') {
     return url;
   }

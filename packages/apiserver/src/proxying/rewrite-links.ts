@@ -1,4 +1,5 @@
-// Pages that come through a proxy lead on through it: their links to the same host get the proxy's path in front.
+// Rewrites the links of proxied HTML pages, so that they lead through the proxy too.
+// Upstream: k8s.io/apimachinery/pkg/util/proxy/transport.go.
 
 import type { IncomingMessage } from 'node:http';
 import { pipeline, type Readable, type Transform } from 'node:stream';
@@ -7,7 +8,7 @@ import { ownValue } from '@wherry/formats';
 import type { ChunksResponse } from '../request/exchange.ts';
 import { type Proxied, proxiedUrl } from './proxied-url.ts';
 
-/** Attributes that hold addresses, by tag. */
+/** Attributes that hold URLs, by tag. */
 const linkAttributes = new Map(
   Object.entries({
     a: 'href',
@@ -38,35 +39,35 @@ const linkAttributes = new Map(
   }).map(([tag, names]) => [tag, new Set(names.split(' '))]),
 );
 
-/** What a pod or a node must not decide for the host that the API server has in a browser. */
+/** A pod or node must not set the CORS policy of the API server's origin. */
 const corsHeaders = /^access-control-allow-(?:credentials|headers|methods|origin)$/;
 
 const decoders: Readonly<Record<string, () => Transform>> = { gzip: createGunzip, deflate: createInflate };
 
-/** The answer with its redirect and its links changed; anything but a page goes through as it is. */
+/** Rewrites the Location header or the page's links. Other content passes unchanged. */
 export async function withProxiedLinks(
-  answer: ChunksResponse,
+  response: ChunksResponse,
   proxied: Proxied,
   method: string,
 ): Promise<ChunksResponse> {
-  const headers = Object.fromEntries(Object.entries(answer.headers).filter(([name]) => !corsHeaders.test(name)));
+  const headers = Object.fromEntries(Object.entries(response.headers).filter(([name]) => !corsHeaders.test(name)));
   const location = String(headers['location'] ?? '');
   if (location !== '') {
-    return { ...answer, headers: { ...headers, location: proxiedUrl(location, proxied) } };
+    return { ...response, headers: { ...headers, location: proxiedUrl(location, proxied) } };
   }
   const encoding = String(headers['content-encoding'] ?? '');
   const isPage = /^\s*text\/html\s*(?:;|$)/.test(String(headers['content-type'] ?? ''));
-  // Nothing at all is no packed page either: unpacking it would fail.
-  const isBare = method === 'HEAD' || answer.status === 304;
-  if (!isPage || isBare || (encoding !== '' && ownValue(decoders, encoding) === undefined)) {
-    return { ...answer, headers };
+  // These responses have no body, so decompressing would fail.
+  const hasNoBody = method === 'HEAD' || response.status === 304;
+  if (!isPage || hasNoBody || (encoding !== '' && ownValue(decoders, encoding) === undefined)) {
+    return { ...response, headers };
   }
   const { 'content-encoding': _encoding, 'content-length': _length, ...rest } = headers;
-  return { ...answer, headers: rest, chunks: await rewritten(answer.chunks as IncomingMessage, encoding, proxied) };
+  return { ...response, headers: rest, chunks: await rewritten(response.chunks as IncomingMessage, encoding, proxied) };
 }
 
 async function rewritten(page: Readable, encoding: string, proxied: Proxied): Promise<Readable> {
-  // Few servers ever pass a page on; the others need not load this.
+  // Loaded on demand, since few clusters proxy HTML.
   const { RewritingStream } = await import('parse5-html-rewriting-stream');
   const rewriter = new RewritingStream();
   rewriter.on('startTag', (tag, raw) => {
@@ -82,7 +83,7 @@ async function rewritten(page: Readable, encoding: string, proxied: Proxied): Pr
     rewriter.emitStartTag(tag);
   });
   const decoder = ownValue(decoders, encoding)?.();
-  // An error ends the last stream with it, and so the client's answer.
+  // An error destroys the last stream, which aborts the response.
   const ended = (): void => undefined;
   return decoder === undefined
     ? pipeline(page.setEncoding('utf8'), rewriter, ended)

@@ -4,11 +4,11 @@ import { serviceUnavailable } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 
-/** Until the head of the answer. */
-const ANSWER_MS_MAX = 30_000;
+/** Timeout until the response headers arrive. */
+const RESPONSE_TIMEOUT_MS = 30_000;
 
 export interface OutgoingRequest {
-  /** Keeps the connections, and knows with which certificates. */
+  /** Holds the connections and their TLS options. */
   readonly agent: Agent;
   readonly host: string;
   readonly port: number;
@@ -16,39 +16,42 @@ export interface OutgoingRequest {
   readonly path: string;
   readonly headers: Readonly<Record<string, string | readonly string[]>>;
   readonly signal: AbortSignal;
-  readonly answerMsMax?: number;
+  readonly responseTimeoutMs?: number;
 }
 
 /** Sends a request and resolves with its response, whatever its status. @throws StatusError ServiceUnavailable */
 export function sendRequest(
-  { answerMsMax = ANSWER_MS_MAX, headers, ...about }: OutgoingRequest,
+  { responseTimeoutMs = RESPONSE_TIMEOUT_MS, headers, ...target }: OutgoingRequest,
   body: AsyncIterable<Uint8Array> | undefined,
   clock: Clock,
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
-    const options = { ...about, headers: headers as Record<string, string | string[]> };
+    const options = { ...target, headers: headers as Record<string, string | string[]> };
     const outgoing = httpsRequest(options, (response) => {
-      patience.cancel();
+      timer.cancel();
       resolve(response);
     });
-    const patience = clock.setTimer(answerMsMax, () =>
-      outgoing.destroy(new Error(`no answer from ${formatHostPort(about.host, about.port)} in ${answerMsMax} ms`)),
+    const timer = clock.setTimer(responseTimeoutMs, () =>
+      outgoing.destroy(
+        new Error(`no answer from ${formatHostPort(target.host, target.port)} in ${responseTimeoutMs} ms`),
+      ),
     );
     outgoing.on('error', (cause) => {
-      patience.cancel();
-      reject(unreachable(about, cause));
+      timer.cancel();
+      reject(unreachable(target, cause));
     });
     void pump(body, outgoing);
   });
 }
 
-/** Sends a body as it arrives, and ends the request. */
+/** Streams a body to a request and ends it. */
 export async function pump(body: AsyncIterable<Uint8Array> | undefined, outgoing: ClientRequest): Promise<void> {
   try {
     for await (const chunk of body ?? []) {
-      // The client's connection goes on, so the rest has to leave it.
+      // Keep draining the body, because the client's connection may be reused.
       if (outgoing.destroyed) continue;
-      // Else Node sends the body of a GET without saying so, and the other side takes it for further requests of ours.
+      // Otherwise Node sends a GET's body without framing, and the backend reads it as further requests from this
+      // server.
       outgoing.useChunkedEncodingByDefault = true;
       if (!outgoing.write(chunk)) {
         await new Promise<void>((resolve) => {

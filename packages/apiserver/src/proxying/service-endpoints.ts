@@ -4,8 +4,8 @@ import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Destination } from './dialer.ts';
 import { podOf } from './pod-tunnel.ts';
 
-/** A Service and the slices by which its endpoints are reached, as the watch cache has them. */
-export function serviceFacts(reader: ObjectReader, namespace: string, name: string): ServiceFacts {
+/** A Service and the EndpointSlices of its primary IP family, from the watch cache. */
+export function serviceEndpoints(reader: ObjectReader, namespace: string, name: string): ServiceEndpoints {
   const slices: EndpointSlice[] = [];
   for (const slice of reader.all(resources.endpointslices, namespace)) {
     if (slice.metadata?.labels?.['kubernetes.io/service-name'] === name) slices.push(slice);
@@ -14,8 +14,8 @@ export function serviceFacts(reader: ObjectReader, namespace: string, name: stri
   return { service, slices: primarySlices(service, slices) };
 }
 
-export interface ServiceFacts {
-  /** undefined: there is none of that name. */
+export interface ServiceEndpoints {
+  /** Undefined when the Service does not exist. */
   readonly service: Service | undefined;
   readonly slices: readonly EndpointSlice[];
 }
@@ -35,12 +35,12 @@ export function readyAddresses(slices: readonly EndpointSlice[], portName: strin
 }
 
 /**
- * Where the service's requests may go, all equally good. Endpoints, not the cluster IP: no proxy need run beside an API
- * server (upstream's --enable-aggregator-routing).
+ * The ready endpoints of a Service's port. Requests go to an endpoint instead of the cluster IP, as with upstream's
+ * --enable-aggregator-routing, so an API server needs no kube-proxy beside it.
  */
-export function serverAddresses(port: number, { service, slices }: ServiceFacts): readonly Destination[] {
+export function serverAddresses(port: number, { service, slices }: ServiceEndpoints): readonly Destination[] {
   const { type, externalName, ports = [] } = service?.spec ?? {};
   if (type === 'ExternalName') return externalName === undefined ? [] : [{ host: externalName, port }];
-  const served = ports.find((one) => one.port === port);
+  const served = ports.find((servicePort) => servicePort.port === port);
   return served === undefined ? [] : readyAddresses(slices, served.name ?? '');
 }

@@ -1,25 +1,25 @@
-// exec and attach between a client's v5.channel.k8s.io, where each message begins with the number of its channel, and a
-// kubelet's v4.channel.k8s.io over SPDY, which has a stream for each.
+// Translates exec and attach between a client's v5.channel.k8s.io, where each message starts with its channel number,
+// and a kubelet's v4.channel.k8s.io over SPDY, which has one stream per channel.
 import type { Duplex } from 'node:stream';
 import { internalError } from '@wherry/api';
 import { dataHead, FrameReader, HeaderWriter, ping, synStream } from '@wherry/daemon/spdy';
 
 const channels = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4 } as const;
-/** Its message names a channel that the client has ended. */
+/** A message on this channel names a channel that the client has closed. */
 const CLOSE_CHANNEL = 255;
 const STATUS_BYTES_MAX = 1 << 20;
 
 type StreamName = keyof typeof channels;
 
-/** Clients number their streams 1, 3, 5. */
+/** Client-initiated SPDY streams have the ids 1, 3, 5 and so on. */
 const idOf = (index: number): number => 2 * index + 1;
 
 /**
- * Carries a command until it ends or either side leaves. A side that does not read holds the other back.
+ * Relays a command's streams, with backpressure, until it exits or either side disconnects.
  * @param query of the request to the kubelet
  */
 export async function translateCommand(messages: Duplex, kubelet: Duplex, query: URLSearchParams): Promise<void> {
-  // The client's failure is its leaving.
+  // An error on the client's side means that it has disconnected.
   messages.on('error', () => kubelet.destroy());
   const names = streamsOf(query);
   let status: Uint8Array;
@@ -39,7 +39,7 @@ function streamsOf(query: URLSearchParams): readonly StreamName[] {
   if (query.has('input')) names.push('stdin');
   if (query.has('output')) names.push('stdout');
   if (query.has('tty')) names.push('resize');
-  // With a terminal there is only one output.
+  // A terminal merges stderr into stdout.
   else if (query.has('error')) names.push('stderr');
   return names;
 }
@@ -58,23 +58,23 @@ async function openStreams(kubelet: Duplex, names: readonly StreamName[]): Promi
 /** @returns the Status of the command @throws when the connection ends without one */
 async function forwardOutput(messages: Duplex, kubelet: Duplex, names: readonly StreamName[]): Promise<Buffer> {
   const reader = new FrameReader();
-  const unended = new Set<StreamName | undefined>(names.filter((name) => name !== 'stdin' && name !== 'resize'));
-  let unreplied = names.length;
+  const openOutputs = new Set<StreamName | undefined>(names.filter((name) => name !== 'stdin' && name !== 'resize'));
+  let pendingReplies = names.length;
   let status = Buffer.alloc(0);
   for await (const chunk of kubelet.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
     for (const frame of reader.push(chunk)) {
       if (frame.kind === 'ping') kubelet.write(ping(frame.id));
-      // A kubelet drops what is sent on a stream before its reply.
-      if (frame.kind === 'headers' && --unreplied === 0) void forwardInput(messages, kubelet, names);
+      // A kubelet drops data that arrives on a stream before its SYN_REPLY.
+      if (frame.kind === 'headers' && --pendingReplies === 0) void forwardInput(messages, kubelet, names);
       if (frame.kind !== 'data' && frame.kind !== 'reset') continue;
       const name = names[(frame.streamId - 1) / 2];
-      if (frame.kind === 'reset' || frame.fin) unended.delete(name);
+      if (frame.kind === 'reset' || frame.fin) openOutputs.delete(name);
       if (frame.kind === 'reset' || frame.payload.length === 0) continue;
       if (name === 'error') status = Buffer.concat([status, frame.payload]);
       else if (name !== undefined) await write(messages, Buffer.of(channels[name]), frame.payload);
       if (status.length > STATUS_BYTES_MAX) throw new Error(`a status of more than ${STATUS_BYTES_MAX} bytes`);
     }
-    if (unended.size === 0) break;
+    if (openOutputs.size === 0) break;
   }
   if (status.length === 0) throw new Error('the connection ended without a status');
   return status;
@@ -85,7 +85,7 @@ async function forwardInput(messages: Duplex, kubelet: Duplex, names: readonly S
     if (names.includes(name)) await write(kubelet, dataHead(idOf(names.indexOf(name)), payload.length, fin), payload);
   };
   try {
-    // An empty message tells the client that the connection stands.
+    // An empty message tells the client that the connection is established.
     await write(messages, Buffer.of(channels[names.includes('stdout') ? 'stdout' : 'error']));
     for await (const data of messages as AsyncIterable<Buffer | string>) {
       const message = typeof data === 'string' ? Buffer.from(data) : data;
@@ -100,10 +100,10 @@ async function forwardInput(messages: Duplex, kubelet: Duplex, names: readonly S
   }
 }
 
-/** Resolves once it is written or cannot be: the reader of that side sees why. */
-function write(to: Duplex, ...parts: readonly Uint8Array[]): Promise<void> {
+/** Resolves also on failure; the reader of that side reports the error. */
+function write(stream: Duplex, ...parts: readonly Uint8Array[]): Promise<void> {
   return new Promise((resolve) => {
-    if (to.writable) to.write(Buffer.concat(parts), () => resolve());
+    if (stream.writable) stream.write(Buffer.concat(parts), () => resolve());
     else resolve();
   });
 }

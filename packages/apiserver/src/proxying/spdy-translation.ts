@@ -1,5 +1,5 @@
-// WebSocket protocols that only the API server speaks upstream (KEP-4006), carried on over SPDY to a kubelet that
-// refuses them. Wherry's kubelet speaks them itself.
+// Translates the WebSocket protocols of KEP-4006 to SPDY, for the official kubelet, which rejects them. Wherry's
+// kubelet supports them directly.
 import type { IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
 import { createWebSocketStream, WebSocketServer } from 'ws';
@@ -11,13 +11,13 @@ const MESSAGE_BYTES_MAX = 8 << 20;
 export interface SpdyTranslation {
   readonly webSocketProtocol: string;
   readonly spdyProtocol: string;
-  /** Accepts the client's WebSocket and carries it over the kubelet's connection, which has been upgraded. */
+  /** Accepts the client's WebSocket and relays it over the kubelet's upgraded connection. */
   join(client: Duplex, head: Uint8Array, kubelet: Duplex, onFailure: (error: unknown) => void): void;
 }
 
 /**
- * Undefined: any kubelet speaks what the client asks for.
- * @param path what the kubelet is asked
+ * Undefined when the client's protocol needs no translation.
+ * @param path of the request to the kubelet
  */
 export function spdyTranslation(
   request: ApiRequest,
@@ -35,7 +35,7 @@ export function spdyTranslation(
     join: (client, head, kubelet, onFailure) =>
       accept(request, webSocketProtocol, client, head, (messages) => {
         if (!isCommand) {
-          // Either side may leave at any time, and the other follows.
+          // When either side disconnects, the other is closed.
           pipeline(messages, kubelet, messages, () => kubelet.destroy());
           return;
         }
@@ -44,7 +44,7 @@ export function spdyTranslation(
   };
 }
 
-/** @param serve gets a stream whose chunks are the messages */
+/** @param serve gets a stream with one chunk per WebSocket message */
 function accept(
   request: ApiRequest,
   protocol: string,
@@ -53,13 +53,13 @@ function accept(
   serve: (messages: Duplex) => void,
 ): void {
   const server = new WebSocketServer({ noServer: true, clientTracking: false, maxPayload: MESSAGE_BYTES_MAX });
-  // The library takes no slash in a protocol's name, so it is not told of them.
+  // ws rejects a slash in a subprotocol name, so the header is added directly.
   server.on('headers', (lines) => lines.push(`Sec-WebSocket-Protocol: ${protocol}`));
   const names = ['upgrade', 'sec-websocket-key', 'sec-websocket-version'];
   const headers = Object.fromEntries(names.map((name) => [name, request.header(name)]));
   server.handleUpgrade({ method: request.method, headers } as IncomingMessage, client, Buffer.from(head), (socket) => {
     const messages = createWebSocketStream(socket, { readableObjectMode: true, readableHighWaterMark: 1 });
-    // kubectl takes a closing frame without a code for a failure.
+    // kubectl treats a close frame without a code as an error.
     messages._final = (done) => {
       socket.close(1000);
       done();

@@ -1,15 +1,16 @@
+// Upstream: k8s.io/apimachinery/pkg/util/proxy/upgradeaware.go.
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import type { ApiRequest, UpgradeResponse } from '../request/exchange.ts';
 import type { Destination, Dialer } from './dialer.ts';
-import { forwardedHeaders, isOfConnection } from './forwarding.ts';
+import { forwardedHeaders, isHopByHop } from './forwarding.ts';
 import type { SpdyTranslation } from './spdy-translation.ts';
 
 const CONNECT_MS_MAX = 10_000;
 
-/** What the other side of a joined connection is told. */
+/** The backend of an upgraded connection. */
 export interface UpgradeTarget extends Destination {
   /** Path and query. */
   readonly path: string;
@@ -23,16 +24,16 @@ export interface UpgradeTarget extends Destination {
         readonly servername?: string;
       }
     | undefined;
-  /** Added to the client's own. */
+  /** Added to the client's headers. */
   readonly headers?: Readonly<Record<string, readonly string[]>>;
-  /** What is tried next if the target refuses the client's WebSocket. */
+  /** The fallback if the backend rejects the client's WebSocket. */
   readonly translation?: SpdyTranslation | undefined;
 }
 
 /**
- * Joins the client's connection to the target's: the request is sent again there, and once the target has agreed to leave
- * HTTP, bytes go both ways unread. So whatever the two agree on (WebSocket with any channel protocol, SPDY) passes.
- * Not before: where HTTP goes on, the client's bytes would be further requests, with our certificate and seen by nobody.
+ * Forwards an upgrade request and, once the backend answers 101, pipes bytes both ways, so any protocol passes
+ * (WebSocket, SPDY). It must not pipe earlier: on a connection that still speaks HTTP, the client's bytes would be
+ * unauthorized requests under this server's certificate (CVE-2018-1002105).
  */
 export function upgradeTo(
   request: ApiRequest,
@@ -51,58 +52,58 @@ export function upgradeTo(
         onFailure(error);
         client.end(badGateway(error, target));
       };
-      const send = ({ method, headers, upgraded, refused }: Attempt): void => {
+      const send = ({ method, headers, upgraded, rejected }: Attempt): void => {
         try {
           const backend = connect(target, dialer, clock);
           backend.once('error', failed);
           client.once('close', () => backend.destroy());
           const outgoing = httpRequest({ createConnection: () => backend, method, path: target.path, headers });
-          // Told by the connection itself, or that it ended without an answer.
+          // A socket error, or a close without a response.
           outgoing.on('error', failed);
-          outgoing.once('upgrade', (answer, _connection, head) => {
+          outgoing.once('upgrade', (response, _connection, head) => {
             backend.off('error', failed);
-            upgraded(answer, backend, head);
+            upgraded(response, backend, head);
           });
-          outgoing.once('response', (answer) => refused(answer, backend));
+          outgoing.once('response', (response) => rejected(response, backend));
           outgoing.end();
         } catch (error) {
-          // A pod that is on no node, a port that is none.
+          // For instance a pod without a node, or an invalid port.
           failed(error as Error);
         }
       };
-      const relay = (answer: IncomingMessage, backend: Duplex): void => {
-        client.write(answerHead(answer, [...endToEnd(answer.rawHeaders), 'Connection', 'close']));
-        pipeline(answer, client, () => backend.destroy());
+      const relay = (response: IncomingMessage, backend: Duplex): void => {
+        client.write(responseHead(response, [...endToEnd(response.rawHeaders), 'Connection', 'close']));
+        pipeline(response, client, () => backend.destroy());
       };
       const { translation } = target;
       send({
         method: request.method,
         headers: requestHeaders(request, target),
-        upgraded: (answer, backend, head) => {
+        upgraded: (response, backend, head) => {
           backend.once('error', (error) => {
             onFailure(error);
             client.destroy();
           });
           backend.once('close', () => client.end());
-          client.write(answerHead(answer, answer.rawHeaders));
+          client.write(responseHead(response, response.rawHeaders));
           client.write(head);
           backend.write(clientHead);
           client.pipe(backend);
           backend.pipe(client);
         },
-        refused: (answer, backend) => {
-          if (translation === undefined) return relay(answer, backend);
-          answer.destroy();
+        rejected: (response, backend) => {
+          if (translation === undefined) return relay(response, backend);
+          response.destroy();
           if (client.destroyed) return;
           send({
             method: 'POST',
             headers: spdyHeaders(target, translation.spdyProtocol),
-            upgraded: (_answer, kubelet, head) => {
+            upgraded: (_response, kubelet, head) => {
               kubelet.on('error', (error) => !client.destroyed && onFailure(error));
               kubelet.unshift(head);
               translation.join(client, clientHead, kubelet, onFailure);
             },
-            refused: relay,
+            rejected: relay,
           });
         },
       });
@@ -110,21 +111,21 @@ export function upgradeTo(
   };
 }
 
-/** One request to the target, on a connection of its own. */
+/** One request to the backend, on its own connection. */
 interface Attempt {
   readonly method: string;
   readonly headers: Record<string, string | string[]>;
-  upgraded(answer: IncomingMessage, backend: Duplex, head: Buffer): void;
-  refused(answer: IncomingMessage, backend: Duplex): void;
+  upgraded(response: IncomingMessage, backend: Duplex, head: Buffer): void;
+  rejected(response: IncomingMessage, backend: Duplex): void;
 }
 
 function connect(target: UpgradeTarget, dialer: Dialer, clock: Clock): Duplex {
   const backend = target.tls === undefined ? dialer.plain(target) : dialer.secure(target, target.tls);
-  const patience = clock.setTimer(CONNECT_MS_MAX, () =>
+  const timer = clock.setTimer(CONNECT_MS_MAX, () =>
     backend.destroy(new Error(`no connection in ${CONNECT_MS_MAX} ms`)),
   );
-  backend.once(target.tls === undefined ? 'connect' : 'secureConnect', () => patience.cancel());
-  backend.once('close', () => patience.cancel());
+  backend.once(target.tls === undefined ? 'connect' : 'secureConnect', () => timer.cancel());
+  backend.once('close', () => timer.cancel());
   return backend;
 }
 
@@ -139,13 +140,13 @@ function spdyHeaders({ host, port }: UpgradeTarget, protocol: string): Record<st
 }
 
 function requestHeaders(request: ApiRequest, target: UpgradeTarget): Record<string, string | string[]> {
-  // What follows the request is for the other protocol.
+  // Bytes after the headers belong to the upgraded protocol.
   const { 'content-length': _length, ...headers } = forwardedHeaders(request);
   const protocols = headers['sec-websocket-protocol'];
   return {
     ...headers,
     ...(protocols !== undefined && { 'sec-websocket-protocol': protocols.map(withoutToken) }),
-    // Of several protocols a kubelet would pick an older one, which cannot end stdin.
+    // Offer only this protocol: given several, a kubelet would pick an older one that cannot close stdin.
     ...(target.translation !== undefined && { 'sec-websocket-protocol': target.translation.webSocketProtocol }),
     ...target.headers,
     host: formatHostPort(target.host, target.port),
@@ -154,7 +155,7 @@ function requestHeaders(request: ApiRequest, target: UpgradeTarget): Record<stri
   } as Record<string, string | string[]>;
 }
 
-/** Browsers' clients put a bearer token among the WebSocket protocols; it stays here. */
+/** Removes the bearer token that browser clients send as a WebSocket subprotocol. */
 function withoutToken(protocols: string): string {
   return protocols
     .split(',')
@@ -163,15 +164,15 @@ function withoutToken(protocols: string): string {
     .join(', ');
 }
 
-/** @param headers names and values in turn */
-function answerHead({ statusCode, statusMessage }: IncomingMessage, headers: readonly string[]): string {
+/** @param headers alternating names and values */
+function responseHead({ statusCode, statusMessage }: IncomingMessage, headers: readonly string[]): string {
   const lines = [`HTTP/1.1 ${statusCode} ${statusMessage}`];
   for (let index = 0; index + 1 < headers.length; index += 2) lines.push(`${headers[index]}: ${headers[index + 1]}`);
   return `${lines.join('\r\n')}\r\n\r\n`;
 }
 
 function endToEnd(headers: readonly string[]): readonly string[] {
-  return headers.filter((_, index) => !isOfConnection(headers[index - (index % 2)] ?? ''));
+  return headers.filter((_, index) => !isHopByHop(headers[index - (index % 2)] ?? ''));
 }
 
 function badGateway(error: Error, { host, port }: UpgradeTarget): string {

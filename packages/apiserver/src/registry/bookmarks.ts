@@ -23,7 +23,7 @@ export class Bookmarks {
     this.#watchers.delete(watcher);
   }
 
-  /** Until the signal aborts. */
+  /** Runs until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
     while (await pause(this.#clock, BOOKMARK_EVERY_MS, signal)) {
       for (const watcher of this.#watchers) {

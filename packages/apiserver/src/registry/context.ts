@@ -1,7 +1,7 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import type { StrategyContext } from '@wherry/kinds';
-import type { AdmissionChain, RequestOrigin } from '../admission/chain.ts';
+import type { AdmissionChain, AdmissionContext } from '../admission/chain.ts';
 import type { Authorizer } from '../auth/authorizer.ts';
 import type { UserInfo } from '../auth/user.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -14,10 +14,10 @@ import type { Storage } from '../storage/storage.ts';
 import type { ServiceAllocation } from './allocation/service-allocation.ts';
 import type { WatchMetrics } from './watch-metrics.ts';
 
-/** What the verbs of the registry work with. */
+/** The components that the verbs use, shared by all requests. */
 export interface Registry {
   readonly storage: Storage;
-  readonly store: ObjectStore;
+  readonly objects: ObjectStore;
   readonly watchCache: WatchCache;
   readonly reader: ObjectReader;
   readonly admission: AdmissionChain;
@@ -29,19 +29,19 @@ export interface Registry {
   readonly watchMetrics: WatchMetrics;
 }
 
-/** One request on one resource, authorized. */
-export interface ResourceRequest extends RequestOrigin {
+/** An authorized request on a resource. */
+export interface RequestContext extends AdmissionContext {
   readonly registry: Registry;
   readonly request: ApiRequest;
   readonly user: UserInfo;
-  readonly how: Representation;
-  /** Texts for Warning headers; verbs add to it. */
+  readonly representation: Representation;
+  /** Warning headers; verbs and admission append to it. */
   readonly warnings: string[];
 }
 
-/** A request whose kind is stored. */
-export interface StoredRequest extends ResourceRequest {
-  readonly stored: StoredKind;
+/** A request on a kind that is stored. */
+export interface StoredContext extends RequestContext {
+  readonly storedKind: StoredKind;
 }
 
 export function strategyContext(registry: Registry, user: UserInfo): StrategyContext {

@@ -1,11 +1,12 @@
+// Upstream: k8s.io/apiserver/pkg/storage/continue.go.
 import { badRequest, expired, type StatusError } from '@wherry/api';
 import { jsonSyntaxProblem } from '@wherry/formats';
 
-/** Where a limited list goes on: after which key, in which revision. Valid on any server, also after a restart. */
+/** The position at which a paginated list continues. It is valid on any API server, also after a restart. */
 export interface ContinueToken {
-  /** -1: in whatever is the newest revision (what an expired token is exchanged for). */
+  /** -1 means the latest revision; such a token replaces an expired one. */
   readonly revision: number;
-  /** Key relative to the resource's prefix; the list goes on with it. */
+  /** The first key of the next page, relative to the resource's prefix. */
   readonly start: string;
 }
 
@@ -21,30 +22,30 @@ export function decodeContinue(text: string): ContinueToken {
   try {
     value = JSON.parse(Buffer.from(text, 'base64url').toString());
   } catch (cause) {
-    throw refused(`: ${jsonSyntaxProblem(Buffer.from(text, 'base64url').toString())}`, { cause });
+    throw invalidToken(`: ${jsonSyntaxProblem(Buffer.from(text, 'base64url').toString())}`, { cause });
   }
   const { v, rv, start } = (value ?? {}) as { v?: unknown; rv?: unknown; start?: unknown };
   if (v !== VERSION) {
-    throw refused(`: server does not recognize this encoded version ${typeof v === 'string' ? v : ''}`);
+    throw invalidToken(`: server does not recognize this encoded version ${typeof v === 'string' ? v : ''}`);
   }
   if (typeof rv !== 'number' || !Number.isSafeInteger(rv) || rv === 0) {
-    throw refused(`: incorrect encoded start resourceVersion (version ${VERSION})`);
+    throw invalidToken(`: incorrect encoded start resourceVersion (version ${VERSION})`);
   }
   if (typeof start !== 'string' || start === '') {
-    throw refused(`: encoded start key empty (version ${VERSION})`);
+    throw invalidToken(`: encoded start key empty (version ${VERSION})`);
   }
-  // A token leads nowhere but into its own resource.
+  // Rejects keys that would escape the resource's prefix.
   if (!/^\/?[^/]+(\/[^/]+)*$/.test(start) || start.split('/').some((part) => part === '.' || part === '..')) {
-    throw refused(`: ${start}`);
+    throw invalidToken(`: ${start}`);
   }
   return { revision: rv, start };
 }
 
-function refused(why: string, options?: ErrorOptions): StatusError {
-  return badRequest(`invalid continue token: continue key is not valid${why}`, options);
+function invalidToken(detail: string, options?: ErrorOptions): StatusError {
+  return badRequest(`invalid continue token: continue key is not valid${detail}`, options);
 }
 
-/** 410 with a token that goes on without consistency. */
+/** The 410 for an expired token, with a new token that continues the list inconsistently. */
 export function continueExpired(start: string): StatusError {
   const error = expired(
     'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.',

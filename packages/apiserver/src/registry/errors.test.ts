@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 
-/** What upstream answers to bodies that it does not take, word for word: clients print it. */
+/** Upstream's exact errors for invalid requests, which clients print. */
 const base = '/api/v1/namespaces/default/configmaps';
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 const json = 'application/json';
@@ -57,7 +57,7 @@ describe('a body', () => {
     });
   });
 
-  it('is told unknown and repeated fields in the order in which they stand', async () => {
+  it('gets unknown and duplicate fields reported in document order', async () => {
     const body = `{"metadata":{"name":"d"},"spec":{"unknownField":"foo","replicas":2,"replicas":3,${nginx}},"foo":{"a":1,"a":2}}`;
     const problems = ['unknown field "spec.unknownField"', 'duplicate field "spec.replicas"', 'unknown field "foo"'];
     expect(await asked('POST', `${deployments}?fieldValidation=Strict`, body, json)).toMatchObject({
@@ -74,7 +74,7 @@ describe('a body', () => {
     });
   });
 
-  it('of YAML may repeat keys unless somebody minds', async () => {
+  it('of YAML may repeat keys unless validation is strict', async () => {
     const body = 'metadata:\n  name: twice\ndata:\n  a: b\n  a: c\n';
     expect(await asked('POST', `${base}?fieldValidation=Strict`, body, yaml)).toMatchObject({
       status: 400,
@@ -198,7 +198,7 @@ describe('a method', () => {
   });
 });
 
-describe('owners that stand twice', () => {
+describe('duplicate owner references', () => {
   it('count once, with a warning', async () => {
     const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u' };
     const body = { metadata: { name: 'owned', ownerReferences: [owner, owner, { ...owner, uid: 'v' }] } };
@@ -217,13 +217,13 @@ describe('a dry run', () => {
 });
 
 describe('YAML', () => {
-  it('has all of an object, who owns its fields too', async () => {
+  it('has the whole object, including managedFields', async () => {
     const { status, text } = await api.request('GET', base, { headers: { accept: yaml } });
     expect([status, text]).toEqual([200, expect.stringMatching(/^ +'?f:data'?:$/m)]);
   });
 });
 
-describe('people’s clients', () => {
+describe('interactive clients', () => {
   it.each([
     ['curl/8.0', '', true],
     ['Mozilla/5.0 (X11)', '', true],

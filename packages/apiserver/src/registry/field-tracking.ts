@@ -1,3 +1,4 @@
+// Connects the verbs to managedfields/: who the manager is, and how a served kind is tracked.
 import { type ApiObject, decodeObject } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import { managerName } from '../managedfields/manager-name.ts';
@@ -6,22 +7,22 @@ import { writeFilter } from '../managedfields/reset-fields.ts';
 import { shapeOfKind } from '../managedfields/shape.ts';
 import { type Entries, trackCreate, trackUpdate, type Writer } from '../managedfields/track-update.ts';
 import type { TrackedKind } from '../managedfields/tracked-kind.ts';
-import type { Bag } from '../managedfields/values.ts';
+import type { Fields } from '../managedfields/values.ts';
 import type { ServedKind } from '../resources/served-kind.ts';
-import type { Registry, ResourceRequest } from './context.ts';
+import type { Registry, RequestContext } from './context.ts';
 import { withoutRepeatedOwners } from './owner-references.ts';
 
-/** Whom the fields of a write are ascribed to. */
+/** The manager that comes to own the fields of a write. */
 export interface FieldManager {
   readonly name: string;
-  /** Through which subresource; `''`: the object itself. */
+  /** '' for the object itself. */
   readonly subresource: string;
 }
 
-/** What the server writes by itself. */
-export const ownManager: FieldManager = { name: 'kube-apiserver', subresource: '' };
+/** The manager of the API server's own writes. */
+export const apiServerManager: FieldManager = { name: 'kube-apiserver', subresource: '' };
 
-export function fieldManagerOf({ request, info }: ResourceRequest, fieldManager: string): FieldManager {
+export function fieldManagerOf({ request, info }: RequestContext, fieldManager: string): FieldManager {
   return { name: managerName(fieldManager, request.header('user-agent')), subresource: info.subresource };
 }
 
@@ -35,31 +36,44 @@ export function writerOf(registry: Registry, kind: ServedKind, { name, subresour
   };
 }
 
-/** Entries of a new object. @param object in the served version, with its defaults, and with the entries it came with */
-export function entriesOfNew(registry: Registry, kind: ServedKind, object: ApiObject, by: FieldManager): Entries {
-  return trackCreate(trackedKind(kind), object as Bag, object.metadata?.managedFields, writerOf(registry, kind, by));
+/**
+ * The managedFields of a new object. @param object defaulted, in the served version, with the managedFields that were
+ * sent
+ */
+export function entriesOfNew(
+  registry: Registry,
+  kind: ServedKind,
+  object: ApiObject,
+  fieldManager: FieldManager,
+): Entries {
+  return trackCreate(
+    trackedKind(kind),
+    object as Fields,
+    object.metadata?.managedFields,
+    writerOf(registry, kind, fieldManager),
+  );
 }
 
 /**
- * Entries of an object after a change.
+ * The managedFields after an update.
  * @param old as stored
- * @param next in the served version, with its defaults, and with the entries it came with
+ * @param next defaulted, in the served version, with the managedFields that were sent
  */
 export function entriesAfter(
   registry: Registry,
   kind: ServedKind,
   old: ApiObject,
   next: ApiObject,
-  by: FieldManager,
+  fieldManager: FieldManager,
 ): Entries {
-  // Of a custom kind it is in the served version already.
+  // A custom object is already in the served version.
   const before = kind.conversion?.fromStored(old) ?? old;
-  const writer = writerOf(registry, kind, by);
+  const writer = writerOf(registry, kind, fieldManager);
   const live = old.metadata?.managedFields;
-  return trackUpdate(trackedKind(kind), before as Bag, next as Bag, live, next.metadata?.managedFields, writer);
+  return trackUpdate(trackedKind(kind), before as Fields, next as Fields, live, next.metadata?.managedFields, writer);
 }
 
-/** Webhooks may change entries too, but not into what nobody can read. */
+/** Restores the previous managedFields, with a warning, if a webhook made them invalid. */
 function withReadableEntries(admitted: ApiObject, before: ApiObject, warnings: string[]): ApiObject {
   const { managedFields } = before.metadata ?? {};
   const { managedFields: entries, ...metadata } = admitted.metadata ?? {};
@@ -70,8 +84,8 @@ function withReadableEntries(admitted: ApiObject, before: ApiObject, warnings: s
   return { ...admitted, metadata: managedFields === undefined ? metadata : { ...metadata, managedFields } };
 }
 
-/** What is good for storing of an object that admission has changed. */
-export function settledMetadata(admitted: ApiObject, before: ApiObject, warnings: string[]): ApiObject {
+/** Repairs what mutating admission may have broken: invalid managedFields and duplicate owner references. */
+export function repairAdmittedMetadata(admitted: ApiObject, before: ApiObject, warnings: string[]): ApiObject {
   const readable = withReadableEntries(admitted, before, warnings);
   return withoutRepeatedOwners(readable, warnings, ' after mutating admission happens');
 }
@@ -86,13 +100,13 @@ export function trackedKind(kind: ServedKind): TrackedKind {
       shape: shapeOfKind(kind.node),
       blank: { metadata: {}, ...decodeObject(kind.node, {}, { fieldValidation: 'Ignore' }).object },
       inVersion: (apiVersion) => {
-        const other = kind.stored?.versions.get(apiVersion);
+        const other = kind.storedKind?.versions.get(apiVersion);
         return other === undefined
           ? undefined
           : {
               kind: trackedKind(other),
-              convert: (object) => between(kind, other, object),
-              convertBack: (object) => between(other, kind, object),
+              convert: (object) => convertBetween(kind, other, object),
+              convertBack: (object) => convertBetween(other, kind, object),
             };
       },
     };
@@ -101,12 +115,12 @@ export function trackedKind(kind: ServedKind): TrackedKind {
   return tracked;
 }
 
-/** By way of the stored version. */
-function between(from: ServedKind, to: ServedKind, object: Bag): Bag {
-  if (to.custom !== undefined) {
-    // No webhook is asked for this: fields are taken for the same where their names are.
-    return { ...object, apiVersion: to.apiVersion };
+/** Converts through the storage version. */
+function convertBetween(source: ServedKind, target: ServedKind, object: Fields): Fields {
+  if (target.custom !== undefined) {
+    // Conversion webhooks are not called for field tracking: fields with the same name count as the same.
+    return { ...object, apiVersion: target.apiVersion };
   }
-  const stored = from.conversion?.toStored(object as ApiObject) ?? (object as ApiObject);
-  return (to.conversion?.fromStored(stored) ?? stored) as Bag;
+  const inStorageVersion = source.conversion?.toStored(object as ApiObject) ?? (object as ApiObject);
+  return (target.conversion?.fromStored(inStorageVersion) ?? inStorageVersion) as Fields;
 }

@@ -1,7 +1,7 @@
 // Names that Object.prototype has are keys like any other.
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { keepDefinitions } from '../controllers/crd-controller.ts';
+import { runCrdController } from '../controllers/crd-controller.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 
 const ending = new AbortController();
@@ -9,7 +9,7 @@ let api: TestServer;
 
 beforeAll(async () => {
   api = await startTestServer({ admission: { disable: ['ServiceAccount'] } });
-  void keepDefinitions(api.server, systemClock, silentLogger, ending.signal);
+  void runCrdController(api.server, systemClock, silentLogger, ending.signal);
 });
 afterAll(async () => {
   ending.abort();

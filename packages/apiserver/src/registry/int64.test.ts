@@ -5,7 +5,7 @@ import { parseJson } from '@wherry/formats';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
-import { keepDefinitions } from '../controllers/crd-controller.ts';
+import { runCrdController } from '../controllers/crd-controller.ts';
 import { type RequestOptions, startTestServer, type TestServer } from '../testing/test-server.ts';
 import { patching, startWebhookServer } from '../testing/webhook-server.ts';
 
@@ -56,7 +56,7 @@ const counter = (name: string, fields: object) => ({
 
 beforeAll(async () => {
   api = await startTestServer({ admission: { disable: ['ServiceAccount'] } });
-  void keepDefinitions(api.server, systemClock, silentLogger, ending.signal);
+  void runCrdController(api.server, systemClock, silentLogger, ending.signal);
   const names = { plural: 'counters', kind: 'Counter' };
   const body = {
     metadata: { name: 'counters.test.example' },
@@ -133,10 +133,10 @@ describe('an int64 of a custom resource', () => {
     const body = { metadata: { name: 'a' }, webhooks: [{ ...webhook, clientConfig: hooks.clientConfig('/') }] };
     const configurations = '/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations';
     await send('POST', configurations, { body });
-    await api.server.registry.store.fresh();
+    await api.server.registry.objects.fresh();
     const created = await send('POST', counters, { body: counter('d', { id: ID }) });
     await send('DELETE', configurations);
-    await api.server.registry.store.fresh();
+    await api.server.registry.objects.fresh();
     expect(created).toMatchObject({ spec: { id: ID, free: MIN } });
     expect(hooks.seen[0]?.review.request.object).toMatchObject({ spec: { id: ID } });
   });

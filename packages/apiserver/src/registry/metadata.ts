@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apimachinery/pkg/api/validation/objectmeta.go.
 import {
   dns1123LabelProblems,
   dns1123SubdomainProblems,
@@ -13,24 +14,24 @@ import {
 import { isQualifiedFinalizer } from '@wherry/kinds';
 import type { StoredKind } from '../resources/served-kind.ts';
 
-/** All annotations of an object together. */
+/** Limit on the total size of an object's annotations. */
 const ANNOTATIONS_BYTES_MAX = 256 * 1024;
-/** A generated suffix has five characters, and names 63 at most. */
+/** Leaves room for the five-character suffix in a name of 63 characters. */
 const GENERATED_PREFIX_LENGTH_MAX = 58;
 
 export function generatedName(prefix: string, suffix: string): string {
   return `${prefix.slice(0, GENERATED_PREFIX_LENGTH_MAX)}${suffix}`;
 }
 
-/** What every object's metadata must satisfy (upstream's ValidateObjectMeta). */
+/** Upstream's ValidateObjectMeta. */
 export function metadataErrors(
-  stored: Pick<StoredKind, 'namespaced' | 'strategy'>,
+  storedKind: Pick<StoredKind, 'namespaced' | 'strategy'>,
   metadata: ObjectMeta,
 ): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const validateName = stored.strategy.validateName ?? ((name: string) => dns1123SubdomainProblems(name));
+  const validateName = storedKind.strategy.validateName ?? ((name: string) => dns1123SubdomainProblems(name));
   if (metadata.generateName !== undefined && metadata.generateName !== '') {
-    // A prefix may end where a whole name may not.
+    // A prefix may end in a dash, although a name may not.
     for (const text of validateName(maskTrailingDash(metadata.generateName), true)) {
       errors.push(invalidValue('metadata.generateName', metadata.generateName, text));
     }
@@ -42,16 +43,16 @@ export function metadataErrors(
       errors.push(invalidValue('metadata.name', metadata.name, text));
     }
   }
-  if (stored.namespaced) {
+  if (storedKind.namespaced) {
     errors.push(...namespaceErrors(metadata.namespace));
   } else if (metadata.namespace !== undefined && metadata.namespace !== '') {
     errors.push(forbiddenField('metadata.namespace', 'not allowed on this type'));
   }
-  for (const error of contentErrors(stored, metadata)) errors.push(error);
+  for (const error of contentErrors(storedKind, metadata)) errors.push(error);
   return errors;
 }
 
-/** What holds for the metadata of new and changed objects alike, in upstream's order. */
+/** The checks that creates and updates share, in upstream's order. */
 function contentErrors({ strategy }: Pick<StoredKind, 'strategy'>, metadata: ObjectMeta): readonly FieldError[] {
   return [
     ...labelErrors(metadata),
@@ -107,16 +108,16 @@ export function annotationErrors(metadata: ObjectMeta): readonly FieldError[] {
 function ownerErrors(metadata: ObjectMeta): readonly FieldError[] {
   const errors: FieldError[] = [];
   let controller: string | undefined;
-  const at = 'metadata.ownerReferences';
+  const path = 'metadata.ownerReferences';
   for (const owner of metadata.ownerReferences ?? []) {
     for (const field of ['apiVersion', 'kind', 'name', 'uid'] as const) {
       if ((owner[field] ?? '') === '') {
         const detail = field === 'apiVersion' ? 'version must not be empty' : 'must not be empty';
-        errors.push(invalidValue(`${at}.${field}`, owner[field] ?? '', detail));
+        errors.push(invalidValue(`${path}.${field}`, owner[field] ?? '', detail));
       }
     }
     if (owner.apiVersion === 'v1' && owner.kind === 'Event') {
-      errors.push(invalidValue(at, owner, '/v1, Kind=Event is disallowed from being an owner'));
+      errors.push(invalidValue(path, owner, '/v1, Kind=Event is disallowed from being an owner'));
     }
     if (owner.controller !== true) continue;
     const name = `${owner.kind}/${owner.name}`;
@@ -129,7 +130,7 @@ function ownerErrors(metadata: ObjectMeta): readonly FieldError[] {
   return errors;
 }
 
-function finalizerErrors(metadata: ObjectMeta, isAnyGood: boolean): readonly FieldError[] {
+function finalizerErrors(metadata: ObjectMeta, allowUnqualified: boolean): readonly FieldError[] {
   const errors: FieldError[] = [];
   const finalizers = metadata.finalizers ?? [];
   for (const finalizer of finalizers) {
@@ -143,14 +144,14 @@ function finalizerErrors(metadata: ObjectMeta, isAnyGood: boolean): readonly Fie
     );
   }
   for (const [index, finalizer] of finalizers.entries()) {
-    if (isAnyGood || isQualifiedFinalizer(finalizer)) continue;
+    if (allowUnqualified || isQualifiedFinalizer(finalizer)) continue;
     const detail = 'name is neither a standard finalizer name nor is it fully qualified';
     errors.push(invalidValue(`metadata.finalizers[${index}]`, finalizer, detail));
   }
   return errors;
 }
 
-const fixedFields = [
+const immutableFields = [
   'name',
   'namespace',
   'uid',
@@ -159,32 +160,32 @@ const fixedFields = [
   'deletionGracePeriodSeconds',
 ] as const;
 
-/** What an update may not change; `next` already carries over what clients need not send. */
+/** Upstream's ValidateObjectMetaUpdate. `next` must already have passed `carryOver`. */
 export function metadataUpdateErrors(
-  stored: Pick<StoredKind, 'strategy'>,
+  storedKind: Pick<StoredKind, 'strategy'>,
   next: ObjectMeta,
   old: ObjectMeta,
 ): readonly FieldError[] {
   const errors: FieldError[] = [];
   if (old.deletionTimestamp !== undefined) {
-    const known = new Set(old.finalizers ?? []);
-    const added = new Set((next.finalizers ?? []).filter((finalizer) => !known.has(finalizer)));
+    const existing = new Set(old.finalizers ?? []);
+    const added = new Set((next.finalizers ?? []).filter((finalizer) => !existing.has(finalizer)));
     if (added.size > 0) {
       const names = [...added].sort().map(quote).join(', ');
       const detail = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${names}}`;
       errors.push(forbiddenField('metadata.finalizers', detail));
     }
   }
-  for (const field of fixedFields) {
+  for (const field of immutableFields) {
     if ((next[field] ?? '') !== (old[field] ?? '')) {
       errors.push(invalidValue(`metadata.${field}`, next[field] ?? '', 'field is immutable'));
     }
   }
-  for (const error of contentErrors(stored, next)) errors.push(error);
+  for (const error of contentErrors(storedKind, next)) errors.push(error);
   return errors;
 }
 
-/** Metadata of an update: what only the server sets comes from the old object. */
+/** Copies the server-set metadata of the old object into an update. */
 export function carryOver(next: ObjectMeta, old: ObjectMeta, managedFields: ObjectMeta['managedFields']): ObjectMeta {
   const { managedFields: _managed, selfLink: _self, generation: _generation, ...rest } = next;
   return {

@@ -1,12 +1,12 @@
 import { type ApiObject, badRequest } from '@wherry/api';
-import type { StoredRequest } from './context.ts';
+import type { StoredContext } from './context.ts';
 
 /**
- * The object of an update with the namespace that the URL gives it.
- * @throws StatusError BadRequest when the body is about another object than the URL
+ * Checks the object's name against the URL and fills in its namespace.
+ * @throws StatusError BadRequest on a mismatch
  */
-export function checkIdentity({ info, stored }: StoredRequest, object: ApiObject): ApiObject {
-  const placed = inNamespace(object, stored.namespaced ? info.namespace : '');
+export function checkName({ info, storedKind }: StoredContext, object: ApiObject): ApiObject {
+  const namespaced = inNamespace(object, storedKind.namespaced ? info.namespace : '');
   const name = object.metadata?.name ?? '';
   if (name === '') {
     throw badRequest(`the name of the object (${info.name} based on URL) was undeterminable: name must be provided`);
@@ -14,14 +14,14 @@ export function checkIdentity({ info, stored }: StoredRequest, object: ApiObject
   if (name !== info.name) {
     throw badRequest(`the name of the object (${name}) does not match the name on the URL (${info.name})`);
   }
-  return placed;
+  return namespaced;
 }
 
 /**
- * An object says nothing about its namespace, or the same as the URL. What has no namespace loses the one it names:
- * many manifests give one to cluster roles.
- * @param namespace '' for kinds without
- * @throws StatusError BadRequest
+ * Fills in the URL's namespace. A cluster-scoped object loses its namespace, since many manifests set one on
+ * ClusterRoles.
+ * @param namespace '' for cluster-scoped kinds
+ * @throws StatusError BadRequest when the object names another namespace
  */
 export function inNamespace(object: ApiObject, namespace: string): ApiObject {
   const { namespace: given = '', ...metadata } = object.metadata ?? {};

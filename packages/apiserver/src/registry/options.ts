@@ -1,3 +1,5 @@
+// Parses and validates the query parameters of lists, watches and writes.
+// Upstream: k8s.io/apimachinery/pkg/apis/meta/internalversion/validation/validation.go.
 import {
   badRequest,
   type FieldError,
@@ -29,7 +31,7 @@ export interface ListOptions {
   readonly sendInitialEvents: boolean | undefined;
 }
 
-/** Each is held against every object of a list and every event of a watch. */
+/** Every term is evaluated for every object of a list and every event of a watch. */
 const SELECTOR_TERMS_MAX = 5_000;
 
 const listOptionsKind = { group: 'meta.k8s.io', kind: 'ListOptions' };
@@ -45,8 +47,8 @@ export function parseListOptions(query: URLSearchParams, watch: boolean): ListOp
   const sendInitial = query.get('sendInitialEvents');
   const timeoutSeconds = parseNumber(query, 'timeoutSeconds');
   const options: ListOptions = {
-    labels: labelText === '' ? undefined : parsing(() => parseLabelSelector(labelText)),
-    fields: fieldText === '' ? [] : parsing(() => parseFieldSelector(fieldText)),
+    labels: labelText === '' ? undefined : orBadRequest(() => parseLabelSelector(labelText)),
+    fields: fieldText === '' ? [] : orBadRequest(() => parseFieldSelector(fieldText)),
     resourceVersion: parseResourceVersion(
       query.get('resourceVersion') ?? '',
       watch ? '' : 'invalid resource version: ',
@@ -65,7 +67,7 @@ export function parseListOptions(query: URLSearchParams, watch: boolean): ListOp
   return watch ? withInitialEvents(options) : options;
 }
 
-function parsing<T>(parse: () => T): T {
+function orBadRequest<T>(parse: () => T): T {
   try {
     return parse();
   } catch (cause) {
@@ -144,10 +146,10 @@ function matchForbidden(detail: string): FieldError {
   return forbiddenField('resourceVersionMatch', detail);
 }
 
-/** An old way to say it: a watch from nowhere, or from revision 0, begins with what is there (upstream's defaulting). */
+/** Upstream's defaulting: a watch with no resourceVersion, or with 0, starts with the current state. */
 function withInitialEvents(options: ListOptions): ListOptions {
-  const fromNowhere = options.resourceVersion === undefined || options.resourceVersion === 0;
-  return fromNowhere && options.match === '' && options.sendInitialEvents === undefined
+  const isUnset = options.resourceVersion === undefined || options.resourceVersion === 0;
+  return isUnset && options.match === '' && options.sendInitialEvents === undefined
     ? { ...options, sendInitialEvents: true, match: 'NotOlderThan' }
     : options;
 }
@@ -156,27 +158,27 @@ function withInitialEvents(options: ListOptions): ListOptions {
 export interface WriteOptions {
   readonly dryRun: boolean;
   readonly fieldValidation: FieldValidation;
-  /** '' when the client does not name itself. */
+  /** '' when the parameter is absent. */
   readonly fieldManager: string;
-  /** Of an apply: take fields from others. */
+  /** For an apply: take over fields that other managers own. */
   readonly force: boolean;
 }
 
-/** What kind of write the options are of; an apply must say who applies. */
+/** The kind of write. An apply requires a fieldManager. */
 export type WriteOptionsKind = 'CreateOptions' | 'UpdateOptions' | 'PatchOptions' | 'apply';
 
 /** @throws StatusError Invalid */
-export function parseWriteOptions(query: URLSearchParams, of: WriteOptionsKind): WriteOptions {
-  const kind = of === 'apply' ? 'PatchOptions' : of;
+export function parseWriteOptions(query: URLSearchParams, writeKind: WriteOptionsKind): WriteOptions {
+  const kind = writeKind === 'apply' ? 'PatchOptions' : writeKind;
   const fieldManager = query.get('fieldManager') ?? '';
   const force = query.get('force') ?? '';
   const dryRun = query.getAll('dryRun').filter((value) => value !== '');
   const validation = query.get('fieldValidation') ?? '';
   const errors: FieldError[] = [];
-  if (of === 'PatchOptions' && force !== '') {
+  if (writeKind === 'PatchOptions' && force !== '') {
     errors.push(forbiddenField('force', 'may not be specified for non-apply patch'));
   }
-  if (of === 'apply' && fieldManager === '') {
+  if (writeKind === 'apply' && fieldManager === '') {
     errors.push(required('fieldManager', 'is required for apply patch'));
   }
   errors.push(...managerNameErrors(fieldManager));
@@ -193,6 +195,6 @@ export function parseWriteOptions(query: URLSearchParams, of: WriteOptionsKind):
     dryRun: dryRun.length > 0,
     fieldValidation: validation === 'Ignore' || validation === 'Strict' ? validation : 'Warn',
     fieldManager,
-    force: of === 'apply' && isTrue(force === '' ? null : force),
+    force: writeKind === 'apply' && isTrue(force === '' ? null : force),
   };
 }

@@ -2,13 +2,13 @@ import type { ApiObject, OwnerReference } from '@wherry/api';
 import { type Json, jsonEqual } from '@wherry/formats';
 
 /**
- * An object whose owners are each named once; the client is told about the others, as upstream does.
- * @param since what made them so, where it was not the client
+ * Removes duplicate owner references and warns about them, as upstream does.
+ * @param phase added to the warning when admission created the duplicates
  */
 export function withoutRepeatedOwners(
   object: ApiObject,
   warnings: string[],
-  since: '' | ' after mutating admission happens' = '',
+  phase: '' | ' after mutating admission happens' = '',
 ): ApiObject {
   const owners = object.metadata?.ownerReferences ?? [];
   const kept: OwnerReference[] = [];
@@ -24,7 +24,7 @@ export function withoutRepeatedOwners(
     return object;
   }
   warnings.push(
-    `.metadata.ownerReferences contains duplicate entries${since}; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: ${[...new Set(repeated)].join(', ')}`,
+    `.metadata.ownerReferences contains duplicate entries${phase}; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: ${[...new Set(repeated)].join(', ')}`,
   );
   return { ...object, metadata: { ...object.metadata, ownerReferences: kept } };
 }

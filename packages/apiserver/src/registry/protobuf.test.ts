@@ -223,7 +223,7 @@ describe('lists in protobuf', () => {
     }
   });
 
-  it('are the same once their messages were given up', async () => {
+  it('are the same after their messages were evicted', async () => {
     const before = await client.request('GET', base);
     const { protobuf: messages } = api.server.watchCache;
     const kept = messages.sizeBytes;
@@ -315,7 +315,7 @@ describe('watches in protobuf', () => {
     expect(cache.get('default', 'shared')?.protobuf).toBe(kept);
   });
 
-  it('tell errors in a Status', async () => {
+  it('report errors as a Status', async () => {
     const watch = await client.watch(`${base}?watch=true&fieldSelector=metadata.name%3Dnobody`);
     api.server.registry.reader.cacheOf({ group: '', resource: 'configmaps' }).reset([], 1);
     expect(await watch.next()).toMatchObject({

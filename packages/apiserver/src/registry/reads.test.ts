@@ -67,7 +67,7 @@ describe('list', () => {
     await create('c', { odd: 'yes' });
   });
 
-  it('takes further pages from memory, and from the store once that has been given to others', async () => {
+  it('serves further pages from a snapshot, and from the store after its eviction', async () => {
     const first = (await api.request('GET', `${base}?limit=2`)).json;
     const decoded = vi.spyOn(ResourceCache.prototype, 'decode');
     onTestFinished(() => decoded.mockRestore());
@@ -245,11 +245,11 @@ describe('watch', () => {
     watch.close();
   });
 
-  it('answers 410 to a revision that is forgotten', async () => {
+  it('answers 410 to a revision that has left the history', async () => {
     const watch = await api.watch('/api/v1/pods?watch=1&resourceVersion=1');
     const { json } = await api.request('GET', '/api/v1/pods');
     expect(Number(json.metadata?.resourceVersion)).toBeGreaterThan(1);
-    const cache = api.server.kinds.storedVersion('', 'pods').stored?.cache;
+    const cache = api.server.kinds.storedVersion('', 'pods').storedKind?.cache;
     cache?.reset([], Number(json.metadata?.resourceVersion));
     expect(await watch.next()).toMatchObject({ type: 'ERROR', object: { code: 410, reason: 'Expired' } });
     const again = await api.watch('/api/v1/pods?watch=1&resourceVersion=1');
@@ -299,7 +299,7 @@ describe('watch', () => {
     watch.close();
   });
 
-  it('is no Table when it is a list that comes as a watch', async () => {
+  it('offers no Table for a WatchList request', async () => {
     const target = `${base}?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true`;
     const table = 'application/json;as=Table;v=v1;g=meta.k8s.io';
     expect((await api.request('GET', target, { headers: { accept: table } })).status).toBe(406);

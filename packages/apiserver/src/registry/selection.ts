@@ -11,28 +11,30 @@ import type { Entry } from '../cache/entry.ts';
 import type { Selection } from '../cache/watcher.ts';
 import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 
-/** What a list, watch or deletecollection is about. */
+/** The objects that a list, watch or deletecollection selects. */
 export interface EntrySelection extends Selection {
-  /** Given when the selector asks for one name. */
+  /** Set when the field selector requires one name. */
   readonly name: string | undefined;
   readonly selectsAll: boolean;
 }
 
-/** @throws StatusError BadRequest for a field that the kind does not offer */
+/** @throws StatusError BadRequest for a field that is not selectable */
 export function selectionOf(
   kind: ServedKind,
-  stored: StoredKind,
+  storedKind: StoredKind,
   namespace: string,
   labels: LabelFilter | undefined,
   fields: readonly FieldRequirement[],
 ): EntrySelection {
-  const storedFields = checkFields(kind, stored, fields);
+  const storedFields = checkFields(kind, storedKind, fields);
   const byIdentityOnly = labels === undefined && fields.every(({ field }) => field.startsWith('metadata.'));
   const selectsAll = labels === undefined && fields.length === 0;
-  // The cache knows the fields of the stored version. Any other version must be converted first.
-  const recoding = fields.some(({ field }) => !field.startsWith('metadata.')) ? kind.custom?.recoding : undefined;
+  // The cache holds the fields of the storage version, so objects must be converted for any other.
+  const converter = fields.some(({ field }) => !field.startsWith('metadata.')) ? kind.custom?.converter : undefined;
   const fieldOf = (entry: Entry, field: string): string =>
-    (recoding && kind.strategy.fieldSelectors?.[field]?.(recoding.read(entry))) ?? entry.attributes.fields[field] ?? '';
+    (converter && kind.strategy.fieldSelectors?.[field]?.(converter.read(entry))) ??
+    entry.attributes.fields[field] ??
+    '';
   const matches = selectsAll
     ? () => true
     : (entry: Entry) =>
@@ -42,13 +44,13 @@ export function selectionOf(
     namespace: namespace === '' ? undefined : namespace,
     name: exactFieldValue(fields, 'metadata.name'),
     matches,
-    prepare: recoding?.prepare,
+    prepare: converter?.prepare,
     byIdentityOnly,
     selectsAll,
   };
 }
 
-/** events.k8s.io selects on its own names of the fields that are stored as core/v1. */
+/** Maps the field selectors of events.k8s.io to those of the stored core/v1 Event. */
 const eventFields: Readonly<Record<string, string>> = {
   'regarding.kind': 'involvedObject.kind',
   'regarding.namespace': 'involvedObject.namespace',
@@ -68,12 +70,12 @@ function unknownField(field: string, hasOwnFields: boolean): string {
 
 function checkFields(
   kind: ServedKind,
-  stored: StoredKind,
+  storedKind: StoredKind,
   fields: readonly FieldRequirement[],
 ): readonly FieldRequirement[] {
   return fields.map((requirement) => {
     const { field } = requirement;
-    if (field === 'metadata.name' || (field === 'metadata.namespace' && stored.namespaced)) {
+    if (field === 'metadata.name' || (field === 'metadata.namespace' && storedKind.namespaced)) {
       return requirement;
     }
     const renamed = kind.resource.group === 'events.k8s.io' ? (ownValue(eventFields, field) ?? field) : field;

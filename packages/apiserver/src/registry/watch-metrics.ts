@@ -10,7 +10,7 @@ interface Sent {
   count: number;
 }
 
-/** What watches have sent. An event goes out thousands of times, so counting it is an addition and no more. */
+/** The metrics of watch events. One event may go to thousands of watchers, so recording it is only an addition. */
 export class WatchMetrics {
   readonly #sizes;
   readonly #sent = new Map<string, Sent>();
@@ -35,7 +35,7 @@ export class WatchMetrics {
     });
   }
 
-  /** To be called with the size of each event that a watch on this resource sends. */
+  /** Returns the function to call with the size of each event that a watch on this resource sends. */
   of({ group, version, resource }: ServedResource): (sizeBytes: number) => void {
     const key = `${group}/${version}/${resource}`;
     let sent = this.#sent.get(key);

@@ -33,7 +33,7 @@ describe('create', () => {
     expect([status, json.reason, json.message]).toEqual([409, 'AlreadyExists', 'configmaps "taken" already exists']);
   });
 
-  it('makes names', async () => {
+  it('generates names', async () => {
     const names = await Promise.all(
       [1, 2].map(async () => (await create({ metadata: { generateName: 'gen-' } })).json.metadata?.name),
     );
@@ -72,7 +72,7 @@ describe('create', () => {
     expect([status, json.message]).toEqual([code, expect.stringContaining(message)]);
   });
 
-  it('minds a resourceVersion only after admission, and not in a dry run', async () => {
+  it('rejects a resourceVersion only after admission, and not in a dry run', async () => {
     const body = { metadata: { name: 'versioned', resourceVersion: '1' } };
     expect((await api.request('POST', '/api/v1/namespaces/nowhere/configmaps', { body })).status).toBe(404);
     expect((await api.request('POST', `${base}?dryRun=All`, { body })).status).toBe(201);

@@ -1,6 +1,7 @@
+// The request and response types between the transports and the handler chain.
 import type { Duplex } from 'node:stream';
 
-/** A request as the core sees it; adapters for HTTP/1.1, HTTP/2 and tests make these. */
+/** A request without its socket. The HTTP/1.1 and HTTP/2 transports implement it, and so do tests. */
 export interface ApiRequest {
   readonly method: string;
   /** As sent, percent-encoded, without the query. */
@@ -14,7 +15,7 @@ export interface ApiRequest {
   headerNames(): Iterable<string>;
   /** @throws StatusError RequestEntityTooLarge */
   readBody(bytesMax: number): Promise<Buffer>;
-  /** The body as it arrives, for requests that are passed on. */
+  /** The body as a stream, for proxied requests. */
   bodyStream(): AsyncIterable<Uint8Array>;
   readonly peer: Peer;
 }
@@ -26,7 +27,7 @@ export interface Peer {
 
 export type PeerCertificate =
   | { readonly kind: 'none' }
-  /** Not signed by a CA we trust, or expired. */
+  /** Expired, or not signed by a trusted CA. */
   | { readonly kind: 'untrusted'; readonly reason: string }
   | {
       readonly kind: 'trusted';
@@ -39,7 +40,7 @@ export type PeerCertificate =
 
 export type Headers = Record<string, string | readonly string[]>;
 
-/** Where a long response is written by pushing; `write` answers false when the connection is full. */
+/** The sink of a streaming response. `write` returns false when the caller should wait for a drain. */
 export interface StreamOutput {
   write(chunk: Uint8Array): boolean;
   end(): void;
@@ -51,21 +52,21 @@ export interface BytesResponse {
   readonly status: number;
   readonly headers: Headers;
   readonly body: Uint8Array;
-  /** The stored object that it carries. */
+  /** The object revision that a write produced, for the audit event. */
   readonly written?: { readonly name: string; readonly revision: number };
 }
 
-/** Chunks are taken as fast as the connection drains; `sizeBytes` is known when all of them are. */
+/** A response whose chunks the transport pulls as the connection drains. */
 export interface ChunksResponse {
   readonly kind: 'chunks';
   readonly status: number;
   readonly headers: Headers;
   readonly chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
-  /** False for what is passed on from elsewhere and must arrive as it comes. */
+  /** False for proxied responses, which must be forwarded without buffering. */
   readonly compressible: boolean;
 }
 
-/** The core pushes until the output ends or the signal aborts. Headers are sent at once. */
+/** A response that the handler pushes until it ends the output or the signal aborts. Headers are sent at once. */
 export interface StreamResponse {
   readonly kind: 'stream';
   readonly status: number;
@@ -73,16 +74,16 @@ export interface StreamResponse {
   run(output: StreamOutput, signal: AbortSignal): void;
 }
 
-/** The connection stops being HTTP: its bytes are joined to another one. Only for requests with an Upgrade header. */
+/** Hands the connection over to another protocol. Only for requests with an Upgrade header. */
 export interface UpgradeResponse {
   readonly kind: 'upgrade';
   readonly status: 101;
   readonly headers: Headers;
-  /** Takes the client's raw connection over; `head` is what already arrived after the request. */
+  /** Takes over the client's socket; `head` holds the bytes that already arrived after the request. */
   join(socket: Duplex, head: Uint8Array): void;
 }
 
 export type ApiResponse = BytesResponse | ChunksResponse | StreamResponse | UpgradeResponse;
 
-/** The API server: everything that is not transport. Rejects only on defects; refusals are responses. */
+/** The API server without its transport. API errors are responses; the promise rejects only on a bug. */
 export type Handle = (request: ApiRequest, signal: AbortSignal) => Promise<ApiResponse>;

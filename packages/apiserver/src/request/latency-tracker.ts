@@ -1,19 +1,19 @@
-/** How long a request was held up by what this server cannot help: upstream's service level indicator leaves that out. */
-export class Delays {
-  #afterEachOtherMs = 0;
-  #atOnceMs = 0;
+/** Time that a request spent in queues and webhooks, which apiserver_request_sli_duration_seconds leaves out. */
+export class LatencyTracker {
+  #sequentialMs = 0;
+  #parallelMs = 0;
 
-  /** In its queue, or by a webhook that had to be waited for alone. */
+  /** Time in a queue or in a mutating webhook: these waits add up. */
   add(ms: number): void {
-    this.#afterEachOtherMs += ms;
+    this.#sequentialMs += ms;
   }
 
-  /** By one of the webhooks that are asked at the same time. */
-  addSimultaneous(ms: number): void {
-    this.#atOnceMs = Math.max(this.#atOnceMs, ms);
+  /** Time in a validating webhook: they run in parallel, so only the slowest counts. */
+  addParallel(ms: number): void {
+    this.#parallelMs = Math.max(this.#parallelMs, ms);
   }
 
   get totalMs(): number {
-    return this.#afterEachOtherMs + this.#atOnceMs;
+    return this.#sequentialMs + this.#parallelMs;
   }
 }

@@ -1,4 +1,6 @@
-/** What a request is about, from its method and path alone (upstream's RequestInfo). */
+// Upstream: k8s.io/apiserver/pkg/endpoints/request/requestinfo.go.
+
+/** What a request addresses, derived from its method and URL. */
 export interface RequestInfo {
   readonly path: string;
   readonly isResourceRequest: boolean;
@@ -14,12 +16,12 @@ export interface RequestInfo {
   readonly rest: string;
 }
 
-/** A percent-encoding that cannot be decoded. */
+/** The path has an invalid percent-encoding. */
 export class MalformedPath extends Error {
   override readonly name = 'MalformedPath';
 }
 
-/** Under a namespace's name these are its subresources, anything else a namespaced resource. */
+/** After `namespaces/<name>/`, these are subresources of the namespace; anything else is a namespaced resource. */
 const namespaceSubresources = new Set(['status', 'finalize']);
 
 const verbs: Readonly<Record<string, string>> = {
@@ -32,11 +34,11 @@ const verbs: Readonly<Record<string, string>> = {
 };
 
 export function parseRequestInfo(method: string, path: string, query: URLSearchParams): RequestInfo {
-  const plain = nonResource(method, path);
+  const nonResourceInfo = nonResource(method, path);
   const parts = path.split('/').filter((part) => part !== '');
   const first = parts[0];
   if (parts.length < 3 || (first !== 'api' && first !== 'apis') || (first === 'apis' && parts.length < 4)) {
-    return plain;
+    return nonResourceInfo;
   }
   const grouped = first === 'apis';
   const group = grouped ? (parts[1] ?? '') : '';
@@ -46,7 +48,7 @@ export function parseRequestInfo(method: string, path: string, query: URLSearchP
   let legacyWatch = false;
   if (rest[0] === 'watch' || rest[0] === 'proxy') {
     if (rest.length < 2) {
-      return plain;
+      return nonResourceInfo;
     }
     legacyWatch = rest[0] === 'watch';
     verb = rest[0] ?? verb;
@@ -72,7 +74,8 @@ export function parseRequestInfo(method: string, path: string, query: URLSearchP
     namespace,
     resource,
     subresource,
-    name: name === '' && (verb === 'list' || verb === 'watch' || verb === 'deletecollection') ? nameFrom(query) : name,
+    name:
+      name === '' && (verb === 'list' || verb === 'watch' || verb === 'deletecollection') ? selectedName(query) : name,
     rest: tail.join('/'),
   };
 }
@@ -84,13 +87,15 @@ function collectionVerb(verb: string, query: URLSearchParams): string {
   return verb === 'delete' ? 'deletecollection' : verb;
 }
 
-/** Booleans in queries: present and neither `0` nor `false`. */
+/** A boolean query parameter is true when present and neither `0` nor `false`. */
 export function isTrue(value: string | null): boolean {
   return value !== null && value !== '0' && value !== 'false' && value !== 'False';
 }
 
-/** Rights may be given for one name, so a collection request that selects one name is judged by it. */
-function nameFrom(query: URLSearchParams): string {
+/**
+ * A collection request that selects one `metadata.name` is authorized for that name, so that `resourceNames` applies.
+ */
+function selectedName(query: URLSearchParams): string {
   const selector = query.get('fieldSelector');
   const found = selector === null ? null : /(?:^|,)metadata\.name==?([^,=!\\]+)(?:,|$)/.exec(selector);
   return found?.[1] ?? '';
@@ -130,7 +135,7 @@ export function isMutating(verb: string): boolean {
   return mutatingVerbs.has(verb);
 }
 
-/** Requests that may last: they have no deadline. */
+/** Long-running requests have no deadline. */
 export function isLongRunning(verb: string, subresource: string): boolean {
   return verb === 'watch' || verb === 'proxy' || longRunningSubresources.has(subresource);
 }

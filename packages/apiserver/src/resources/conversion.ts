@@ -1,7 +1,7 @@
 import type { ApiObject, Resource } from '@wherry/api';
 import { converterBetween } from '@wherry/kinds';
 
-/** Between a served version and the stored one, both ways and without loss. */
+/** Lossless conversion of a built-in kind between a served version and the storage version. */
 export interface Conversion {
   toStored(object: ApiObject): ApiObject;
   fromStored(object: ApiObject): ApiObject;
@@ -9,9 +9,9 @@ export interface Conversion {
 
 type Version = Pick<Resource, 'group' | 'version' | 'resource'>;
 
-/** Undefined when both are the same. */
-export function conversionBetween(served: Version, stored: Version): Conversion | undefined {
-  const toStored = converterBetween(served, stored);
-  const fromStored = converterBetween(stored, served);
+/** Undefined when the served version is the storage version. */
+export function conversionBetween(served: Version, storedKind: Version): Conversion | undefined {
+  const toStored = converterBetween(served, storedKind);
+  const fromStored = converterBetween(storedKind, served);
   return toStored === undefined || fromStored === undefined ? undefined : { toStored, fromStored };
 }

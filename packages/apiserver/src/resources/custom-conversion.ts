@@ -1,35 +1,36 @@
-// Custom kinds are admitted and checked in the version that the client speaks, for each version has rules of its own; only
-// what goes to the store and comes from there passes between versions. A webhook may do that, so it can take time.
+// Custom resources are admitted and validated in the request's version, since each version has its own schema. They are
+// converted only on the way to and from the store, which may take a call to a webhook.
 import type { ApiObject } from '@wherry/api';
 import type { Entry } from '../cache/entry.ts';
 import type { ServedKind, StoredKind } from './served-kind.ts';
 
-export interface Recoding {
-  /** What to wait for before `read` knows all of these; undefined: nothing. Rejects with a StatusError. */
+export interface CustomConverter {
+  /** Returns a promise if `read` needs a conversion for any of the entries. It rejects with a StatusError. */
   prepare(entries: Iterable<Entry>): Promise<void> | undefined;
-  /** Whether the entry's bytes are in that version. */
-  isPlain(entry: Entry): boolean;
+  /** Whether the entry's bytes are already in the served version. */
+  isStoredInVersion(entry: Entry): boolean;
   /** The object in the served version. */
   read(entry: Entry): ApiObject;
-  /** An object of the stored version in the served one: an object that is not stored yet, for webhooks. */
-  show(object: ApiObject): ApiObject | Promise<ApiObject>;
-  /** An object of the served version as it is to be stored. @throws StatusError */
-  write(object: ApiObject): ApiObject | Promise<ApiObject>;
+  /** Converts an object that is not stored yet to the served version, for admission webhooks. */
+  fromStored(object: ApiObject): ApiObject | Promise<ApiObject>;
+  /** Converts an object of the served version to the storage version. @throws StatusError */
+  toStored(object: ApiObject): ApiObject | Promise<ApiObject>;
 }
 
-/** An entry's object in the version whose rules hold for it. */
-export function ruledObject({ custom }: ServedKind, entry: Entry): ApiObject {
-  return custom?.recoding?.read(entry) ?? entry.object();
+/** The object in the version that its strategy works on: the storage version, or for custom resources the request's. */
+export function strategyObject({ custom }: ServedKind, entry: Entry): ApiObject {
+  return custom?.converter?.read(entry) ?? entry.object();
 }
 
-/** What objects of that version say that they are. */
-export function ruledType(
+/** The kind and apiVersion of a `strategyObject`. */
+export function strategyTypeMeta(
   { custom, apiVersion }: ServedKind,
-  stored: StoredKind,
+  storedKind: StoredKind,
 ): Required<Pick<ApiObject, 'kind' | 'apiVersion'>> {
-  return { kind: stored.kind, apiVersion: custom === undefined ? stored.apiVersion : apiVersion };
+  return { kind: storedKind.kind, apiVersion: custom === undefined ? storedKind.apiVersion : apiVersion };
 }
 
-export function prepared({ custom }: ServedKind, entries: Iterable<Entry>): Promise<void> | undefined {
-  return custom?.recoding?.prepare(entries);
+/** Returns a promise if the entries must be converted before they can be read in this version. */
+export function awaitConversion({ custom }: ServedKind, entries: Iterable<Entry>): Promise<void> | undefined {
+  return custom?.converter?.prepare(entries);
 }

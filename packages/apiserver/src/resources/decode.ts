@@ -19,24 +19,33 @@ import { isList, isObject, type Json, type JsonObject } from '@wherry/formats';
 import type { CustomResourceDecoder } from '@wherry/kinds';
 import { BODY_BYTES_MAX, bodyType, parseBody, unrecognized } from '../codecs/body.ts';
 import { messageOfKind } from '../codecs/protobuf/messages.ts';
-import { forgetsManagers } from '../managedfields/reset-fields.ts';
+import { resetsManagerList } from '../managedfields/reset-fields.ts';
 import type { ApiRequest } from '../request/exchange.ts';
 import type { ServedKind } from './served-kind.ts';
 
-/** What a body must be. */
-export interface Expected {
+/** The kind and schema that a body must have. */
+export interface ExpectedKind {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
   readonly node: ObjectNode;
-  /** Another apiVersion in which the same is said, that old clients still use. */
+  /** An older apiVersion with the same schema, which is accepted too. */
   readonly formerVersion?: string;
-  /** Of kinds that no Go type stands behind. */
-  readonly form?: CustomResourceDecoder | undefined;
+  /** Set for custom resources. */
+  readonly decoder?: CustomResourceDecoder | undefined;
 }
 
-export function expectedOf({ resource: { group, version, kind }, node, custom }: ServedKind): Expected {
-  return { group, version, kind, node, form: custom?.form };
+export function expectedOf({ resource: { group, version, kind }, node, custom }: ServedKind): ExpectedKind {
+  return { group, version, kind, node, decoder: custom?.decoder };
+}
+
+/** A built-in kind that is not the request's resource, such as Scale or DeleteOptions. */
+export function builtInKind(group: string, version: string, kind: string): ExpectedKind {
+  const node = facts.ofKind(group, version, kind);
+  if (node === undefined) {
+    throw new Error(`No schema for ${kind}`);
+  }
+  return { group, version, kind, node };
 }
 
 export interface DecodedBody {
@@ -47,93 +56,93 @@ export interface DecodedBody {
 /** Reads, parses and schema-checks a body. @throws StatusError BadRequest, UnsupportedMediaType, RequestEntityTooLarge */
 export async function readObject(
   request: ApiRequest,
-  expected: Expected,
+  expected: ExpectedKind,
   fieldValidation: FieldValidation,
 ): Promise<DecodedBody> {
   const hasMessage = messageOfKind(expected.group, expected.version, expected.kind) !== undefined;
   const type = bodyType(request.header('content-type'), hasMessage);
   const bytes = await request.readBody(BODY_BYTES_MAX);
   const body = parseBody(bytes, type, expected);
-  if (expected.form !== undefined) {
+  if (expected.decoder !== undefined) {
     checkCustomType(body.value, bytes, expected);
   }
-  const named = typeOf(body.value, expected);
-  const refused = (why: string): Error => {
-    const version = JSON.stringify(parseGroupVersion(named.apiVersion)?.version ?? named.apiVersion);
-    return badRequest(`${named.kind} in version ${version} cannot be handled as a ${expected.kind}: ${why}`);
+  const typeMeta = typeOf(body.value, expected);
+  const toError = (reason: string): Error => {
+    const version = JSON.stringify(parseGroupVersion(typeMeta.apiVersion)?.version ?? typeMeta.apiVersion);
+    return badRequest(`${typeMeta.kind} in version ${version} cannot be handled as a ${expected.kind}: ${reason}`);
   };
-  const decoded = decodeValue(body.value ?? {}, expected, fieldValidation, refused, body.strictProblems);
-  if (named.apiVersion !== groupVersion(expected)) {
+  const decoded = decodeValue(body.value ?? {}, expected, fieldValidation, toError, body.strictProblems);
+  if (typeMeta.apiVersion !== groupVersion(expected)) {
     throw badRequest(
-      `the API version in the data (${named.apiVersion}) does not match the expected API version (${groupVersion(expected)})`,
+      `the API version in the data (${typeMeta.apiVersion}) does not match the expected API version (${groupVersion(expected)})`,
     );
   }
   return decoded;
 }
 
 /**
- * A value as an object of the expected kind; takes ownership of it.
- * @param refused makes the answer of what cannot be decoded, or not strictly
- * @param strictProblems all that is to be minded, given the unknown fields
- * @throws what `refused` makes
+ * Decodes a parsed value as the expected kind. It may mutate the value.
+ * @param toError wraps the message of a decoding or strict decoding error
+ * @param strictProblems adds the body's own strict errors, such as duplicate keys, to the unknown fields
+ * @throws the result of `toError`
  */
 export function decodeValue(
   value: Json,
-  expected: Expected,
+  expected: ExpectedKind,
   fieldValidation: FieldValidation,
-  refused: (why: string) => Error,
+  toError: (reason: string) => Error,
   strictProblems: (unknownFields: readonly string[]) => readonly string[] = (unknownFields) => unknownFields,
 ): DecodedBody {
   if (!isObject(value)) {
-    throw refused(`json: cannot unmarshal ${jsonKind(value)} into Go value of type ${expected.kind}`);
+    throw toError(`json: cannot unmarshal ${jsonKind(value)} into Go value of type ${expected.kind}`);
   }
-  const { form } = expected;
-  const stranger = form === undefined ? otherKind(typeOf(value, expected), expected) : undefined;
-  if (stranger !== undefined) {
-    throw refused(stranger);
+  const { decoder } = expected;
+  const mismatch = decoder === undefined ? kindMismatch(typeOf(value, expected), expected) : undefined;
+  if (mismatch !== undefined) {
+    throw toError(mismatch);
   }
-  if (form !== undefined) {
+  if (decoder !== undefined) {
     checkCustomKind(value, expected);
   }
-  if (form === undefined && listItemsOf(value) > LIST_ITEMS_MAX) {
+  if (decoder === undefined && countListItems(value) > LIST_ITEMS_MAX) {
     throw requestEntityTooLarge(`an object may have at most ${LIST_ITEMS_MAX} list items`);
   }
-  const forgets = asksToForgetManagers(value);
-  const decoded = form?.decode(value, fieldValidation) ?? decodeObject(expected.node, value, { fieldValidation });
+  const resetsManagers = resetsManagedFields(value);
+  const decoded = decoder?.decode(value, fieldValidation) ?? decodeObject(expected.node, value, { fieldValidation });
   if (decoded.error !== undefined) {
-    throw refused(decoded.error);
+    throw toError(decoded.error);
   }
-  const problems = fieldValidation === 'Ignore' ? [] : allProblems(decoded.strictProblems, form, strictProblems);
+  const problems = fieldValidation === 'Ignore' ? [] : allProblems(decoded.strictProblems, decoder, strictProblems);
   if (problems.length > 0 && fieldValidation === 'Strict') {
-    throw refused(strictDecodingText(problems));
+    throw toError(strictDecodingText(problems));
   }
-  const read: ApiObject = { ...decoded.object, apiVersion: groupVersion(expected), kind: expected.kind };
-  const object = forgets ? { ...read, metadata: { ...read.metadata, managedFields: [] } } : read;
+  const typed: ApiObject = { ...decoded.object, apiVersion: groupVersion(expected), kind: expected.kind };
+  const object = resetsManagers ? { ...typed, metadata: { ...typed.metadata, managedFields: [] } } : typed;
   return { object, warnings: problems.flatMap(warningsOf) };
 }
 
-/** Of all lists of a built-in kind's object. Three bytes, `{},`, can mean a container with all its defaults. */
+/** Limit across all lists of a built-in object: three bytes, `{},`, can expand to a container with all its defaults. */
 const LIST_ITEMS_MAX = 100_000;
 
-function listItemsOf(value: Json | undefined): number {
+function countListItems(value: Json | undefined): number {
   if (typeof value !== 'object' || value === null) return 0;
   let count = 0;
-  if (isList(value)) for (const item of value) count += 1 + listItemsOf(item);
-  else for (const name in value) count += listItemsOf(value[name]);
+  if (isList(value)) for (const item of value) count += 1 + countListItems(item);
+  else for (const name in value) count += countListItems(value[name]);
   return count;
 }
 
-/** Of custom kinds upstream knows only later what is unknown. */
+/** For custom resources, upstream reports unknown fields after the parser's own errors. */
 function allProblems(
   unknownFields: readonly string[],
-  form: CustomResourceDecoder | undefined,
+  decoder: CustomResourceDecoder | undefined,
   strictProblems: (unknownFields: readonly string[]) => readonly string[],
 ): readonly string[] {
-  return form === undefined ? strictProblems(unknownFields) : [...strictProblems([]), ...unknownFields];
+  return decoder === undefined ? strictProblems(unknownFields) : [...strictProblems([]), ...unknownFields];
 }
 
-/** What nobody has a type for must say what it is. @throws StatusError BadRequest, Invalid */
-function checkCustomType(value: Json, bytes: Buffer, expected: Expected): void {
+/** A custom resource must state its kind and apiVersion. @throws StatusError BadRequest, Invalid */
+function checkCustomType(value: Json, bytes: Buffer, expected: ExpectedKind): void {
   const { apiVersion = '', kind = '' } = isObject(value) ? value : {};
   if (kind === '') {
     throw unrecognized(`Object 'Kind' is missing in '${bytes.toString()}'`, bytes, expected);
@@ -146,7 +155,7 @@ function checkCustomType(value: Json, bytes: Buffer, expected: Expected): void {
 }
 
 /** @throws StatusError Invalid */
-function checkCustomKind({ kind, metadata }: JsonObject, expected: Expected): void {
+function checkCustomKind({ kind, metadata }: JsonObject, expected: ExpectedKind): void {
   if (kind === expected.kind) {
     return;
   }
@@ -157,16 +166,16 @@ function checkCustomKind({ kind, metadata }: JsonObject, expected: Expected): vo
 
 const YAML_PREFIX = new RegExp(`^(?:error converting YAML to JSON: )?${YAML_STRICT_ERRORS}`);
 
-/** What YAML's parser minds comes in one text with a line for each key. */
+/** Splits a strict YAML error, which has one line per key, into separate warnings. */
 export function warningsOf(problem: string): readonly string[] {
   const lines = problem.replace(YAML_PREFIX, '');
   return lines === problem ? [problem] : lines.split('\n').map((line) => line.trim());
 }
 
-/** An empty list of managers means something, while decoding drops empty lists. */
-function asksToForgetManagers({ metadata }: { readonly [key: string]: Json }): boolean {
+/** Checked before decoding, which drops empty lists: an empty managedFields resets them. */
+function resetsManagedFields({ metadata }: { readonly [key: string]: Json }): boolean {
   const managedFields = isObject(metadata) ? metadata['managedFields'] : undefined;
-  return Array.isArray(managedFields) && forgetsManagers(managedFields as readonly ManagedFieldsEntry[]);
+  return Array.isArray(managedFields) && resetsManagerList(managedFields as readonly ManagedFieldsEntry[]);
 }
 
 interface TypeMeta {
@@ -174,8 +183,8 @@ interface TypeMeta {
   readonly kind: string;
 }
 
-/** What a value says that it is; what it leaves out is taken for what is expected. */
-function typeOf(value: Json, expected: Expected): TypeMeta {
+/** The value's apiVersion and kind, defaulted to the expected ones. */
+function typeOf(value: Json, expected: ExpectedKind): TypeMeta {
   const { apiVersion, kind } = isObject(value) ? value : {};
   const isOther = typeof apiVersion === 'string' && apiVersion !== '' && apiVersion !== expected.formerVersion;
   return {
@@ -184,8 +193,8 @@ function typeOf(value: Json, expected: Expected): TypeMeta {
   };
 }
 
-/** Why a value of this type cannot be what is expected; the version is not looked at. */
-function otherKind({ apiVersion, kind }: TypeMeta, expected: Expected): string | undefined {
+/** The error if the kind is unknown or not the expected one. The version is not compared. */
+function kindMismatch({ apiVersion, kind }: TypeMeta, expected: ExpectedKind): string | undefined {
   const { group, version } = parseGroupVersion(apiVersion) ?? { group: '', version: '' };
   if (facts.ofKind(group, version, kind) === undefined) {
     return `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
@@ -195,7 +204,7 @@ function otherKind({ apiVersion, kind }: TypeMeta, expected: Expected): string |
     : `converting (${version}.${kind}) to (${internalPackage(expected.group)}.${expected.kind}): unknown conversion`;
 }
 
-/** Go's package of the kinds of a group. */
+/** The name of the group's internal Go package, for error messages. */
 function internalPackage(group: string): string {
   return group === '' ? 'core' : (group.split('.')[0] ?? group);
 }

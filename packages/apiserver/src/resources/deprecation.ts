@@ -1,6 +1,6 @@
 import type { ServedKind } from './served-kind.ts';
 
-/** What clients are told about kinds that upstream gives up. */
+/** Upstream's warnings for deprecated built-in APIs. */
 const builtIn: Readonly<Record<string, string>> = {
   'v1/componentstatuses': 'v1 ComponentStatus is deprecated in v1.19+',
   'v1/endpoints': 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',
@@ -14,12 +14,12 @@ const builtIn: Readonly<Record<string, string>> = {
     'storage.k8s.io/v1beta1 VolumeAttributesClass is deprecated in v1.34+, unavailable in v1.37+; use storage.k8s.io/v1 VolumeAttributesClass',
 };
 
-/** The release that no longer serves it, as `1.37`; empty when nobody has decided it. */
+/** The release that removes the API, such as `1.37`; '' if none is planned. */
 export function removedRelease(deprecation: string): string {
   return /, unavailable in v([\d.]+)\+/.exec(deprecation)?.[1] ?? '';
 }
 
-/** Undefined: there is nothing against using it. */
+/** The deprecation warning; undefined if the version is not deprecated. */
 export function deprecationOf({ apiVersion, custom, resource }: ServedKind): string | undefined {
   return custom === undefined ? builtIn[`${apiVersion}/${resource.resource}`] : custom.deprecation;
 }

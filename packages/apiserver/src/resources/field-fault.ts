@@ -2,19 +2,19 @@ import type { ApiObject } from '@wherry/api';
 import { faultBook } from '@wherry/daemon';
 import type { StoredKind } from './served-kind.ts';
 
-/** For experiments: what the store gets has one field that nobody wrote, as after a defect or a bad memory cell. */
-export function asDamaged({ resource }: StoredKind, object: ApiObject, book = faultBook()): ApiObject {
+/** The `field` fault of the failure lab: corrupts one field of an object on its way to the store. */
+export function withFieldFault({ resource }: StoredKind, object: ApiObject, book = faultBook()): ApiObject {
   if (book === undefined) return object;
   const { namespace, name } = object.metadata ?? {};
-  const own = [resource, namespace, name].filter((part) => part !== undefined).join('/');
-  const fault = book.all('field').find((each) => each.object === own);
+  const objectPath = [resource, namespace, name].filter((part) => part !== undefined).join('/');
+  const fault = book.all('field').find((each) => each.object === objectPath);
   return fault === undefined ? object : (withField(object, fault.path, fault.value) as ApiObject);
 }
 
-/** Copies only what leads to the field. What the path does not find stays as it is. */
-function withField(holder: unknown, [name = '', ...rest]: readonly string[], value: unknown): unknown {
-  if (typeof holder !== 'object' || holder === null) return holder;
-  const inner = rest.length === 0 ? value : withField(Reflect.get(holder, name), rest, value);
-  if (!Array.isArray(holder)) return { ...holder, [name]: inner };
-  return name in holder ? holder.with(Number(name), inner) : holder;
+/** Copies only the objects along the path. A path that does not exist changes nothing. */
+function withField(parent: unknown, [name = '', ...rest]: readonly string[], value: unknown): unknown {
+  if (typeof parent !== 'object' || parent === null) return parent;
+  const inner = rest.length === 0 ? value : withField(Reflect.get(parent, name), rest, value);
+  if (!Array.isArray(parent)) return { ...parent, [name]: inner };
+  return name in parent ? parent.with(Number(name), inner) : parent;
 }

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/storage/etcd3/store.go, GuaranteedUpdate.
 import {
   type ApiObject,
   alreadyExists,
@@ -14,34 +15,34 @@ import { UNSTORED } from '../cache/resource-cache.ts';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import { sameEntries } from '../managedfields/managers.ts';
 import { isStorageError, type Storage, StorageError, type StoredValue, type WriteOutcome } from '../storage/storage.ts';
-import { asDamaged } from './field-fault.ts';
-import { plainFailure } from './generic-error.ts';
+import { withFieldFault } from './field-fault.ts';
+import { genericError } from './generic-error.ts';
 import type { StoredKind } from './served-kind.ts';
 
-/** A write that keeps losing to others gives up with 409. */
+/** An update that conflicts this many times in a row fails with 409. */
 const ATTEMPTS_MAX = 100;
 /** How long a read waits for the cache to reach a revision before it answers 504, as upstream. */
 export const REVISION_WAIT_MS_MAX = 3_000;
 
-/** What an update makes of the present object. */
+/** What an update does to the current object. */
 export type Change =
   | { readonly kind: 'write'; readonly object: ApiObject }
-  /** `last` is what the client made of it, if anything: the answer shows that. */
+  /** `last` is the object after the update that removed it, which the response shows. */
   | { readonly kind: 'remove'; readonly last?: ApiObject }
   | { readonly kind: 'keep' };
 
 export type Updated =
   | { readonly kind: 'written' | 'created' | 'unchanged'; readonly entry: Entry }
-  /** `revision`: of the removal itself, as watchers see it; a dry run has none. */
+  /** `revision` is that of the deletion; a dry run has none. */
   | { readonly kind: 'removed'; readonly entry: Entry; readonly revision?: number };
 
 export interface UpdateOptions {
   readonly dryRun: boolean;
-  /** Makes the object when there is none; without it that is 404. */
+  /** Creates the object if it does not exist. Without it, the update fails with 404. */
   readonly createMissing?: (() => Promise<Entry>) | undefined;
 }
 
-/** Reads and compare-and-set writes of single objects, over the watch cache and the storage port. */
+/** Reads and compare-and-swap writes of single objects. All writes of API objects go through it. */
 export class ObjectStore {
   readonly #storage: Storage;
   readonly #watchCache: WatchCache;
@@ -51,192 +52,198 @@ export class ObjectStore {
     this.#watchCache = watchCache;
   }
 
-  async create(stored: StoredKind, wanted: ApiObject, dryRun: boolean): Promise<Entry> {
-    const object = asDamaged(stored, wanted);
+  async create(storedKind: StoredKind, desired: ApiObject, dryRun: boolean): Promise<Entry> {
+    const object = withFieldFault(storedKind, desired);
     const { namespace = '', name = '' } = object.metadata ?? {};
-    const { cache } = stored;
+    const { cache } = storedKind;
     const key = cache.key(namespace, name);
     const bytes = cache.encode(object);
     if (dryRun) {
-      const present = await this.current(stored, namespace, name);
-      if (present !== undefined) {
-        throw taken(stored, present);
+      const existing = await this.current(storedKind, namespace, name);
+      if (existing !== undefined) {
+        throw existsError(storedKind, existing);
       }
-      return cache.accept({ key, stored: bytes, object, made: undefined }, UNSTORED);
+      return cache.commitWrite({ key, stored: bytes, object, entry: undefined }, UNSTORED);
     }
-    const offer = cache.offer(key, bytes, object);
-    const outcome = await this.#attempt(stored, offer.key, () => this.#storage.create(key, bytes, ttl(stored))).catch(
-      (error: unknown) => {
-        cache.withdraw(offer);
-        throw error;
-      },
-    );
+    const pending = cache.beginWrite(key, bytes, object);
+    const outcome = await this.#attempt(storedKind, pending.key, () =>
+      this.#storage.create(key, bytes, ttl(storedKind)),
+    ).catch((error: unknown) => {
+      cache.abandonWrite(pending);
+      throw error;
+    });
     if (!outcome.done) {
-      cache.withdraw(offer);
-      const present = await this.#read(stored, key);
-      throw present === undefined ? alreadyExists(stored, name) : taken(stored, present);
+      cache.abandonWrite(pending);
+      const existing = await this.#read(storedKind, key);
+      throw existing === undefined ? alreadyExists(storedKind, name) : existsError(storedKind, existing);
     }
-    return cache.accept(offer, outcome.revision);
+    return cache.commitWrite(pending, outcome.revision);
   }
 
-  /** The object as of now: everything acknowledged before the call is seen. */
-  async current(stored: StoredKind, namespace: string, name: string): Promise<Entry | undefined> {
+  /** A consistent read: it sees every write acknowledged before the call. */
+  async current(storedKind: StoredKind, namespace: string, name: string): Promise<Entry | undefined> {
     await this.fresh();
-    return stored.cache.get(namespace, name);
+    return storedKind.cache.get(namespace, name);
   }
 
   /** Waits until the cache has everything acknowledged so far. @throws StatusError Timeout, ServiceUnavailable */
   async fresh(): Promise<void> {
-    const reached = await translated(this.#watchCache.fresh(REVISION_WAIT_MS_MAX));
+    const reached = await withStatusErrors(this.#watchCache.fresh(REVISION_WAIT_MS_MAX));
     if (!reached) {
       throw serviceUnavailable('the watch cache has not caught up with the store, please try again');
     }
   }
 
   /**
-   * Reads, changes and writes until no one interferes. `change` first sees the cached object; whatever it decides on
-   * that basis is decided again on the store's own if it was to refuse or to do nothing, since the cache may lag.
+   * Reads, changes and writes an object, retrying on conflict. `change` first sees the cached object. Since the cache
+   * may lag, a rejection or a no-op based on it is confirmed against the store.
    */
   async update(
-    stored: StoredKind,
+    storedKind: StoredKind,
     namespace: string,
     name: string,
     options: UpdateOptions,
     change: (current: Entry) => Change | Promise<Change>,
   ): Promise<Updated> {
-    const key = stored.cache.key(namespace, name);
-    let current = stored.cache.get(namespace, name);
-    let certain = false;
+    const key = storedKind.cache.key(namespace, name);
+    let current = storedKind.cache.get(namespace, name);
+    let isCurrent = false;
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-      if (current === undefined && !certain) {
-        current = await this.#read(stored, key);
-        certain = true;
+      if (current === undefined && !isCurrent) {
+        current = await this.#read(storedKind, key);
+        isCurrent = true;
       }
       if (current === undefined) {
         if (options.createMissing === undefined) {
-          throw notFound(stored, name);
+          throw notFound(storedKind, name);
         }
         return { kind: 'created', entry: await options.createMissing() };
       }
-      const decided = await this.#decide(current, certain, change);
+      const decision = await this.#decide(current, isCurrent, change);
       const result =
-        decided instanceof StatusError ? undefined : await this.#carryOut(stored, current, certain, decided, options);
+        decision instanceof StatusError
+          ? undefined
+          : await this.#commit(storedKind, current, isCurrent, decision, options);
       if (result !== undefined && 'updated' in result) {
         return result.updated;
       }
-      const present = result === undefined ? await this.#read(stored, key, current) : result.current;
-      if (present === current && current !== undefined) {
-        // It was no old object: what was decided stands. Webhooks are not asked twice.
-        if (decided instanceof StatusError) {
-          throw decided;
+      const existing = result === undefined ? await this.#read(storedKind, key, current) : result.current;
+      if (existing === current && current !== undefined) {
+        // The cached object was current, so the decision stands and webhooks are not called twice.
+        if (decision instanceof StatusError) {
+          throw decision;
         }
         return { kind: 'unchanged', entry: current };
       }
-      current = present;
-      certain = true;
+      current = existing;
+      isCurrent = true;
     }
-    throw conflict(stored, name);
+    throw conflict(storedKind, name);
   }
 
-  /** A StatusError: refused on the basis of an object that may be old. */
+  /** Returns a StatusError instead of throwing it if it was based on an object that may be stale. */
   async #decide(
     current: Entry,
-    certain: boolean,
+    isCurrent: boolean,
     change: (current: Entry) => Change | Promise<Change>,
   ): Promise<Change | StatusError> {
     try {
       return await change(current);
     } catch (error) {
-      if (certain || !(error instanceof StatusError)) {
+      if (isCurrent || !(error instanceof StatusError)) {
         throw error;
       }
       return error;
     }
   }
 
-  /** Undefined: look again at the store's own object; `current`: someone else was faster. */
-  async #carryOut(
-    stored: StoredKind,
+  /**
+   * Returns the result, the newer object after a conflict, or undefined if a no-op must be confirmed against the store.
+   */
+  async #commit(
+    storedKind: StoredKind,
     current: Entry,
-    certain: boolean,
-    decided: Change,
+    isCurrent: boolean,
+    decision: Change,
     options: UpdateOptions,
   ): Promise<{ readonly updated: Updated } | { readonly current: Entry | undefined } | undefined> {
-    const isSame = decided.kind === 'write' && !current.isOutdated && sameContent(decided.object, current.object());
-    if (decided.kind === 'keep' || isSame) {
-      return certain ? { updated: { kind: 'unchanged', entry: current } } : undefined;
+    const isSame = decision.kind === 'write' && !current.isOutdated && sameContent(decision.object, current.object());
+    if (decision.kind === 'keep' || isSame) {
+      return isCurrent ? { updated: { kind: 'unchanged', entry: current } } : undefined;
     }
-    if (decided.kind === 'remove') {
-      return this.#remove(stored, current, decided.last, options.dryRun);
+    if (decision.kind === 'remove') {
+      return this.#remove(storedKind, current, decision.last, options.dryRun);
     }
-    const { cache } = stored;
-    const object = asDamaged(stored, decided.object);
+    const { cache } = storedKind;
+    const object = withFieldFault(storedKind, decision.object);
     const bytes = cache.encode(object);
     if (options.dryRun) {
-      const offer = { key: current.key, stored: bytes, object, made: undefined };
-      return { updated: { kind: 'written', entry: cache.accept(offer, current.revision) } };
+      const pending = { key: current.key, stored: bytes, object, entry: undefined };
+      return { updated: { kind: 'written', entry: cache.commitWrite(pending, current.revision) } };
     }
-    const offer = cache.offer(current.key, bytes, object);
-    const outcome = await this.#attempt(stored, current.key, () =>
-      this.#storage.update(current.key, bytes, current.revision, ttl(stored)),
+    const pending = cache.beginWrite(current.key, bytes, object);
+    const outcome = await this.#attempt(storedKind, current.key, () =>
+      this.#storage.update(current.key, bytes, current.revision, ttl(storedKind)),
     ).catch((error: unknown) => {
-      cache.withdraw(offer);
+      cache.abandonWrite(pending);
       throw error;
     });
     if (outcome.done) {
-      return { updated: { kind: 'written', entry: cache.accept(offer, outcome.revision) } };
+      return { updated: { kind: 'written', entry: cache.commitWrite(pending, outcome.revision) } };
     }
-    cache.withdraw(offer);
-    return { current: decoded(stored, outcome.current) };
+    cache.abandonWrite(pending);
+    return { current: decoded(storedKind, outcome.current) };
   }
 
   async #remove(
-    stored: StoredKind,
+    storedKind: StoredKind,
     current: Entry,
     last: ApiObject | undefined,
     dryRun: boolean,
   ): Promise<{ readonly updated: Updated } | { readonly current: Entry | undefined }> {
-    const { cache } = stored;
+    const { cache } = storedKind;
     const entry =
       last === undefined
         ? current
-        : cache.accept(
-            { key: current.key, stored: cache.encode(last), object: last, made: undefined },
+        : cache.commitWrite(
+            { key: current.key, stored: cache.encode(last), object: last, entry: undefined },
             current.revision,
           );
     if (dryRun) {
       return { updated: { kind: 'removed', entry } };
     }
-    const outcome = await this.#attempt(stored, current.key, () => this.#storage.delete(current.key, current.revision));
+    const outcome = await this.#attempt(storedKind, current.key, () =>
+      this.#storage.delete(current.key, current.revision),
+    );
     return outcome.done
       ? { updated: { kind: 'removed', entry, revision: outcome.revision } }
-      : { current: decoded(stored, outcome.current) };
+      : { current: decoded(storedKind, outcome.current) };
   }
 
-  /** @param known what is taken for the present object: nothing need be decoded if it is */
-  async #read(stored: StoredKind, key: string, known?: Entry): Promise<Entry | undefined> {
-    const found = await translated(this.#storage.get(key));
-    return known !== undefined && found?.revision === known.revision ? known : decoded(stored, found);
+  /** @param known returned instead of decoding the value if the revision is the same */
+  async #read(storedKind: StoredKind, key: string, known?: Entry): Promise<Entry | undefined> {
+    const found = await withStatusErrors(this.#storage.get(key));
+    return known !== undefined && found?.revision === known.revision ? known : decoded(storedKind, found);
   }
 
-  async #attempt(stored: StoredKind, key: string, write: () => Promise<WriteOutcome>): Promise<WriteOutcome> {
+  async #attempt(storedKind: StoredKind, key: string, write: () => Promise<WriteOutcome>): Promise<WriteOutcome> {
     try {
       return await write();
     } catch (error) {
-      throw translate(error, `write of ${stored.resource} ${key}`);
+      throw toStatusError(error, `write of ${storedKind.resource} ${key}`);
     }
   }
 }
 
-function decoded(stored: StoredKind, value: StoredValue | undefined): Entry | undefined {
-  return value === undefined ? undefined : stored.cache.decode(value);
+function decoded(storedKind: StoredKind, value: StoredValue | undefined): Entry | undefined {
+  return value === undefined ? undefined : storedKind.cache.decode(value);
 }
 
-function ttl(stored: StoredKind): { readonly ttlSeconds?: number } {
-  return stored.ttlSeconds === undefined ? {} : { ttlSeconds: stored.ttlSeconds };
+function ttl(storedKind: StoredKind): { readonly ttlSeconds?: number } {
+  return storedKind.ttlSeconds === undefined ? {} : { ttlSeconds: storedKind.ttlSeconds };
 }
 
-/** Whether nothing changed but, at most, when somebody last changed something. */
+/** Whether the objects are equal, ignoring the timestamps in managedFields. */
 function sameContent(next: ApiObject, current: ApiObject): boolean {
   const { resourceVersion: _next, managedFields: nextEntries = [], ...nextMetadata } = next.metadata ?? {};
   const { resourceVersion: _current, managedFields: currentEntries = [], ...currentMetadata } = current.metadata ?? {};
@@ -249,12 +256,12 @@ function sameContent(next: ApiObject, current: ApiObject): boolean {
   );
 }
 
-/** The write may have been carried out although its answer was lost: nothing it took may be given back. */
+/** Whether the write's outcome is unknown. If so, its allocations must not be rolled back. */
 export function mayHaveHappened(error: unknown): boolean {
   return error instanceof StatusError && error.reason === 'Timeout';
 }
 
-/** The store refused the object for its size. Upstream then tries again without managedFields, unless it is applied. */
+/** The store rejected the object's size. Except for an apply, upstream then retries without managedFields. */
 export function isTooLarge(error: unknown): boolean {
   return error instanceof StatusError && isStorageError(error.cause, 'tooLarge');
 }
@@ -264,16 +271,16 @@ export function withoutManagedFields(object: ApiObject): ApiObject {
   return { ...object, metadata };
 }
 
-export async function translated<T>(call: Promise<T>): Promise<T> {
+export async function withStatusErrors<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {
-    throw translate(error, 'read');
+    throw toStatusError(error, 'read');
   }
 }
 
-/** What clients are told when the store fails; upstream passes etcd's words on. */
-export function translate(error: unknown, operation: string): unknown {
+/** Maps a StorageError to the StatusError for the client. As upstream, it includes etcd's message. */
+export function toStatusError(error: unknown, operation: string): unknown {
   if (!(error instanceof StorageError)) {
     return error;
   }
@@ -283,14 +290,14 @@ export function translate(error: unknown, operation: string): unknown {
     case 'unavailable':
       return serviceUnavailable(`the store cannot be reached: ${error.message}`, { cause: error });
     case 'tooLarge':
-      return plainFailure(error.message, error);
+      return genericError(error.message, error);
     default:
       return internalError(error.message, { cause: error });
   }
 }
 
-function taken(stored: StoredKind, present: Entry): StatusError {
-  const error = alreadyExists(stored, present.name);
-  if (present.object().metadata?.deletionTimestamp === undefined) return error;
+function existsError(storedKind: StoredKind, existing: Entry): StatusError {
+  const error = alreadyExists(storedKind, existing.name);
+  if (existing.object().metadata?.deletionTimestamp === undefined) return error;
   return new StatusError({ ...error.status, message: `object is being deleted: ${error.message}` });
 }

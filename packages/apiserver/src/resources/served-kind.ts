@@ -18,38 +18,38 @@ import type { ResourceCache } from '../cache/resource-cache.ts';
 import { REGISTRY_PREFIX, type WatchCache } from '../cache/watch-cache.ts';
 import { storagePath } from '../storage/resource-paths.ts';
 import { type Conversion, conversionBetween } from './conversion.ts';
-import type { Recoding } from './custom-conversion.ts';
+import type { CustomConverter } from './custom-conversion.ts';
 
-/** A resource in one of the versions in which clients may speak of it. */
+/** A resource in one served version. */
 export interface ServedKind {
   readonly resource: ServedResource;
   readonly apiVersion: string;
-  /** The shape of its objects in this version. */
+  /** The schema of this version. */
   readonly node: ObjectNode;
-  /** Undefined for resources that are answered without being stored (reviews, bindings, component statuses). */
-  readonly stored: StoredKind | undefined;
-  /** Undefined when this is the stored version. */
+  /** Undefined for resources that are not stored (reviews, bindings, component statuses). */
+  readonly storedKind: StoredKind | undefined;
+  /** Undefined for the storage version and for custom resources. */
   readonly conversion: Conversion | undefined;
   /** Has a `status` subresource. */
   readonly hasStatus: boolean;
-  /** What rules its objects: those of built-in kinds in their stored version, of custom ones in this. */
+  /** For built-in kinds it works on the storage version, for custom resources on this one. */
   readonly strategy: Strategy;
   readonly custom: CustomVersion | undefined;
 }
 
-/** What only a kind has that a CustomResourceDefinition made. */
+/** The parts of a served kind that only custom resources have. */
 export interface CustomVersion {
-  readonly form: CustomResourceDecoder;
-  /** As the definition has it. */
+  readonly decoder: CustomResourceDecoder;
+  /** As written in the CustomResourceDefinition. */
   readonly schema: JSONSchemaProps | undefined;
-  /** Its definition is being deleted: no more objects may be made. */
-  readonly isEnding: boolean;
-  /** For those who still use this version. */
+  /** The CustomResourceDefinition is being deleted, so creates are rejected. */
+  readonly isTerminating: boolean;
+  /** The warning for a deprecated version. */
   readonly deprecation: string | undefined;
-  /** Undefined: it has no scale subresource. */
+  /** Undefined without a scale subresource. */
   readonly scale: ScaleFields | undefined;
-  /** Undefined: its objects are all stored in this version. */
-  readonly recoding: Recoding | undefined;
+  /** Undefined if all objects are stored in this version. */
+  readonly converter: CustomConverter | undefined;
 }
 
 /** A resource as it is stored, shared by all its versions. */
@@ -63,14 +63,14 @@ export interface StoredKind {
   readonly strategy: Strategy;
   readonly cache: ResourceCache;
   readonly ttlSeconds: number | undefined;
-  /** In what versions it is served, by apiVersion; filled by the table of kinds. */
+  /** The served versions by apiVersion; filled by `KindTable`. */
   readonly versions: Map<string, ServedKind>;
 }
 
-/** Both Event APIs show the same objects. */
+/** Both Event APIs share their storage. */
 const sameStorage: Readonly<Record<string, string>> = { 'events.k8s.io/events': '/events' };
 
-/** Resources that nothing stores. */
+/** Resources that are not stored. */
 const virtualResources = new Set([
   '/bindings',
   '/componentstatuses',
@@ -82,8 +82,8 @@ const virtualResources = new Set([
   'authorization.k8s.io/selfsubjectrulesreviews',
 ]);
 
-/** What clients still find of kinds whose definitions are being deleted. */
-const endingVerbs = ['delete', 'deletecollection', 'get', 'list', 'watch'];
+/** The verbs that discovery lists while a CustomResourceDefinition is terminating. */
+const terminatingVerbs = ['delete', 'deletecollection', 'get', 'list', 'watch'];
 
 export interface KindTableOptions {
   readonly watchCache: WatchCache;
@@ -111,28 +111,28 @@ export class KindTable {
     return this.#served.values();
   }
 
-  /** All that discovery tells of, in its order. */
+  /** All resources, in discovery order. */
   resources(): readonly ServedResource[] {
     const builtIn: ServedResource[] = [];
     const others: ServedResource[] = [];
     for (const { resource, custom } of this.#served.values()) {
       if (custom === undefined) builtIn.push(resource);
-      else others.push(custom.isEnding ? { ...resource, verbs: endingVerbs } : resource);
+      else others.push(custom.isTerminating ? { ...resource, verbs: terminatingVerbs } : resource);
     }
-    return [...builtIn, ...others.sort(byPlace)];
+    return [...builtIn, ...others.sort(byDiscoveryOrder)];
   }
 
-  /** What definitions have added, with the schemas that they give. */
+  /** The custom resources with their schemas. */
   custom(): readonly CustomKind[] {
     return [...this.#served.values()]
       .flatMap(({ resource, custom }) => (custom === undefined ? [] : { resource, schema: custom.schema }))
-      .sort((left, right) => byPlace(left.resource, right.resource));
+      .sort((left, right) => byDiscoveryOrder(left.resource, right.resource));
   }
 
-  /** Serves these versions of a custom kind from now on, and no others; none: the kind is gone. */
+  /** Replaces the served versions of a custom resource; an empty list removes it. */
   serve({ group, resource }: GroupResource, versions: readonly ServedKind[]): void {
-    for (const [key, { resource: known }] of this.#served) {
-      if (known.group === group && known.resource === resource) {
+    for (const [key, { resource: existing }] of this.#served) {
+      if (existing.group === group && existing.resource === resource) {
         this.#served.delete(key);
       }
     }
@@ -144,12 +144,12 @@ export class KindTable {
     }
   }
 
-  /** Then no definition can take its place. */
+  /** A CustomResourceDefinition cannot replace a built-in resource. */
   isBuiltIn({ group, resource }: GroupResource): boolean {
     return this.#stored.has(`${group}/${resource}`);
   }
 
-  /** Called when other kinds are served than before. */
+  /** The listener is called whenever the served kinds change. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }
@@ -170,14 +170,19 @@ export class KindTable {
     return false;
   }
 
-  /** The served kind of the stored version; for the server's own writes. */
+  /** The storage version of a built-in resource, for the API server's own writes. */
   storedVersion(group: string, resource: string): ServedKind {
-    const stored = this.#stored.get(`${group}/${resource}`);
-    const served = stored === undefined ? undefined : this.find(stored.group, stored.version, stored.resource);
-    if (served === undefined) {
+    const { apiVersion, versions } = this.storedKind(group, resource);
+    return versions.get(apiVersion) as ServedKind;
+  }
+
+  /** The storage of a built-in resource. */
+  storedKind(group: string, resource: string): StoredKind {
+    const storedKind = this.#stored.get(`${group}/${resource}`);
+    if (storedKind === undefined) {
       throw new Error(`Resource ${group}/${resource} is not stored`);
     }
-    return served;
+    return storedKind;
   }
 
   #add(resource: ServedResource, options: KindTableOptions): void {
@@ -186,38 +191,38 @@ export class KindTable {
     if (node === undefined) {
       throw new Error(`No facts about ${resource.kind} in ${groupVersion(resource)}`);
     }
-    const stored = virtualResources.has(id) ? undefined : this.#storedKind(id, resource, options);
+    const storedKind = virtualResources.has(id) ? undefined : this.#addStored(id, resource, options);
     const served: ServedKind = {
       resource,
       apiVersion: groupVersion(resource),
       node,
-      stored,
-      conversion: stored === undefined ? undefined : conversionBetween(resource, stored),
+      storedKind,
+      conversion: storedKind === undefined ? undefined : conversionBetween(resource, storedKind),
       hasStatus: resource.subresources.some(({ name }) => name === 'status'),
       strategy: strategyFor(resource),
       custom: undefined,
     };
     this.#served.set(`${resource.group}/${resource.version}/${resource.resource}`, served);
-    stored?.versions.set(served.apiVersion, served);
+    storedKind?.versions.set(served.apiVersion, served);
   }
 
-  /** The first version listed of a resource is the one that is stored: discovery lists the preferred one first. */
-  #storedKind(id: string, resource: ServedResource, options: KindTableOptions): StoredKind {
+  /** The first listed version of a resource, its preferred one, is the storage version. */
+  #addStored(id: string, resource: ServedResource, options: KindTableOptions): StoredKind {
     const shared = sameStorage[id] ?? id;
-    const known = this.#stored.get(shared);
-    if (known !== undefined) {
-      this.#stored.set(id, known);
-      options.reader.register(resource, known.cache);
-      return known;
+    const existing = this.#stored.get(shared);
+    if (existing !== undefined) {
+      this.#stored.set(id, existing);
+      options.reader.register(resource, existing.cache);
+      return existing;
     }
     const strategy = strategyFor(resource);
     const cache = options.watchCache.add({
       prefix: `${REGISTRY_PREFIX}${storagePath(resource)}/`,
       namespaced: resource.namespaced,
       encoding: encodingOf(resource.kind, groupVersion(resource)),
-      attributesOf: attributesWith(strategy, resource.namespaced),
+      attributesOf: attributeExtractor(strategy, resource.namespaced),
     });
-    const stored: StoredKind = {
+    const storedKind: StoredKind = {
       group: resource.group,
       version: resource.version,
       resource: resource.resource,
@@ -229,14 +234,14 @@ export class KindTable {
       ttlSeconds: id === '/events' ? options.eventTtlSeconds : undefined,
       versions: new Map(),
     };
-    this.#stored.set(id, stored);
+    this.#stored.set(id, storedKind);
     options.reader.register(resource, cache);
-    return stored;
+    return storedKind;
   }
 }
 
-function byPlace(left: ServedResource, right: ServedResource): number {
-  const byText = (one: string, other: string): number => (one < other ? -1 : Number(one !== other));
+function byDiscoveryOrder(left: ServedResource, right: ServedResource): number {
+  const byText = (first: string, second: string): number => (first < second ? -1 : Number(first !== second));
   return (
     byText(left.group, right.group) ||
     compareVersionPriority(left.version, right.version) ||
@@ -244,7 +249,7 @@ function byPlace(left: ServedResource, right: ServedResource): number {
   );
 }
 
-export function attributesWith(
+export function attributeExtractor(
   { fieldSelectors = {} }: Pick<Strategy, 'fieldSelectors'>,
   namespaced: boolean,
 ): (object: ApiObject) => Attributes {

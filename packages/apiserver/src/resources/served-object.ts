@@ -2,38 +2,38 @@ import type { ApiObject } from '@wherry/api';
 import type { Json } from '@wherry/formats';
 import { parseJson, privateCopy } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
-import { ruledObject } from './custom-conversion.ts';
+import { strategyObject } from './custom-conversion.ts';
 import type { ServedKind } from './served-kind.ts';
 
 /**
- * The object in the served version, for changing: decoding and defaulting work in place. Its managedFields are the
- * shared ones, which nothing changes in place, and keep their texts.
+ * A mutable copy of the object in the served version, since decoding and defaulting work in place. managedFields stay
+ * shared: nothing mutates them, and they keep their cached text.
  */
-export function presentObject(kind: ServedKind, entry: Entry): ApiObject {
+export function mutableObject(kind: ServedKind, entry: Entry): ApiObject {
   const { metadata: { managedFields, ...metadata } = {}, ...rest } = servedObject(kind, entry);
   const copy = privateCopy({ ...rest, metadata } as unknown as Json) as unknown as ApiObject;
   return managedFields === undefined ? copy : { ...copy, metadata: { ...copy.metadata, managedFields } };
 }
 
-/** The same as plain JSON throughout, for patches that look into managedFields. */
-export function presentJson(kind: ServedKind, entry: Entry): Json {
+/** Like `mutableObject`, but with managedFields as plain JSON, for patches that address them. */
+export function mutableJson(kind: ServedKind, entry: Entry): Json {
   return parseJson(servedBytes(kind, entry).toString()) as Json;
 }
 
-/** The entry's object in the version that was asked for. */
+/** The entry's object in the requested version. */
 export function servedObject(kind: ServedKind, entry: Entry): ApiObject {
   if (kind.custom !== undefined) {
-    return ruledObject(kind, entry);
+    return strategyObject(kind, entry);
   }
   const object = entry.object();
   return kind.conversion === undefined ? object : kind.conversion.fromStored(object);
 }
 
-/** JSON bytes in the version that was asked for; the cached ones wherever possible. */
+/** The entry's JSON in the requested version: the cached bytes, if no conversion is needed. */
 export function servedBytes(kind: ServedKind, entry: Entry): Buffer {
-  const recoding = kind.custom?.recoding;
-  if (recoding !== undefined) {
-    return recoding.isPlain(entry) ? entry.bytes : Buffer.from(JSON.stringify(recoding.read(entry)));
+  const converter = kind.custom?.converter;
+  if (converter !== undefined) {
+    return converter.isStoredInVersion(entry) ? entry.bytes : Buffer.from(JSON.stringify(converter.read(entry)));
   }
   return kind.conversion === undefined
     ? entry.bytes

@@ -3,7 +3,7 @@ import { createMemoryStore } from '@wherry/store/client';
 import { afterEach, expect, it } from 'vitest';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
 import { startTestServer } from '../testing/test-server.ts';
-import { StoreStorage } from './client-storage.ts';
+import { ClientStorage } from './client-storage.ts';
 import { MeteredStorage } from './metered-storage.ts';
 
 const client = createMemoryStore({ clock: systemClock });
@@ -11,7 +11,7 @@ const bytes = (text: string) => Buffer.from(text);
 afterEach(() => client.deleteRange({ key: '\0', rangeEnd: '\0' }));
 
 it('keeps clusters with different prefixes apart', async () => {
-  const [one, two] = ['/one', '/one2'].map((prefix) => new StoreStorage(client, systemClock, prefix));
+  const [one, two] = ['/one', '/one2'].map((prefix) => new ClientStorage(client, systemClock, prefix));
   if (one === undefined || two === undefined) throw new Error('there are two');
   const key = '/registry/pods/default/a';
   const stop = new AbortController();
@@ -47,9 +47,9 @@ it("serves what upstream's API server has stored as protobuf", async () => {
   expect((await api.storage.get('/registry/configmaps/default/old'))?.value.toString()).toContain('"data":{"a":"c"}');
 });
 
-it("counts what is asked under upstream's names", async () => {
+it('records requests in upstream’s metrics', async () => {
   const metrics = createMetrics();
-  const storage = new MeteredStorage(new StoreStorage(client, systemClock), systemClock, metrics);
+  const storage = new MeteredStorage(new ClientStorage(client, systemClock), systemClock, metrics);
   await storage.create('/registry/minions/a', bytes('1'));
   await storage.get('/registry/services/specs/default/a');
   await expect(storage.list('/registry/', { revision: 1e9, limit: 0 })).rejects.toThrow('future revision');

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go and compact.go.
 import type { Clock } from '@wherry/daemon';
 import {
   type KeyValue,
@@ -7,9 +8,9 @@ import {
   StoreError,
   type TxnResponse,
 } from '@wherry/store/client';
-import { KeyPlace } from './key-prefix.ts';
+import { KeyPrefix } from './key-prefix.ts';
 import {
-  type CompactionTurn,
+  type CompactionState,
   isStorageError,
   type ListOptions,
   type ReadOptions,
@@ -25,44 +26,44 @@ import {
   type WriteOutcome,
 } from './storage.ts';
 
-/** Keys written within this part of their lifetime share a lease, as upstream does; one per event would flood. */
-const LEASE_SHARED_PART = 0.05;
+/** Keys written within this fraction of their TTL share a lease, to avoid one lease per Event. */
+const LEASE_SHARED_FRACTION = 0.05;
 const LEASE_SHARED_SECONDS_MAX = 60;
-/** …and by at most so many keys, because revoking one removes them all in one revision. */
+/** Caps the keys per lease, because revoking a lease deletes them all in one revision. */
 const LEASE_KEYS_MAX = 1_000;
-/** How all keys begin that this server speaks of. */
+/** The prefix of all keys inside this server; see `KeyPrefix`. */
 const PREFIX = '/registry';
-/** Any key will do to learn the revision; this one is never written. */
+/** Read only to learn the current revision; never written. */
 const REVISION_KEY = `${PREFIX}/health`;
-/** Written to where the store cannot be asked how far a watch has come; no resource lies there. */
+/** Written to advance a watch on stores without progress requests. No resource uses this path. */
 const PROGRESS_KEY = `${PREFIX}/wherry/progress`;
-/** Upstream's: its API servers and ours take turns with each other. Its version counts the compactions. */
+/** Upstream's key, so that kube-apiserver and Wherry coordinate compaction. Its version counts the compactions. */
 const COMPACTION_KEY = 'compact_rev_key';
 
-/** The storage port on whatever a store client reaches: Wherry's own store, or an etcd. */
-export class StoreStorage implements Storage {
+/** Storage over a store client, which may be connected to Wherry's store or to etcd. */
+export class ClientStorage implements Storage {
   readonly #client: StoreClient;
-  readonly #keys: KeyPlace;
+  readonly #keys: KeyPrefix;
   readonly #clock: Clock;
   readonly #leases = new Map<number, { id: Promise<number | bigint>; keys: number; grantedAtMs: number }>();
   #nextRevisionRead: Promise<number> | undefined;
   #revisionReadRunning: Promise<number> | undefined;
 
-  /** @param prefix what the keys begin with in the store, in place of `/registry` */
+  /** @param prefix replaces `/registry` in the store's keys */
   constructor(client: StoreClient, clock: Clock, prefix: string = PREFIX) {
     this.#client = client;
-    this.#keys = new KeyPlace(PREFIX, prefix);
+    this.#keys = new KeyPrefix(PREFIX, prefix);
     this.#clock = clock;
   }
 
   async get(key: string, options: ReadOptions = {}): Promise<StoredValue | undefined> {
-    const answer = await guarded(this.#client.range({ key: this.#keys.inStore(key) }, options));
-    const kv = answer.kvs[0];
-    return kv === undefined ? undefined : this.#stored(kv);
+    const response = await withStorageErrors(this.#client.range({ key: this.#keys.inStore(key) }, options));
+    const kv = response.kvs[0];
+    return kv === undefined ? undefined : this.#toStoredValue(kv);
   }
 
   async list(prefix: string, options: ListOptions): Promise<StoredList> {
-    const answer = await guarded(
+    const response = await withStorageErrors(
       this.#client.range(
         {
           key: this.#keys.inStore(options.from ?? prefix),
@@ -74,14 +75,15 @@ export class StoreStorage implements Storage {
       ),
     );
     return {
-      revision: options.revision === 0 ? answer.revision : options.revision,
-      items: answer.kvs.map((kv) => this.#stored(kv)),
-      remaining: answer.count - answer.kvs.length,
+      revision: options.revision === 0 ? response.revision : options.revision,
+      items: response.kvs.map((kv) => this.#toStoredValue(kv)),
+      remaining: response.count - response.kvs.length,
     };
   }
 
   /**
-   * One read answers all callers that asked before it was sent: a burst of consistent reads costs two round trips.
+   * Batches callers: one read serves all that called before it was sent, so a burst of consistent reads costs two round
+   * trips.
    */
   currentRevision(): Promise<number> {
     if (this.#revisionReadRunning === undefined) {
@@ -100,7 +102,8 @@ export class StoreStorage implements Storage {
 
   async #readRevision(): Promise<number> {
     try {
-      return (await guarded(this.#client.range({ key: this.#keys.inStore(REVISION_KEY), countOnly: true }))).revision;
+      return (await withStorageErrors(this.#client.range({ key: this.#keys.inStore(REVISION_KEY), countOnly: true })))
+        .revision;
     } finally {
       this.#revisionReadRunning = undefined;
     }
@@ -112,31 +115,31 @@ export class StoreStorage implements Storage {
 
   async update(key: string, value: Uint8Array, expected: number, options: WriteOptions = {}): Promise<WriteOutcome> {
     const lease = await this.#lease(options.ttlSeconds);
-    return this.#change(this.#keys.inStore(key), expected, (inStore) => ({
+    return this.#compareAndWrite(this.#keys.inStore(key), expected, (inStore) => ({
       kind: 'put',
       request: { key: inStore, value, lease },
     }));
   }
 
   delete(key: string, expected: number): Promise<WriteOutcome> {
-    return this.#change(this.#keys.inStore(key), expected, (inStore) => ({
+    return this.#compareAndWrite(this.#keys.inStore(key), expected, (inStore) => ({
       kind: 'deleteRange',
       request: { key: inStore },
     }));
   }
 
-  /** If the key is at the expected revision; 0: if there is none. */
-  async #change(key: string, expected: number, write: (key: string) => RequestOp): Promise<WriteOutcome> {
-    const answer = await guarded(
+  /** Writes if the key is at the expected revision; 0 means that the key must not exist. */
+  async #compareAndWrite(key: string, expected: number, write: (key: string) => RequestOp): Promise<WriteOutcome> {
+    const response = await withStorageErrors(
       this.#client.txn({
         compare: [{ key, target: 'mod', result: 'equal', modRevision: expected }],
         success: [write(key)],
         failure: [{ kind: 'range', request: { key } }],
       }),
     );
-    if (answer.succeeded) return { done: true, revision: answer.revision };
-    const current = readIn(answer);
-    return current === undefined ? { done: false } : { done: false, current: this.#stored(current) };
+    if (response.succeeded) return { done: true, revision: response.revision };
+    const current = rangeResult(response);
+    return current === undefined ? { done: false } : { done: false, current: this.#toStoredValue(current) };
   }
 
   watch(prefix: string, startRevision: number, signal: AbortSignal): StorageWatch {
@@ -155,7 +158,7 @@ export class StoreStorage implements Storage {
               revision: batch.revision,
               events: batch.events.map(({ kind, kv }) => ({
                 kind,
-                key: keys.outside(kv.key),
+                key: keys.fromStore(kv.key),
                 value: kv.value,
                 revision: kv.modRevision,
               })),
@@ -169,33 +172,33 @@ export class StoreStorage implements Storage {
   }
 
   async compact(revision: number): Promise<void> {
-    await guarded(this.#client.compact(revision));
+    await withStorageErrors(this.#client.compact(revision));
   }
 
-  async compactInTurn({ count, revision }: CompactionTurn): Promise<CompactionTurn> {
-    const answer = await guarded(
+  async compactIfFirst({ count, revision }: CompactionState): Promise<CompactionState> {
+    const response = await withStorageErrors(
       this.#client.txn({
         compare: [{ key: COMPACTION_KEY, target: 'version', result: 'equal', version: count }],
         success: [{ kind: 'put', request: { key: COMPACTION_KEY, value: String(revision) } }],
         failure: [{ kind: 'range', request: { key: COMPACTION_KEY } }],
       }),
     );
-    if (!answer.succeeded) return { count: readIn(answer)?.version ?? 0, revision: answer.revision };
+    if (!response.succeeded) return { count: rangeResult(response)?.version ?? 0, revision: response.revision };
     if (revision > 0) await this.#compactOnce(revision);
-    return { count: count + 1, revision: answer.revision };
+    return { count: count + 1, revision: response.revision };
   }
 
   async #compactOnce(revision: number): Promise<void> {
     try {
       await this.compact(revision);
     } catch (error) {
-      // An operator was faster: that is as good.
+      // Already compacted, for instance by an operator.
       if (!isStorageError(error, 'compacted')) throw error;
     }
   }
 
   async status(): Promise<StorageStatus> {
-    const status = await guarded(this.#client.status());
+    const status = await withStorageErrors(this.#client.status());
     return { version: status.version, sizeBytes: status.dbSizeBytes, revision: status.revision };
   }
 
@@ -203,8 +206,8 @@ export class StoreStorage implements Storage {
     return this.#client.close();
   }
 
-  #stored(kv: KeyValue): StoredValue {
-    return { key: this.#keys.outside(kv.key), value: kv.value, revision: kv.modRevision };
+  #toStoredValue(kv: KeyValue): StoredValue {
+    return { key: this.#keys.fromStore(kv.key), value: kv.value, revision: kv.modRevision };
   }
 
   async #lease(ttlSeconds: number | undefined): Promise<number | bigint> {
@@ -212,11 +215,11 @@ export class StoreStorage implements Storage {
       return 0;
     }
     const nowMs = this.#clock.monotonicMs();
-    const sharedSeconds = Math.min(LEASE_SHARED_SECONDS_MAX, ttlSeconds * LEASE_SHARED_PART);
+    const sharedSeconds = Math.min(LEASE_SHARED_SECONDS_MAX, ttlSeconds * LEASE_SHARED_FRACTION);
     let shared = this.#leases.get(ttlSeconds);
     if (shared === undefined || shared.keys >= LEASE_KEYS_MAX || nowMs - shared.grantedAtMs > sharedSeconds * 1000) {
-      // Keys that join late must still live their full time.
-      const id = guarded(this.#client.leaseGrant({ ttlSeconds: Math.ceil(ttlSeconds + sharedSeconds) })).then(
+      // The extra time ensures that keys that join the lease late still get their full TTL.
+      const id = withStorageErrors(this.#client.leaseGrant({ ttlSeconds: Math.ceil(ttlSeconds + sharedSeconds) })).then(
         (grant) => grant.id,
       );
       const granted = { id, keys: 0, grantedAtMs: nowMs };
@@ -233,12 +236,12 @@ export class StoreStorage implements Storage {
   }
 }
 
-function readIn(answer: TxnResponse): KeyValue | undefined {
-  const read = answer.responses[0];
+function rangeResult(response: TxnResponse): KeyValue | undefined {
+  const read = response.responses[0];
   return read?.kind === 'range' ? read.response.kvs[0] : undefined;
 }
 
-async function guarded<T>(call: Promise<T>): Promise<T> {
+async function withStorageErrors<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { KeyPlace } from './key-prefix.ts';
+import { KeyPrefix } from './key-prefix.ts';
 
 it.each([
   ['/registry', '/registry/pods/default/a'],
@@ -7,7 +7,7 @@ it.each([
   ['/clusters/one', '/clusters/one/pods/default/a'],
   ['/', '/pods/default/a'],
 ])('with --etcd-prefix=%s a pod lies at %s', (prefix, inStore) => {
-  const keys = new KeyPlace('/registry', prefix);
+  const keys = new KeyPrefix('/registry', prefix);
   expect(keys.inStore('/registry/pods/default/a')).toBe(inStore);
-  expect(keys.outside(Buffer.from(inStore))).toBe('/registry/pods/default/a');
+  expect(keys.fromStore(Buffer.from(inStore))).toBe('/registry/pods/default/a');
 });

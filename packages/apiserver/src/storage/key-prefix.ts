@@ -1,21 +1,24 @@
-/** Where a server's keys lie in the store: several clusters may share one, each below a prefix of its own. */
-export class KeyPlace {
-  readonly #own: string;
+/** Translates keys to and from --etcd-prefix, which lets several clusters share one store. */
+export class KeyPrefix {
+  readonly #internal: string;
   readonly #inStore: string;
 
-  /** @param own how all keys begin here @param inStore how they begin there, however its slashes stand */
-  constructor(own: string, inStore: string) {
-    this.#own = own;
+  /**
+   * @param internal the prefix that this server's code uses
+   * @param inStore the prefix in the store; its slashes are normalized
+   */
+  constructor(internal: string, inStore: string) {
+    this.#internal = internal;
     const parts = inStore.split('/').filter((part) => part !== '');
     this.#inStore = parts.map((part) => `/${part}`).join('');
   }
 
   inStore(key: string): string {
-    return this.#own === this.#inStore ? key : this.#inStore + key.slice(this.#own.length);
+    return this.#internal === this.#inStore ? key : this.#inStore + key.slice(this.#internal.length);
   }
 
-  outside(key: Buffer): string {
+  fromStore(key: Buffer): string {
     const text = key.toString();
-    return this.#own === this.#inStore ? text : this.#own + text.slice(this.#inStore.length);
+    return this.#internal === this.#inStore ? text : this.#internal + text.slice(this.#inStore.length);
   }
 }

@@ -1,7 +1,7 @@
 import type { Clock, Metrics } from '@wherry/daemon';
 import { resourceAt } from './resource-paths.ts';
 import type {
-  CompactionTurn,
+  CompactionState,
   ListOptions,
   ReadOptions,
   Storage,
@@ -16,7 +16,7 @@ import type {
 const DURATION_BUCKETS = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
 ] as const;
-/** A scrape does not wait longer for the store's size. */
+/** How long a scrape waits for the store's size. */
 const SIZE_MS_MAX = 1_000;
 
 interface Series {
@@ -24,29 +24,29 @@ interface Series {
   failed(): void;
 }
 
-/** Any storage, with upstream's metrics of what is asked of it. */
+/** Wraps a Storage with upstream's etcd_request_* metrics. */
 export class MeteredStorage implements Storage {
   readonly #storage: Storage;
   readonly #clock: Clock;
   readonly #duration;
   readonly #total;
   readonly #errors;
-  /** Looked up once, since every request counts. */
+  /** Cached by operation and resource, because every request updates them. */
   readonly #series = new Map<string, Series>();
 
   constructor(storage: Storage, clock: Clock, metrics: Metrics) {
     this.#storage = storage;
     this.#clock = clock;
     const labels = ['operation', 'group', 'resource'];
-    const each = 'for each operation and object type.';
+    const helpSuffix = 'for each operation and object type.';
     this.#duration = metrics.histogram(
       'etcd_request_duration_seconds',
-      `Etcd request latency in seconds ${each}`,
+      `Etcd request latency in seconds ${helpSuffix}`,
       DURATION_BUCKETS,
       labels,
     );
-    this.#total = metrics.counter('etcd_requests_total', `Etcd request counts ${each}`, labels);
-    this.#errors = metrics.counter('etcd_request_errors_total', `Etcd failed request counts ${each}`, labels);
+    this.#total = metrics.counter('etcd_requests_total', `Etcd request counts ${helpSuffix}`, labels);
+    this.#errors = metrics.counter('etcd_request_errors_total', `Etcd failed request counts ${helpSuffix}`, labels);
     const size = metrics.gauge(
       'apiserver_storage_size_bytes',
       'Size of the storage database file physically allocated in bytes.',
@@ -87,8 +87,8 @@ export class MeteredStorage implements Storage {
     return this.#storage.compact(revision);
   }
 
-  compactInTurn(last: CompactionTurn): Promise<CompactionTurn> {
-    return this.#storage.compactInTurn(last);
+  compactIfFirst(last: CompactionState): Promise<CompactionState> {
+    return this.#storage.compactIfFirst(last);
   }
 
   status(): Promise<StorageStatus> {
@@ -133,18 +133,18 @@ export class MeteredStorage implements Storage {
     return series;
   }
 
-  /** NaN, as a gap, while the store does not answer. */
+  /** NaN, which graphs show as a gap, while the store does not respond. */
   async #sizeBytes(): Promise<number> {
-    let stop: { cancel(): void } | undefined;
-    const late = new Promise<number>((resolve) => {
-      stop = this.#clock.setTimer(SIZE_MS_MAX, () => resolve(Number.NaN));
+    let timer: { cancel(): void } | undefined;
+    const timedOut = new Promise<number>((resolve) => {
+      timer = this.#clock.setTimer(SIZE_MS_MAX, () => resolve(Number.NaN));
     });
     const size = this.#storage.status().then(
       ({ sizeBytes }) => sizeBytes,
       () => Number.NaN,
     );
-    const first = await Promise.race([size, late]);
-    stop?.cancel();
+    const first = await Promise.race([size, timedOut]);
+    timer?.cancel();
     return first;
   }
 }

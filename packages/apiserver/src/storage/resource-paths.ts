@@ -11,7 +11,7 @@ const storagePaths: Readonly<Record<string, string>> = {
   'apiextensions.k8s.io/customresourcedefinitions': 'apiextensions.k8s.io/customresourcedefinitions',
 };
 
-/** Where the objects of a resource lie below `/registry/`. */
+/** The path of a resource's objects below `/registry/`. */
 export function storagePath({ group, resource }: GroupResource): string {
   return storagePaths[`${group}/${resource}`] ?? resource;
 }
@@ -19,17 +19,17 @@ export function storagePath({ group, resource }: GroupResource): string {
 const byPath = new Map<string, GroupResource>();
 for (const { group, resource } of resourceTable) {
   const path = storagePath({ group, resource });
-  // Both Event APIs show the same objects: the first one counts.
+  // Both Event APIs share one path; the first in the table wins.
   if (!byPath.has(path)) byPath.set(path, { group, resource });
 }
 
 const NO_RESOURCE: GroupResource = { group: '', resource: '' };
 
-/** What lies at a key; empty for what is no resource, and for the whole registry. */
+/** The resource that a key belongs to; empty for other keys and for the whole registry. */
 export function resourceAt(key: string): GroupResource {
   const [, , first = '', second = ''] = key.split('/', 4);
   const known = byPath.get(first) ?? byPath.get(`${first}/${second}`);
   if (known !== undefined) return known;
-  // Custom resources lie below their group, which has a domain.
+  // Custom resources are stored below their group, whose name contains a dot.
   return first.includes('.') && second !== '' ? { group: first, resource: second } : NO_RESOURCE;
 }

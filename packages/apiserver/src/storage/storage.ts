@@ -1,6 +1,6 @@
 /**
- * What the API server needs from a store, and no more (the twelve methods of k3s-io/kine were the measure).
- * Keys are upstream's (`/registry/<resource>/<namespace>/<name>`), revisions are the store's.
+ * What the API server needs from a store, modelled on the backend interface of k3s-io/kine. Keys are upstream's
+ * (`/registry/<resource>/<namespace>/<name>`), and revisions are the store's.
  */
 export interface Storage {
   get(key: string, options?: ReadOptions): Promise<StoredValue | undefined>;
@@ -17,10 +17,11 @@ export interface Storage {
   watch(prefix: string, startRevision: number, signal: AbortSignal): StorageWatch;
   compact(revision: number): Promise<void>;
   /**
-   * Called by every API server once per interval: the first one compacts up to where the store stood an interval ago,
-   * the others learn that it has been done. @param last what the call before returned
+   * Every API server calls this once per interval. The first one compacts up to the revision of the previous interval;
+   * the others only learn that it has.
+   * @param last the result of the previous call
    */
-  compactInTurn(last: CompactionTurn): Promise<CompactionTurn>;
+  compactIfFirst(last: CompactionState): Promise<CompactionState>;
   status(): Promise<StorageStatus>;
   close(): Promise<void>;
 }
@@ -39,7 +40,7 @@ export interface ListOptions extends ReadOptions {
 }
 
 export interface WriteOptions extends ReadOptions {
-  /** The store removes the key by itself after this time. */
+  /** The store deletes the key after this time. */
   readonly ttlSeconds?: number;
 }
 
@@ -54,17 +55,17 @@ export interface StoredList {
   /** The snapshot's revision. */
   readonly revision: number;
   readonly items: readonly StoredValue[];
-  /** Keys that follow beyond the limit. */
+  /** The number of keys beyond the limit. */
   readonly remaining: number;
 }
 
-/** `current` is what stood in the way; absent when the key is missing. */
+/** On a failed comparison, `current` is the key's value; it is absent when the key does not exist. */
 export type WriteOutcome =
   | { readonly done: true; readonly revision: number }
   | { readonly done: false; readonly current?: StoredValue };
 
 export interface StorageWatch extends AsyncIterable<StorageBatch> {
-  /** Ask for a batch (maybe empty) that shows how far the stream has come. */
+  /** Requests a batch, possibly empty, that reports the stream's revision. */
   requestProgress(): void;
 }
 
@@ -82,14 +83,14 @@ export interface StorageEvent {
   readonly revision: number;
 }
 
-export interface CompactionTurn {
-  /** How often there has been a compaction, as far as this server knows. */
+export interface CompactionState {
+  /** The version of the compaction key, as last seen by this server. */
   readonly count: number;
-  /** Where the store stood. */
+  /** The store's revision at the last call. */
   readonly revision: number;
 }
 
-export const NO_TURN: CompactionTurn = { count: 0, revision: 0 };
+export const NEVER_COMPACTED: CompactionState = { count: 0, revision: 0 };
 
 export interface StorageStatus {
   readonly version: string;

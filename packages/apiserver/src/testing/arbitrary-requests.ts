@@ -4,7 +4,7 @@ import { messageOf } from '../codecs/protobuf/messages.ts';
 import { sampleOf } from './sample-messages.ts';
 import type { RequestOptions } from './test-server.ts';
 
-/** Any request that a client may send, mostly close to a right one: only those get far. */
+/** Arbitrary requests, mostly close to valid ones, since only those reach deep into the server. */
 export interface AnyRequest {
   readonly method: string;
   readonly target: string;
@@ -28,7 +28,7 @@ const odd = fc.constantFrom(
 );
 const name = fc.oneof({ weight: 6, arbitrary: fc.constantFrom('default', 'kube-system', 'a', 'b', 'kubernetes') }, odd);
 
-/** They end at a node, and there is none. */
+/** These need a node, and the test server has none. */
 const connecting = new Set(['proxy', 'log', 'exec', 'attach', 'portforward']);
 
 interface Target {
@@ -135,7 +135,7 @@ const accept = fc.constantFrom(
   'application/vnd.kubernetes.protobuf;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io',
 );
 
-/** Objects of words that kinds know, so that checks meet values of all types in all places. */
+/** Objects built from real field names, so that validation meets values of every type everywhere. */
 const word = fc.constantFrom(
   ...['metadata', 'spec', 'status', 'name', 'namespace', 'labels', 'annotations', 'finalizers', 'ownerReferences'],
   ...['template', 'containers', 'selector', 'matchLabels', 'rules', 'data', 'ports', 'replicas', 'conditions', 'type'],

@@ -1,12 +1,12 @@
 // The process that `capped-server.ts` starts: a test server that takes requests as messages.
 import { silentLogger, systemClock } from '@wherry/daemon';
-import { keepDefinitions } from '../controllers/crd-controller.ts';
+import { runCrdController } from '../controllers/crd-controller.ts';
 import type { CappedAnswer, CappedRequest } from './capped-server.ts';
 import { startTestServer } from './test-server.ts';
 
 const SHOWN_LENGTH_MAX = 10_000;
 const starting = startTestServer().then((api) => {
-  void keepDefinitions(api.server, systemClock, silentLogger, new AbortController().signal);
+  void runCrdController(api.server, systemClock, silentLogger, new AbortController().signal);
   return api;
 });
 

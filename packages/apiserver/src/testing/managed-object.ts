@@ -6,7 +6,7 @@ import { writeFilter } from '../managedfields/reset-fields.ts';
 import { shapeOfKind } from '../managedfields/shape.ts';
 import { type Entries, trackCreate, trackUpdate, type Writer } from '../managedfields/track-update.ts';
 import type { TrackedKind } from '../managedfields/tracked-kind.ts';
-import type { Bag } from '../managedfields/values.ts';
+import type { Fields } from '../managedfields/values.ts';
 
 /** A kind of the official API, without defaults or conversions. */
 export function trackedOf(group: string, version: string, kind: string): TrackedKind {
@@ -20,13 +20,13 @@ export function trackedOf(group: string, version: string, kind: string): Tracked
   };
 }
 
-/** One object that is written again and again. */
-export class World {
+/** One object under a sequence of applies and updates. */
+export class ManagedObject {
   readonly kind: TrackedKind;
-  object: Bag | undefined;
+  object: Fields | undefined;
   managed: Entries;
   #now = 0;
-  readonly #decode: (value: unknown) => Bag;
+  readonly #decode: (value: unknown) => Fields;
 
   constructor(group: string, version: string, kind: string) {
     this.kind = trackedOf(group, version, kind);
@@ -46,7 +46,7 @@ export class World {
     return { manager, subresource: '', filter, now: `2026-01-01T00:00:${String(this.#now).padStart(2, '0')}Z` };
   }
 
-  apply(manager: string, config: Bag, force = false): this {
+  apply(manager: string, config: Fields, force = false): this {
     const { kind, managed } = this;
     const writer = this.#writer(manager);
     const applied = applyConfiguration({ kind, live: this.object, managed, config, writer, force });
@@ -55,7 +55,7 @@ export class World {
     return this;
   }
 
-  update(manager: string, object: Bag): this {
+  update(manager: string, object: Fields): this {
     const next = this.#decode(object);
     const writer = this.#writer(manager);
     this.managed =
@@ -66,7 +66,7 @@ export class World {
     return this;
   }
 
-  /** What each owns, as text, by `manager operation`. */
+  /** The fields of each manager as JSON, by `manager operation`. */
   get owners(): Readonly<Record<string, string>> {
     return Object.fromEntries(
       managersOf(this.managed).map((manager) => [`${manager.manager} ${manager.operation}`, textOfSet(manager.fields)]),

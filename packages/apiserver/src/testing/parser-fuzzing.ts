@@ -21,7 +21,7 @@ import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { ProtobufError } from '../codecs/protobuf/errors.ts';
 import { applyJsonPatch } from '../patch/json-patch.ts';
 import { PatchError } from '../patch/patch-error.ts';
-import { applyStrategicMerge, type MergeFacts } from '../patch/strategic-merge.ts';
+import { applyStrategicMerge, type PatchMeta } from '../patch/strategic-merge.ts';
 
 /** @param tokens separated by blanks; a blank is one too */
 const textOf = (tokens: string): fc.Arbitrary<string> =>
@@ -65,8 +65,8 @@ const operation = fc.record({
   from: pointer,
   value: anyJson,
 });
-const merging: MergeFacts = {
-  field: () => ({ facts: merging, mergeKey: 'name', merge: true, replace: false, retainKeys: true }),
+const merging: PatchMeta = {
+  field: () => ({ meta: merging, mergeKey: 'name', merge: true, replace: false, retainKeys: true }),
 };
 
 const expression = fc.letrec<{ part: string }>((tie) => ({

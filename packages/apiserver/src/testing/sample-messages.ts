@@ -72,7 +72,7 @@ function sampleScalar(code: ScalarCode, name: string, number: number): unknown {
   }
 }
 
-/** A new one each time: who reads it may keep and change it. */
+/** A new object each time, so that the caller may mutate it. */
 const rawSample = () => ({
   apiVersion: 'example.com/v1',
   kind: 'CustomType',

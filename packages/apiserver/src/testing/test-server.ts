@@ -12,20 +12,20 @@ import { type Apiserver, assemble, loadFromStore } from '../boot/assemble.ts';
 import { bootstrap } from '../boot/bootstrap.ts';
 import type { KubeletClient } from '../proxying/kubelet-client.ts';
 import type { ApiRequest, ApiResponse, PeerCertificate, StreamOutput } from '../request/exchange.ts';
-import { StoreStorage } from '../storage/client-storage.ts';
+import { ClientStorage } from '../storage/client-storage.ts';
 
 const issuer = 'https://kubernetes.default.svc.cluster.local';
 /** What test servers sign service account tokens with. */
 export const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
 
-/** An API server in this process on the memory store, spoken to through `handle`. */
+/** An API server in this process on the memory store, called through `handle`. */
 export interface TestServer extends AsyncDisposable {
   readonly server: Apiserver;
-  readonly storage: StoreStorage;
+  readonly storage: ClientStorage;
   request(method: string, target: string, options?: RequestOptions): Promise<TestResponse>;
   /** Starts a watch; events are read one by one. */
   watch(target: string, options?: RequestOptions): Promise<TestWatch>;
-  /** Any request, answered as the core answers it. */
+  /** Returns the handler's raw response. */
   handle(method: string, target: string, options?: RequestOptions): Promise<ApiResponse>;
 }
 
@@ -39,7 +39,7 @@ export interface RequestOptions {
   readonly user?: { readonly name: string; readonly groups: readonly string[]; readonly expiresAtMs?: number } | null;
 }
 
-/** Any object of the API, for looking into. */
+/** An API object, loosely typed for assertions. */
 export interface Peek {
   readonly kind?: string;
   readonly apiVersion?: string;
@@ -80,14 +80,14 @@ export interface TestServerOptions {
   readonly auditor?: Auditor;
   /** As --service-cluster-ip-range. @default '10.96.0.0/12' */
   readonly serviceRange?: string;
-  /** Of another server, which has made its objects already and closes it. */
-  readonly storage?: StoreStorage;
+  /** Shared with another server, which has bootstrapped it and closes it. */
+  readonly storage?: ClientStorage;
 }
 
 export async function startTestServer(options: TestServerOptions = {}): Promise<TestServer> {
   const { serviceRange = '10.96.0.0/12' } = options;
   const scope = new Scope('test', silentLogger);
-  const storage = options.storage ?? new StoreStorage(createMemoryStore({ clock: systemClock }), systemClock);
+  const storage = options.storage ?? new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
   const server = assemble({
     storage,
     clock: systemClock,

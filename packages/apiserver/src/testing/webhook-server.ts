@@ -21,17 +21,17 @@ export interface SeenReview {
   };
 }
 
-/** What a webhook says; `uid` and type are added. An empty object says nothing. */
+/** A webhook's response; `uid` and type are added. */
 export type Answer = Readonly<Record<string, unknown>>;
 
 /** A real HTTPS server whose every path is a webhook. */
 export interface WebhookServer extends AsyncDisposable {
-  /** By path, what is said to a review; others agree to everything. */
+  /** Responses by path; other paths allow everything. */
   readonly answers: Map<string, (review: SeenReview) => Answer | Promise<Answer>>;
   /** Reviews in the order of their arrival. */
   readonly seen: { readonly path: string; readonly review: SeenReview }[];
   readonly port: number;
-  /** As configurations want it. */
+  /** In the form of a clientConfig. */
   readonly caBundle: string;
   clientConfig(path: string): { readonly url: string; readonly caBundle: string };
 }
@@ -73,7 +73,7 @@ export async function startWebhookServer(dnsNames: readonly string[] = []): Prom
   };
 }
 
-/** An answer that changes the object. */
+/** A response that patches the object. */
 export function patching(...operations: readonly Json[]): Answer {
   const patch = Buffer.from(JSON.stringify(operations)).toString('base64');
   return { allowed: true, patchType: 'JSONPatch', patch };

@@ -3,9 +3,8 @@ import type { TLSSocket } from 'node:tls';
 import type { Logger } from '@wherry/daemon';
 import type { ApiRequest, ApiResponse, Handle, Peer } from '../request/exchange.ts';
 import { peerOf } from './peer.ts';
-import { bodyTooLarge, connectionClosed, type LongAnswers, readWhole } from './streams.ts';
+import { bodyTooLarge, connectionClosed, type ResponseSender, readWhole } from './streams.ts';
 
-/** A request of HTTP/1.1. */
 export class Http1Request implements ApiRequest {
   readonly method: string;
   readonly path: string;
@@ -58,17 +57,17 @@ export function serveHttp1(
   handle: Handle,
   message: IncomingMessage,
   output: ServerResponse,
-  long: LongAnswers,
+  sender: ResponseSender,
   logger: Logger,
 ): void {
-  const gone = new AbortController();
-  output.on('close', () => gone.abort(connectionClosed));
+  const closed = new AbortController();
+  output.on('close', () => closed.abort(connectionClosed));
   output.on('error', (error) => logger.debug({ err: error }, 'HTTP/1.1 connection failed'));
   const request = new Http1Request(message);
-  handle(request, gone.signal)
-    .then((response) => respond(output, request, response, gone.signal, long))
+  handle(request, closed.signal)
+    .then((response) => respond(output, request, response, closed.signal, sender))
     .catch((error: unknown) => {
-      logger.error({ err: error }, 'request could not be answered');
+      logger.error({ err: error }, 'cannot send response');
       output.destroy();
     });
 }
@@ -77,25 +76,25 @@ function respond(
   output: ServerResponse,
   request: ApiRequest,
   response: ApiResponse,
-  gone: AbortSignal,
-  long: LongAnswers,
+  closed: AbortSignal,
+  sender: ResponseSender,
 ): void {
   const headers = response.headers as Record<string, string | string[]>;
   switch (response.kind) {
     case 'bytes':
       output.writeHead(response.status, { ...headers, 'content-length': String(response.body.length) });
       if (request.method === 'HEAD') output.end();
-      else long.sendBytes(response.body, output);
+      else sender.sendBytes(response.body, output);
       return;
     case 'chunks':
       output.writeHead(response.status, headers);
-      long.sendChunks(response, output);
+      sender.sendChunks(response, output);
       return;
     case 'stream':
       output.writeHead(response.status, headers);
-      // A watch may have nothing to say for long; the client must know at once that it stands.
+      // A watch may have no events for a long time, and the client must learn at once that it is established.
       output.flushHeaders();
-      long.sendStream(response, output, gone);
+      sender.sendStream(response, output, closed);
       return;
     case 'upgrade':
       output.writeHead(400);

@@ -3,9 +3,8 @@ import type { TLSSocket } from 'node:tls';
 import type { Logger } from '@wherry/daemon';
 import type { ApiRequest, ApiResponse, Handle, Peer } from '../request/exchange.ts';
 import { peerOf } from './peer.ts';
-import { connectionClosed, type LongAnswers, readWhole } from './streams.ts';
+import { connectionClosed, type ResponseSender, readWhole } from './streams.ts';
 
-/** A request on an HTTP/2 stream. */
 class Http2Request implements ApiRequest {
   readonly method: string;
   readonly path: string;
@@ -52,17 +51,17 @@ export function serveHttp2(
   handle: Handle,
   stream: ServerHttp2Stream,
   headers: IncomingHttpHeaders,
-  long: LongAnswers,
+  sender: ResponseSender,
   logger: Logger,
 ): void {
-  const gone = new AbortController();
+  const closed = new AbortController();
   stream.on('error', (error) => logger.debug({ err: error }, 'HTTP/2 stream failed'));
-  stream.on('close', () => gone.abort(connectionClosed));
+  stream.on('close', () => closed.abort(connectionClosed));
   const request = new Http2Request(stream, headers);
-  handle(request, gone.signal)
-    .then((response) => respond(stream, request, response, gone.signal, long))
+  handle(request, closed.signal)
+    .then((response) => respond(stream, request, response, closed.signal, sender))
     .catch((error: unknown) => {
-      logger.error({ err: error }, 'request could not be answered');
+      logger.error({ err: error }, 'cannot send response');
       stream.close(constants.NGHTTP2_INTERNAL_ERROR);
     });
 }
@@ -71,8 +70,8 @@ function respond(
   stream: ServerHttp2Stream,
   request: ApiRequest,
   response: ApiResponse,
-  gone: AbortSignal,
-  long: LongAnswers,
+  closed: AbortSignal,
+  sender: ResponseSender,
 ): void {
   if (stream.destroyed || stream.closed) {
     return;
@@ -83,15 +82,15 @@ function respond(
     case 'bytes':
       stream.respond({ ...head, 'content-length': String(response.body.length) });
       if (request.method === 'HEAD') stream.end();
-      else long.sendBytes(response.body, stream);
+      else sender.sendBytes(response.body, stream);
       return;
     case 'chunks':
       stream.respond(head);
-      long.sendChunks(response, stream);
+      sender.sendChunks(response, stream);
       return;
     case 'stream':
       stream.respond(head);
-      long.sendStream(response, stream, gone);
+      sender.sendStream(response, stream, closed);
       return;
     case 'upgrade':
       // HTTP/2 has no Upgrade; clients use HTTP/1.1 for these.

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { listenEverywhere, sharedPort } from './listeners.ts';
+import { listenOnAll, sharedPort } from './listeners.ts';
 
 async function listening(
   connectionsMax = 1000,
@@ -10,12 +10,12 @@ async function listening(
   const server = createServer();
   const where = await sharedPort('127.0.0.1', 0);
   await once(server.listen(where), 'listening');
-  const close = await listenEverywhere(server, [where], connectionsMax);
+  const close = await listenOnAll(server, [where], connectionsMax);
   return { server, port: (server.address() as AddressInfo).port, close };
 }
 
 describe.runIf(process.platform === 'linux')('a server with several listening sockets', () => {
-  it('takes many connections in one turn of the loop, and has them all', async () => {
+  it('accepts many connections in one event loop iteration', async () => {
     const { server, port, close } = await listening();
     let connections = 0;
     server.on('connection', (socket) => {
@@ -30,7 +30,7 @@ describe.runIf(process.platform === 'linux')('a server with several listening so
     await close();
   });
 
-  it('sends away who comes beyond its limit, until others have left', async () => {
+  it('refuses connections beyond its limit until others close', async () => {
     const { server, port, close } = await listening(32);
     const held = new Set<Socket>();
     server.on('connection', (socket) => {
@@ -52,7 +52,7 @@ describe.runIf(process.platform === 'linux')('a server with several listening so
     await close();
   });
 
-  it('is alone on its port all the same', async () => {
+  it('still refuses to share its port with another server', async () => {
     const { server, port, close } = await listening();
     onTestFinished(() => {
       server.close();

@@ -9,50 +9,53 @@ export interface Port {
 }
 
 /**
- * Listening sockets of one port. libuv takes a single connection from each in a turn of its loop, and a turn takes a tenth of
- * a second while thousands of pods start: of 400 clients that came at once the last waited longer than the 10 s they allow.
+ * Listening sockets per port. libuv accepts one connection per socket in each event loop iteration, and an iteration
+ * takes 100 ms while thousands of pods start. With one socket, a burst of 400 clients exceeds their 10 s connect
+ * timeout.
  */
 const SOCKETS_PER_PORT = 16;
-/** Elsewhere ports cannot be shared so. */
+/** Only Linux balances connections across SO_REUSEPORT sockets. */
 const canShare = process.platform === 'linux';
 
 export const socketOptions = {
-  // HTTP/2 sets it itself, HTTP/1 does not: of two events in a row the second would wait for the client's late ACK.
+  // Node sets it for HTTP/2 only. Without it, the second of two watch events waits for the client's delayed ACK.
   noDelay: true,
-  // Finds clients that went away with their machines, after upstream's three minutes.
+  // Detects dead peers, after upstream's three minutes.
   keepAlive: true,
   keepAliveInitialDelay: 180_000,
 } as const;
 
-/** Where a server listens: in a way that others of this process can join. @throws EADDRINUSE when somebody else has the port */
+/** Listen options that let this process open several sockets on a port. @throws EADDRINUSE when the port is taken */
 export async function sharedPort(host: string, port: number): Promise<Port> {
   if (!canShare) return { host, port, reusePort: false };
-  // Sharing would let a second server in as well, and the kernel would give each a part of the clients.
-  const only = createServer();
-  await listening(only, { host, port, exclusive: true });
-  const taken = (only.address() as AddressInfo).port;
-  await new Promise((resolve) => only.close(resolve));
-  return { host, port: taken, reusePort: true };
+  // Bind exclusively first: SO_REUSEPORT alone would silently split the clients with a second server on the port.
+  const probe = createServer();
+  await listening(probe, { host, port, exclusive: true });
+  const boundPort = (probe.address() as AddressInfo).port;
+  await new Promise((resolve) => probe.close(resolve));
+  return { host, port: boundPort, reusePort: true };
 }
 
 /**
- * Opens all other sockets of a server that listens at the first of these places.
- * @param connectionsMax in all
- * @returns closes them; resolves when the last connection that came through one has ended
+ * Opens the remaining sockets of a server that already listens on the first address.
+ * @param connectionsMax across all sockets
+ * @returns a function that closes them and resolves when their last connection has ended
  */
-export function listenEverywhere(
+export function listenOnAll(
   server: Server,
-  places: readonly Port[],
+  addresses: readonly Port[],
   connectionsMax: number,
 ): Promise<() => Promise<unknown>> {
-  const all = places.flatMap((place) => Array.from({ length: place.reusePort ? SOCKETS_PER_PORT : 1 }, () => place));
+  const all = addresses.flatMap((address) =>
+    Array.from({ length: address.reusePort ? SOCKETS_PER_PORT : 1 }, () => address),
+  );
   server.maxConnections = Math.ceil(connectionsMax / all.length);
   return openExtraListeners(server, all.slice(1), { ...socketOptions, connectionsMax: server.maxConnections });
 }
 
-function listening(server: Server, where: ListenOptions): Promise<void> {
+function listening(server: Server, options: ListenOptions): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
-    server.listen(where, resolve);
+    server.listen(options, resolve);
   });
 }

@@ -1,16 +1,16 @@
 import type { TLSSocket } from 'node:tls';
 import type { Peer } from '../request/exchange.ts';
 
-const known = new WeakMap<TLSSocket, Peer>();
+const peers = new WeakMap<TLSSocket, Peer>();
 
-/** Who is at the other end of a connection; read from the certificate once per connection. */
+/** The client's address and certificate, read once per connection. */
 export function peerOf(socket: TLSSocket): Peer {
-  let peer = known.get(socket);
+  let peer = peers.get(socket);
   if (peer === undefined) {
-    // A server that listens on IPv6 sees those who come over IPv4 in its clothes.
+    // A dual-stack listener sees IPv4 clients as IPv4-mapped IPv6 addresses.
     const address = (socket.remoteAddress ?? '').replace(/^::ffff:/, '');
     peer = { address, certificate: certificateOf(socket) };
-    known.set(socket, peer);
+    peers.set(socket, peer);
   }
   return peer;
 }

@@ -253,7 +253,7 @@ describe('HttpServer', () => {
     session.close();
   });
 
-  it('answers in full to who offers another HTTP', async () => {
+  it('ignores an h2c upgrade offer', async () => {
     const headers = { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' };
     const roles = await http1('/apis/rbac.authorization.k8s.io/v1/clusterroles', { ...admin, headers });
     expect([roles.status, JSON.parse(roles.text).items.length]).toEqual([200, expect.any(Number)]);
@@ -364,7 +364,7 @@ describe('connections to nodes', () => {
     expect(seen.at(-1)).toBe('/healthz?x=1');
   });
 
-  it('finds the kubelet by its port, and leads pages on through itself', async () => {
+  it('finds the kubelet by its port, and rewrites links through the proxy', async () => {
     const { port } = kubelet.address() as { port: number };
     const prefix = `/api/v1/nodes/n1:${port}/proxy`;
     expect((await http1(`${prefix}/a%20b/?x=1`, admin)).text).toBe('line 1\nline 2\n');
@@ -411,7 +411,7 @@ describe('connections to nodes', () => {
     expect((await http1(`/api/v1/namespaces/default/services/${name}:80/proxy/x`, admin)).status).toBe(status);
   });
 
-  it('sends no body where further requests could be taken for ours', async () => {
+  it('frames a proxied body, so that it cannot smuggle requests', async () => {
     const further = 'GET /further HTTP/1.1\r\nhost: x\r\n\r\n';
     const chunked = { ...admin, headers: { 'transfer-encoding': 'chunked', expect: '100-continue' } };
     expect((await http1('/api/v1/nodes/n1/proxy/first', chunked, 'GET', further)).status).toBe(200);
@@ -421,13 +421,13 @@ describe('connections to nodes', () => {
     expect(answer.text).toBe(`GET /there ${further}`);
   });
 
-  it('joins nothing to a server that stays with HTTP', async () => {
+  it('pipes nothing to a backend that does not upgrade', async () => {
     const path = '/api/v1/namespaces/default/pods/p:80/proxy/stays';
     expect(await upgrade(path, admin, 'GET /further')).toMatch(/^HTTP\/1\.1 200 OK\r\n.*\r\n\r\nno$/s);
     expect(seen).not.toContain('GET /further');
   });
 
-  it('answers when there is nothing to join', async () => {
+  it('answers when the backend is unreachable', async () => {
     const pods = '/api/v1/namespaces/default/pods';
     const spec = { containers: [{ name: 'c', image: 'i' }] };
     await api.request('POST', pods, { body: { metadata: { name: 'nowhere' }, spec } });
@@ -450,12 +450,12 @@ describe('connections to nodes', () => {
     expect([code, received]).toEqual([1000, text]);
   });
 
-  it('answers what cannot be upgraded as if nobody had asked for it', async () => {
+  it('serves a request normally if it cannot be upgraded', async () => {
     const answer = await upgrade('/api/v1/namespaces/default/pods', admin, '"items"');
     expect(answer).toMatch(/^HTTP\/1\.1 200 .*"kind":"PodList"/s);
   });
 
-  it('joins an exec to the kubelet once it has decided that the caller may', async () => {
+  it('connects an exec to the kubelet after authorization', async () => {
     const path = '/api/v1/namespaces/default/pods/p/exec?command=ls&command=-l&stdin=true&stdout=true&container=c';
     const answer = await upgrade(path, admin, 'ping');
     expect(answer).toMatch(/^HTTP\/1\.1 101 .*ping$/s);

@@ -12,13 +12,13 @@ import fastify from 'fastify';
 import type { Handle } from '../request/exchange.ts';
 import { serveHttp1 } from './http1.ts';
 import { serveHttp2 } from './http2.ts';
-import { listenEverywhere, sharedPort, socketOptions } from './listeners.ts';
-import { LongAnswers } from './streams.ts';
+import { listenOnAll, sharedPort, socketOptions } from './listeners.ts';
+import { ResponseSender } from './streams.ts';
 import { serveUpgrade } from './upgrade.ts';
 
 export interface ServerOptions {
   readonly handle: Handle;
-  /** An address, or several with commas between. */
+  /** One address, or several separated by commas. */
   readonly host: string;
   readonly port: number;
   /** PEM texts. */
@@ -27,17 +27,17 @@ export interface ServerOptions {
   readonly clientAuthorities: readonly string[];
   readonly clock: Clock;
   readonly logger: Logger;
-  /** A client and this server did not come to an understanding. */
+  /** Called for each failed TLS handshake. */
   readonly onHandshakeError: () => void;
 }
 
 /** Streams one HTTP/2 connection may have open (Go's default). */
 const STREAMS_PER_CONNECTION_MAX = 250;
 const SESSION_MEGABYTES_MAX = 64;
-/** The first line of an exec holds the whole command, of which one argument may have 128 KiB on Linux. */
+/** The request line of an exec holds the whole command, and one argument may have 128 KiB on Linux. */
 const HTTP1_HEADER_BYTES_MAX = 512 * 1024;
 const CONNECTIONS_MAX = 20_000;
-/** Upstream's: clients that keep connections count on them for as long. */
+/** Upstream's idle timeout, which clients that keep connections open rely on. */
 const IDLE_MS_MAX = 90_000;
 
 /** HTTP/2 and HTTP/1.1 on one TLS port. */
@@ -55,7 +55,7 @@ export class HttpServer {
   static async listen(options: ServerOptions): Promise<HttpServer> {
     const { handle, logger } = options;
     const drain = new AbortController();
-    const long = new LongAnswers(options.clock, drain.signal);
+    const sender = new ResponseSender(options.clock, drain.signal);
     let server: Http2SecureServer | undefined;
     const app = fastify({
       // Only what is not HTTP/2 comes through fastify; its own parsing, limits and errors would repeat ours.
@@ -72,7 +72,7 @@ export class HttpServer {
           options.onHandshakeError();
           logger.debug({ err: error }, 'TLS handshake failed');
         });
-        useNativeStreams(server, options, long, drain.signal);
+        useNativeStreams(server, options, sender, drain.signal);
         server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
           serveUpgrade(handle, request, socket, head, drain.signal, logger);
         });
@@ -84,7 +84,7 @@ export class HttpServer {
     // Before it looks at anything: what it would refuse has an answer of ours. Nothing comes after.
     app.addHook('onRequest', (request, reply) => {
       reply.hijack();
-      serveHttp1(handle, request.raw, reply.raw, long, logger);
+      serveHttp1(handle, request.raw, reply.raw, sender, logger);
     });
     const [host = '', ...others] = options.host.split(',');
     const where = await sharedPort(host, options.port);
@@ -93,7 +93,7 @@ export class HttpServer {
     if (server === undefined) {
       throw new Error('fastify made no server');
     }
-    const closeOthers = await listenEverywhere(server, [where, ...elsewhere], CONNECTIONS_MAX);
+    const closeOthers = await listenOnAll(server, [where, ...elsewhere], CONNECTIONS_MAX);
     const close = () => Promise.all([app.close(), closeOthers()]);
     return new HttpServer({ close }, server, drain);
   }
@@ -102,14 +102,14 @@ export class HttpServer {
     return this.#server.address() as AddressInfo;
   }
 
-  /** Takes no more connections, ends watches, lets the rest finish. */
+  /** Stops accepting connections, ends the watches and lets other requests finish. */
   async close(): Promise<void> {
     this.#drain.abort(new Error('the server is shutting down'));
     await this.#app.close();
   }
 }
 
-/** Some clients offer HTTP/2 with every request of HTTP/1.1; who does not take that up answers as always. */
+/** Some clients offer h2c with every HTTP/1.1 request. The server ignores the offer and answers normally. */
 function isUpgrade({ headers }: IncomingMessage): boolean {
   return headers.upgrade?.toLowerCase() !== 'h2c';
 }
@@ -121,12 +121,12 @@ function secureServer(options: ServerOptions): Http2SecureServer {
     key: options.key,
     ca: [...options.clientAuthorities],
     requestCert: true,
-    // A bad certificate is refused with 401 by the authenticator, as upstream, not by the handshake.
+    // As upstream, a bad client certificate gets 401 from the authenticator instead of failing the handshake.
     rejectUnauthorized: false,
     minVersion: 'TLSv1.2',
     ...socketOptions,
     settings: { maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX, initialWindowSize: 1024 * 1024 },
-    // A client's watches share a connection: beyond Node's own limit of 10 the next of them would be refused.
+    // A client's watches share one connection; Node's default of 10 MB would make it refuse further streams.
     maxSessionMemory: SESSION_MEGABYTES_MAX,
     maxHeaderListPairs: 512,
   });
@@ -136,23 +136,23 @@ function secureServer(options: ServerOptions): Http2SecureServer {
 function useNativeStreams(
   server: Http2SecureServer,
   { handle, clock, logger }: ServerOptions,
-  long: LongAnswers,
+  sender: ResponseSender,
   drain: AbortSignal,
 ): void {
   server.removeAllListeners('stream');
-  server.on('stream', (stream: ServerHttp2Stream, headers) => serveHttp2(handle, stream, headers, long, logger));
+  server.on('stream', (stream: ServerHttp2Stream, headers) => serveHttp2(handle, stream, headers, sender, logger));
   server.on('session', (session) => {
     session.setLocalWindowSize?.(8 * 1024 * 1024);
     closeWhenIdle(session, clock);
     const end = (): void => session.close();
     drain.addEventListener('abort', end, { once: true });
-    // Else the drain would hold every session that ever was.
+    // Otherwise the signal would keep every closed session alive.
     session.on('close', () => drain.removeEventListener('abort', end));
   });
   server.on('sessionError', (error) => logger.debug({ err: error }, 'HTTP/2 session failed'));
 }
 
-/** Node's own timeout would also end a connection whose watches have nothing to tell. */
+/** Node's session timeout would also close a connection whose watches are merely quiet. */
 function closeWhenIdle(session: ServerHttp2Session, clock: Clock): void {
   let open = 0;
   let wasUsed = false;
@@ -164,11 +164,11 @@ function closeWhenIdle(session: ServerHttp2Session, clock: Clock): void {
     open++;
     stream.on('close', ended);
   });
-  const look = (): void => {
-    if (open > 0 || wasUsed) timer = clock.setTimer(IDLE_MS_MAX, look);
+  const check = (): void => {
+    if (open > 0 || wasUsed) timer = clock.setTimer(IDLE_MS_MAX, check);
     else session.close();
     wasUsed = false;
   };
-  let timer = clock.setTimer(IDLE_MS_MAX, look);
+  let timer = clock.setTimer(IDLE_MS_MAX, check);
   session.on('close', () => timer.cancel());
 }

@@ -17,7 +17,7 @@ const ca = await read('ca.crt');
 const pair = { certificate: await read('nodes/n/kubelet.crt'), key: await read('nodes/n/kubelet.key') };
 await rm(folder, { recursive: true });
 
-/** More than the kernel takes off a writer's hands. */
+/** More than the kernel's socket buffers hold. */
 const body = Buffer.alloc(32 << 20);
 const ok = { status: 200, headers: {} };
 const answers = {
@@ -63,7 +63,7 @@ it('also over HTTP/1.1', async () => {
   await expect(response.toArray()).rejects.toThrow('aborted');
 });
 
-it('what is passed on, as a log to a pager, waits for its reader', async () => {
+it('a proxied response waits for its reader', async () => {
   const { clock, session } = await serving(answers.log);
   const stream = session.request();
   await once(stream, 'response');
@@ -71,7 +71,7 @@ it('what is passed on, as a log to a pager, waits for its reader', async () => {
   expect(Buffer.concat(await stream.toArray())).toHaveLength(body.length);
 });
 
-it('a connection stays as long as a watch is on it, and is closed when it has long had nothing', async () => {
+it('a connection stays open during a watch, and closes when idle', async () => {
   const { clock, session, gone } = await serving(answers.silence);
   const watch = session.request();
   await once(watch, 'response');

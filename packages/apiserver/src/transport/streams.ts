@@ -1,19 +1,18 @@
-// What HTTP/1.1 and HTTP/2 do alike with Node's streams.
+// Reading bodies from and writing responses to Node streams, shared by HTTP/1.1 and HTTP/2.
 import type { Readable, Writable } from 'node:stream';
 import { requestEntityTooLarge, type StatusError } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import type { ChunksResponse, StreamResponse } from '../request/exchange.ts';
-import { Backlog } from './write-budget.ts';
+import { WriteBudget } from './write-budget.ts';
 
-/** Why a request's signal aborts; one for all, since making an error with its stack for each request costs. */
+/** The abort reason of every request; shared, because capturing a stack trace per request is expensive. */
 export const connectionClosed = new Error('the connection was closed');
 
-/** In upstream's words. */
 export function bodyTooLarge(bytesMax: number): StatusError {
   return requestEntityTooLarge(`limit is ${bytesMax}`);
 }
 
-/** @throws StatusError RequestEntityTooLarge; Error when the client goes away before the end */
+/** @throws StatusError RequestEntityTooLarge; Error when the client disconnects first */
 export function readWhole(body: Readable, bytesMax: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     if (body.destroyed) return reject(connectionClosed);
@@ -34,15 +33,15 @@ export function readWhole(body: Readable, bytesMax: number): Promise<Buffer> {
   });
 }
 
-/** The lists and watches that one server is sending. */
-export class LongAnswers {
-  readonly #backlog: Backlog;
-  /** Not listeners of the signal: it looks through all of those for each that comes or goes. */
+/** Sends response bodies with backpressure, and ends the open watches on shutdown. */
+export class ResponseSender {
+  readonly #budget: WriteBudget;
+  /** A set instead of one abort listener per watch: an AbortSignal scans all its listeners on each add and remove. */
   readonly #streams = new Set<Writable>();
 
-  /** @param drain ends the streams */
+  /** @param drain aborts on shutdown */
   constructor(clock: Clock, drain: AbortSignal) {
-    this.#backlog = new Backlog(clock);
+    this.#budget = new WriteBudget(clock);
     drain.addEventListener('abort', () => {
       for (const output of this.#streams) output.end();
     });
@@ -50,14 +49,16 @@ export class LongAnswers {
 
   sendBytes(body: Uint8Array, output: Writable): void {
     if (body.length < output.writableHighWaterMark) return void output.end(body);
-    this.#backlog.writerOf(output)(body);
+    this.#budget.writerOf(output)(body);
     output.end();
   }
 
-  /** Writes as fast as the connection drains; a failing source cuts the connection, so nobody takes half for all. */
+  /**
+   * Writes as fast as the connection drains. If the source fails, the stream is reset so that truncation is visible.
+   */
   sendChunks({ chunks, compressible }: ChunksResponse, output: Writable): void {
-    // What is passed on from elsewhere, as a log to a pager, may wait for its reader for as long as that likes.
-    const write = compressible ? this.#backlog.writerOf(output) : (chunk: Uint8Array) => output.write(chunk);
+    // Proxied responses, such as a log piped into a pager, may wait for their reader indefinitely.
+    const write = compressible ? this.#budget.writerOf(output) : (chunk: Uint8Array) => output.write(chunk);
     const send = async (): Promise<void> => {
       for await (const chunk of chunks) {
         if (output.destroyed) return;
@@ -68,14 +69,14 @@ export class LongAnswers {
     send().catch((error: unknown) => output.destroy(error as Error));
   }
 
-  /** @param gone aborts when `output` closes */
-  sendStream(response: StreamResponse, output: Writable, gone: AbortSignal): void {
-    if (!gone.aborted) this.#streams.add(output);
+  /** @param closed aborts when `output` closes */
+  sendStream(response: StreamResponse, output: Writable, closed: AbortSignal): void {
+    if (!closed.aborted) this.#streams.add(output);
     output.on('close', () => this.#streams.delete(output));
-    const write = this.#backlog.writerOf(output);
+    const write = this.#budget.writerOf(output);
     response.run(
       { write, end: () => void output.end(), onDrain: (listener) => void output.on('drain', listener) },
-      gone,
+      closed,
     );
   }
 }

@@ -8,7 +8,7 @@ import { connectionClosed } from './streams.ts';
 import { chunksOverWebSocket } from './websocket-log.ts';
 import { isWebSocket, watchOverWebSocket } from './websocket-watch.ts';
 
-/** Requests with an Upgrade header: the core decides as for any other, then the connection is handed over. */
+/** Serves a request with an Upgrade header: it passes the handler chain, then the socket is handed over. */
 export function serveUpgrade(
   handle: Handle,
   message: IncomingMessage,
@@ -17,32 +17,32 @@ export function serveUpgrade(
   drain: AbortSignal,
   logger: Logger,
 ): void {
-  const gone = new AbortController();
-  socket.on('close', () => gone.abort(connectionClosed));
+  const closed = new AbortController();
+  socket.on('close', () => closed.abort(connectionClosed));
   socket.on('error', (error) => logger.debug({ err: error }, 'upgraded connection failed'));
-  drain.addEventListener('abort', () => socket.destroy(), { once: true, signal: gone.signal });
-  handle(new Http1Request(message), gone.signal)
+  drain.addEventListener('abort', () => socket.destroy(), { once: true, signal: closed.signal });
+  handle(new Http1Request(message), closed.signal)
     .then((response) => {
       if (response.kind === 'upgrade') {
         response.join(socket, head);
       } else if (response.kind === 'stream' && isWebSocket(message)) {
-        watchOverWebSocket(message, socket, head, response, gone.signal);
+        watchOverWebSocket(message, socket, head, response, closed.signal);
       } else if (response.kind === 'chunks' && !response.compressible && isWebSocket(message)) {
-        const onProblem = (error: unknown) => logger.debug({ err: error }, 'a log over a WebSocket broke off');
-        chunksOverWebSocket(message, socket, head, response, onProblem);
+        const onError = (error: unknown) => logger.debug({ err: error }, 'streaming a log over WebSocket failed');
+        chunksOverWebSocket(message, socket, head, response, onError);
       } else {
-        return answer(socket, response);
+        return writeResponse(socket, response);
       }
       return undefined;
     })
     .catch((error: unknown) => {
-      logger.error({ err: error }, 'upgrade could not be answered');
+      logger.error({ err: error }, 'cannot serve upgrade request');
       socket.destroy();
     });
 }
 
-/** Whatever is not an upgrade ends the connection with an ordinary response, written by hand. */
-async function answer(socket: Duplex, response: Exclude<ApiResponse, UpgradeResponse>): Promise<void> {
+/** Writes an ordinary response to the raw socket and closes it. */
+async function writeResponse(socket: Duplex, response: Exclude<ApiResponse, UpgradeResponse>): Promise<void> {
   const lines = [`HTTP/1.1 ${response.status} ${STATUS_CODES[response.status] ?? ''}`];
   for (const [name, value] of Object.entries(response.headers)) {
     for (const item of typeof value === 'string' ? [value] : value) {
@@ -55,7 +55,7 @@ async function answer(socket: Duplex, response: Exclude<ApiResponse, UpgradeResp
     socket.end(response.body);
     return;
   }
-  // The end of the connection is the end of the body.
+  // Closing the connection ends the body.
   socket.write(`${head}\r\n`);
   if (response.kind === 'chunks') await pipeline(response.chunks, socket);
   else socket.end();

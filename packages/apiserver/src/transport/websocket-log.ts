@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { ChunksResponse } from '../request/exchange.ts';
 
-/** Nothing that a client may say about a log is longer; nothing is read either. */
+/** Limit on client messages, which are ignored. */
 const CLIENT_BYTES_MAX = 1024;
 const BASE64 = 'base64.binary.k8s.io';
 
@@ -14,13 +14,13 @@ const server = new WebSocketServer({
   handleProtocols: (offered) => ['binary.k8s.io', BASE64].find((name) => offered.has(name)) ?? false,
 });
 
-/** What comes from elsewhere as it comes, a container's log, over a WebSocket: in messages of bytes, or of base64 text. */
+/** Sends a container log over a WebSocket, as binary messages or as base64 text. */
 export function chunksOverWebSocket(
   message: IncomingMessage,
   connection: Duplex,
   head: Buffer,
   { chunks }: ChunksResponse,
-  onProblem: (error: unknown) => void,
+  onError: (error: unknown) => void,
 ): void {
   server.handleUpgrade(message, connection, head, (socket) => {
     socket.on('error', () => socket.terminate());
@@ -28,7 +28,7 @@ export function chunksOverWebSocket(
       () => socket.close(1000),
       (error: unknown) => {
         socket.terminate();
-        onProblem(error);
+        onError(error);
       },
     );
   });
@@ -39,7 +39,7 @@ async function sendAll(socket: WebSocket, chunks: ChunksResponse['chunks']): Pro
     if (socket.readyState !== socket.OPEN) return;
     const isText = socket.protocol === BASE64;
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
-    // One at a time: a slow client holds its log back, not this server's memory.
+    // Waiting for each send applies backpressure, so a slow client does not grow this server's memory.
     await new Promise<void>((resolve) =>
       socket.send(isText ? bytes.toString('base64') : bytes, { binary: !isText }, () => resolve()),
     );

@@ -4,11 +4,11 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { mediaTypes } from '../codecs/negotiate.ts';
 import type { StreamResponse } from '../request/exchange.ts';
 
-/** Bytes that wait for a slow client before the watch pauses. */
+/** Bytes buffered for a slow client before the watch pauses. */
 const WAITING_BYTES_MAX = 1024 * 1024;
-/** Nothing that a client may say on a watch is longer; nothing is read either. */
+/** Limit on client messages, which are ignored. */
 const CLIENT_BYTES_MAX = 1024;
-/** Browsers' clients put their token among the protocols: it must not come back. */
+/** Browser clients send their token as a subprotocol, which must not be echoed. */
 const BEARER = 'base64url.bearer.authorization.k8s.io.';
 
 const server = new WebSocketServer({
@@ -22,16 +22,16 @@ export function isWebSocket(message: IncomingMessage): boolean {
   return message.headers.upgrade?.toLowerCase() === 'websocket';
 }
 
-/** A watch over a WebSocket: each event is a message, JSON as text and protobuf as bytes. */
+/** Serves a watch over a WebSocket: one message per event, JSON as text and protobuf as binary. */
 export function watchOverWebSocket(
   message: IncomingMessage,
   connection: Duplex,
   head: Buffer,
   response: StreamResponse,
-  gone: AbortSignal,
+  closed: AbortSignal,
 ): void {
   const isText = response.headers['content-type'] === mediaTypes.json;
-  const eventsOf = isText ? lines : lengthPrefixed;
+  const splitEvents = isText ? lines : lengthPrefixed;
   server.handleUpgrade(message, connection, head, (socket) => {
     let drained = (): void => {};
     const sent = (): void => {
@@ -43,7 +43,7 @@ export function watchOverWebSocket(
     response.run(
       {
         write: (chunk) => {
-          for (const event of eventsOf(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength))) {
+          for (const event of splitEvents(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength))) {
             send(socket, event, !isText, sent);
           }
           return socket.bufferedAmount < WAITING_BYTES_MAX;
@@ -53,7 +53,7 @@ export function watchOverWebSocket(
           drained = listener;
         },
       },
-      gone,
+      closed,
     );
   });
 }
@@ -65,18 +65,18 @@ function send(socket: WebSocket, event: Buffer, binary: boolean, sent: () => voi
 }
 
 function* lines(chunk: Buffer): Generator<Buffer> {
-  for (let from = 0; from < chunk.length; ) {
-    const end = chunk.indexOf(0x0a, from);
-    yield chunk.subarray(from, end);
-    from = end + 1;
+  for (let start = 0; start < chunk.length; ) {
+    const end = chunk.indexOf(0x0a, start);
+    yield chunk.subarray(start, end);
+    start = end + 1;
   }
 }
 
 /** Frames of a protobuf watch begin with their length in four bytes. */
 function* lengthPrefixed(chunk: Buffer): Generator<Buffer> {
-  for (let from = 0; from < chunk.length; ) {
-    const end = from + 4 + chunk.readUInt32BE(from);
-    yield chunk.subarray(from + 4, end);
-    from = end;
+  for (let start = 0; start < chunk.length; ) {
+    const end = start + 4 + chunk.readUInt32BE(start);
+    yield chunk.subarray(start + 4, end);
+    start = end;
   }
 }

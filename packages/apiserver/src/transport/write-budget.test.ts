@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { Backlog } from './write-budget.ts';
+import { WriteBudget } from './write-budget.ts';
 
 const chunk = Buffer.alloc(256 * 1024);
 
-/** An answer that nobody reads, and how many chunks it takes before it says to wait. */
-function stalled(backlog: Backlog) {
+/** A response that is never read, and how many chunks it accepts before backpressure. */
+function stalled(backlog: WriteBudget) {
   const output = new PassThrough();
   const write = backlog.writerOf(output);
   let ahead = 0;
@@ -15,22 +15,22 @@ function stalled(backlog: Backlog) {
   return { output, ahead };
 }
 
-it('lets answers run ahead by a MiB each and eight together', () => {
-  const backlog = new Backlog(new VirtualClock());
+it('buffers 1 MiB per response and 8 MiB in total', () => {
+  const backlog = new WriteBudget(new VirtualClock());
   expect(Array.from({ length: 10 }, () => stalled(backlog).ahead)).toEqual([4, 4, 4, 4, 4, 4, 4, 4, 0, 0]);
 });
 
 it.each(['drain', 'close'])('has room again after the %s of one', async (event) => {
-  const backlog = new Backlog(new VirtualClock());
+  const backlog = new WriteBudget(new VirtualClock());
   const { output } = stalled(backlog);
   while (stalled(backlog).ahead > 0);
   await once(event === 'drain' ? output.resume() : output.destroy(), event);
   expect(stalled(backlog).ahead).toBe(4);
 });
 
-it('breaks nothing off that was read in time', async () => {
+it('does not abort a response that is read in time', async () => {
   const clock = new VirtualClock();
-  const { output } = stalled(new Backlog(clock));
+  const { output } = stalled(new WriteBudget(clock));
   await clock.advance(59_000);
   await once(output.resume(), 'drain');
   await clock.advance(600_000);

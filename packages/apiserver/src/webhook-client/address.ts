@@ -1,23 +1,23 @@
-// Where a webhook is: what its clientConfig says, and which servers stand behind that now.
+// Resolves a webhook's clientConfig to a URL and to the endpoints behind it.
 
 import type { WebhookClientConfig } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Destination } from '../proxying/dialer.ts';
-import { defaultServicePort, serverAddresses, serviceFacts } from '../proxying/service-endpoints.ts';
+import { defaultServicePort, serverAddresses, serviceEndpoints } from '../proxying/service-endpoints.ts';
 
-export interface Place {
+export interface WebhookAddress {
   /** `https://hooks.default.svc:443`, as upstream writes it. */
   readonly origin: string;
   readonly path: string;
-  /** What the certificate must say. */
+  /** The name that the certificate must have. */
   readonly host: string;
   readonly port: number;
-  /** Undefined: `host` is an address or in the DNS. */
+  /** Undefined for a webhook configured by URL. */
   readonly service: { readonly namespace: string; readonly name: string } | undefined;
 }
 
-/** @throws Error for a configuration that nobody has validated */
-export function placeOf({ url, service }: WebhookClientConfig): Place {
+/** @throws Error when the configuration has neither a Service nor a URL */
+export function addressOf({ url, service }: WebhookClientConfig): WebhookAddress {
   if (service !== undefined) {
     const { namespace, name, path = '/', port = defaultServicePort } = service;
     const host = `${name}.${namespace}.svc`;
@@ -30,19 +30,19 @@ export function placeOf({ url, service }: WebhookClientConfig): Place {
 }
 
 /**
- * The servers that may be asked, all equally good; endpoints, not the cluster IP, as for other servers' APIs.
- * @throws Error in upstream's words when there are none
+ * The endpoints that may be called. As for extension API servers, the cluster IP is not used.
+ * @throws Error, with upstream's message, when there are none
  */
-export function serversOf({ host, port, service }: Place, reader: ObjectReader): readonly Destination[] {
+export function serversOf({ host, port, service }: WebhookAddress, reader: ObjectReader): readonly Destination[] {
   if (service === undefined) return [{ host, port }];
-  const named = JSON.stringify(service.name);
-  const facts = serviceFacts(reader, service.namespace, service.name);
-  if (facts.service === undefined) throw new Error(`service ${named} not found`);
-  const { type, ports = [] } = facts.service.spec ?? {};
-  if (type !== 'ExternalName' && !ports.some((one) => one.port === port)) {
-    throw new Error(`no service port ${port} found for service ${named}`);
+  const quotedName = JSON.stringify(service.name);
+  const endpoints = serviceEndpoints(reader, service.namespace, service.name);
+  if (endpoints.service === undefined) throw new Error(`service ${quotedName} not found`);
+  const { type, ports = [] } = endpoints.service.spec ?? {};
+  if (type !== 'ExternalName' && !ports.some((servicePort) => servicePort.port === port)) {
+    throw new Error(`no service port ${port} found for service ${quotedName}`);
   }
-  const servers = serverAddresses(port, facts);
-  if (servers.length === 0) throw new Error(`no endpoints available for service ${named}`);
+  const servers = serverAddresses(port, endpoints);
+  if (servers.length === 0) throw new Error(`no endpoints available for service ${quotedName}`);
   return servers;
 }

@@ -4,21 +4,21 @@ import type { ConnectionOptions } from 'node:tls';
 import type { WebhookClientConfig } from '@wherry/api';
 import type { Dialer } from '../proxying/dialer.ts';
 import { DialingAgent } from '../proxying/dialing-agent.ts';
-import type { Place } from './address.ts';
-import { authoritiesIn } from './ca-bundle.ts';
+import type { WebhookAddress } from './address.ts';
+import { decodeCaBundle } from './ca-bundle.ts';
 import type { Credentials } from './credentials.ts';
 
-/** To one server at a time; more questions wait for a connection while their time runs. */
+/** Per webhook server. Further calls wait for a connection while their timeout runs. */
 const CONNECTIONS_MAX = 100;
-/** Go's, after which connections that nobody uses are closed. */
+/** Go's idle connection timeout. */
 const IDLE_MS_MAX = 90_000;
-/** Upstream's; the connections of the webhook that was not asked for longest are given up. */
+/** Upstream's size of the client cache; the least recently used agent is evicted. */
 const WEBHOOKS_MAX = 200;
 
-/** Connections to webhooks, kept for the next question. HTTP/1.1, as upstream: so questions spread over a Service's servers. */
+/** Keep-alive connections to webhooks. HTTP/1.1, as upstream, so that calls spread over a Service's endpoints. */
 export class WebhookConnections {
   readonly #dialer: Dialer;
-  /** By name and authority, in the order of their last use. */
+  /** By host, CA and client certificate, least recently used first. */
   readonly #agents = new Map<string, Agent>();
 
   constructor(dialer: Dialer) {
@@ -26,29 +26,34 @@ export class WebhookConnections {
   }
 
   /** @throws Error for a caBundle without certificates */
-  to({ host }: Place, { caBundle }: WebhookClientConfig, { certificate, key: privateKey }: Credentials = {}): Agent {
+  agentFor(
+    { host }: WebhookAddress,
+    { caBundle }: WebhookClientConfig,
+    { certificate, key: privateKey }: Credentials = {},
+  ): Agent {
     const key = `${host} ${caBundle ?? ''} ${certificate ?? ''}`;
-    const own = certificate !== undefined && privateKey !== undefined && { cert: certificate, key: privateKey };
-    const agent = this.#agents.get(key) ?? this.#open(host, caBundle, own || {});
+    const clientCertificate = certificate !== undefined &&
+      privateKey !== undefined && { cert: certificate, key: privateKey };
+    const agent = this.#agents.get(key) ?? this.#open(host, caBundle, clientCertificate || {});
     this.#agents.delete(key);
     this.#agents.set(key, agent);
-    if (this.#agents.size > WEBHOOKS_MAX) this.#forgetOldest();
+    if (this.#agents.size > WEBHOOKS_MAX) this.#evictOldest();
     return agent;
   }
 
-  #open(host: string, caBundle: string | undefined, own: ConnectionOptions): Agent {
+  #open(host: string, caBundle: string | undefined, clientCertificate: ConnectionOptions): Agent {
     const tls = {
-      ...own,
+      ...clientCertificate,
       ALPNProtocols: ['http/1.1'],
-      // An address is checked too, but cannot be asked for.
+      // SNI cannot carry an IP address; the certificate is still verified against it.
       ...(isIP(host) === 0 && { servername: host }),
-      ...(caBundle !== undefined && { ca: authoritiesIn(caBundle) }),
+      ...(caBundle !== undefined && { ca: decodeCaBundle(caBundle) }),
     };
     return new DialingAgent(this.#dialer, tls, { maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX });
   }
 
-  /** What it is still used for goes on; its connections close when they are idle. */
-  #forgetOldest(): void {
+  /** Calls in flight continue, and the agent's connections close once idle. */
+  #evictOldest(): void {
     const [oldest] = this.#agents.keys();
     if (oldest !== undefined) this.#agents.delete(oldest);
   }

@@ -1,24 +1,25 @@
-// Who this server is to which webhook: the users of a kubeconfig, whose names are those of hosts.
+// The credentials for webhooks: the users of a kubeconfig, each named after the host that it applies to.
+// Upstream: k8s.io/apiserver/pkg/util/webhook/authentication.go.
 
 export interface Credentials {
   /** PEM, with `key`. */
   readonly certificate?: string;
   readonly key?: string;
-  /** The header of that name. */
+  /** The Authorization header. */
   readonly authorization?: string;
 }
 
 /** By `host:port`, `host` (port 443), `*.domain` with or without a port, or `*`. */
-export type CredentialBook = ReadonlyMap<string, Credentials>;
+export type CredentialsByHost = ReadonlyMap<string, Credentials>;
 
-/** The closest name counts. */
-export function credentialsFor(book: CredentialBook, host: string, port: number): Credentials | undefined {
-  if (book.size === 0) return undefined;
-  const steps = host.split('.');
-  const names = [host, ...steps.slice(1).map((_, index) => `*.${steps.slice(index + 1).join('.')}`)];
+/** The most specific name wins. */
+export function credentialsFor(byHost: CredentialsByHost, host: string, port: number): Credentials | undefined {
+  if (byHost.size === 0) return undefined;
+  const labels = host.split('.');
+  const names = [host, ...labels.slice(1).map((_, index) => `*.${labels.slice(index + 1).join('.')}`)];
   const candidates = [...names.map((name) => `${name}:${port}`), ...(port === 443 ? names : []), '*'];
-  const found = candidates.find((name) => book.has(name));
-  return found === undefined ? undefined : book.get(found);
+  const found = candidates.find((name) => byHost.has(name));
+  return found === undefined ? undefined : byHost.get(found);
 }
 
 interface KubeconfigUser {
@@ -32,17 +33,17 @@ interface KubeconfigUser {
   readonly password?: string;
 }
 
-/** @param readText of files that the kubeconfig names. @throws Error when they cannot be read */
+/** @param readText reads the files that the kubeconfig names. @throws Error when one cannot be read */
 export async function readCredentials(
   kubeconfig: unknown,
   readText: (path: string) => Promise<string>,
-): Promise<CredentialBook> {
+): Promise<CredentialsByHost> {
   const { users = [] } = (kubeconfig ?? {}) as {
     readonly users?: readonly { readonly name: string; readonly user?: KubeconfigUser }[];
   };
   const pemOf = async (data: string | undefined, path: string | undefined): Promise<string | undefined> =>
     data === undefined ? path && (await readText(path)) : Buffer.from(data, 'base64').toString('utf8');
-  const book = new Map<string, Credentials>();
+  const byHost = new Map<string, Credentials>();
   for (const { name, user = {} } of users) {
     const certificate = await pemOf(user['client-certificate-data'], user['client-certificate']);
     const key = await pemOf(user['client-key-data'], user['client-key']);
@@ -50,7 +51,7 @@ export async function readCredentials(
     const { username, password = '' } = user;
     const basic = username && `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
     const authorization = token ? `Bearer ${token}` : basic;
-    book.set(name, { ...(certificate && key && { certificate, key }), ...(authorization && { authorization }) });
+    byHost.set(name, { ...(certificate && key && { certificate, key }), ...(authorization && { authorization }) });
   }
-  return book;
+  return byHost;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { failureText } from './go-error-text.ts';
+import { goErrorText } from './go-error-text.ts';
 
 it.each([
   [{ code: 'ECONNREFUSED', address: '10.0.0.1', port: 443 }, 'dial tcp 10.0.0.1:443: connect: connection refused'],
@@ -14,6 +14,6 @@ it.each([
     'tls: failed to verify certificate: x509: certificate is valid for a.example, 10.0.0.1, not h.default.svc',
   ],
   [{}, 'as it was'],
-])('tells %j as Go does', (about, text) => {
-  expect(failureText(Object.assign(new Error('as it was'), about), 'h.default.svc')).toBe(text);
+])('reports %j with Go’s message', (about, text) => {
+  expect(goErrorText(Object.assign(new Error('as it was'), about), 'h.default.svc')).toBe(text);
 });

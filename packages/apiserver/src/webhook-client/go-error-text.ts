@@ -1,4 +1,4 @@
-// What Go says of a request that got no answer. Users know these texts, and look for them.
+// Translates Node's connection errors to Go's messages, which users know and search for.
 import { formatHostPort } from '@wherry/formats';
 
 const unknownAuthority = 'x509: certificate signed by unknown authority';
@@ -23,8 +23,8 @@ const systemErrors: Readonly<Record<string, string>> = {
   ECONNRESET: 'connection reset by peer',
 };
 
-/** @param host the name that the certificate was to have */
-export function failureText(error: unknown, host: string): string {
+/** @param host the name that the certificate was verified against */
+export function goErrorText(error: unknown, host: string): string {
   if (!(error instanceof Error)) return String(error);
   const {
     code = '',
@@ -40,7 +40,7 @@ export function failureText(error: unknown, host: string): string {
     readonly cert?: { readonly subjectaltname?: string };
   };
   const certificate =
-    code === 'ERR_TLS_CERT_ALTNAME_INVALID' ? otherName(cert?.subjectaltname, host) : certificateProblems[code];
+    code === 'ERR_TLS_CERT_ALTNAME_INVALID' ? nameMismatch(cert?.subjectaltname, host) : certificateProblems[code];
   if (certificate !== undefined) return `tls: failed to verify certificate: ${certificate}`;
   if (code === 'ENOTFOUND') return `dial tcp: lookup ${hostname ?? host}: no such host`;
   const system = systemErrors[code];
@@ -50,9 +50,9 @@ export function failureText(error: unknown, host: string): string {
     : `dial tcp ${formatHostPort(address, port ?? 0)}: connect: ${system}`;
 }
 
-/** @param subjects as Node writes them: `DNS:a.example, IP Address:10.0.0.1` */
-function otherName(subjects: string | undefined, host: string): string {
-  const names = (subjects ?? '').split(', ').flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []);
+/** @param subjects in Node's format: `DNS:a.example, IP Address:10.0.0.1` */
+function nameMismatch(subjects: string | undefined, host: string): string {
+  const names = (subjects ?? '').split(', ').flatMap((subject) => /^(?:DNS|IP Address):(.+)$/.exec(subject)?.[1] ?? []);
   return names.length === 0
     ? `x509: certificate is not valid for any names, but wanted to match ${host}`
     : `x509: certificate is valid for ${names.join(', ')}, not ${host}`;

@@ -1,12 +1,11 @@
-// Reads what a webhook's server answers, and tells refusals of the server as upstream's client does.
+// Reads a webhook's HTTP response, with client-go's messages for errors.
 import type { IncomingMessage } from 'node:http';
 import type { Status } from '@wherry/api';
 import { jsonSyntaxProblem, parseJson } from '@wherry/formats';
-import { noObjectText } from './review-type.ts';
 
-/** What a server said instead of an answer. */
-export class Refused extends Error {
-  override readonly name = 'Refused';
+/** The server returned an error status or an unusable body. */
+export class ResponseError extends Error {
+  override readonly name = 'ResponseError';
   readonly code: number;
 
   constructor(message: string, code: number) {
@@ -15,27 +14,27 @@ export class Refused extends Error {
   }
 }
 
-/** Of a text that is no answer, upstream shows as much. */
+/** How much of an error body upstream quotes. */
 const SHOWN_CHARACTERS_MAX = 2_048;
 
-/** @throws Refused, Error when the connection breaks or the answer is too long */
-export async function readAnswer(response: IncomingMessage, bytesMax: number): Promise<unknown> {
+/** @throws ResponseError; Error when the connection fails or the body is too long */
+export async function readResponse(response: IncomingMessage, bytesMax: number): Promise<unknown> {
   const text = await readText(response, bytesMax);
   const status = response.statusCode ?? 0;
   const type = response.headers['content-type'] ?? '';
-  if (status < 200 || status > 206) throw refusal(status, text, type);
+  if (status < 200 || status > 206) throw statusError(status, text, type);
   if (text === '') {
-    throw new Refused(`0-length response with status code: ${status} and content type: ${type}`, status);
+    throw new ResponseError(`0-length response with status code: ${status} and content type: ${type}`, status);
   }
   try {
     return parseJson(text);
   } catch (cause) {
-    throw new Refused(syntaxText(text, cause), status);
+    throw new ResponseError(syntaxText(text, cause), status);
   }
 }
 
 function syntaxText(text: string, cause: unknown): string {
-  // Upstream reads what is no JSON as YAML, and finds a text in it.
+  // Upstream parses a body that is not JSON as YAML, which yields a string.
   if (!/^\s*[{["]/.test(text)) return noObjectText('string');
   return `couldn't get version/kind; json parse error: ${jsonSyntaxProblem(text) ?? String(cause)}`;
 }
@@ -51,7 +50,7 @@ async function readText(response: IncomingMessage, bytesMax: number): Promise<st
   return Buffer.concat(chunks).toString('utf8');
 }
 
-const texts: Readonly<Record<number, string>> = {
+const statusMessages: Readonly<Record<number, string>> = {
   400: 'the server rejected our request for an unknown reason',
   401: 'the server has asked for the client to provide credentials',
   404: 'the server could not find the requested resource',
@@ -63,19 +62,19 @@ const texts: Readonly<Record<number, string>> = {
   504: 'the server was unable to return a response in the time allotted, but may still be processing the request',
 };
 
-function refusal(code: number, body: string, type: string): Refused {
-  const status = statusIn(body);
-  if (status !== undefined) return new Refused(status.message ?? 'unknown', status.code ?? code);
-  const said = type === '' || type.startsWith('text/') ? body.slice(0, SHOWN_CHARACTERS_MAX).trim() : 'unknown';
-  if (code === 403 || code === 406 || code === 415) return new Refused(said, code);
+function statusError(code: number, body: string, type: string): ResponseError {
+  const status = parseStatus(body);
+  if (status !== undefined) return new ResponseError(status.message ?? 'unknown', status.code ?? code);
+  const serverText = type === '' || type.startsWith('text/') ? body.slice(0, SHOWN_CHARACTERS_MAX).trim() : 'unknown';
+  if (code === 403 || code === 406 || code === 415) return new ResponseError(serverText, code);
   const text =
     code >= 500
-      ? `an error on the server (${JSON.stringify(said)}) has prevented the request from succeeding`
+      ? `an error on the server (${JSON.stringify(serverText)}) has prevented the request from succeeding`
       : `the server responded with the status code ${code} but did not return more information`;
-  return new Refused(texts[code] ?? text, code);
+  return new ResponseError(statusMessages[code] ?? text, code);
 }
 
-function statusIn(body: string): Status | undefined {
+function parseStatus(body: string): Status | undefined {
   if (!body.startsWith('{')) return undefined;
   try {
     const value = parseJson(body) as Status;

@@ -10,7 +10,7 @@ import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Dialer } from '../proxying/dialer.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
-import { type Question, WebhookClient } from './webhook-client.ts';
+import { type WebhookCall, WebhookClient } from './webhook-client.ts';
 
 let folder: string;
 let api: TestServer;
@@ -73,14 +73,14 @@ afterAll(async () => {
 });
 
 const never = new AbortController().signal;
-const ask = (path: string, about: Partial<Question> = {}) =>
-  client.ask(
+const ask = (path: string, about: Partial<WebhookCall> = {}) =>
+  client.post(
     { url: `https://127.0.0.1:${port}${path}`, caBundle },
-    { body: '{"a":"é"}', timeoutMs: 10_000, signal: never, answerBytesMax: 1_000, ...about },
+    { body: '{"a":"é"}', timeoutMs: 10_000, signal: never, responseBytesMax: 1_000, ...about },
   );
 
 describe('WebhookClient', () => {
-  it('asks the server of a URL, over a connection that it keeps', async () => {
+  it('calls a URL over a keep-alive connection', async () => {
     expect(await ask('/check')).toEqual({ kind: 'AdmissionReview' });
     const { url, headers, body } = seen.at(-1) ?? {};
     expect({ url, body }).toEqual({ url: '/check?timeout=10s', body: '{"a":"é"}' });
@@ -93,24 +93,24 @@ describe('WebhookClient', () => {
   it.each([
     ['\n', 'unable to parse bytes as PEM block'],
     ['-----BEGIN KEY-----\nAAAA\n-----END KEY-----\n', 'no valid certificate authority data seen'],
-  ])('asks nobody by a caBundle of %j', async (pem, why) => {
+  ])('rejects a caBundle of %j', async (pem, why) => {
     const config = { url: `https://127.0.0.1:${port}/check`, caBundle: Buffer.from(pem).toString('base64') };
-    const asked = client.ask(config, { body: '{}', timeoutMs: 10_000, signal: never });
+    const asked = client.post(config, { body: '{}', timeoutMs: 10_000, signal: never });
     await expect(asked).rejects.toThrow(`unable to load root certificates: ${why}`);
   });
 
-  it('shows who it is to whom that concerns', async () => {
+  it('presents the credentials that match the host', async () => {
     const users = new Map([[`127.0.0.1:${port}`, { authorization: 'Bearer secret' }]]);
     await ask('/check', { users });
     expect(seen.at(-1)?.headers.authorization).toBe('Bearer secret');
   });
 
-  it('asks who stands behind a Service, by the name in its certificate', async () => {
+  it('calls a Service’s endpoint and verifies the Service’s name', async () => {
     const question = { body: '{}', timeoutMs: 10_000, signal: never };
     const service = { namespace: 'default', name: 'hook', path: '/check', port };
-    expect(await client.ask({ service, caBundle }, question)).toEqual({ kind: 'AdmissionReview' });
+    expect(await client.post({ service, caBundle }, question)).toEqual({ kind: 'AdmissionReview' });
     expect(seen.at(-1)?.headers.host).toBe(`hook.default.svc:${port}`);
-    await expect(client.ask({ service }, question)).rejects.toThrow(
+    await expect(client.post({ service }, question)).rejects.toThrow(
       `Post "https://hook.default.svc:${port}/check?timeout=10s": tls: failed to verify certificate: x509: certificate signed by unknown authority`,
     );
   });
@@ -119,9 +119,9 @@ describe('WebhookClient', () => {
     [{ name: 'idle', port: 443 }, 'no endpoints available for service "idle"'],
     [{ name: 'idle', port: 8443 }, 'no service port 8443 found for service "idle"'],
     [{ name: 'other', port: 443 }, 'service "other" not found'],
-  ])('tells why nobody stands behind %j', async ({ name, port }, why) => {
+  ])('reports why %j has no endpoints', async ({ name, port }, why) => {
     const service = { namespace: 'default', name, port };
-    const asked = client.ask({ service, caBundle }, { body: '{}', timeoutMs: 10_000, signal: never });
+    const asked = client.post({ service, caBundle }, { body: '{}', timeoutMs: 10_000, signal: never });
     await expect(asked).rejects.toThrow(`Post "https://${name}.default.svc:${port}/?timeout=10s": ${why}`);
   });
 
@@ -131,20 +131,20 @@ describe('WebhookClient', () => {
     ['/broken', 'an error on the server ("out of paper") has prevented the request from succeeding', 500],
     ['/status', 'no', 403],
     ['/nowhere', 'the server could not find the requested resource', 404],
-  ])('tells what is wrong with the answer of %s', async (path, message, code) => {
+  ])('reports the bad response of %s', async (path, message, code) => {
     await expect(ask(path)).rejects.toMatchObject({ message, code });
   });
 
-  it('takes a page for a text, as upstream does', async () => {
+  it('treats an HTML body as a string, as upstream does', async () => {
     const problem = 'json parse error: json: cannot unmarshal string into Go value of type struct { APIVersion string';
     await expect(ask('/page')).rejects.toThrow(problem);
   });
 
-  it('reads no more than it must', async () => {
+  it('limits the response size', async () => {
     await expect(ask('/long')).rejects.toThrow('the response is longer than 1000 bytes');
   });
 
-  it('waits as long as the question and its request last', async () => {
+  it('aborts on the timeout and with the request', async () => {
     const url = `https://127.0.0.1:${port}/silent`;
     await expect(ask('/silent', { timeoutMs: 50 })).rejects.toThrow(
       `Post "${url}?timeout=1s": context deadline exceeded`,

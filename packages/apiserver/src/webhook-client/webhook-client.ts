@@ -1,35 +1,37 @@
-// Questions to webhooks: those of admission, and those that convert custom resources.
+// The HTTPS client for admission and conversion webhooks. Unlike upstream's, it follows no redirects and has no
+// loopback identity for default/kubernetes; a kubeConfigFile can name one for `kubernetes.default.svc`.
+// Upstream: k8s.io/apiserver/pkg/util/webhook/client.go.
 import type { IncomingMessage } from 'node:http';
 import { type Agent, request as httpsRequest, type RequestOptions } from 'node:https';
 import type { WebhookClientConfig } from '@wherry/api';
 import type { Clock, Random } from '@wherry/daemon';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Dialer } from '../proxying/dialer.ts';
-import { type Place, placeOf, serversOf } from './address.ts';
+import { addressOf, serversOf, type WebhookAddress } from './address.ts';
 import { WebhookConnections } from './connections.ts';
-import { type CredentialBook, credentialsFor } from './credentials.ts';
-import { failureText } from './go-error-text.ts';
-import { Refused, readAnswer } from './response.ts';
+import { type CredentialsByHost, credentialsFor } from './credentials.ts';
+import { goErrorText } from './go-error-text.ts';
+import { ResponseError, readResponse } from './response.ts';
 
-const ANSWER_BYTES_MAX = 8 << 20;
+const RESPONSE_BYTES_MAX = 8 << 20;
 
-export interface Question {
+export interface WebhookCall {
   /** A review as JSON. */
   readonly body: string;
-  /** More than 0. The webhook is told, in whole seconds. */
+  /** Greater than 0. Sent to the webhook as `?timeout=`, in whole seconds. */
   readonly timeoutMs: number;
-  /** Of the request that the question is about. */
+  /** The signal of the API request that caused the call. */
   readonly signal: AbortSignal;
-  /** Who this server says that it is; nobody in particular by default. */
-  readonly users?: CredentialBook;
+  /** The credentials to choose from; none by default. */
+  readonly users?: CredentialsByHost;
   /** @default 8 MiB */
-  readonly answerBytesMax?: number;
+  readonly responseBytesMax?: number;
 }
 
-/** There is no answer that could be used; the text is upstream's, such as `Post "https://…?timeout=10s": …`. */
+/** The call gave no usable response. The message is upstream's, such as `Post "https://…?timeout=10s": …`. */
 export class WebhookCallError extends Error {
   override readonly name = 'WebhookCallError';
-  /** What the webhook's server answered with; 400, as upstream counts it, when it did not answer. */
+  /** The HTTP status of the response; 400 when there was none, as in upstream's metrics. */
   readonly code: number;
 
   constructor(message: string, code: number, options: { readonly cause: unknown }) {
@@ -38,11 +40,11 @@ export class WebhookCallError extends Error {
   }
 }
 
-/** With this configuration nobody can be asked. */
+/** The clientConfig is invalid. */
 export class UnusableConfigError extends WebhookCallError {}
 
-interface Way {
-  readonly place: Place;
+interface Route {
+  readonly address: WebhookAddress;
   readonly agent: Agent;
   readonly authorization: string | undefined;
 }
@@ -63,45 +65,45 @@ export class WebhookClient {
     this.#connections = new WebhookConnections(options.dialer);
   }
 
-  /** Resolves with what the webhook answered, parsed and not looked at. @throws WebhookCallError */
-  async ask(config: WebhookClientConfig, question: Question): Promise<unknown> {
+  /** Posts a review and resolves with the parsed, unchecked response. @throws WebhookCallError */
+  async post(config: WebhookClientConfig, call: WebhookCall): Promise<unknown> {
     const { reader, random } = this.#options;
-    const { place, agent, authorization } = this.#wayTo(config, question);
-    const path = `${place.path}?timeout=${durationText(question.timeoutMs)}`;
-    const { signal, done } = this.#patience(question);
+    const { address, agent, authorization } = this.#route(config, call);
+    const path = `${address.path}?timeout=${durationText(call.timeoutMs)}`;
+    const { signal, done } = this.#deadline(call);
     try {
-      const servers = serversOf(place, reader);
-      const to = {
+      const servers = serversOf(address, reader);
+      const options = {
         ...servers[random.integer(servers.length)],
         agent,
         path,
-        headers: { host: place.origin.slice('https://'.length), ...(authorization && { authorization }) },
+        headers: { host: address.origin.slice('https://'.length), ...(authorization && { authorization }) },
       };
-      return await readAnswer(await post(to, question.body, signal), question.answerBytesMax ?? ANSWER_BYTES_MAX);
+      return await readResponse(await send(options, call.body, signal), call.responseBytesMax ?? RESPONSE_BYTES_MAX);
     } catch (error) {
-      if (error instanceof Refused) throw new WebhookCallError(error.message, error.code, { cause: error });
+      if (error instanceof ResponseError) throw new WebhookCallError(error.message, error.code, { cause: error });
       const cause = signal.aborted ? signal.reason : error;
-      const url = JSON.stringify(`${place.origin}${path}`);
-      throw new WebhookCallError(`Post ${url}: ${failureText(cause, place.host)}`, 400, { cause });
+      const url = JSON.stringify(`${address.origin}${path}`);
+      throw new WebhookCallError(`Post ${url}: ${goErrorText(cause, address.host)}`, 400, { cause });
     } finally {
       done();
     }
   }
 
   /** @throws UnusableConfigError */
-  #wayTo(config: WebhookClientConfig, { users }: Question): Way {
+  #route(config: WebhookClientConfig, { users }: WebhookCall): Route {
     try {
-      const place = placeOf(config);
-      const credentials = users && credentialsFor(users, place.host, place.port);
-      const agent = this.#connections.to(place, config, credentials);
-      return { place, agent, authorization: credentials?.authorization };
+      const address = addressOf(config);
+      const credentials = users && credentialsFor(users, address.host, address.port);
+      const agent = this.#connections.agentFor(address, config, credentials);
+      return { address, agent, authorization: credentials?.authorization };
     } catch (cause) {
       throw new UnusableConfigError(cause instanceof Error ? cause.message : String(cause), 400, { cause });
     }
   }
 
-  /** Ends with the time, and with the request; the reasons are Go's. */
-  #patience({ timeoutMs, signal }: Question): { readonly signal: AbortSignal; readonly done: () => void } {
+  /** A signal that aborts on timeout or with the request, with Go's messages as reasons. */
+  #deadline({ timeoutMs, signal }: WebhookCall): { readonly signal: AbortSignal; readonly done: () => void } {
     const controller = new AbortController();
     const timer = this.#options.clock.setTimer(timeoutMs, () =>
       controller.abort(new Error('context deadline exceeded')),
@@ -119,27 +121,27 @@ export class WebhookClient {
   }
 }
 
-function post(to: RequestOptions, body: string, signal: AbortSignal): Promise<IncomingMessage> {
+function send(options: RequestOptions, body: string, signal: AbortSignal): Promise<IncomingMessage> {
   const headers = {
-    ...to.headers,
+    ...options.headers,
     accept: 'application/json, */*',
     'content-type': 'application/json',
     'content-length': Buffer.byteLength(body),
     'user-agent': 'kube-apiserver-admission',
   };
   return new Promise((resolve, reject) => {
-    const request = httpsRequest({ ...to, method: 'POST', headers, signal }, resolve);
+    const request = httpsRequest({ ...options, method: 'POST', headers, signal }, resolve);
     request.on('error', (error: NodeJS.ErrnoException) => {
-      // The server closed a kept connection just when we took it: nobody has read the question.
-      const isUnheard = request.reusedSocket && error.code === 'ECONNRESET';
-      if (isUnheard && !signal.aborted) resolve(post(to, body, signal));
+      // The server closed an idle connection just as it was reused, so the request was not read and can be retried.
+      const isStaleConnection = request.reusedSocket && error.code === 'ECONNRESET';
+      if (isStaleConnection && !signal.aborted) resolve(send(options, body, signal));
       else reject(error);
     });
     request.end(body);
   });
 }
 
-/** Whole seconds, rounded up, as Go writes them: `5s`, `1m0s`. */
+/** Whole seconds, rounded up, in Go's format: `5s`, `1m0s`. */
 function durationText(ms: number): string {
   const seconds = Math.ceil(ms / 1000);
   return seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}m${seconds % 60}s`;

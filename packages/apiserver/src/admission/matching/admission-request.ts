@@ -1,109 +1,118 @@
-// A request as webhooks and policies are told of it: in the client's words, or in those of another version.
+// A request as webhooks and policies see it: in the client's version or, with matchPolicy Equivalent, in another.
+// Upstream: k8s.io/apiserver/pkg/admission/conversion.go, VersionedAttributes.
 
 import type { ApiObject, Resource } from '@wherry/api';
 import type { ServedKind } from '../../resources/served-kind.ts';
-import type { Excerpt, RequestAttributes, RequestOrigin } from '../chain.ts';
-import type { Deed } from './rules.ts';
+import type { AdmissionContext, RequestAttributes, SubresourceView } from '../chain.ts';
+import type { RuleAttributes } from './rules.ts';
 
-/** One of the versions in which a request can be told. */
-export interface Telling {
+/** A version in which a webhook or policy can receive the request. */
+export interface TargetVersion {
   readonly served: ServedKind;
-  /** Of the object that goes with it: of `deployments/scale` a Scale. */
+  /** The kind of the request's object, such as Scale for `deployments/scale`. */
   readonly kind: Pick<Resource, 'group' | 'version' | 'kind'>;
 }
 
-export interface Asked {
+export interface AdmissionRequest {
   readonly attributes: RequestAttributes;
-  readonly from: RequestOrigin;
+  readonly context: AdmissionContext;
   readonly subresource: string;
-  /** As the client put it: '' for each object of a collection. */
+  /** '' for the objects of a deletecollection. */
   readonly name: string;
-  /** As upstream says it: a namespace is in itself. */
+  /** As upstream, a Namespace's namespace is its own name. */
   readonly namespace: string;
-  /** The client's own version. */
-  readonly asPut: Telling;
-  readonly excerpt: Excerpt | undefined;
+  /** The version that the client used. */
+  readonly original: TargetVersion;
+  readonly view: SubresourceView | undefined;
 }
 
-const ownGroup = 'admissionregistration.k8s.io';
+const admissionGroup = 'admissionregistration.k8s.io';
 
 /**
- * Undefined for what webhooks and policies have no say in: their own configuration, and what the server does by itself.
- * @param own how the names of their resources in the group of admission begin or end; all of them by default
+ * Undefined for requests that webhooks and policies do not see: those on their own configuration, and the server's own.
+ * @param exempt matches the exempt resources of admissionregistration.k8s.io; all by default
  */
-export function askedOf(attributes: RequestAttributes, own = /^/): Asked | undefined {
-  const { from } = attributes;
-  if (from === undefined || (from.info.group === ownGroup && own.test(from.info.resource))) return undefined;
-  const { kind: served, info, excerpt } = from;
-  const subresource = excerpt?.subresource ?? info.subresource;
+export function admissionRequestOf(attributes: RequestAttributes, exempt = /^/): AdmissionRequest | undefined {
+  const { context } = attributes;
+  if (context === undefined || (context.info.group === admissionGroup && exempt.test(context.info.resource)))
+    return undefined;
+  const { kind: served, info, view } = context;
+  const subresource = view?.subresource ?? info.subresource;
   const isNamespace = info.group === '' && info.resource === 'namespaces';
   return {
     attributes,
-    from,
+    context,
     subresource,
     name: info.verb === 'deletecollection' ? '' : attributes.name,
     namespace: isNamespace ? attributes.name : attributes.namespace,
-    asPut: { served, kind: kindAt(served, subresource) ?? served.resource },
-    excerpt,
+    original: { served, kind: kindAt(served, subresource) ?? served.resource },
+    view,
   };
 }
 
-export function deedOf({ attributes, subresource, name }: Asked, { served }: Telling): Deed {
+export function ruleAttributes(
+  { attributes, subresource, name }: AdmissionRequest,
+  { served }: TargetVersion,
+): RuleAttributes {
   const { group, version, resource, namespaced } = served.resource;
   const { operation } = attributes;
   return { operation, group, version, resource, subresource, isNamespaced: namespaced, name };
 }
 
-/** The same request in all other versions. */
-export function otherTellings({ asPut, subresource }: Asked): readonly Telling[] {
-  const versions = [...(asPut.served.stored?.versions.values() ?? [])];
+/** The other versions in which the request can be presented. */
+export function equivalentVersions({ original, subresource }: AdmissionRequest): readonly TargetVersion[] {
+  const versions = [...(original.served.storedKind?.versions.values() ?? [])];
   return versions.flatMap((served) => {
-    const kind = served === asPut.served ? undefined : kindAt(served, subresource);
+    const kind = served === original.served ? undefined : kindAt(served, subresource);
     return kind === undefined ? [] : [{ served, kind }];
   });
 }
 
 /** Undefined where this version has no such subresource. */
-function kindAt({ resource }: ServedKind, subresource: string): Telling['kind'] | undefined {
+function kindAt({ resource }: ServedKind, subresource: string): TargetVersion['kind'] | undefined {
   return subresource === '' ? resource : resource.subresources.find(({ name }) => name === subresource);
 }
 
-/** What is posted to some subresources (evictions, bindings) is no object of the resource: it has one version. */
-export function isOwnShape({ served, kind }: Telling): boolean {
-  return served.stored !== undefined && kind.kind === served.resource.kind;
+/** False for evictions, bindings and the like: their object is not of the resource's kind and has only one version. */
+export function isResourceKind({ served, kind }: TargetVersion): boolean {
+  return served.storedKind !== undefined && kind.kind === served.resource.kind;
 }
 
 /**
- * An object in another telling of its request.
- * @param object in the version whose rules hold for it: the stored one, of custom kinds the client's
+ * Converts an object to a target version.
+ * @param object in the storage version or, for custom resources, the client's
  */
-export async function shownIn(telling: Telling, { asPut, excerpt }: Asked, object: ApiObject): Promise<ApiObject> {
-  if (excerpt !== undefined) return excerpt.of(object);
-  const { served } = telling;
-  if (!isOwnShape(telling)) return object;
-  return served.custom === undefined
-    ? (served.conversion?.fromStored(object) ?? object)
-    : between(asPut.served, served, object);
-}
-
-/** The object again, after somebody changed how it was shown. */
-export async function takenBack(
-  telling: Telling,
-  { asPut, excerpt }: Asked,
-  shown: ApiObject,
+export async function toTargetVersion(
+  target: TargetVersion,
+  { original, view }: AdmissionRequest,
   object: ApiObject,
 ): Promise<ApiObject> {
-  if (excerpt !== undefined) return excerpt.putBack(shown, object);
-  const { served } = telling;
-  if (!isOwnShape(telling)) return shown;
+  if (view !== undefined) return view.of(object);
+  const { served } = target;
+  if (!isResourceKind(target)) return object;
   return served.custom === undefined
-    ? (served.conversion?.toStored(shown) ?? shown)
-    : between(served, asPut.served, shown);
+    ? (served.conversion?.fromStored(object) ?? object)
+    : convertCustom(original.served, served, object);
 }
 
-/** Versions of a custom kind pass through the stored one. */
-async function between(from: ServedKind, to: ServedKind, object: ApiObject): Promise<ApiObject> {
-  if (from === to) return object;
-  const stored = (await from.custom?.recoding?.write(object)) ?? object;
-  return (await to.custom?.recoding?.show(stored)) ?? stored;
+/** The inverse of `toTargetVersion`, for an object that was mutated in the target version. */
+export async function fromTargetVersion(
+  target: TargetVersion,
+  { original, view }: AdmissionRequest,
+  mutated: ApiObject,
+  object: ApiObject,
+): Promise<ApiObject> {
+  if (view !== undefined) return view.writeBack(mutated, object);
+  const { served } = target;
+  if (!isResourceKind(target)) return mutated;
+  return served.custom === undefined
+    ? (served.conversion?.toStored(mutated) ?? mutated)
+    : convertCustom(served, original.served, mutated);
+}
+
+/** Converts a custom object through the storage version. */
+async function convertCustom(source: ServedKind, destination: ServedKind, object: ApiObject): Promise<ApiObject> {
+  if (source === destination) return object;
+  const storable = (await source.custom?.converter?.toStored(object)) ?? object;
+  return (await destination.custom?.converter?.fromStored(storable)) ?? storable;
 }

@@ -1,16 +1,16 @@
 import type { MatchCondition } from '@wherry/api';
 import { admissionEnvironment, BOOL, type Condition, compileTo, type Environment } from '@wherry/cel';
 
-/** Compiling takes a third of a millisecond each; so whoever asks conditions keeps them. */
+/** Compiling takes about 0.3 ms per condition, so callers keep the result. */
 export function compileConditions(
   conditions: readonly MatchCondition[] = [],
   environment?: Environment,
 ): readonly Condition[] {
   if (conditions.length === 0) return [];
-  const known = environment ?? admissionEnvironment({ authorizer: true });
+  const resolved = environment ?? admissionEnvironment({ authorizer: true });
   return conditions.map(({ name, expression }) => ({
     name,
     source: expression,
-    compiled: compileTo(known, expression, [BOOL]),
+    compiled: compileTo(resolved, expression, [BOOL]),
   }));
 }

@@ -1,33 +1,33 @@
 import { type ApiObject, applyDefaults, type FieldValidation, facts, internalError } from '@wherry/api';
 import type { Json } from '@wherry/formats';
-import { decodeValue, type Expected, expectedOf } from '../../resources/decode.ts';
-import { type Asked, isOwnShape, type Telling, takenBack } from './admission-request.ts';
+import { decodeValue, type ExpectedKind, expectedOf } from '../../resources/decode.ts';
+import { type AdmissionRequest, fromTargetVersion, isResourceKind, type TargetVersion } from './admission-request.ts';
 
 /**
- * An object after somebody has changed how he was shown it, with defaults for what is new.
- * @param after what he made of it; ownership of it is taken
- * @param object the same before, as plugins see it
+ * Decodes and defaults the result of a mutation, and converts it back from the target version.
+ * @param after the mutated JSON, which decoding may modify
+ * @param object the object before the mutation, as plugins see it
  * @throws StatusError InternalError
  */
-export async function replaced(
+export async function decodeMutated(
   after: Json,
-  telling: Telling,
-  asked: Asked,
+  target: TargetVersion,
+  request: AdmissionRequest,
   object: ApiObject,
   fieldValidation: FieldValidation,
 ): Promise<ApiObject> {
-  const expected = expectedIn(telling);
-  // Kinds that the API's description does not know (the options of connections) are taken as they are.
+  const expected = expectedKindOf(target);
+  // Kinds without a schema, such as PodExecOptions, are taken as they are.
   if (expected === undefined) return after as unknown as ApiObject;
   const { group, version, kind } = expected;
   const decoded = decodeValue(after, expected, fieldValidation, internalError).object;
-  return takenBack(telling, asked, applyDefaults(group, version, kind, decoded), object);
+  return fromTargetVersion(target, request, applyDefaults(group, version, kind, decoded), object);
 }
 
-/** How a request's object must look in a telling; undefined: nobody knows. */
-export function expectedIn(telling: Telling): Expected | undefined {
-  if (isOwnShape(telling)) return expectedOf(telling.served);
-  const { group, version, kind } = telling.kind;
+/** The schema of the request's object in a target version; undefined if there is none. */
+export function expectedKindOf(target: TargetVersion): ExpectedKind | undefined {
+  if (isResourceKind(target)) return expectedOf(target.served);
+  const { group, version, kind } = target.kind;
   const node = facts.ofKind(group, version, kind);
   return node === undefined ? undefined : { group, version, kind, node };
 }

@@ -1,4 +1,4 @@
-// What expressions of policies and webhooks see of a request.
+// The CEL variables that policies and match conditions get for a request.
 import { type ApiObject, type FieldRequirement, type Namespace, parseFieldSelector, SelectorError } from '@wherry/api';
 import {
   type AuthorizationAnswer,
@@ -8,49 +8,49 @@ import {
   namespaceValue,
   type Variables,
 } from '@wherry/cel';
-import { type Authorizer, pathQuestion, resourceQuestion } from '../../auth/authorizer.ts';
+import { type Authorizer, forPath, forResource } from '../../auth/authorizer.ts';
 import { serviceAccountGroups, serviceAccountUser, type UserInfo } from '../../auth/user.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
-import type { Asked, Telling } from './admission-request.ts';
-import { optionsOf, requestFacts } from './request-fields.ts';
-import type { Shown } from './versioned-object.ts';
+import type { AdmissionRequest, TargetVersion } from './admission-request.ts';
+import { optionsOf, requestFields } from './request-fields.ts';
+import type { VersionedObject } from './versioned-object.ts';
 
-/** What expressions see of a request, in one state of its object. Each version's variables are made once. */
+/** The variables for one state of the object, built once per version. */
 export class RequestVariables {
-  readonly #asked: Asked;
-  readonly #next: Shown;
-  readonly #old: Shown;
+  readonly #request: AdmissionRequest;
+  readonly #next: VersionedObject;
+  readonly #old: VersionedObject;
   readonly #authorizer: Authorizer;
-  readonly #known = new Map<ServedKind, Promise<Variables>>();
+  readonly #byVersion = new Map<ServedKind, Promise<Variables>>();
 
-  constructor(asked: Asked, next: Shown, old: Shown, authorizer: Authorizer) {
-    this.#asked = asked;
+  constructor(request: AdmissionRequest, next: VersionedObject, old: VersionedObject, authorizer: Authorizer) {
+    this.#request = request;
     this.#next = next;
     this.#old = old;
     this.#authorizer = authorizer;
   }
 
-  /** `object`, `oldObject`, `request` and `authorizer`. Conditions have no more; others add to it. */
-  in(telling: Telling): Promise<Variables> {
-    let variables = this.#known.get(telling.served);
+  /** `object`, `oldObject`, `request` and `authorizer`. Match conditions get only these; policies add more. */
+  in(target: TargetVersion): Promise<Variables> {
+    let variables = this.#byVersion.get(target.served);
     if (variables === undefined) {
-      variables = this.#make(telling);
-      this.#known.set(telling.served, variables);
+      variables = this.#build(target);
+      this.#byVersion.set(target.served, variables);
     }
     return variables;
   }
 
-  async #make(telling: Telling): Promise<Variables> {
-    const { group, resource } = telling.served.resource;
-    const { subresource, namespace, name, attributes } = this.#asked;
-    const about = { group, resource, subresource, namespace, name };
+  async #build(target: TargetVersion): Promise<Variables> {
+    const { group, resource } = target.served.resource;
+    const { subresource, namespace, name, attributes } = this.#request;
+    const resourceAttributes = { group, resource, subresource, namespace, name };
     const { dryRun, user } = attributes;
     return {
-      object: fromJson(await this.#next.object(telling)),
-      oldObject: fromJson(await this.#old.object(telling)),
-      request: fromJson({ ...requestFacts(telling, this.#asked), dryRun, options: optionsOf(this.#asked) }),
+      object: fromJson(await this.#next.object(target)),
+      oldObject: fromJson(await this.#old.object(target)),
+      request: fromJson({ ...requestFields(target, this.#request), dryRun, options: optionsOf(this.#request) }),
       namespaceObject: null,
-      ...authorizerVariables((question) => answer(this.#authorizer, user, question), about),
+      ...authorizerVariables((check) => authorize(this.#authorizer, user, check), resourceAttributes),
     };
   }
 }
@@ -62,13 +62,13 @@ export const parameterVariable = (parameter: ApiObject | undefined): Variables =
 export const namespaceVariable = (namespace: Namespace | undefined): Variables =>
   namespace === undefined ? {} : { namespaceObject: namespaceValue(namespace) };
 
-function answer(authorizer: Authorizer, user: UserInfo, question: AuthorizationQuestion): AuthorizationAnswer {
-  const { serviceAccount, verb, path, fieldSelector, labelSelector: _labels, ...about } = question;
-  const who = serviceAccount === undefined ? user : accountOf(serviceAccount);
+function authorize(authorizer: Authorizer, user: UserInfo, check: AuthorizationQuestion): AuthorizationAnswer {
+  const { serviceAccount, verb, path, fieldSelector, labelSelector: _labels, ...resourceAttributes } = check;
+  const subject = serviceAccount === undefined ? user : accountOf(serviceAccount);
   const decision = authorizer.authorize(
     path === ''
-      ? resourceQuestion(who, verb, { ...about, fields: fieldsOf(fieldSelector) })
-      : pathQuestion(who, verb, path),
+      ? forResource(subject, verb, { ...resourceAttributes, fields: fieldsOf(fieldSelector) })
+      : forPath(subject, verb, path),
   );
   return { allowed: decision.kind === 'allow', reason: decision.reason, error: '' };
 }
@@ -80,7 +80,7 @@ const accountOf = ({ namespace, name }: NonNullable<AuthorizationQuestion['servi
   extra: {},
 });
 
-/** A selector that nobody can read narrows nothing. */
+/** An invalid selector is ignored, which checks the broader request. */
 function fieldsOf(selector: string): readonly FieldRequirement[] {
   try {
     return parseFieldSelector(selector);

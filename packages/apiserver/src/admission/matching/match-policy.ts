@@ -1,22 +1,23 @@
 import type { NamedRuleWithOperations } from '@wherry/api';
-import { type Asked, deedOf, otherTellings, type Telling } from './admission-request.ts';
+import { type AdmissionRequest, equivalentVersions, ruleAttributes, type TargetVersion } from './admission-request.ts';
 import { ruleMatches } from './rules.ts';
 
 /**
- * The version in which somebody with these rules wants to be told of a request; undefined if they are not about it. Rules that
- * name the client's version come first; then each rule in its turn may name another.
+ * The version in which the rules match the request; undefined if they do not. The client's version is tried first.
+ * Then, unless matchPolicy is Exact, each rule is tried with the equivalent versions.
  */
-export function tellingFor(
+export function matchingVersion(
   rules: readonly NamedRuleWithOperations[] = [],
   matchPolicy: string | undefined,
-  asked: Asked,
-): Telling | undefined {
-  const meets = (telling: Telling, of = rules) => of.some((rule) => ruleMatches(rule, deedOf(asked, telling)));
-  if (meets(asked.asPut)) return asked.asPut;
+  request: AdmissionRequest,
+): TargetVersion | undefined {
+  const matches = (target: TargetVersion, candidates = rules) =>
+    candidates.some((rule) => ruleMatches(rule, ruleAttributes(request, target)));
+  if (matches(request.original)) return request.original;
   if (matchPolicy === 'Exact') return undefined;
-  const others = otherTellings(asked);
+  const others = equivalentVersions(request);
   for (const rule of others.length === 0 ? [] : rules) {
-    const other = others.find((telling) => meets(telling, [rule]));
+    const other = others.find((target) => matches(target, [rule]));
     if (other !== undefined) return other;
   }
   return undefined;

@@ -1,22 +1,26 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/reinvocationcontext.go.
 import type { ApiObject } from '@wherry/api';
 import { type Json, jsonEqual } from '@wherry/formats';
-import type { Look, RequestAttributes } from '../chain.ts';
+import type { RequestAttributes, Round } from '../chain.ts';
 
-/** Which webhooks or policies have to look at an object again: those that ask for it, once somebody has changed it after them. */
+/**
+ * Tracks which webhooks or policies to reinvoke: those with reinvocationPolicy IfNeeded, if the object changed after
+ * them.
+ */
 export class Reinvocation {
-  /** Have seen the object as it is. */
+  /** Those that have seen the object's current state. */
   #seen = new Set<string>();
   readonly #due = new Set<string>();
 
-  /** Of the second look: nobody is asked for the first time then. */
+  /** Whether to call it in the second round, in which nothing runs for the first time. */
   isDue(id: string): boolean {
     return this.#due.has(id);
   }
 
-  /** @param changed whether it has changed the object itself */
-  asked(id: string, changed: boolean, wantsToSeeAgain: boolean): void {
+  /** Records a call. @param changed whether that call changed the object */
+  invoked(id: string, changed: boolean, isReinvocable: boolean): void {
     if (changed) this.changed();
-    if (wantsToSeeAgain) this.#seen.add(id);
+    if (isReinvocable) this.#seen.add(id);
   }
 
   changed(): void {
@@ -25,30 +29,30 @@ export class Reinvocation {
   }
 }
 
-interface FirstLook<T> {
+interface FirstRound<T> {
   readonly reinvocation: Reinvocation;
   readonly result: T;
 }
 
-/** Remembers how the first look at a request ended until the second one. */
-export class FirstLooks<T extends ApiObject | undefined> {
-  readonly #looks = new WeakMap<RequestAttributes, FirstLook<T>>();
+/** Keeps the result of a request's first round until its second. */
+export class FirstRounds<T extends ApiObject | undefined> {
+  readonly #rounds = new WeakMap<RequestAttributes, FirstRound<T>>();
 
   async during(
     attributes: RequestAttributes,
     object: T,
-    look: Look,
-    ask: (reinvocation: Reinvocation) => Promise<T>,
+    round: Round,
+    run: (reinvocation: Reinvocation) => Promise<T>,
   ): Promise<T> {
-    const before = look === 'first' ? undefined : this.#looks.get(attributes);
+    const before = round === 'first' ? undefined : this.#rounds.get(attributes);
     const reinvocation = before?.reinvocation ?? new Reinvocation();
     if (before !== undefined && !isSame(before.result, object)) reinvocation.changed();
-    const result = await ask(reinvocation);
-    if (look === 'first') this.#looks.set(attributes, { reinvocation, result });
+    const result = await run(reinvocation);
+    if (round === 'first') this.#rounds.set(attributes, { reinvocation, result });
     return result;
   }
 }
 
-function isSame(one: ApiObject | undefined, other: ApiObject | undefined): boolean {
-  return one === other || jsonEqual(one as unknown as Json, other as unknown as Json);
+function isSame(left: ApiObject | undefined, right: ApiObject | undefined): boolean {
+  return left === right || jsonEqual(left as unknown as Json, right as unknown as Json);
 }

@@ -1,18 +1,18 @@
-// What webhooks and expressions are told of a request, beside its objects: upstream's AdmissionRequest.
+// The fields of an AdmissionRequest other than its objects, for webhooks and CEL expressions.
 import { type DeleteOptions, groupVersion, type Resource } from '@wherry/api';
 import type { UserInfo } from '../../auth/user.ts';
-import type { Asked, Telling } from './admission-request.ts';
+import type { AdmissionRequest, TargetVersion } from './admission-request.ts';
 
-export function requestFacts(telling: Telling, asked: Asked): object {
-  const { attributes, asPut, subresource, name, namespace } = asked;
-  const below = subresource === '' ? undefined : subresource;
+export function requestFields(target: TargetVersion, request: AdmissionRequest): object {
+  const { attributes, original, subresource, name, namespace } = request;
+  const subResource = subresource === '' ? undefined : subresource;
   return {
-    kind: kindOf(telling.kind),
-    resource: resourceOf(telling.served.resource),
-    subResource: below,
-    requestKind: kindOf(asPut.kind),
-    requestResource: resourceOf(asPut.served.resource),
-    requestSubResource: below,
+    kind: kindOf(target.kind),
+    resource: resourceOf(target.served.resource),
+    subResource,
+    requestKind: kindOf(original.kind),
+    requestResource: resourceOf(original.served.resource),
+    requestSubResource: subResource,
     name: name || undefined,
     namespace: namespace || undefined,
     operation: attributes.operation,
@@ -20,7 +20,7 @@ export function requestFacts(telling: Telling, asked: Asked): object {
   };
 }
 
-const kindOf = ({ group, version, kind }: Telling['kind']) => ({ group, version, kind });
+const kindOf = ({ group, version, kind }: TargetVersion['kind']) => ({ group, version, kind });
 const resourceOf = ({ group, version, resource }: Resource) => ({ group, version, resource });
 
 function userInfo({ name, uid, groups, extra }: UserInfo): object {
@@ -32,8 +32,8 @@ function userInfo({ name, uid, groups, extra }: UserInfo): object {
   };
 }
 
-/** Options of what is done, not of what was asked: a patch that makes an object has CreateOptions. */
-export function optionsOf({ attributes, from }: Asked): object | undefined {
+/** The options follow the operation, not the verb: a patch that creates an object has CreateOptions. */
+export function optionsOf({ attributes, context }: AdmissionRequest): object | undefined {
   const { operation, deleteOptions } = attributes;
   const type = { apiVersion: groupVersion({ group: 'meta.k8s.io', version: 'v1' }) };
   switch (operation) {
@@ -41,14 +41,15 @@ export function optionsOf({ attributes, from }: Asked): object | undefined {
       return undefined;
     case 'DELETE':
       return { ...deleteOptions, kind: 'DeleteOptions', ...type } satisfies DeleteOptions;
-    default: {
-      const dryRun = from.query.getAll('dryRun').filter((value) => value !== '');
+    case 'CREATE':
+    case 'UPDATE': {
+      const dryRun = context.query.getAll('dryRun').filter((value) => value !== '');
       return {
         kind: operation === 'CREATE' ? 'CreateOptions' : 'UpdateOptions',
         ...type,
         dryRun: dryRun.length === 0 ? undefined : dryRun,
-        fieldManager: from.query.get('fieldManager') || undefined,
-        fieldValidation: from.query.get('fieldValidation') || undefined,
+        fieldManager: context.query.get('fieldManager') || undefined,
+        fieldValidation: context.query.get('fieldValidation') || undefined,
       };
     }
   }

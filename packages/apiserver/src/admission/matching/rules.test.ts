@@ -1,6 +1,6 @@
 import type { NamedRuleWithOperations } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { type Deed, ruleMatches } from './rules.ts';
+import { type RuleAttributes, ruleMatches } from './rules.ts';
 
 const rule: NamedRuleWithOperations = {
   operations: ['CREATE', 'UPDATE'],
@@ -8,7 +8,7 @@ const rule: NamedRuleWithOperations = {
   apiVersions: ['v1'],
   resources: ['pods', 'pods/status', 'deployments/*', '*/scale'],
 };
-const deed: Deed = {
+const deed: RuleAttributes = {
   operation: 'CREATE',
   group: '',
   version: 'v1',
@@ -19,7 +19,7 @@ const deed: Deed = {
 };
 const all = { operations: ['*'], apiGroups: ['*'], apiVersions: ['*'] };
 
-it.each<readonly [string, Partial<NamedRuleWithOperations>, Partial<Deed>, boolean]>([
+it.each<readonly [string, Partial<NamedRuleWithOperations>, Partial<RuleAttributes>, boolean]>([
   ['the resource that it names', {}, {}, true],
   ['another operation', {}, { operation: 'DELETE' }, false],
   ['another group', {}, { group: 'batch' }, false],

@@ -1,9 +1,10 @@
-// Which requests the rules of webhooks and policies are about.
+// Matches requests against the rules of webhooks and policies.
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/rules/rules.go.
 import type { NamedRuleWithOperations } from '@wherry/api';
 import type { Operation } from '../chain.ts';
 
-/** A resource in one version, or something below it, and what is done there. */
-export interface Deed {
+/** The operation and resource version that a rule is matched against. */
+export interface RuleAttributes {
   readonly operation: Operation;
   readonly group: string;
   readonly version: string;
@@ -13,24 +14,26 @@ export interface Deed {
   readonly name: string;
 }
 
-export function ruleMatches(rule: NamedRuleWithOperations, deed: Deed): boolean {
+export function ruleMatches(rule: NamedRuleWithOperations, attributes: RuleAttributes): boolean {
   const { operations, apiGroups, apiVersions, resources = [], resourceNames = [], scope = '*' } = rule;
   return (
-    (scope === '*' || (scope === 'Namespaced') === deed.isNamespaced) &&
-    includes(operations, deed.operation) &&
-    includes(apiGroups, deed.group) &&
-    includes(apiVersions, deed.version) &&
-    resources.some((pattern) => isWithin(pattern, deed)) &&
-    (resourceNames.length === 0 || resourceNames.includes(deed.name))
+    (scope === '*' || (scope === 'Namespaced') === attributes.isNamespaced) &&
+    includes(operations, attributes.operation) &&
+    includes(apiGroups, attributes.group) &&
+    includes(apiVersions, attributes.version) &&
+    resources.some((pattern) => resourceMatches(pattern, attributes)) &&
+    (resourceNames.length === 0 || resourceNames.includes(attributes.name))
   );
 }
 
-function includes(wanted: readonly string[] = [], value: string): boolean {
-  return wanted.includes('*') || wanted.includes(value);
+function includes(allowed: readonly string[] = [], value: string): boolean {
+  return allowed.includes('*') || allowed.includes(value);
 }
 
-/** @param pattern `pods`, `pods/log`, `pods/*`, `*`, or all with subresources: two stars */
-function isWithin(pattern: string, { resource, subresource }: Deed): boolean {
-  const [wanted, below = ''] = pattern.split('/', 2);
-  return (wanted === '*' || wanted === resource) && (below === '*' || below === subresource);
+/** @param pattern `pods`, `pods/log`, `pods/*`, `*`, or a star for both resource and subresource */
+function resourceMatches(pattern: string, { resource, subresource }: RuleAttributes): boolean {
+  const [allowed, allowedSubresource = ''] = pattern.split('/', 2);
+  return (
+    (allowed === '*' || allowed === resource) && (allowedSubresource === '*' || allowedSubresource === subresource)
+  );
 }

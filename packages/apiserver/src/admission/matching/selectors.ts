@@ -8,42 +8,45 @@ import {
   resources,
 } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { Asked } from './admission-request.ts';
-import type { Shown } from './versioned-object.ts';
+import type { AdmissionRequest } from './admission-request.ts';
+import type { VersionedObject } from './versioned-object.ts';
 
-/** Undefined: everything. */
+/** Undefined for a selector that matches everything. */
 export function selectorFilter(selector: LabelSelector | undefined): LabelFilter | undefined {
   const filter = compileLabelSelector(selector ?? {});
   return filter.requirements.length === 0 && !filter.nothing ? undefined : filter;
 }
 
 /**
- * What is in no namespace is never left out.
- * @param object the one to be written: a namespace that changes its own labels is judged by the new ones
+ * Evaluates a namespaceSelector. Cluster-scoped objects other than namespaces always match.
+ * @param object the object being written; a Namespace is matched by its new labels
  * @throws StatusError NotFound
  */
 export function namespaceMatches(
   filter: LabelFilter | undefined,
-  asked: Asked,
+  request: AdmissionRequest,
   object: ApiObject | undefined,
   reader: ObjectReader,
 ): boolean | Promise<boolean> {
-  const { namespace, subresource, attributes, from } = asked;
-  const isNamespace = from.info.resource === 'namespaces' && from.info.group === '';
+  const { namespace, subresource, attributes, context } = request;
+  const isNamespace = context.info.resource === 'namespaces' && context.info.group === '';
   if (filter === undefined || (namespace === '' && !isNamespace)) return true;
   if (isNamespace && subresource === '' && attributes.operation !== 'DELETE') {
     return labelsMatch(filter, object?.metadata?.labels);
   }
-  const known = reader.read(resources.namespaces, '', namespace);
-  if (known !== undefined) return labelsMatch(filter, known.metadata?.labels);
+  const cached = reader.read(resources.namespaces, '', namespace);
+  if (cached !== undefined) return labelsMatch(filter, cached.metadata?.labels);
   return reader.readFresh(resources.namespaces, '', namespace).then((found) => {
     if (found === undefined) throw notFound(resources.namespaces, namespace);
     return labelsMatch(filter, found.metadata?.labels);
   });
 }
 
-/** One of the two is enough: nobody escapes by taking a label away. What has no metadata has no labels to look at. */
-export function objectMatches(filter: LabelFilter | undefined, object: Shown, old: Shown): boolean {
+/**
+ * Either the old or the new object may match, so removing a label does not evade it. An object without metadata never
+ * matches.
+ */
+export function objectMatches(filter: LabelFilter | undefined, object: VersionedObject, old: VersionedObject): boolean {
   if (filter === undefined) return true;
   return [object, old].some(({ labels }) => labels !== undefined && labelsMatch(filter, labels));
 }

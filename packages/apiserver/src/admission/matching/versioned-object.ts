@@ -1,50 +1,52 @@
 import type { ApiObject } from '@wherry/api';
 import type { ServedKind } from '../../resources/served-kind.ts';
-import { type Asked, isOwnShape, shownIn, type Telling } from './admission-request.ts';
+import { type AdmissionRequest, isResourceKind, type TargetVersion, toTargetVersion } from './admission-request.ts';
 
-/** An object in the versions in which it is asked for: converted once, written once, however many look at it. */
-export class Shown {
-  readonly #asked: Asked;
+/** An object that is converted and serialized at most once per version, however many webhooks or policies see it. */
+export class VersionedObject {
+  readonly #request: AdmissionRequest;
   readonly #object: ApiObject | undefined;
   readonly #objects = new Map<ServedKind, Promise<ApiObject | null>>();
   readonly #texts = new Map<ServedKind, Promise<string>>();
 
   /** @param object as plugins see it */
-  constructor(asked: Asked, object: ApiObject | undefined) {
-    this.#asked = asked;
+  constructor(request: AdmissionRequest, object: ApiObject | undefined) {
+    this.#request = request;
     this.#object = object;
   }
 
-  /** Of an excerpt its own, which are none. */
+  /** A subresource view, such as a Scale, has no labels. */
   get labels(): Readonly<Record<string, string>> | undefined {
     if (this.#object?.metadata === undefined) return undefined;
-    return this.#asked.excerpt === undefined ? (this.#object.metadata.labels ?? {}) : {};
+    return this.#request.view === undefined ? (this.#object.metadata.labels ?? {}) : {};
   }
 
-  /** Null where there is none. @throws StatusError when it cannot be converted */
-  object(telling: Telling): Promise<ApiObject | null> {
-    return once(this.#objects, telling, async () =>
-      this.#object === undefined ? null : await shownIn(telling, this.#asked, this.#object),
+  /** Null when there is no object. @throws StatusError when the conversion fails */
+  object(target: TargetVersion): Promise<ApiObject | null> {
+    return once(this.#objects, target, async () =>
+      this.#object === undefined ? null : await toTargetVersion(target, this.#request, this.#object),
     );
   }
 
-  /** As JSON. @throws StatusError when it cannot be converted */
-  text(telling: Telling): Promise<string> {
-    return once(this.#texts, telling, async () => JSON.stringify(await this.object(telling)));
+  /** The object as JSON. @throws StatusError when the conversion fails */
+  text(target: TargetVersion): Promise<string> {
+    return once(this.#texts, target, async () => JSON.stringify(await this.object(target)));
   }
 }
 
-function once<T>(known: Map<ServedKind, Promise<T>>, { served }: Telling, make: () => Promise<T>): Promise<T> {
-  let made = known.get(served);
-  if (made === undefined) {
-    made = make();
-    known.set(served, made);
+function once<T>(cache: Map<ServedKind, Promise<T>>, { served }: TargetVersion, compute: () => Promise<T>): Promise<T> {
+  let result = cache.get(served);
+  if (result === undefined) {
+    result = compute();
+    cache.set(served, result);
   }
-  return made;
+  return result;
 }
 
-/** What was there before. Evictions and the like come with the pod, which is no earlier state of them. */
-export function shownOld(asked: Asked): Shown {
-  const isEarlier = asked.excerpt !== undefined || isOwnShape(asked.asPut);
-  return new Shown(asked, isEarlier ? asked.attributes.old : undefined);
+/**
+ * The request's oldObject. For evictions and the like, `old` is the pod, which is not an earlier state of the object.
+ */
+export function versionedOld(request: AdmissionRequest): VersionedObject {
+  const isSameKind = request.view !== undefined || isResourceKind(request.original);
+  return new VersionedObject(request, isSameKind ? request.attributes.old : undefined);
 }

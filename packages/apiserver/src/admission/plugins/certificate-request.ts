@@ -1,4 +1,5 @@
-// The little of a PKCS#10 request (RFC 2986) that the API server itself looks at.
+// Reads the subject of a PKCS#10 request (RFC 2986). A few lines of DER spare every start the loading of an X.509
+// library.
 
 const SEQUENCE = 0x30;
 const SET = 0x31;
@@ -7,9 +8,9 @@ const OBJECT_IDENTIFIER = 0x06;
 /** 2.5.4.10 and 2.5.4.3. */
 const ORGANIZATION = '55040a';
 const COMMON_NAME = '550403';
-const MISFIT = "asn1: structure error: tags don't match";
+const TAG_MISMATCH = "asn1: structure error: tags don't match";
 
-/** Who a certificate is asked for: a user and its groups, to Kubernetes. */
+/** The requested subject, which Kubernetes takes as a user and its groups. */
 export interface RequestedSubject {
   readonly commonName: string;
   readonly organizations: readonly string[];
@@ -21,9 +22,8 @@ interface Element {
 }
 
 /**
- * The subject of a request.
- * @param request as it stands in a CertificateSigningRequest: base64 of PEM
- * @throws Error when it is no such request
+ * @param request the `spec.request` of a CertificateSigningRequest: PEM in base64
+ * @throws Error when it is not a PKCS#10 request
  */
 export function requestedSubject(request: string): RequestedSubject {
   const pem = Buffer.from(request, 'base64').toString('latin1');
@@ -31,35 +31,35 @@ export function requestedSubject(request: string): RequestedSubject {
   if (body === undefined) {
     throw new Error('PEM block type must be CERTIFICATE REQUEST');
   }
-  const outer = only(elements(Buffer.from(body, 'base64')), SEQUENCE);
-  const info = elements(only(elements(outer).slice(0, 1), SEQUENCE));
+  const outer = contentOf(elements(Buffer.from(body, 'base64')), SEQUENCE);
+  const info = elements(contentOf(elements(outer).slice(0, 1), SEQUENCE));
   if (info[0]?.tag !== INTEGER) {
-    throw new Error(MISFIT);
+    throw new Error(TAG_MISMATCH);
   }
-  const subject = elements(only(info.slice(1, 2), SEQUENCE));
-  const attributes = subject.flatMap((part) => elements(only([part], SET)).map(attributeIn));
+  const subject = elements(contentOf(info.slice(1, 2), SEQUENCE));
+  const attributes = subject.flatMap((part) => elements(contentOf([part], SET)).map(parseAttribute));
   const valuesOf = (type: string): string[] =>
     attributes.filter((found) => found.type === type).map(({ value }) => value);
   return { commonName: valuesOf(COMMON_NAME).at(-1) ?? '', organizations: valuesOf(ORGANIZATION) };
 }
 
-function attributeIn(attribute: Element): { readonly type: string; readonly value: string } {
-  const [type, value] = elements(only([attribute], SEQUENCE));
+function parseAttribute(attribute: Element): { readonly type: string; readonly value: string } {
+  const [type, value] = elements(contentOf([attribute], SEQUENCE));
   if (type?.tag !== OBJECT_IDENTIFIER || value === undefined) {
-    throw new Error(MISFIT);
+    throw new Error(TAG_MISMATCH);
   }
   return { type: type.content.toString('hex'), value: value.content.toString('utf8') };
 }
 
-function only(found: readonly Element[], tag: number): Buffer {
+function contentOf(found: readonly Element[], tag: number): Buffer {
   const [first] = found;
   if (first?.tag !== tag) {
-    throw new Error(MISFIT);
+    throw new Error(TAG_MISMATCH);
   }
   return first.content;
 }
 
-/** Elements that follow each other (DER: definite lengths only). */
+/** Splits consecutive DER elements (definite lengths only). */
 function elements(bytes: Buffer): readonly Element[] {
   const found: Element[] = [];
   let at = 0;

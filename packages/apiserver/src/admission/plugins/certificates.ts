@@ -1,15 +1,16 @@
+// Upstream: plugin/pkg/admission/certificates.
 import { type CertificateSigningRequest, type ClusterTrustBundle, forbidden, type StatusError } from '@wherry/api';
 import { semanticEqual } from '@wherry/kinds';
-import { type Authorizer, resourceQuestion } from '../../auth/authorizer.ts';
+import { type Authorizer, forResource } from '../../auth/authorizer.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
 import { requestedSubject } from './certificate-request.ts';
-import { changesOnlyCollection } from './gc-fields.ts';
+import { changesOnlyGcFields } from './gc-fields.ts';
 
 const GROUP = 'certificates.k8s.io';
 const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client';
 const requests = [`${GROUP}/certificatesigningrequests`];
 
-/** Who approves or denies requests must be allowed to for their signer. */
+/** Approving or denying a CertificateSigningRequest needs the `approve` permission on its signer. */
 export function certificateApproval(authorizer: Authorizer): AdmissionPlugin {
   return {
     name: 'CertificateApproval',
@@ -19,16 +20,16 @@ export function certificateApproval(authorizer: Authorizer): AdmissionPlugin {
       if (operation !== 'UPDATE' || subresource !== 'approval') {
         return;
       }
-      // The old one: the signer cannot be changed on the way.
+      // Taken from the old object, so that the same update cannot change the signer.
       const signer = (old as CertificateSigningRequest).spec.signerName;
-      if (!mayFor(attributes, 'approve', signer, authorizer)) {
-        throw refuse(attributes, `user not permitted to approve requests with signerName ${JSON.stringify(signer)}`);
+      if (!isAuthorizedForSigner(attributes, 'approve', signer, authorizer)) {
+        throw deny(attributes, `user not permitted to approve requests with signerName ${JSON.stringify(signer)}`);
       }
     },
   };
 }
 
-/** The same for who signs them. */
+/** Signing a CertificateSigningRequest needs the `sign` permission on its signer. */
 export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
   return {
     name: 'CertificateSigning',
@@ -44,14 +45,14 @@ export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
       const isUnchanged =
         next.status?.certificate === old.status?.certificate &&
         semanticEqual(next.status?.conditions ?? [], old.status?.conditions ?? []);
-      if (!isUnchanged && !mayFor(attributes, 'sign', signer, authorizer)) {
-        throw refuse(attributes, `user not permitted to sign requests with signerName ${JSON.stringify(signer)}`);
+      if (!isUnchanged && !isAuthorizedForSigner(attributes, 'sign', signer, authorizer)) {
+        throw deny(attributes, `user not permitted to sign requests with signerName ${JSON.stringify(signer)}`);
       }
     },
   };
 }
 
-/** Nobody becomes a superuser by asking for a client certificate. */
+/** Rejects requests for a client certificate in system:masters. */
 export const certificateSubjectRestriction: AdmissionPlugin = {
   name: 'CertificateSubjectRestriction',
   resources: requests,
@@ -61,7 +62,7 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
       return;
     }
     if (organizationsOf(attributes, spec.request).includes('system:masters')) {
-      throw refuse(attributes, `use of ${CLIENT_SIGNER} signer with system:masters group is not allowed`);
+      throw deny(attributes, `use of ${CLIENT_SIGNER} signer with system:masters group is not allowed`);
     }
   },
 };
@@ -70,11 +71,11 @@ function organizationsOf(attributes: AdmissionAttributes, request: string): read
   try {
     return requestedSubject(request).organizations;
   } catch (error) {
-    throw refuse(attributes, `failed to parse CSR: ${error instanceof Error ? error.message : String(error)}`);
+    throw deny(attributes, `failed to parse CSR: ${error instanceof Error ? error.message : String(error)}`);
   }
 }
 
-/** Whose bundles are to be trusted for a signer is for those to say who may attest for it. */
+/** Writing a ClusterTrustBundle for a signer needs the `attest` permission on that signer. */
 export function clusterTrustBundleAttest(authorizer: Authorizer): AdmissionPlugin {
   return {
     name: 'ClusterTrustBundleAttest',
@@ -87,25 +88,30 @@ export function clusterTrustBundleAttest(authorizer: Authorizer): AdmissionPlugi
       const old = attributes.old as ClusterTrustBundle | undefined;
       const signer = spec.signerName ?? '';
       if (old !== undefined && (old.spec.signerName ?? '') !== signer) {
-        throw refuse(attributes, 'changing signerName is forbidden');
+        throw deny(attributes, 'changing signerName is forbidden');
       }
-      const isOnlyKept = changesOnlyCollection(attributes.object, old);
-      if (signer !== '' && !isOnlyKept && !mayFor(attributes, 'attest', signer, authorizer)) {
-        throw refuse(attributes, `user not permitted to attest for signerName ${JSON.stringify(signer)}`);
+      const isGcUpdate = changesOnlyGcFields(attributes.object, old);
+      if (signer !== '' && !isGcUpdate && !isAuthorizedForSigner(attributes, 'attest', signer, authorizer)) {
+        throw deny(attributes, `user not permitted to attest for signerName ${JSON.stringify(signer)}`);
       }
     },
   };
 }
 
-/** Rights are given for a signer, or for all of a domain as `example.com/*`. */
-function mayFor(attributes: AdmissionAttributes, verb: string, signer: string, authorizer: Authorizer): boolean {
+/** A permission names one signer, or all of a domain as `example.com/*`. */
+function isAuthorizedForSigner(
+  attributes: AdmissionAttributes,
+  verb: string,
+  signer: string,
+  authorizer: Authorizer,
+): boolean {
   const domain = signer.split('/')[0] ?? '';
   return [signer, `${domain}/*`].some((name) => {
-    const question = resourceQuestion(attributes.user, verb, { group: GROUP, resource: 'signers', name });
-    return authorizer.authorize(question).kind === 'allow';
+    const check = forResource(attributes.user, verb, { group: GROUP, resource: 'signers', name });
+    return authorizer.authorize(check).kind === 'allow';
   });
 }
 
-function refuse({ stored, object, name }: AdmissionAttributes, text: string): StatusError {
-  return forbidden(stored, object?.metadata?.name ?? name, text);
+function deny({ storedKind, object, name }: AdmissionAttributes, text: string): StatusError {
+  return forbidden(storedKind, object?.metadata?.name ?? name, text);
 }

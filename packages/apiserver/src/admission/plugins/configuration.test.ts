@@ -77,7 +77,7 @@ describe('plugins', () => {
     });
   });
 
-  it('are refused by names that there are not', async () => {
+  it('are rejected if the name is unknown', async () => {
     await expect(startTestServer({ admission: { enable: ['Nonsense'] } })).rejects.toThrow(
       'Unknown admission plugin "Nonsense"',
     );

@@ -1,17 +1,17 @@
 import { isObject } from '@wherry/formats';
-import { type CredentialBook, readCredentials } from '../../webhook-client/credentials.ts';
+import { type CredentialsByHost, readCredentials } from '../../webhook-client/credentials.ts';
 import type { PodSecurityOptions } from '../pod-security/plugin.ts';
 import { defaultPolicy, isLevel, type LevelVersion, type Policy, parseVersion } from '../pod-security/policy.ts';
 import type { LimitedResource } from '../quota/charge.ts';
 import type { WebhookType } from '../webhooks/webhook-metrics.ts';
 
-/** What `--admission-control-config-file` can set. */
+/** The settings of `--admission-control-config-file`. */
 export interface AdmissionConfiguration {
   readonly podSecurity: PodSecurityOptions;
-  /** What is only to be had under a quota. */
+  /** Resources that may be consumed only if a quota covers them. */
   readonly limitedResources: readonly LimitedResource[];
-  /** What this server shows webhooks, by their type. */
-  readonly credentials: Readonly<Record<WebhookType, CredentialBook>>;
+  /** The credentials that this server presents to webhooks, by webhook type. */
+  readonly credentials: Readonly<Record<WebhookType, CredentialsByHost>>;
 }
 
 export const defaultConfiguration: AdmissionConfiguration = {
@@ -23,13 +23,13 @@ export const defaultConfiguration: AdmissionConfiguration = {
   credentials: { admit: new Map(), validating: new Map() },
 };
 
-type Bag = Readonly<Record<string, unknown>>;
+type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * Reads an AdmissionConfiguration (apiserver.config.k8s.io/v1).
  * @param document the parsed file
- * @param readPath the parsed file that a plugin's entry names by `path`
- * @param readText files that a kubeconfig for webhooks names
+ * @param readPath reads and parses a file that a plugin's entry names
+ * @param readText reads a file that a webhook kubeconfig names
  * @throws Error that names the plugin and the field
  */
 export async function readAdmissionConfiguration(
@@ -38,25 +38,25 @@ export async function readAdmissionConfiguration(
   readText: (path: string) => Promise<string>,
 ): Promise<AdmissionConfiguration> {
   let configuration = defaultConfiguration;
-  for (const plugin of listOf(bagOf(document, 'the file')['plugins'], 'plugins')) {
-    const { name, path, configuration: inline } = bagOf(plugin, 'plugins[]');
+  for (const plugin of expectList(expectObject(document, 'the file')['plugins'], 'plugins')) {
+    const { name, path, configuration: inline } = expectObject(plugin, 'plugins[]');
     const content = inline ?? (typeof path === 'string' && path !== '' ? await readPath(path) : undefined);
     if (content === undefined) {
       continue;
     }
-    const bag = bagOf(content, `configuration of ${String(name)}`);
+    const fields = expectObject(content, `configuration of ${String(name)}`);
     switch (name) {
       case 'PodSecurity':
-        configuration = { ...configuration, podSecurity: podSecurityOf(bag) };
+        configuration = { ...configuration, podSecurity: podSecurityOf(fields) };
         break;
       case 'ResourceQuota':
-        configuration = { ...configuration, limitedResources: limitedResourcesOf(bag) };
+        configuration = { ...configuration, limitedResources: limitedResourcesOf(fields) };
         break;
       case 'MutatingAdmissionWebhook':
       case 'ValidatingAdmissionWebhook': {
         const type = name === 'MutatingAdmissionWebhook' ? 'admit' : 'validating';
-        const book = await readCredentials(await readPath(kubeconfigPath(bag)), readText);
-        configuration = { ...configuration, credentials: { ...configuration.credentials, [type]: book } };
+        const credentials = await readCredentials(await readPath(kubeconfigPath(fields)), readText);
+        configuration = { ...configuration, credentials: { ...configuration.credentials, [type]: credentials } };
         break;
       }
       default:
@@ -66,15 +66,16 @@ export async function readAdmissionConfiguration(
   return configuration;
 }
 
-function kubeconfigPath({ kubeConfigFile }: Bag): string {
+function kubeconfigPath({ kubeConfigFile }: Fields): string {
   if (typeof kubeConfigFile === 'string' && kubeConfigFile.startsWith('/')) return kubeConfigFile;
   throw new Error(`kubeConfigFile: Invalid value: ${JSON.stringify(kubeConfigFile)}: must be an absolute file path`);
 }
 
-function podSecurityOf(bag: Bag): PodSecurityOptions {
-  const defaults = bagOf(bag['defaults'] ?? {}, 'defaults');
-  const exemptions = bagOf(bag['exemptions'] ?? {}, 'exemptions');
-  const names = (field: string): ReadonlySet<string> => new Set(textsOf(exemptions[field], `exemptions.${field}`));
+function podSecurityOf(fields: Fields): PodSecurityOptions {
+  const defaults = expectObject(fields['defaults'] ?? {}, 'defaults');
+  const exemptions = expectObject(fields['exemptions'] ?? {}, 'exemptions');
+  const names = (field: string): ReadonlySet<string> =>
+    new Set(expectStrings(exemptions[field], `exemptions.${field}`));
   return {
     defaults: {
       enforce: levelVersion(defaults, 'enforce'),
@@ -89,7 +90,7 @@ function podSecurityOf(bag: Bag): PodSecurityOptions {
   };
 }
 
-function levelVersion(defaults: Bag, mode: keyof Policy): LevelVersion {
+function levelVersion(defaults: Fields, mode: keyof Policy): LevelVersion {
   const level = String(defaults[mode] ?? 'privileged');
   const version = parseVersion(String(defaults[`${mode}-version`] ?? 'latest'));
   if (!isLevel(level)) {
@@ -101,37 +102,37 @@ function levelVersion(defaults: Bag, mode: keyof Policy): LevelVersion {
   return { level, version };
 }
 
-function limitedResourcesOf(bag: Bag): readonly LimitedResource[] {
-  return listOf(bag['limitedResources'], 'limitedResources').map((entry) => {
-    const { apiGroup = '', resource = '', matchContains, matchScopes } = bagOf(entry, 'limitedResources[]');
+function limitedResourcesOf(fields: Fields): readonly LimitedResource[] {
+  return expectList(fields['limitedResources'], 'limitedResources').map((entry) => {
+    const { apiGroup = '', resource = '', matchContains, matchScopes } = expectObject(entry, 'limitedResources[]');
     return {
       resource: `${String(apiGroup)}/${String(resource)}`,
-      matchContains: textsOf(matchContains, 'matchContains'),
-      matchScopes: listOf(matchScopes, 'matchScopes').map((scope) => {
-        const { scopeName, operator, values } = bagOf(scope, 'matchScopes[]');
-        return { scopeName: String(scopeName), operator: String(operator), values: textsOf(values, 'values') };
+      matchContains: expectStrings(matchContains, 'matchContains'),
+      matchScopes: expectList(matchScopes, 'matchScopes').map((scope) => {
+        const { scopeName, operator, values } = expectObject(scope, 'matchScopes[]');
+        return { scopeName: String(scopeName), operator: String(operator), values: expectStrings(values, 'values') };
       }),
     };
   });
 }
 
-function bagOf(value: unknown, what: string): Bag {
+function expectObject(value: unknown, path: string): Fields {
   if (!isObject(value as Parameters<typeof isObject>[0])) {
-    throw new Error(`Cannot read the admission configuration: ${what} is no object`);
+    throw new Error(`Cannot read the admission configuration: ${path} is not an object`);
   }
-  return value as Bag;
+  return value as Fields;
 }
 
-function listOf(value: unknown, what: string): readonly unknown[] {
+function expectList(value: unknown, path: string): readonly unknown[] {
   if (value === undefined || value === null) {
     return [];
   }
   if (!Array.isArray(value)) {
-    throw new Error(`Cannot read the admission configuration: ${what} is no list`);
+    throw new Error(`Cannot read the admission configuration: ${path} is not a list`);
   }
   return value;
 }
 
-function textsOf(value: unknown, what: string): readonly string[] {
-  return listOf(value, what).map(String);
+function expectStrings(value: unknown, path: string): readonly string[] {
+  return expectList(value, path).map(String);
 }

@@ -1,3 +1,4 @@
+// Upstream: pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
 import type { Clock, Logger, Metrics, Random } from '@wherry/daemon';
 import type { Authorizer } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
@@ -15,7 +16,7 @@ import { Parameters } from '../policies/parameters.ts';
 import { PolicyMetrics } from '../policies/validating/metrics.ts';
 import { validatingAdmissionPolicy } from '../policies/validating/plugin.ts';
 import { resourceQuota } from '../quota/plugin.ts';
-import { QuotaLedger } from '../quota/reservations.ts';
+import { QuotaReservations } from '../quota/reservations.ts';
 import { mutatingAdmissionWebhook } from '../webhooks/mutating.ts';
 import { WebhookSelection } from '../webhooks/selection.ts';
 import { validatingAdmissionWebhook } from '../webhooks/validating.ts';
@@ -51,16 +52,16 @@ import {
 } from './tolerations.ts';
 
 export interface AdmissionOptions {
-  /** Names to add to those that are on by default, and to leave out; leaving out counts more. */
+  /** Plugins to enable in addition to the defaults, and to disable. `disable` wins. */
   readonly enable: readonly string[];
   readonly disable: readonly string[];
   readonly configuration: AdmissionConfiguration;
 }
 
-export interface AdmissionParts {
+export interface AdmissionDependencies {
   readonly admission: AdmissionOptions;
   readonly reader: ObjectReader;
-  readonly store: ObjectStore;
+  readonly objects: ObjectStore;
   /** The stored kind of resourcequotas. */
   readonly quotas: StoredKind;
   readonly kinds: KindTable;
@@ -75,17 +76,17 @@ export interface AdmissionParts {
 }
 
 const offByDefault = new Set(['ExtendedResourceToleration']);
-/** Rules of the server itself, no plugin of upstream's: nobody can switch them off. */
+/** Checks that upstream makes in its registry rather than in a plugin, so they cannot be disabled. */
 const alwaysOn = new Set(['DeviceAdminAccess', 'RBACEscalation']);
 
-/** The plugins that are on, in upstream's order. @throws Error for a name that there is not */
-export function admissionPlugins(parts: AdmissionParts): readonly AdmissionPlugin[] {
-  const { enable, disable } = parts.admission;
-  const all = allPlugins(parts);
+/** The enabled plugins, in upstream's order. @throws Error for an unknown name */
+export function admissionPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlugin[] {
+  const { enable, disable } = dependencies.admission;
+  const all = allPlugins(dependencies);
   for (const name of [...enable, ...disable]) {
     if (alwaysOn.has(name) || !all.some((plugin) => plugin.name === name)) {
       const known = all.map((plugin) => plugin.name).filter((each) => !alwaysOn.has(each));
-      throw new Error(`Unknown admission plugin ${JSON.stringify(name)}: there are ${known.join(', ')}`);
+      throw new Error(`Unknown admission plugin ${JSON.stringify(name)}: must be one of ${known.join(', ')}`);
     }
   }
   return all.filter(
@@ -93,18 +94,24 @@ export function admissionPlugins(parts: AdmissionParts): readonly AdmissionPlugi
   );
 }
 
-function allPlugins(parts: AdmissionParts): readonly AdmissionPlugin[] {
-  const { reader, store, quotas, rbac, authorizer, clock, random, metrics } = parts;
-  const { podSecurity: podSecurityOptions, limitedResources, credentials } = parts.admission.configuration;
+function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlugin[] {
+  const { reader, objects, quotas, rbac, authorizer, clock, random, metrics } = dependencies;
+  const { podSecurity: podSecurityOptions, limitedResources, credentials } = dependencies.admission.configuration;
   const caller = new WebhookCaller({
-    ...parts,
-    client: parts.webhooks,
+    ...dependencies,
+    client: dependencies.webhooks,
     metrics: new WebhookMetrics(metrics),
     credentials,
   });
   const conditions = new MatchConditions(metrics, clock);
   const selection = new WebhookSelection(reader, authorizer, conditions);
-  const policyParts = { reader, authorizer, conditions, clock, parameters: new Parameters(parts.kinds, reader) };
+  const policyDependencies = {
+    reader,
+    authorizer,
+    conditions,
+    clock,
+    parameters: new Parameters(dependencies.kinds, reader),
+  };
   return [
     namespaceLifecycle(reader),
     limitRanger(reader),
@@ -113,7 +120,7 @@ function allPlugins(parts: AdmissionParts): readonly AdmissionPlugin[] {
     taintNodesByCondition,
     podSecurity(reader, clock, podSecurityOptions, evaluationCounter(metrics)),
     priority(reader),
-    defaultTolerationSeconds(parts.tolerations),
+    defaultTolerationSeconds(dependencies.tolerations),
     extendedResourceToleration,
     defaultStorageClass(reader),
     storageObjectInUseProtection,
@@ -127,11 +134,11 @@ function allPlugins(parts: AdmissionParts): readonly AdmissionPlugin[] {
     podTopologyLabels(reader),
     deviceAdminAccess(reader),
     escalationCheck(rbac, authorizer, reader),
-    mutatingAdmissionPolicy(policyParts, new MutationMetrics(metrics)),
+    mutatingAdmissionPolicy(policyDependencies, new MutationMetrics(metrics)),
     mutatingAdmissionWebhook(reader, selection, caller),
-    validatingAdmissionPolicy(policyParts, new PolicyMetrics(metrics)),
+    validatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics)),
     validatingAdmissionWebhook(reader, selection, caller),
-    resourceQuota(new QuotaLedger({ reader, store, quotas, clock, limitedResources })),
+    resourceQuota(new QuotaReservations({ reader, objects, quotas, clock, limitedResources })),
   ];
 }
 
@@ -141,9 +148,9 @@ function evaluationCounter(metrics: Metrics): CountEvaluation {
     'Number of policy evaluations that occurred, not counting ignored or exempt requests.',
     ['decision', 'policy_level', 'policy_version', 'mode', 'request_operation', 'resource', 'subresource'],
   );
-  return (decision, policy, mode, { operation, stored, subresource }) => {
+  return (decision, policy, mode, { operation, storedKind, subresource }) => {
     const [level = '', version = ''] = policyText(policy).split(':');
-    const resource = stored.resource === 'pods' ? 'pod' : 'controller';
+    const resource = storedKind.resource === 'pods' ? 'pod' : 'controller';
     counter.labels(decision, level, version, mode, operation.toLowerCase(), resource, subresource).inc();
   };
 }

@@ -1,3 +1,5 @@
+// Upstream: plugin/pkg/admission/limitranger/admission.go.
+
 import {
   type ApiObject,
   type Container,
@@ -17,6 +19,7 @@ import {
   resources,
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
+import { aggregated } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
 
@@ -25,14 +28,18 @@ const ANNOTATION = 'kubernetes.io/limit-ranger';
 type Amounts = Readonly<Record<string, string>>;
 type Requirements = Pick<ResourceRequirements, 'requests' | 'limits'>;
 
-/** Containers get the amounts that their namespace's LimitRanges default, and none outside of what they allow. */
+/** Applies the defaults of a namespace's LimitRanges to containers, and enforces their bounds. */
 export function limitRanger(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'LimitRanger',
     resources: ['/pods', '/persistentvolumeclaims'],
     admit(attributes, object) {
-      // A pod's containers cannot change any more once it exists.
-      if (attributes.stored.resource !== 'pods' || attributes.operation !== 'CREATE' || attributes.subresource !== '') {
+      // Defaults apply only on create, since a pod's resources are immutable afterwards.
+      if (
+        attributes.storedKind.resource !== 'pods' ||
+        attributes.operation !== 'CREATE' ||
+        attributes.subresource !== ''
+      ) {
         return object;
       }
       let pod = object as Pod;
@@ -42,16 +49,16 @@ export function limitRanger(reader: ObjectReader): AdmissionPlugin {
       return pod;
     },
     validate(attributes) {
-      const { object, old, stored, operation, subresource } = attributes;
-      const isResize = stored.resource === 'pods' && subresource === 'resize';
-      const isMeasured = isResize || (subresource === '' && (operation === 'CREATE' || stored.resource !== 'pods'));
-      if (object === undefined || !isMeasured || old?.metadata?.deletionTimestamp !== undefined) {
+      const { object, old, storedKind, operation, subresource } = attributes;
+      const isResize = storedKind.resource === 'pods' && subresource === 'resize';
+      const isChecked = isResize || (subresource === '' && (operation === 'CREATE' || storedKind.resource !== 'pods'));
+      if (object === undefined || !isChecked || old?.metadata?.deletionTimestamp !== undefined) {
         return;
       }
       for (const range of reader.all(resources.limitranges, attributes.namespace)) {
-        const problems = limitProblems(object, range, stored.resource);
+        const problems = limitProblems(object, range, storedKind.resource);
         if (problems.length > 0) {
-          throw forbidden(stored, nameOf(attributes), joined(problems));
+          throw forbidden(storedKind, nameOf(attributes), aggregated(problems));
         }
       }
     },
@@ -60,12 +67,6 @@ export function limitRanger(reader: ObjectReader): AdmissionPlugin {
 
 function nameOf({ object, name }: AdmissionAttributes): string {
   return object?.metadata?.name ?? name;
-}
-
-/** Several errors read as Go's aggregate does: each once, in brackets. */
-function joined(problems: readonly string[]): string {
-  const once = [...new Set(problems)];
-  return once.length === 1 ? (once[0] ?? '') : `[${once.join(', ')}]`;
 }
 
 export function withLimitDefaults(pod: Pod, range: LimitRange): Pod {
@@ -77,20 +78,24 @@ export function withLimitDefaults(pod: Pod, range: LimitRange): Pod {
     return pod;
   }
   const notes: string[] = [];
-  const filled = (container: Container, what: string): Container => {
-    const own: Requirements = container.resources ?? {};
-    const addedRequests = absent(requests, own.requests);
-    const addedLimits = absent(limits, own.limits);
-    const note = (added: Amounts, which: string): void => {
+  const filled = (container: Container, containerKind: string): Container => {
+    const current: Requirements = container.resources ?? {};
+    const addedRequests = missingAmounts(requests, current.requests);
+    const addedLimits = missingAmounts(limits, current.limits);
+    const note = (added: Amounts, field: string): void => {
       if (!isEmpty(added)) {
-        notes.push(`${Object.keys(added).sort().join(', ')} ${which} for ${what} ${container.name}`);
+        notes.push(`${Object.keys(added).sort().join(', ')} ${field} for ${containerKind} ${container.name}`);
       }
     };
     note(addedRequests, 'request');
     note(addedLimits, 'limit');
     return {
       ...container,
-      resources: { ...own, ...merged('requests', own, addedRequests), ...merged('limits', own, addedLimits) },
+      resources: {
+        ...current,
+        ...merged('requests', current, addedRequests),
+        ...merged('limits', current, addedLimits),
+      },
     };
   };
   const containers = spec.containers.map((container) => filled(container, 'container'));
@@ -103,11 +108,11 @@ export function withLimitDefaults(pod: Pod, range: LimitRange): Pod {
   return { ...pod, metadata: { ...pod.metadata, annotations }, spec: next };
 }
 
-function merged(which: 'requests' | 'limits', own: Requirements, added: Amounts): Requirements {
-  return isEmpty(added) ? {} : { [which]: { ...own[which], ...added } };
+function merged(field: 'requests' | 'limits', current: Requirements, added: Amounts): Requirements {
+  return isEmpty(added) ? {} : { [field]: { ...current[field], ...added } };
 }
 
-function absent(defaults: Amounts, given: Amounts | undefined): Amounts {
+function missingAmounts(defaults: Amounts, given: Amounts | undefined): Amounts {
   return Object.fromEntries(Object.entries(defaults).filter(([name]) => ownValue(given, name) === undefined));
 }
 
@@ -118,7 +123,7 @@ function isEmpty(amounts: Amounts): boolean {
   return true;
 }
 
-/** What the range does not allow of the object. */
+/** The object's violations of the LimitRange. */
 export function limitProblems(object: ApiObject, range: LimitRange, resource: string): readonly string[] {
   const items = range.spec?.limits ?? [];
   return items.flatMap((item) =>
@@ -148,14 +153,14 @@ function sums(amounts: Readonly<Record<string, number>>): Amounts {
 
 function problemsOf({ requests = {}, limits = {} }: Requirements, item: LimitRangeItem): readonly string[] {
   return [
-    ...each(item.min, (name, bound) =>
-      tooSmall(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
+    ...checkBounds(item.min, (name, bound) =>
+      minViolation(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
     ),
-    ...each(item.max, (name, bound) =>
-      tooLarge(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
+    ...checkBounds(item.max, (name, bound) =>
+      maxViolation(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
     ),
-    ...each(item.maxLimitRequestRatio, (name, bound) =>
-      tooFar(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
+    ...checkBounds(item.maxLimitRequestRatio, (name, bound) =>
+      ratioViolation(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
     ),
   ];
 }
@@ -166,8 +171,10 @@ function claimProblems({ spec }: PersistentVolumeClaim, item: LimitRangeItem): r
   }
   const requests = spec?.resources?.requests ?? {};
   return [
-    ...each(item.min, (name, bound) => tooSmall(name, item.type, bound, ownValue(requests, name), undefined)),
-    ...each(item.max, (name, bound) => {
+    ...checkBounds(item.min, (name, bound) =>
+      minViolation(name, item.type, bound, ownValue(requests, name), undefined),
+    ),
+    ...checkBounds(item.max, (name, bound) => {
       const request = ownValue(requests, name);
       const text = `maximum ${name} usage per ${item.type} is ${bound}`;
       if (request === undefined) {
@@ -178,16 +185,22 @@ function claimProblems({ spec }: PersistentVolumeClaim, item: LimitRangeItem): r
   ];
 }
 
-function each(
+function checkBounds(
   bounds: Amounts | undefined,
   problem: (name: string, bound: string) => string | undefined,
 ): readonly string[] {
   return Object.entries(bounds ?? {}).flatMap(([name, bound]) => problem(name, bound) ?? []);
 }
 
-type Maybe = string | undefined;
+type OptionalText = string | undefined;
 
-function tooSmall(name: string, type: string, bound: string, request: Maybe, limit: Maybe): Maybe {
+function minViolation(
+  name: string,
+  type: string,
+  bound: string,
+  request: OptionalText,
+  limit: OptionalText,
+): OptionalText {
   const text = `minimum ${name} usage per ${type} is ${bound}`;
   if (request === undefined) {
     return `${text}.  No request is specified`;
@@ -198,7 +211,13 @@ function tooSmall(name: string, type: string, bound: string, request: Maybe, lim
   return limit !== undefined && compareQuantities(limit, bound) < 0 ? `${text}, but limit is ${limit}` : undefined;
 }
 
-function tooLarge(name: string, type: string, bound: string, request: Maybe, limit: Maybe): Maybe {
+function maxViolation(
+  name: string,
+  type: string,
+  bound: string,
+  request: OptionalText,
+  limit: OptionalText,
+): OptionalText {
   const text = `maximum ${name} usage per ${type} is ${bound}`;
   if (limit === undefined) {
     return `${text}.  No limit is specified`;
@@ -211,16 +230,22 @@ function tooLarge(name: string, type: string, bound: string, request: Maybe, lim
     : undefined;
 }
 
-function tooFar(name: string, type: string, bound: string, request: Maybe, limit: Maybe): Maybe {
+function ratioViolation(
+  name: string,
+  type: string,
+  bound: string,
+  request: OptionalText,
+  limit: OptionalText,
+): OptionalText {
   const text = `${name} max limit to request ratio per ${type} is ${bound}`;
-  const asked = quantityToNumber(request ?? '0');
-  const allowed = quantityToNumber(limit ?? '0');
-  if (asked === 0) {
+  const requested = quantityToNumber(request ?? '0');
+  const limited = quantityToNumber(limit ?? '0');
+  if (requested === 0) {
     return `${text}, but no request is specified or request is 0`;
   }
-  if (allowed === 0) {
+  if (limited === 0) {
     return `${text}, but no limit is specified or limit is 0`;
   }
-  const ratio = allowed / asked;
+  const ratio = limited / requested;
   return ratio > quantityToNumber(bound) ? `${text}, but provided ratio is ${ratio.toFixed(6)}` : undefined;
 }

@@ -1,13 +1,15 @@
+// Upstream: plugin/pkg/admission/noderestriction/admission.go, admitPodCreate.
 import { type Node, notFound, type Pod, type Volume } from '@wherry/api';
 import { configMapsOf, secretsOf } from '../../auth/pod-references.ts';
 
 const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
 
 /**
- * Why a kubelet may not create the pod: it shows static pods, which are its own and refer to nothing in the API.
- * @throws StatusError NotFound when there is no such node (yet)
+ * The reason why a kubelet may not create the pod, if any. It may create only mirror pods that are bound to its own
+ * node and reference no API objects.
+ * @throws StatusError NotFound when the Node does not exist yet
  */
-export function checkMirrorPod(pod: Pod, node: string, present: Node | undefined): string | undefined {
+export function checkMirrorPod(pod: Pod, node: string, nodeObject: Node | undefined): string | undefined {
   const quoted = JSON.stringify(node);
   if (pod.metadata?.annotations?.[MIRROR_ANNOTATION] === undefined) {
     return `pod does not have ${JSON.stringify(MIRROR_ANNOTATION)} annotation, node ${quoted} can only create mirror pods`;
@@ -17,12 +19,12 @@ export function checkMirrorPod(pod: Pod, node: string, present: Node | undefined
   }
   const reference = apiReference(pod);
   return (
-    ownerProblem(pod, node, present) ??
+    ownerProblem(pod, node, nodeObject) ??
     (reference === undefined ? undefined : `node ${quoted} can not create pods that reference ${reference}`)
   );
 }
 
-function ownerProblem(pod: Pod, node: string, present: Node | undefined): string | undefined {
+function ownerProblem(pod: Pod, node: string, nodeObject: Node | undefined): string | undefined {
   const quoted = JSON.stringify(node);
   const [owner, ...others] = pod.metadata?.ownerReferences ?? [];
   if (others.length > 0) {
@@ -37,14 +39,14 @@ function ownerProblem(pod: Pod, node: string, present: Node | undefined): string
   if (owner.blockOwnerDeletion === true) {
     return `node ${quoted} must not set blockOwnerDeletion on an owner reference`;
   }
-  const uid = present?.metadata?.uid;
+  const uid = nodeObject?.metadata?.uid;
   if (uid === undefined) {
     throw notFound({ group: '', resource: 'node' }, node);
   }
   return owner.uid === uid ? undefined : `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`;
 }
 
-/** What of the API the pod needs, as upstream names it: a node must not gain the right to read it by making a pod. */
+/** The first resource that the pod references. A node must not gain read access to it by creating a pod. */
 function apiReference(pod: Pod): string | undefined {
   const { serviceAccountName = '', resourceClaims = [], volumes = [] } = pod.spec ?? {};
   if (serviceAccountName !== '') {
@@ -56,10 +58,12 @@ function apiReference(pod: Pod): string | undefined {
   if (configMapsOf(pod).size > 0) {
     return 'configmaps';
   }
-  return resourceClaims.length > 0 ? 'resourceclaims' : volumes.map(ofVolume).find((found) => found !== undefined);
+  return resourceClaims.length > 0
+    ? 'resourceclaims'
+    : volumes.map(volumeReference).find((found) => found !== undefined);
 }
 
-function ofVolume({ csi, ephemeral, glusterfs, persistentVolumeClaim, projected }: Volume): string | undefined {
+function volumeReference({ csi, ephemeral, glusterfs, persistentVolumeClaim, projected }: Volume): string | undefined {
   const sources = projected?.sources ?? [];
   const found: readonly (readonly [boolean, string])[] = [
     [csi !== undefined, 'csidrivers (via CSI volumes)'],

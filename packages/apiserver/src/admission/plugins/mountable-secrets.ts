@@ -1,11 +1,12 @@
+// Upstream: plugin/pkg/admission/serviceaccount/admission.go, limitSecretReferences.
 import type { Container, PodSpec, ServiceAccount } from '@wherry/api';
 
 const ENFORCE_ANNOTATION = 'kubernetes.io/enforce-mountable-secrets';
-const yes = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
+const trueValues = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
 
-/** Why a pod may not use the secrets it names: accounts can limit their pods to the ones that they list. */
+/** The reason why the pod may not use a Secret, if its ServiceAccount restricts pods to the Secrets that it lists. */
 export function mountProblem(spec: PodSpec, account: ServiceAccount): string | undefined {
-  if (!yes.has(account.metadata?.annotations?.[ENFORCE_ANNOTATION] ?? '')) {
+  if (!trueValues.has(account.metadata?.annotations?.[ENFORCE_ANNOTATION] ?? '')) {
     return undefined;
   }
   const name = account.metadata?.name ?? '';
@@ -16,12 +17,12 @@ export function mountProblem(spec: PodSpec, account: ServiceAccount): string | u
       return `volume with secret.secretName="${secret.secretName ?? ''}" ${tail}`;
     }
   }
-  const inContainers = (containers: readonly Container[] | undefined, what: string): string | undefined => {
+  const inContainers = (containers: readonly Container[] | undefined, containerKind: string): string | undefined => {
     for (const container of containers ?? []) {
       for (const { name: variable, valueFrom } of container.env ?? []) {
         const reference = valueFrom?.secretKeyRef;
         if (reference !== undefined && !mountable.has(reference.name)) {
-          return `${what} ${container.name} with envVar ${variable} referencing secret.secretName="${reference.name ?? ''}" ${tail}`;
+          return `${containerKind} ${container.name} with envVar ${variable} referencing secret.secretName="${reference.name ?? ''}" ${tail}`;
         }
       }
     }

@@ -1,31 +1,37 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go.
 import { forbidden, type Namespace, notFound, resources, StatusError } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { type AdmissionAttributes, type AdmissionPlugin, calledName } from '../chain.ts';
+import { type AdmissionAttributes, type AdmissionPlugin, displayName } from '../chain.ts';
 
 const immortal = new Set(['default', 'kube-system', 'kube-public']);
 
-/** Reviews ask about namespaces, they are not in them. */
+/** Access reviews are allowed in any namespace, so that they do not reveal which ones exist. */
 const reviews = new Set(['localsubjectaccessreviews']);
 
-/** Nothing is created in a namespace that does not exist or is going away, and three namespaces never go away. */
+/** Rejects creates in missing or terminating namespaces, and the deletion of the three system namespaces. */
 export function namespaceLifecycle(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'NamespaceLifecycle',
     admit(attributes, object) {
-      const { operation, stored, namespace } = attributes;
-      if (namespace === '' || !stored.namespaced || operation !== 'CREATE' || reviews.has(stored.resource)) {
+      const { operation, storedKind, namespace } = attributes;
+      if (namespace === '' || !storedKind.namespaced || operation !== 'CREATE' || reviews.has(storedKind.resource)) {
         return object;
       }
-      const known = reader.read(resources.namespaces, '', namespace);
-      if (known === undefined) {
+      const cached = reader.read(resources.namespaces, '', namespace);
+      if (cached === undefined) {
         return checkMissing(attributes, reader).then(() => object);
       }
-      checkAlive(attributes, known);
+      checkNotTerminating(attributes, cached);
       return object;
     },
-    validate({ operation, stored, name }) {
-      if (operation === 'DELETE' && stored.group === '' && stored.resource === 'namespaces' && immortal.has(name)) {
-        throw forbidden(stored, name, 'this namespace may not be deleted');
+    validate({ operation, storedKind, name }) {
+      if (
+        operation === 'DELETE' &&
+        storedKind.group === '' &&
+        storedKind.resource === 'namespaces' &&
+        immortal.has(name)
+      ) {
+        throw forbidden(storedKind, name, 'this namespace may not be deleted');
       }
     },
   };
@@ -37,20 +43,20 @@ async function checkMissing(attributes: AdmissionAttributes, reader: ObjectReade
   if (found === undefined) {
     throw notFound(resources.namespaces, attributes.namespace);
   }
-  checkAlive(attributes, found);
+  checkNotTerminating(attributes, found);
 }
 
-function checkAlive(attributes: AdmissionAttributes, { status, metadata }: Namespace): void {
+function checkNotTerminating(attributes: AdmissionAttributes, { status, metadata }: Namespace): void {
   if (status?.phase === 'Terminating' || metadata?.deletionTimestamp !== undefined) {
     throw terminating(attributes);
   }
 }
 
 function terminating(attributes: AdmissionAttributes): StatusError {
-  const { stored, namespace } = attributes;
+  const { storedKind, namespace } = attributes;
   const base = forbidden(
-    stored,
-    calledName(attributes),
+    storedKind,
+    displayName(attributes),
     `unable to create new content in namespace ${namespace} because it is being terminated`,
   );
   const cause = {

@@ -1,7 +1,7 @@
 type Labels = Readonly<Record<string, string>>;
 
-/** Labels that a kubelet knows of itself. */
-const ownLabels = new Set([
+/** The well-known labels that a kubelet may set on its Node. */
+const kubeletLabels = new Set([
   'kubernetes.io/hostname',
   'topology.kubernetes.io/zone',
   'topology.kubernetes.io/region',
@@ -21,19 +21,19 @@ export function changedLabels(next: Labels = {}, old: Labels = {}): readonly str
     .sort();
 }
 
-/** Whether a node may not set or change the label: it could draw pods to itself that are not meant for it. */
+/** Whether a kubelet is forbidden to set the label, with which it could attract pods meant for other nodes. */
 export function isForbiddenNodeLabel(label: string): boolean {
   const slash = label.indexOf('/');
   const domain = slash === -1 ? '' : label.slice(0, slash);
-  if (isBelow(domain, 'node-restriction.kubernetes.io')) {
+  if (isInDomain(domain, 'node-restriction.kubernetes.io')) {
     return true;
   }
-  const isReserved = isBelow(domain, 'kubernetes.io') || isBelow(domain, 'k8s.io');
-  const isOwn =
-    ownLabels.has(label) || isBelow(domain, 'kubelet.kubernetes.io') || isBelow(domain, 'node.kubernetes.io');
-  return isReserved && !isOwn;
+  const isReserved = isInDomain(domain, 'kubernetes.io') || isInDomain(domain, 'k8s.io');
+  const isKubeletLabel =
+    kubeletLabels.has(label) || isInDomain(domain, 'kubelet.kubernetes.io') || isInDomain(domain, 'node.kubernetes.io');
+  return isReserved && !isKubeletLabel;
 }
 
-function isBelow(domain: string, parent: string): boolean {
+function isInDomain(domain: string, parent: string): boolean {
   return domain === parent || domain.endsWith(`.${parent}`);
 }

@@ -1,3 +1,4 @@
+// Upstream: plugin/pkg/admission/noderestriction/admission.go.
 import {
   type ApiObject,
   type CertificateSigningRequest,
@@ -32,24 +33,29 @@ const checks: Readonly<Record<string, Check>> = {
   '/serviceaccounts': (attributes, node, reader, authorizer) => {
     const problem = tokenProblem(attributes, node, reader, authorizer);
     if (problem !== undefined) {
-      throw refuse(attributes, problem);
+      throw deny(attributes, problem);
     }
   },
   'coordination.k8s.io/leases': checkLease,
   'storage.k8s.io/csinodes': checkCsiNode,
   'resource.k8s.io/resourceslices': checkSlice,
-  'certificates.k8s.io/certificatesigningrequests': checkRequest,
+  'certificates.k8s.io/certificatesigningrequests': checkCsr,
 };
 
-/** A kubelet writes only what is its node's (the Node authorizer cannot see bodies). */
+/** Limits a kubelet's writes to its own node's objects. It complements the Node authorizer, which cannot see bodies. */
 export function nodeRestriction(reader: ObjectReader, authorizer: Authorizer): AdmissionPlugin {
   const check = (attributes: AdmissionAttributes): void => {
     const node = nodeOf(attributes.user);
     if (node === '') {
-      throw refuse(attributes, `could not determine node from user ${quote(attributes.user.name)}`);
+      throw deny(attributes, `could not determine node from user ${quote(attributes.user.name)}`);
     }
     if (node !== undefined) {
-      checks[`${attributes.stored.group}/${attributes.stored.resource}`]?.(attributes, node, reader, authorizer);
+      checks[`${attributes.storedKind.group}/${attributes.storedKind.resource}`]?.(
+        attributes,
+        node,
+        reader,
+        authorizer,
+      );
     }
   };
   return {
@@ -67,9 +73,8 @@ export function nodeRestriction(reader: ObjectReader, authorizer: Authorizer): A
   };
 }
 
-/** With the name of the URL, or of what is made. */
-function refuse(attributes: AdmissionAttributes, text: string): StatusError {
-  return forbidden(attributes.stored, nameOf(attributes), text);
+function deny(attributes: AdmissionAttributes, text: string): StatusError {
+  return forbidden(attributes.storedKind, nameOf(attributes), text);
 }
 
 function nameOf({ object, name, subresource }: AdmissionAttributes): string {
@@ -86,7 +91,7 @@ function checkPod(attributes: AdmissionAttributes, node: string, reader: ObjectR
   switch (subresource) {
     case '':
       if (operation === 'UPDATE') {
-        throw refuse(
+        throw deny(
           attributes,
           `unexpected operation "UPDATE", node ${quote(node)} can only create and delete mirror pods`,
         );
@@ -94,10 +99,10 @@ function checkPod(attributes: AdmissionAttributes, node: string, reader: ObjectR
       if (operation === 'CREATE') {
         const problem = checkMirrorPod(attributes.object as Pod, node, reader.read(resources.nodes, '', node));
         if (problem !== undefined) {
-          throw refuse(attributes, problem);
+          throw deny(attributes, problem);
         }
       } else if (!isOwn(old as Pod)) {
-        throw refuse(attributes, `node ${quote(node)} can only delete pods with spec.nodeName set to itself`);
+        throw deny(attributes, `node ${quote(node)} can only delete pods with spec.nodeName set to itself`);
       }
       return;
     case 'status':
@@ -108,11 +113,11 @@ function checkPod(attributes: AdmissionAttributes, node: string, reader: ObjectR
         throw notFound({ group: '', resource: 'pod' }, attributes.name);
       }
       if (!isOwn(old as Pod)) {
-        throw refuse(attributes, `node ${node} can only evict pods with spec.nodeName set to itself`);
+        throw deny(attributes, `node ${node} can only evict pods with spec.nodeName set to itself`);
       }
       return;
     default:
-      throw refuse(
+      throw deny(
         attributes,
         `unexpected pod subresource ${quote(subresource)}, only 'status' and 'eviction' are allowed`,
       );
@@ -123,26 +128,23 @@ function checkPodStatus(attributes: AdmissionAttributes, node: string): void {
   const old = attributes.old as Pod;
   const next = attributes.object as Pod;
   if (old.spec?.nodeName !== node) {
-    throw refuse(
-      attributes,
-      `node ${quote(node)} can only update pod status for pods with spec.nodeName set to itself`,
-    );
+    throw deny(attributes, `node ${quote(node)} can only update pod status for pods with spec.nodeName set to itself`);
   }
   if (!semanticEqual(old.metadata?.labels ?? {}, next.metadata?.labels ?? {})) {
-    throw refuse(attributes, `node ${quote(node)} cannot update labels through pod status`);
+    throw deny(attributes, `node ${quote(node)} cannot update labels through pod status`);
   }
   if (!semanticEqual(old.status?.resourceClaimStatuses ?? [], next.status?.resourceClaimStatuses ?? [])) {
-    throw refuse(attributes, `node ${quote(node)} cannot update resource claim statues`);
+    throw deny(attributes, `node ${quote(node)} cannot update resource claim statues`);
   }
   if (!semanticEqual(old.status?.extendedResourceClaimStatus, next.status?.extendedResourceClaimStatus)) {
-    throw refuse(attributes, `node ${quote(node)} cannot update extended resource claim status`);
+    throw deny(attributes, `node ${quote(node)} cannot update extended resource claim status`);
   }
 }
 
 function checkNode(attributes: AdmissionAttributes, node: string): void {
   const name = nameOf(attributes);
   if (name !== node) {
-    throw refuse(attributes, `node ${quote(node)} is not allowed to modify node ${quote(name)}`);
+    throw deny(attributes, `node ${quote(node)} is not allowed to modify node ${quote(name)}`);
   }
   const next = attributes.object as Node | undefined;
   const old = attributes.old as Node | undefined;
@@ -152,44 +154,47 @@ function checkNode(attributes: AdmissionAttributes, node: string): void {
   const labels = changedLabels(next.metadata?.labels, old?.metadata?.labels).filter(isForbiddenNodeLabel);
   if (attributes.operation === 'CREATE') {
     if (next.spec?.configSource !== undefined) {
-      throw refuse(attributes, `node ${quote(node)} is not allowed to create pods with a non-nil configSource`);
+      throw deny(attributes, `node ${quote(node)} is not allowed to create pods with a non-nil configSource`);
     }
     if (labels.length > 0) {
-      throw refuse(attributes, `node ${quote(node)} is not allowed to set the following labels: ${labels.join(', ')}`);
+      throw deny(attributes, `node ${quote(node)} is not allowed to set the following labels: ${labels.join(', ')}`);
     }
     return;
   }
   const source = next.spec?.configSource;
   if (source !== undefined && !semanticEqual(source, old?.spec?.configSource)) {
-    throw refuse(attributes, `node ${quote(node)} is not allowed to update configSource to a new non-nil configSource`);
+    throw deny(attributes, `node ${quote(node)} is not allowed to update configSource to a new non-nil configSource`);
   }
   if (!semanticEqual(old?.spec?.taints ?? [], next.spec?.taints ?? [])) {
-    throw refuse(attributes, `node ${quote(node)} is not allowed to modify taints`);
+    throw deny(attributes, `node ${quote(node)} is not allowed to modify taints`);
   }
-  // An owner that is gone takes the node with it, which a node may not delete.
+  // Otherwise a kubelet could have the garbage collector delete its Node.
   if (!semanticEqual(old?.metadata?.ownerReferences ?? [], next.metadata?.ownerReferences ?? [])) {
-    throw refuse(attributes, `node ${quote(node)} is not allowed to modify ownerReferences`);
+    throw deny(attributes, `node ${quote(node)} is not allowed to modify ownerReferences`);
   }
   if (labels.length > 0) {
-    throw refuse(attributes, `is not allowed to modify labels: ${labels.join(', ')}`);
+    throw deny(attributes, `is not allowed to modify labels: ${labels.join(', ')}`);
   }
 }
 
-/** Only how large the volume has become, and how that went. */
+/** A kubelet may update only the resize fields of a claim's status. */
 function checkClaim(attributes: AdmissionAttributes, node: string): void {
   const { subresource, operation } = attributes;
   if (subresource !== 'status') {
-    throw refuse(attributes, 'may only update PVC status');
+    throw deny(attributes, 'may only update PVC status');
   }
-  if (operation !== 'UPDATE' || !semanticEqual(bareClaim(attributes.old), bareClaim(attributes.object))) {
-    throw refuse(
+  if (
+    operation !== 'UPDATE' ||
+    !semanticEqual(withoutResizeStatus(attributes.old), withoutResizeStatus(attributes.object))
+  ) {
+    throw deny(
       attributes,
       `node ${quote(node)} is not allowed to update fields other than status.quantity and status.conditions`,
     );
   }
 }
 
-function bareClaim(object: ApiObject | undefined): object {
+function withoutResizeStatus(object: ApiObject | undefined): object {
   const { metadata = {}, status = {}, ...rest } = (object ?? {}) as PersistentVolumeClaim;
   const { resourceVersion: _revision, managedFields: _managed, ...kept } = metadata;
   const {
@@ -197,23 +202,23 @@ function bareClaim(object: ApiObject | undefined): object {
     conditions: _conditions,
     allocatedResources: _allocated,
     allocatedResourceStatuses: _statuses,
-    ...stays
+    ...otherStatus
   } = status;
-  return { ...rest, metadata: kept, status: stays };
+  return { ...rest, metadata: kept, status: otherStatus };
 }
 
 function checkLease(attributes: AdmissionAttributes, node: string): void {
   if (attributes.namespace !== LEASE_NAMESPACE) {
-    throw refuse(attributes, `can only access leases in the ${quote(LEASE_NAMESPACE)} system namespace`);
+    throw deny(attributes, `can only access leases in the ${quote(LEASE_NAMESPACE)} system namespace`);
   }
   if (nameOf(attributes) !== node) {
-    throw refuse(attributes, 'can only access node lease with the same name as the requesting node');
+    throw deny(attributes, 'can only access node lease with the same name as the requesting node');
   }
 }
 
 function checkCsiNode(attributes: AdmissionAttributes, node: string): void {
   if (nameOf(attributes) !== node) {
-    throw refuse(attributes, 'can only access CSINode with the same name as the requesting node');
+    throw deny(attributes, 'can only access CSINode with the same name as the requesting node');
   }
 }
 
@@ -221,26 +226,26 @@ function checkSlice(attributes: AdmissionAttributes, node: string): void {
   const { operation, object, old } = attributes;
   const nodeName = (slice: ApiObject | undefined): string | undefined => (slice as ResourceSlice)?.spec.nodeName;
   if (operation === 'CREATE' && nodeName(object) !== node) {
-    throw refuse(attributes, 'can only create ResourceSlice with the same NodeName as the requesting node');
+    throw deny(attributes, 'can only create ResourceSlice with the same NodeName as the requesting node');
   }
   if (operation === 'DELETE' && nodeName(old) !== node) {
-    throw refuse(attributes, 'can only delete ResourceSlice with the same NodeName as the requesting node');
+    throw deny(attributes, 'can only delete ResourceSlice with the same NodeName as the requesting node');
   }
 }
 
-function checkRequest(attributes: AdmissionAttributes): void {
+function checkCsr(attributes: AdmissionAttributes): void {
   const { spec } = (attributes.object ?? {}) as CertificateSigningRequest;
   if (attributes.operation !== 'CREATE' || attributes.subresource !== '' || !KUBELET_SIGNERS.has(spec.signerName)) {
     return;
   }
-  const wanted = attributes.user.name;
+  const userName = attributes.user.name;
   let commonName: string;
   try {
     ({ commonName } = requestedSubject(spec.request));
   } catch (error) {
-    throw refuse(attributes, `unable to parse csr: ${error instanceof Error ? error.message : String(error)}`);
+    throw deny(attributes, `unable to parse csr: ${error instanceof Error ? error.message : String(error)}`);
   }
-  if (commonName !== wanted) {
-    throw refuse(attributes, `can only create a node CSR with CN=${wanted}`);
+  if (commonName !== userName) {
+    throw deny(attributes, `can only create a node CSR with CN=${userName}`);
   }
 }

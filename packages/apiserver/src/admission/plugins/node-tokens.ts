@@ -1,11 +1,13 @@
+// Upstream: plugin/pkg/admission/noderestriction/admission.go, admitServiceAccount.
 import { notFound, type Pod, resources, type TokenRequest, type Volume } from '@wherry/api';
-import { type Authorizer, resourceQuestion } from '../../auth/authorizer.ts';
+import { type Authorizer, forResource } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes } from '../chain.ts';
 
 /**
- * Why a kubelet may not have the service account token: it is for a pod that runs here and wants one for this audience.
- * @throws StatusError NotFound when there is no such pod
+ * The reason why a kubelet may not get the token, if any. The token must be bound to a pod on its node that uses this
+ * audience.
+ * @throws StatusError NotFound when the pod does not exist
  */
 export function tokenProblem(
   attributes: AdmissionAttributes,
@@ -51,10 +53,9 @@ function audienceProblem(
   if ((pod.spec?.volumes ?? []).some((volume) => wantsToken(volume, pod, audience, reader))) {
     return undefined;
   }
-  // What needs tokens without a volume (image credential providers) is allowed by RBAC.
-  const question = { resource: audience, namespace, name };
-  return authorizer.authorize(resourceQuestion(user, 'request-serviceaccounts-token-audience', question)).kind ===
-    'allow'
+  // Audiences that no volume needs, such as those of image credential providers, must be allowed by RBAC.
+  const target = { resource: audience, namespace, name };
+  return authorizer.authorize(forResource(user, 'request-serviceaccounts-token-audience', target)).kind === 'allow'
     ? undefined
     : `${user.name} is not authorized to request tokens for audience ${JSON.stringify(audience)}`;
 }

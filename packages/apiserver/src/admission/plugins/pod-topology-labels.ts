@@ -2,10 +2,10 @@ import { type Binding, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 
-/** Where a node is, as pods may know it. */
+/** The node labels that are copied to pods. */
 export const topologyLabels = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region'] as const;
 
-/** A pod that gets its node learns the node's zone and region as labels (KEP-4742). */
+/** Copies the node's zone and region labels into a Binding, from which they reach the pod (KEP-4742). */
 export function podTopologyLabels(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'PodTopologyLabels',
@@ -16,11 +16,11 @@ export function podTopologyLabels(reader: ObjectReader): AdmissionPlugin {
       }
       const binding = object as Binding;
       const labels = reader.read(resources.nodes, '', binding.target.name ?? '')?.metadata?.labels ?? {};
-      const known = topologyLabels.filter((label) => labels[label] !== undefined);
-      if (known.length === 0) {
+      const present = topologyLabels.filter((label) => labels[label] !== undefined);
+      if (present.length === 0) {
         return binding;
       }
-      const added = Object.fromEntries(known.map((label) => [label, labels[label] ?? '']));
+      const added = Object.fromEntries(present.map((label) => [label, labels[label] ?? '']));
       return { ...binding, metadata: { ...binding.metadata, labels: { ...binding.metadata?.labels, ...added } } };
     },
   };

@@ -1,17 +1,18 @@
+// Upstream: plugin/pkg/admission/priority/admission.go.
 import { forbidden, type Pod, type PriorityClass, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { type AdmissionAttributes, type AdmissionPlugin, calledName } from '../chain.ts';
+import { type AdmissionAttributes, type AdmissionPlugin, displayName } from '../chain.ts';
 
 const NO_CLASS = { value: 0, preemptionPolicy: 'PreemptLowerPriority' } as const;
 
-/** Resolves a pod's priority class to its number, and keeps at most one class the default. */
+/** Resolves a pod's PriorityClass to its value, and allows at most one default class. */
 export function priority(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'Priority',
     resources: ['/pods', 'scheduling.k8s.io/priorityclasses'],
     admit(attributes, object) {
-      const { stored, operation, subresource, old } = attributes;
-      if (stored.resource !== 'pods' || subresource !== '') {
+      const { storedKind, operation, subresource, old } = attributes;
+      if (storedKind.resource !== 'pods' || subresource !== '') {
         return object;
       }
       return operation === 'CREATE'
@@ -19,8 +20,8 @@ export function priority(reader: ObjectReader): AdmissionPlugin {
         : withOldPriority(object as Pod, old);
     },
     validate(attributes) {
-      const { stored, operation, object } = attributes;
-      if (stored.resource === 'priorityclasses' && operation !== 'DELETE') {
+      const { storedKind, operation, object } = attributes;
+      if (storedKind.resource === 'priorityclasses' && operation !== 'DELETE') {
         checkOnlyDefault(object as PriorityClass, operation, reader);
       }
     },
@@ -28,22 +29,23 @@ export function priority(reader: ObjectReader): AdmissionPlugin {
 }
 
 async function withClass(attributes: AdmissionAttributes, pod: Pod, reader: ObjectReader): Promise<Pod> {
-  const asked = pod.spec?.priorityClassName ?? '';
-  const refuse = (text: string) => forbidden(resources.pods, calledName(attributes), text);
-  const found = asked === '' ? defaultClass(reader) : await reader.readFresh(resources.priorityclasses, '', asked);
-  if (asked !== '' && found === undefined) {
-    throw refuse(`no PriorityClass with name ${asked} was found`);
+  const className = pod.spec?.priorityClassName ?? '';
+  const deny = (text: string) => forbidden(resources.pods, displayName(attributes), text);
+  const found =
+    className === '' ? defaultClass(reader) : await reader.readFresh(resources.priorityclasses, '', className);
+  if (className !== '' && found === undefined) {
+    throw deny(`no PriorityClass with name ${className} was found`);
   }
   const { value, preemptionPolicy = NO_CLASS.preemptionPolicy } = found ?? NO_CLASS;
-  const given = pod.spec?.priority;
-  if (given !== undefined && given !== value) {
-    throw refuse(
-      `the integer value of priority (${given}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`,
+  const podPriority = pod.spec?.priority;
+  if (podPriority !== undefined && podPriority !== value) {
+    throw deny(
+      `the integer value of priority (${podPriority}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`,
     );
   }
   const policy = pod.spec?.preemptionPolicy;
   if (policy !== undefined && policy !== preemptionPolicy) {
-    throw refuse(
+    throw deny(
       `the string value of PreemptionPolicy (${policy}) must not be provided in pod spec; priority admission controller computed ${preemptionPolicy} from the given PriorityClass name`,
     );
   }
@@ -52,7 +54,7 @@ async function withClass(attributes: AdmissionAttributes, pod: Pod, reader: Obje
   return { ...pod, spec: name === '' ? spec : { ...spec, priorityClassName: name } };
 }
 
-/** Clients that do not know these fields leave them out, and they cannot change. */
+/** Keeps the immutable priority fields when an older client omits them from an update. */
 function withOldPriority(pod: Pod, old: AdmissionAttributes['old']): Pod {
   const { priority: value, preemptionPolicy } = (old as Pod | undefined)?.spec ?? {};
   const { spec } = pod;
@@ -68,18 +70,18 @@ function withOldPriority(pod: Pod, old: AdmissionAttributes['old']): Pod {
 
 /** @throws StatusError Forbidden */
 function checkOnlyDefault(next: PriorityClass, operation: string, reader: ObjectReader): void {
-  const known = next.globalDefault === true ? defaultClass(reader) : undefined;
+  const existing = next.globalDefault === true ? defaultClass(reader) : undefined;
   const name = next.metadata?.name ?? '';
-  if (known !== undefined && (operation === 'CREATE' || known.metadata?.name !== name)) {
+  if (existing !== undefined && (operation === 'CREATE' || existing.metadata?.name !== name)) {
     throw forbidden(
       resources.priorityclasses,
       name,
-      `PriorityClass ${known.metadata?.name ?? ''} is already marked as default. Only one default can exist`,
+      `PriorityClass ${existing.metadata?.name ?? ''} is already marked as default. Only one default can exist`,
     );
   }
 }
 
-/** The lowest, should two have become the default at the same moment. */
+/** If a race has left several defaults, the lowest wins. */
 function defaultClass(reader: ObjectReader): PriorityClass | undefined {
   let lowest: PriorityClass | undefined;
   for (const candidate of reader.all(resources.priorityclasses)) {

@@ -12,7 +12,7 @@ const roleRef = (name: string) => ({ apiGroup: group, kind: 'ClusterRole', name 
 
 let api: TestServer;
 
-/** Somebody who may write all of RBAC, and holds `held`. */
+/** A user who may write all RBAC objects and holds `held`. */
 beforeAll(async () => {
   api = await startTestServer();
   const create = (resource: string, body: object) => api.request('POST', `${rbac}/${resource}`, { body });
@@ -38,7 +38,7 @@ beforeAll(async () => {
 });
 afterAll(() => api[Symbol.asyncDispose]());
 
-describe('making', () => {
+describe('create', () => {
   const cases: readonly (readonly [string, string, object, number, string])[] = [
     ['a role with what one holds', 'clusterroles', { rules: [held] }, 201, ''],
     [
@@ -81,7 +81,7 @@ describe('making', () => {
   });
 });
 
-describe('changing', () => {
+describe('update', () => {
   const rules = [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'] }];
   const cases: readonly (readonly [string, string, object, number])[] = [
     ['a role on which one holds `escalate`', 'free', { rules }, 200],

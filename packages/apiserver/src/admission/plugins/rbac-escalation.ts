@@ -1,29 +1,33 @@
+// Upstream: pkg/registry/rbac/escalation_check.go and pkg/registry/rbac/validation/rule.go, ConfirmNoEscalation.
 import { type ClusterRole, forbidden, notFound, type PolicyRule, type RoleBinding, resources } from '@wherry/api';
-import { type Authorizer, resourceQuestion } from '../../auth/authorizer.ts';
+import { type Authorizer, forResource } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
 import { describeRules, quotedList, uncovered } from '../../auth/rbac-rules.ts';
 import { groups } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
-import { changesOnlyCollection } from './gc-fields.ts';
+import { changesOnlyGcFields } from './gc-fields.ts';
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io';
-const everything: readonly PolicyRule[] = [
+const clusterAdminRules: readonly PolicyRule[] = [
   { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ];
 
-/** Nobody gives rights that he does not have, unless he holds `escalate` on the role or `bind` for the binding. */
+/**
+ * Prevents privilege escalation: users can grant only permissions that they hold, unless they have `escalate` or
+ * `bind`.
+ */
 export function escalationCheck(rbac: RbacAuthorizer, authorizer: Authorizer, reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'RBACEscalation',
     resources: ['roles', 'clusterroles', 'rolebindings', 'clusterrolebindings'].map((name) => `${RBAC_GROUP}/${name}`),
     async validate(attributes) {
-      const { stored, operation, user, object, old } = attributes;
-      if (operation === 'DELETE' || user.groups.includes(groups.masters) || changesOnlyCollection(object, old)) {
+      const { storedKind, operation, user, object, old } = attributes;
+      if (operation === 'DELETE' || user.groups.includes(groups.masters) || changesOnlyGcFields(object, old)) {
         return;
       }
-      if (stored.resource === 'roles' || stored.resource === 'clusterroles') {
+      if (storedKind.resource === 'roles' || storedKind.resource === 'clusterroles') {
         checkRole(attributes, rbac, authorizer);
       } else {
         await checkBinding(attributes, rbac, authorizer, reader);
@@ -33,20 +37,20 @@ export function escalationCheck(rbac: RbacAuthorizer, authorizer: Authorizer, re
 }
 
 function checkRole(attributes: AdmissionAttributes, rbac: RbacAuthorizer, authorizer: Authorizer): void {
-  const { stored, operation } = attributes;
-  // As upstream, which looks at the URL: `escalate` on named roles does not make them.
+  const { storedKind, operation } = attributes;
+  // Upstream takes the name from the URL, so `escalate` on named roles does not cover creating them.
   const name = operation === 'CREATE' ? '' : attributes.name;
-  if (may(attributes, 'escalate', stored.resource, name, authorizer)) {
+  if (isAuthorized(attributes, 'escalate', storedKind.resource, name, authorizer)) {
     return;
   }
   const role = attributes.object as ClusterRole;
-  refuseUncovered(attributes, role.rules ?? [], rbac);
-  const collects = [role, attributes.old as ClusterRole | undefined].some(
+  confirmNoEscalation(attributes, role.rules ?? [], rbac);
+  const aggregates = [role, attributes.old as ClusterRole | undefined].some(
     (each) => (each?.aggregationRule?.clusterRoleSelectors ?? []).length > 0,
   );
-  // It can gather anything, and keep others from taking away.
-  if (collects && uncovered(rbac.rulesFor(attributes.user, '').rules, everything).length > 0) {
-    throw forbidden(stored, nameOf(attributes), 'must have cluster-admin privileges to use the aggregationRule');
+  // An aggregationRule can collect any permission, and removing one can take permissions from others.
+  if (aggregates && uncovered(rbac.rulesFor(attributes.user, '').rules, clusterAdminRules).length > 0) {
+    throw forbidden(storedKind, nameOf(attributes), 'must have cluster-admin privileges to use the aggregationRule');
   }
 }
 
@@ -59,29 +63,33 @@ async function checkBinding(
   const { roleRef } = attributes.object as RoleBinding;
   const resource = roleRef.kind === 'ClusterRole' ? resources.clusterroles : resources.roles;
   const namespace = resource.namespaced ? attributes.namespace : '';
-  if (may(attributes, 'bind', resource.resource, roleRef.name, authorizer)) {
+  if (isAuthorized(attributes, 'bind', resource.resource, roleRef.name, authorizer)) {
     return;
   }
-  // The role may have been made a moment ago.
+  // The role may have been created a moment ago.
   if ((await reader.readFresh(resource, namespace, roleRef.name)) === undefined) {
     throw notFound(resource, roleRef.name);
   }
-  refuseUncovered(attributes, rbac.rulesOfRole(roleRef, namespace) ?? [], rbac);
+  confirmNoEscalation(attributes, rbac.rulesOfRole(roleRef, namespace) ?? [], rbac);
 }
 
-function refuseUncovered(attributes: AdmissionAttributes, rules: readonly PolicyRule[], rbac: RbacAuthorizer): void {
-  const { user, namespace, stored } = attributes;
+function confirmNoEscalation(
+  attributes: AdmissionAttributes,
+  rules: readonly PolicyRule[],
+  rbac: RbacAuthorizer,
+): void {
+  const { user, namespace, storedKind } = attributes;
   const held = rbac.rulesFor(user, namespace);
   const missing = uncovered(held.rules, rules);
   if (missing.length > 0) {
-    const who = `user ${JSON.stringify(user.name)} (groups=${quotedList(user.groups)})`;
-    const unknown = held.error === '' ? '' : `; resolution errors: [${held.error}]`;
-    const text = `${who} is attempting to grant RBAC permissions not currently held:\n${describeRules(missing)}${unknown}`;
-    throw forbidden(stored, nameOf(attributes), text);
+    const userText = `user ${JSON.stringify(user.name)} (groups=${quotedList(user.groups)})`;
+    const resolutionErrors = held.error === '' ? '' : `; resolution errors: [${held.error}]`;
+    const text = `${userText} is attempting to grant RBAC permissions not currently held:\n${describeRules(missing)}${resolutionErrors}`;
+    throw forbidden(storedKind, nameOf(attributes), text);
   }
 }
 
-function may(
+function isAuthorized(
   attributes: AdmissionAttributes,
   verb: string,
   resource: string,
@@ -89,8 +97,8 @@ function may(
   authorizer: Authorizer,
 ): boolean {
   const { user, namespace } = attributes;
-  const question = resourceQuestion(user, verb, { group: RBAC_GROUP, resource, namespace, name });
-  return authorizer.authorize(question).kind === 'allow';
+  const check = forResource(user, verb, { group: RBAC_GROUP, resource, namespace, name });
+  return authorizer.authorize(check).kind === 'allow';
 }
 
 function nameOf({ object, name }: AdmissionAttributes): string {

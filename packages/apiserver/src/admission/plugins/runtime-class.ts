@@ -1,10 +1,11 @@
+// Upstream: plugin/pkg/admission/runtimeclass/admission.go.
 import { forbidden, type Pod, type RuntimeClass, resources, type StatusError, type Toleration } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { sameQuantity, semanticEqual } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { type AdmissionAttributes, type AdmissionPlugin, calledName } from '../chain.ts';
+import { type AdmissionAttributes, type AdmissionPlugin, displayName } from '../chain.ts';
 
-/** A pod's runtime class says what it costs to run and on which nodes it can. */
+/** Applies a RuntimeClass's overhead, node selector and tolerations to new pods. */
 export function runtimeClass(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'RuntimeClass',
@@ -27,14 +28,14 @@ export function runtimeClass(reader: ObjectReader): AdmissionPlugin {
           ? undefined
           : reader.read(resources.runtimeclasses, '', spec.runtimeClassName);
       if (found?.overhead === undefined) {
-        throw refuse(attributes, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
+        throw deny(attributes, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
       }
     },
   };
 }
 
-function refuse(attributes: AdmissionAttributes, text: string): StatusError {
-  return forbidden(attributes.stored, calledName(attributes), text);
+function deny(attributes: AdmissionAttributes, text: string): StatusError {
+  return forbidden(attributes.storedKind, displayName(attributes), text);
 }
 
 async function withRuntimeClass(
@@ -45,7 +46,7 @@ async function withRuntimeClass(
 ): Promise<Pod> {
   const found = await reader.readFresh(resources.runtimeclasses, '', name);
   if (found === undefined) {
-    throw refuse(attributes, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
+    throw deny(attributes, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
   }
   return withScheduling(attributes, withOverhead(attributes, pod, found), found);
 }
@@ -56,9 +57,9 @@ function withOverhead(attributes: AdmissionAttributes, pod: Pod, { overhead }: R
     return pod;
   }
   const fixed = overhead.podFixed ?? {};
-  const given = pod.spec.overhead;
-  if (given !== undefined && !sameAmounts(given, fixed)) {
-    throw refuse(attributes, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+  const podOverhead = pod.spec.overhead;
+  if (podOverhead !== undefined && !sameAmounts(podOverhead, fixed)) {
+    throw deny(attributes, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
   }
   return { ...pod, spec: { ...pod.spec, overhead: fixed } };
 }
@@ -73,18 +74,18 @@ function sameAmounts(left: Amounts, right: Amounts): boolean {
   );
 }
 
-/** @throws StatusError Forbidden when pod and class select nodes by different values */
+/** @throws StatusError Forbidden when the node selectors of pod and class conflict */
 function withScheduling(attributes: AdmissionAttributes, pod: Pod, { scheduling }: RuntimeClass): Pod {
   const { spec } = pod;
   if (scheduling === undefined || spec === undefined) {
     return pod;
   }
   for (const [key, value] of Object.entries(scheduling.nodeSelector ?? {})) {
-    const own = ownValue(spec.nodeSelector, key);
-    if (own !== undefined && own !== value) {
-      throw refuse(
+    const podValue = ownValue(spec.nodeSelector, key);
+    if (podValue !== undefined && podValue !== value) {
+      throw deny(
         attributes,
-        `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${own}`,
+        `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${podValue}`,
       );
     }
   }

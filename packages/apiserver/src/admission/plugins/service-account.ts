@@ -1,3 +1,4 @@
+// Upstream: plugin/pkg/admission/serviceaccount/admission.go.
 import {
   forbidden,
   internalError,
@@ -11,19 +12,19 @@ import {
 } from '@wherry/api';
 import { type Clock, type Random, randomSuffix } from '@wherry/daemon';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { type AdmissionPlugin, calledName, isResource } from '../chain.ts';
+import { type AdmissionPlugin, displayName, isResource } from '../chain.ts';
 import { mountProblem } from './mountable-secrets.ts';
 
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
-/** Upstream's WarnOnlyBoundTokenExpirationPeriod plus an hour would be for old clients; tokens are rotated by kubelets. */
+/** Upstream's lifetime of projected tokens. The token endpoint recognizes this value and may extend the token. */
 const TOKEN_EXPIRATION_SECONDS = 3607;
 
-/** How often, and how far apart, upstream looks for an account that should be there any moment. */
+/** How often and how far apart upstream retries the lookup of a missing `default` ServiceAccount. */
 const DEFAULT_ATTEMPTS = 10;
 const ATTEMPT_MS = 100;
 
-/** Every pod runs as a service account, whose token, CA and namespace it finds as files. */
+/** Defaults a pod's ServiceAccount and mounts its token, CA and namespace. */
 export function serviceAccount(reader: ObjectReader, random: Random, clock: Clock): AdmissionPlugin {
   return {
     name: 'ServiceAccount',
@@ -34,30 +35,30 @@ export function serviceAccount(reader: ObjectReader, random: Random, clock: Cloc
       }
       const pod = object as Pod;
       if (pod.metadata?.annotations?.[MIRROR_ANNOTATION] !== undefined) {
-        refuseMirror(pod, attributes.name);
+        checkMirrorPod(pod, attributes.name);
         return pod;
       }
       const name = pod.spec?.serviceAccountName;
       const accountName = name === undefined || name === '' ? 'default' : name;
-      const account = await find(attributes.namespace, accountName, reader, clock, random);
+      const account = await findAccount(attributes.namespace, accountName, reader, clock, random);
       if (account === undefined) {
-        const reason = reasonOfMiss(accountName);
+        const reason = notFoundReason(accountName);
         const text = `error looking up service account ${attributes.namespace}/${accountName}: ${reason}`;
-        throw forbidden(resources.pods, calledName(attributes), text);
+        throw forbidden(resources.pods, displayName(attributes), text);
       }
       if (pod.spec === undefined) {
         throw internalError('pod without spec passed the schema');
       }
       const problem = mountProblem(pod.spec, account);
       if (problem !== undefined) {
-        throw forbidden(resources.pods, calledName(attributes), problem);
+        throw forbidden(resources.pods, displayName(attributes), problem);
       }
       return { ...pod, spec: withAccount(pod.spec, account, accountName, random) };
     },
   };
 }
 
-function reasonOfMiss(name: string): string {
+function notFoundReason(name: string): string {
   const problems = pathSegmentProblems(name);
   const quoted = JSON.stringify(name);
   return problems.length === 0
@@ -65,8 +66,8 @@ function reasonOfMiss(name: string): string {
     : `invalid resource name ${quoted}: [${problems.join(' ')}]`;
 }
 
-/** The `default` account of a new namespace is on its way: its controller makes it. */
-async function find(
+/** Retries for `default`, which the controller-manager may still be creating in a new namespace. */
+async function findAccount(
   namespace: string,
   name: string,
   reader: ObjectReader,
@@ -79,12 +80,12 @@ async function find(
     if (found !== undefined || attempt === attempts) {
       return found;
     }
-    // Bounded by the attempts; a client that has gone costs no more than that.
+    // Not abortable; the number of attempts bounds the wait.
     await clock.sleep(ATTEMPT_MS + random.integer(ATTEMPT_MS), new AbortController().signal);
   }
 }
 
-function refuseMirror(pod: Pod, name: string): void {
+function checkMirrorPod(pod: Pod, name: string): void {
   if ((pod.spec?.serviceAccountName ?? '') !== '') {
     throw forbidden(resources.pods, name, 'a mirror pod may not reference service accounts');
   }
@@ -110,8 +111,8 @@ function withAccount(spec: PodSpec, account: ServiceAccount, name: string, rando
 }
 
 function withToken(spec: PodSpec, random: Random): PodSpec {
-  const known = spec.volumes?.find((volume) => volume.name.startsWith('kube-api-access-'));
-  const volume = known ?? tokenVolume(`kube-api-access-${randomSuffix(random)}`);
+  const existing = spec.volumes?.find((volume) => volume.name.startsWith('kube-api-access-'));
+  const volume = existing ?? tokenVolume(`kube-api-access-${randomSuffix(random)}`);
   const mount: VolumeMount = { name: volume.name, readOnly: true, mountPath: MOUNT_PATH };
   let mounted = false;
   const withMount = <C extends { readonly volumeMounts?: readonly VolumeMount[] }>(container: C): C => {
@@ -130,7 +131,7 @@ function withToken(spec: PodSpec, random: Random): PodSpec {
     ...spec,
     containers,
     ...(initContainers === undefined ? {} : { initContainers }),
-    ...(known === undefined ? { volumes: [...(spec.volumes ?? []), volume] } : {}),
+    ...(existing === undefined ? { volumes: [...(spec.volumes ?? []), volume] } : {}),
   };
 }
 

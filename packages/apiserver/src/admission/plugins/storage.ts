@@ -1,3 +1,4 @@
+// Upstream: plugin/pkg/admission/storage.
 import {
   type ApiObject,
   compareQuantities,
@@ -17,7 +18,7 @@ const DEFAULT_CLASS_ANNOTATIONS = [
   'storageclass.beta.kubernetes.io/is-default-class',
 ];
 
-/** Claims that say nothing of a class get the default one. */
+/** Gives the default StorageClass to claims that name none. */
 export function defaultStorageClass(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'DefaultStorageClass',
@@ -34,7 +35,7 @@ export function defaultStorageClass(reader: ObjectReader): AdmissionPlugin {
   };
 }
 
-/** The same for Ingresses. */
+/** Gives the default IngressClass to Ingresses that name none. */
 export function defaultIngressClass(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'DefaultIngressClass',
@@ -53,15 +54,16 @@ export function defaultIngressClass(reader: ObjectReader): AdmissionPlugin {
   };
 }
 
-/** Of several defaults the newest counts, and of those the first by name. */
+/** Of several defaults the newest wins, then the first by name. */
 function newestDefault(classes: Iterable<ApiObject>, annotations: readonly string[]): string | undefined {
-  let chosen: { readonly name: string; readonly made: string } | undefined;
+  let chosen: { readonly name: string; readonly createdAt: string } | undefined;
   for (const { metadata } of classes) {
-    const { name = '', creationTimestamp: made = '' } = metadata ?? {};
+    const { name = '', creationTimestamp: createdAt = '' } = metadata ?? {};
     const isDefault = annotations.some((key) => metadata?.annotations?.[key] === 'true');
-    const isNewer = chosen === undefined || made > chosen.made || (made === chosen.made && name < chosen.name);
+    const isNewer =
+      chosen === undefined || createdAt > chosen.createdAt || (createdAt === chosen.createdAt && name < chosen.name);
     if (isDefault && isNewer) {
-      chosen = { name, made };
+      chosen = { name, createdAt };
     }
   }
   return chosen?.name;
@@ -72,12 +74,12 @@ const protections: Readonly<Record<string, string>> = {
   persistentvolumes: 'kubernetes.io/pv-protection',
 };
 
-/** Claims and volumes stay while they are in use: controllers take these finalizers away when nobody uses them. */
+/** Adds the finalizers that keep claims and volumes from being deleted while in use. */
 export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
   resources: ['/persistentvolumeclaims', '/persistentvolumes'],
-  admit({ operation, subresource, stored }, object) {
-    const finalizer = ownValue(protections, stored.resource);
+  admit({ operation, subresource, storedKind }, object) {
+    const finalizer = ownValue(protections, storedKind.resource);
     const finalizers = object.metadata?.finalizers ?? [];
     if (operation !== 'CREATE' || subresource !== '' || finalizer === undefined || finalizers.includes(finalizer)) {
       return object;
@@ -86,19 +88,19 @@ export const storageObjectInUseProtection: AdmissionPlugin = {
   },
 };
 
-/** Claims grow only where their class says that its volumes can. */
+/** Allows expanding a claim only if its StorageClass has allowVolumeExpansion. */
 export function persistentVolumeClaimResize(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'PersistentVolumeClaimResize',
     resources: ['/persistentvolumeclaims'],
-    validate({ operation, subresource, object, old, stored, name }) {
+    validate({ operation, subresource, object, old, storedKind, name }) {
       const next = object as PersistentVolumeClaim;
       const before = old as PersistentVolumeClaim | undefined;
       if (operation !== 'UPDATE' || subresource !== '' || before === undefined || !grows(next, before)) {
         return;
       }
       if (before.status?.phase !== 'Bound') {
-        throw forbidden(stored, name, 'Only bound persistent volume claims can be expanded');
+        throw forbidden(storedKind, name, 'Only bound persistent volume claims can be expanded');
       }
       const className = classOf(next);
       const found: StorageClass | undefined =
@@ -107,7 +109,7 @@ export function persistentVolumeClaimResize(reader: ObjectReader): AdmissionPlug
           : reader.read(resources.storageclasses, '', className);
       if (found?.allowVolumeExpansion !== true) {
         throw forbidden(
-          stored,
+          storedKind,
           name,
           'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize',
         );

@@ -1,3 +1,5 @@
+// Upstream: plugin/pkg/admission/defaulttolerationseconds, plugin/pkg/admission/nodetaint and
+// plugin/pkg/admission/extendedresourcetoleration.
 import { allContainers, type Node, type Pod, type PodSpec, type Toleration } from '@wherry/api';
 import { type AdmissionPlugin, isResource } from '../chain.ts';
 
@@ -9,7 +11,7 @@ export interface TolerationSeconds {
 const NOT_READY = 'node.kubernetes.io/not-ready';
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 
-/** Pods stay on a node that fails for five minutes (or as configured) unless they say otherwise. */
+/** Adds tolerations for not-ready and unreachable nodes, five minutes by default, to pods that have none. */
 export function defaultTolerationSeconds(seconds: TolerationSeconds): AdmissionPlugin {
   return {
     name: 'DefaultTolerationSeconds',
@@ -49,7 +51,7 @@ function toleratesNoExecute(toleration: Toleration, key: string): boolean {
   );
 }
 
-/** New nodes take no pods until the node controller has seen them ready. */
+/** Taints new nodes as not ready, until the node lifecycle controller has seen them ready. */
 export const taintNodesByCondition: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   resources: ['/nodes'],
@@ -65,7 +67,7 @@ export const taintNodesByCondition: AdmissionPlugin = {
   },
 };
 
-/** Pods that ask for a resource of some device may use the nodes that are tainted with its name. Off by default. */
+/** Lets pods that request an extended resource tolerate the taint of that name. Off by default. */
 export const extendedResourceToleration: AdmissionPlugin = {
   name: 'ExtendedResourceToleration',
   resources: ['/pods'],

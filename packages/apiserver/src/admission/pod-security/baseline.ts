@@ -1,15 +1,16 @@
-// The checks of the baseline level (Pod Security Standards): no known way to more privileges.
+// The checks of the baseline Pod Security Standard, which prevents known privilege escalations.
+// Upstream: k8s.io/pod-security-admission/policy.
 import type { Container, LifecycleHandler, PodSpec, Probe } from '@wherry/api';
 import {
+  containerNamesWhere,
   containersText,
   everyContainer,
-  hasOwnUsers,
-  namesWhere,
   type PodCheck,
   plural,
   quoted,
   settersText,
-  sortedOnce,
+  sortedUnique,
+  usesUserNamespace,
 } from './violation.ts';
 
 const profileTypes = new Set(['RuntimeDefault', 'Localhost']);
@@ -19,7 +20,7 @@ export const appArmor: PodCheck = (spec, metadata) => {
   const podType = spec.securityContext?.appArmorProfile?.type;
   const isBadPod = podType !== undefined && !profileTypes.has(podType);
   const values = new Set(isBadPod ? [podType] : []);
-  const containers = namesWhere(spec, ({ securityContext }) => {
+  const containers = containerNamesWhere(spec, ({ securityContext }) => {
     const type = securityContext?.appArmorProfile?.type;
     const isBad = type !== undefined && !profileTypes.has(type);
     if (isBad) values.add(type);
@@ -35,7 +36,7 @@ export const appArmor: PodCheck = (spec, metadata) => {
   ];
   const named = setters.filter((text) => text !== '');
   if (named.length === 0) return undefined;
-  const bad = [...sortedOnce(values), ...annotations];
+  const bad = [...sortedUnique(values), ...annotations];
   return {
     reason: plural('forbidden AppArmor profile', bad.length),
     detail: `${named.join(' and ')} must not set AppArmor profile type to ${quoted(bad)}`,
@@ -46,7 +47,7 @@ function isAppArmorAnnotation(value: string): boolean {
   return value === '' || value === 'runtime/default' || value.startsWith('localhost/');
 }
 
-const ordinaryCapabilities = new Set([
+const defaultCapabilities = new Set([
   'AUDIT_WRITE',
   'CHOWN',
   'DAC_OVERRIDE',
@@ -64,15 +65,15 @@ const ordinaryCapabilities = new Set([
 
 export const capabilities: PodCheck = (spec) => {
   const bad = new Set<string>();
-  const containers = namesWhere(spec, ({ securityContext }) => {
-    const added = (securityContext?.capabilities?.add ?? []).filter((name) => !ordinaryCapabilities.has(name));
+  const containers = containerNamesWhere(spec, ({ securityContext }) => {
+    const added = (securityContext?.capabilities?.add ?? []).filter((name) => !defaultCapabilities.has(name));
     for (const name of added) bad.add(name);
     return added.length > 0;
   });
   if (containers.length === 0) return undefined;
   return {
     reason: 'non-default capabilities',
-    detail: `${containersText(containers)} must not include ${quoted(sortedOnce(bad))} in securityContext.capabilities.add`,
+    detail: `${containersText(containers)} must not include ${quoted(sortedUnique(bad))} in securityContext.capabilities.add`,
   };
 };
 
@@ -90,30 +91,30 @@ export const hostPathVolumes: PodCheck = (spec) => {
 
 export const hostPorts: PodCheck = (spec) => {
   const ports = new Set<string>();
-  const containers = namesWhere(spec, (container) => {
+  const containers = containerNamesWhere(spec, (container) => {
     const used = (container.ports ?? []).filter(({ hostPort }) => (hostPort ?? 0) !== 0);
     for (const { hostPort } of used) ports.add(String(hostPort));
     return used.length > 0;
   });
   if (containers.length === 0) return undefined;
   const uses = containers.length === 1 ? 'uses' : 'use';
-  const detail = `${containersText(containers)} ${uses} ${plural('hostPort', ports.size)} ${sortedOnce(ports).join(', ')}`;
+  const detail = `${containersText(containers)} ${uses} ${plural('hostPort', ports.size)} ${sortedUnique(ports).join(', ')}`;
   return { reason: 'hostPort', detail };
 };
 
 export const hostProbes: PodCheck = (spec) => {
   const hosts = new Set<string>();
-  const containers = namesWhere(spec, (container) => {
+  const containers = containerNamesWhere(spec, (container) => {
     const found = hostsOf(container);
     for (const host of found) hosts.add(host);
     return found.length > 0;
   });
   if (containers.length === 0) return undefined;
   const uses = containers.length === 1 ? 'uses' : 'use';
-  const what = plural('probe or lifecycle host', hosts.size);
+  const noun = plural('probe or lifecycle host', hosts.size);
   return {
     reason: 'probe or lifecycle host',
-    detail: `${containersText(sortedOnce(containers))} ${uses} ${what} ${quoted(sortedOnce(hosts))}`,
+    detail: `${containersText(sortedUnique(containers))} ${uses} ${noun} ${quoted(sortedUnique(hosts))}`,
   };
 };
 
@@ -131,7 +132,7 @@ function hostsOf({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Con
 }
 
 export const privileged: PodCheck = (spec) => {
-  const containers = namesWhere(spec, ({ securityContext }) => securityContext?.privileged === true);
+  const containers = containerNamesWhere(spec, ({ securityContext }) => securityContext?.privileged === true);
   if (containers.length === 0) return undefined;
   return {
     reason: 'privileged',
@@ -141,7 +142,7 @@ export const privileged: PodCheck = (spec) => {
 
 export const procMount: PodCheck = (spec) => {
   const types = new Set<string>();
-  const containers = namesWhere(spec, ({ securityContext }) => {
+  const containers = containerNamesWhere(spec, ({ securityContext }) => {
     const type = securityContext?.procMount ?? 'Default';
     if (type !== 'Default') types.add(type);
     return type !== 'Default';
@@ -149,19 +150,19 @@ export const procMount: PodCheck = (spec) => {
   if (containers.length === 0) return undefined;
   return {
     reason: 'procMount',
-    detail: `${containersText(containers)} must not set securityContext.procMount to ${quoted(sortedOnce(types))}`,
+    detail: `${containersText(containers)} must not set securityContext.procMount to ${quoted(sortedUnique(types))}`,
   };
 };
 
 export const procMountWithUsers: PodCheck = (spec, metadata) =>
-  hasOwnUsers(spec) ? undefined : procMount(spec, metadata);
+  usesUserNamespace(spec) ? undefined : procMount(spec, metadata);
 
 const seLinuxTypes = ['', 'container_t', 'container_init_t', 'container_kvm_t'];
 
-export const seLinux: PodCheck = (spec) => seLinuxFinding(spec, seLinuxTypes);
-export const seLinuxWithEngine: PodCheck = (spec) => seLinuxFinding(spec, [...seLinuxTypes, 'container_engine_t']);
+export const seLinux: PodCheck = (spec) => seLinuxViolation(spec, seLinuxTypes);
+export const seLinuxWithEngine: PodCheck = (spec) => seLinuxViolation(spec, [...seLinuxTypes, 'container_engine_t']);
 
-function seLinuxFinding(spec: PodSpec, allowed: readonly string[]) {
+function seLinuxViolation(spec: PodSpec, allowed: readonly string[]) {
   const types = new Set<string>();
   let setsUser = false;
   let setsRole = false;
@@ -176,10 +177,10 @@ function seLinuxFinding(spec: PodSpec, allowed: readonly string[]) {
     return isBadType || user !== '' || role !== '';
   };
   const isBadPod = isBad(spec);
-  const containers = namesWhere(spec, isBad);
+  const containers = containerNamesWhere(spec, isBad);
   if (!isBadPod && containers.length === 0) return undefined;
   const data = [
-    types.size > 0 ? `${plural('type', types.size)} ${quoted(sortedOnce(types))}` : '',
+    types.size > 0 ? `${plural('type', types.size)} ${quoted(sortedUnique(types))}` : '',
     setsUser ? 'user may not be set' : '',
     setsRole ? 'role may not be set' : '',
   ].filter((text) => text !== '');
@@ -192,7 +193,7 @@ function seLinuxFinding(spec: PodSpec, allowed: readonly string[]) {
 const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod';
 const seccompContainer = 'container.seccomp.security.alpha.kubernetes.io/';
 
-/** Before 1.19, when profiles were annotations. */
+/** For policy versions before 1.19, when seccomp profiles were annotations. */
 export const seccompAnnotations: PodCheck = (spec, { annotations = {} }) => {
   const keys = [seccompPod, ...everyContainer(spec).map(({ name }) => `${seccompContainer}${name}`)];
   const bad = keys.flatMap((key) => {
@@ -200,7 +201,7 @@ export const seccompAnnotations: PodCheck = (spec, { annotations = {} }) => {
     return value === undefined || isSeccompAnnotation(value) ? [] : [`${key}=${JSON.stringify(value)}`];
   });
   if (bad.length === 0) return undefined;
-  const listed = sortedOnce(bad);
+  const listed = sortedUnique(bad);
   return { reason: 'seccompProfile', detail: `forbidden ${plural('annotation', listed.length)} ${listed.join(', ')}` };
 };
 
@@ -216,11 +217,11 @@ export const seccomp: PodCheck = (spec) => {
     return bad;
   };
   const isBadPod = isBad(spec.securityContext?.seccompProfile?.type);
-  const containers = namesWhere(spec, ({ securityContext }) => isBad(securityContext?.seccompProfile?.type));
+  const containers = containerNamesWhere(spec, ({ securityContext }) => isBad(securityContext?.seccompProfile?.type));
   if (!isBadPod && containers.length === 0) return undefined;
   return {
     reason: 'seccompProfile',
-    detail: `${settersText(isBadPod, containers)} must not set securityContext.seccompProfile.type to ${quoted(sortedOnce(values))}`,
+    detail: `${settersText(isBadPod, containers)} must not set securityContext.seccompProfile.type to ${quoted(sortedUnique(values))}`,
   };
 };
 
@@ -248,7 +249,7 @@ function sysctlCheck(safe: readonly string[]): PodCheck {
   };
 }
 
-/** By the minor version from which on the list holds. */
+/** Each check with the minor version from which it applies. */
 export const sysctls: readonly (readonly [number, PodCheck])[] = [
   [0, sysctlCheck(sysctls10)],
   [27, sysctlCheck(sysctls27)],
@@ -258,7 +259,10 @@ export const sysctls: readonly (readonly [number, PodCheck])[] = [
 
 export const windowsHostProcess: PodCheck = (spec) => {
   const isBadPod = spec.securityContext?.windowsOptions?.hostProcess === true;
-  const containers = namesWhere(spec, ({ securityContext }) => securityContext?.windowsOptions?.hostProcess === true);
+  const containers = containerNamesWhere(
+    spec,
+    ({ securityContext }) => securityContext?.windowsOptions?.hostProcess === true,
+  );
   if (!isBadPod && containers.length === 0) return undefined;
   return {
     reason: 'hostProcess',

@@ -1,6 +1,6 @@
 import type { Container, ObjectMeta, PodSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { detailText, podFindings } from './checks.ts';
+import { detailText, podViolations } from './checks.ts';
 import type { LevelVersion } from './policy.ts';
 
 const good: Container = {
@@ -15,14 +15,14 @@ const good: Container = {
 const restricted: LevelVersion = { level: 'restricted', version: 'latest' };
 const baseline: LevelVersion = { level: 'baseline', version: 'latest' };
 const spec = (more: Partial<PodSpec> = {}): PodSpec => ({ containers: [good], ...more });
-/** A container that is good but for this. */
+/** A compliant container with these changes. */
 const but = (security: object, more: Partial<Container> = {}): Partial<PodSpec> => ({
   containers: [{ ...good, ...more, securityContext: { ...good.securityContext, ...security } }],
 });
 const told = (policy: LevelVersion, pod: PodSpec, metadata: ObjectMeta = {}): string =>
-  detailText(podFindings(policy, pod, metadata));
+  detailText(podViolations(policy, pod, metadata));
 
-it('a good pod violates nothing, a plain one all of restricted in upstream words', () => {
+it('a compliant pod has no violations, and a default pod has upstream’s for restricted', () => {
   expect(told(restricted, spec())).toBe('');
   expect(told(baseline, { containers: [{ name: 'c' }] })).toBe('');
   expect(told({ level: 'privileged', version: 'latest' }, spec({ hostPID: true }))).toBe('');
@@ -220,7 +220,7 @@ describe('restricted allows', () => {
   });
 });
 
-it('versions have the checks of their time', () => {
+it('each policy version has the checks of its release', () => {
   const at = (version: number, pod: PodSpec, metadata?: ObjectMeta) =>
     told({ level: 'restricted', version }, pod, metadata);
   const plain: PodSpec = { containers: [{ name: 'c' }] };

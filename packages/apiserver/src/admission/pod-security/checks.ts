@@ -2,25 +2,25 @@ import type { ObjectMeta, PodSpec } from '@wherry/api';
 import * as baseline from './baseline.ts';
 import type { LevelVersion } from './policy.ts';
 import * as restricted from './restricted.ts';
-import type { PodCheck, PodFinding } from './violation.ts';
+import type { PodCheck, Violation } from './violation.ts';
 
 interface VersionedCheck {
   readonly level: 'baseline' | 'restricted';
-  /** By the minor version from which on they count, rising. */
+  /** Each revision of the check with the minor version from which it applies, in ascending order. */
   readonly revisions: readonly (readonly [number, PodCheck])[];
-  /** A baseline check that a restricted one says everything of, from that minor version on. */
-  readonly coveredFrom?: number;
+  /** For a baseline check: the minor version from which a restricted check supersedes it. */
+  readonly supersededFrom?: number;
 }
 
-/** The newest version that anything changed in. */
+/** The newest minor version in which a check changed. */
 const NEWEST = 35;
 
 /** In the order in which upstream reports them. */
 const checks: readonly VersionedCheck[] = [
   { level: 'baseline', revisions: [[0, baseline.appArmor]] },
-  { level: 'baseline', revisions: [[0, baseline.capabilities]], coveredFrom: 22 },
+  { level: 'baseline', revisions: [[0, baseline.capabilities]], supersededFrom: 22 },
   { level: 'baseline', revisions: [[0, baseline.hostNamespaces]] },
-  { level: 'baseline', revisions: [[0, baseline.hostPathVolumes]], coveredFrom: 0 },
+  { level: 'baseline', revisions: [[0, baseline.hostPathVolumes]], supersededFrom: 0 },
   { level: 'baseline', revisions: [[0, baseline.hostPorts]] },
   { level: 'baseline', revisions: [[34, baseline.hostProbes]] },
   { level: 'baseline', revisions: [[0, baseline.privileged]] },
@@ -44,7 +44,7 @@ const checks: readonly VersionedCheck[] = [
       [0, baseline.seccompAnnotations],
       [19, baseline.seccomp],
     ],
-    coveredFrom: 19,
+    supersededFrom: 19,
   },
   { level: 'baseline', revisions: baseline.sysctls },
   { level: 'baseline', revisions: [[0, baseline.windowsHostProcess]] },
@@ -86,28 +86,28 @@ const checks: readonly VersionedCheck[] = [
   },
 ];
 
-/** Everything that the level, as of its version, has against the pod. */
-export function podFindings(policy: LevelVersion, spec: PodSpec, metadata: ObjectMeta): readonly PodFinding[] {
+/** The pod's violations of a level at a policy version. */
+export function podViolations(policy: LevelVersion, spec: PodSpec, metadata: ObjectMeta): readonly Violation[] {
   if (policy.level === 'privileged') {
     return [];
   }
   const version = policy.version === 'latest' ? NEWEST : Math.min(policy.version, NEWEST);
   const isRestricted = policy.level === 'restricted';
-  return checks.flatMap(({ level, revisions, coveredFrom }) => {
-    const isCovered = isRestricted && coveredFrom !== undefined && version >= coveredFrom;
-    if (isCovered || (level === 'restricted' && !isRestricted)) {
+  return checks.flatMap(({ level, revisions, supersededFrom }) => {
+    const isSuperseded = isRestricted && supersededFrom !== undefined && version >= supersededFrom;
+    if (isSuperseded || (level === 'restricted' && !isRestricted)) {
       return [];
     }
-    const check = revisions.findLast(([from]) => from <= version)?.[1];
+    const check = revisions.findLast(([since]) => since <= version)?.[1];
     return check?.(spec, metadata) ?? [];
   });
 }
 
 /** `host ports (8080), privileged`. */
-export function detailText(findings: readonly PodFinding[]): string {
-  return findings.map(({ reason, detail }) => (detail === '' ? reason : `${reason} (${detail})`)).join(', ');
+export function detailText(violations: readonly Violation[]): string {
+  return violations.map(({ reason, detail }) => (detail === '' ? reason : `${reason} (${detail})`)).join(', ');
 }
 
-export function reasonText(findings: readonly PodFinding[]): string {
-  return findings.map(({ reason }) => reason).join(', ');
+export function reasonText(violations: readonly Violation[]): string {
+  return violations.map(({ reason }) => reason).join(', ');
 }

@@ -1,11 +1,14 @@
 import type { Pod } from '@wherry/api';
-import { podFindings, reasonText } from './checks.ts';
+import { podViolations, reasonText } from './checks.ts';
 import { type LevelVersion, policyText } from './policy.ts';
 
 const PODS_MAX = 3_000;
 const TIME_MS_MAX = 1_000;
 
-/** What somebody who makes a namespace stricter is told about the pods that are there: one line for equal findings. */
+/**
+ * Warns about existing pods that violate a namespace's stricter enforce level. Pods with the same violations share a
+ * line.
+ */
 export function existingPodWarnings(
   namespace: string,
   enforce: LevelVersion,
@@ -25,7 +28,7 @@ export function existingPodWarnings(
     if (spec === undefined || exemptRuntimeClasses.has(spec.runtimeClassName ?? '')) {
       continue;
     }
-    const reason = reasonText(podFindings(enforce, spec, metadata));
+    const reason = reasonText(podViolations(enforce, spec, metadata));
     if (reason !== '') {
       const names = namesByReason.get(reason);
       if (names === undefined) {

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/pod-security-admission/admission/admission.go.
 import {
   type ApiObject,
   type CronJob,
@@ -15,13 +16,13 @@ import {
 import type { Clock } from '@wherry/daemon';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
-import { detailText, podFindings } from './checks.ts';
+import { detailText, podViolations } from './checks.ts';
 import { existingPodWarnings } from './existing-pods.ts';
 import { isSignificantUpdate } from './pod-update.ts';
 import { isSame, isStricter, type LevelVersion, type Policy, policyOf, policyText } from './policy.ts';
-import type { PodFinding } from './violation.ts';
+import type { Violation } from './violation.ts';
 
-/** What the plugin's configuration can set. */
+/** The plugin's part of the AdmissionConfiguration. */
 export interface PodSecurityOptions {
   readonly defaults: Policy;
   readonly exemptions: {
@@ -31,7 +32,7 @@ export interface PodSecurityOptions {
   };
 }
 
-/** Counts what was decided; upstream's pod_security_evaluations_total. */
+/** Increments pod_security_evaluations_total. */
 export type CountEvaluation = (
   decision: 'allow' | 'deny',
   policy: LevelVersion,
@@ -39,7 +40,7 @@ export type CountEvaluation = (
   attributes: AdmissionAttributes,
 ) => void;
 
-/** `pods` and everything that makes pods. */
+/** The resources that have a pod template. */
 const controllers = [
   '/replicationcontrollers',
   '/podtemplates',
@@ -51,10 +52,10 @@ const controllers = [
   'batch/cronjobs',
 ];
 
-const silentSubresources = new Set(['exec', 'attach', 'binding', 'eviction', 'log', 'portforward', 'proxy', 'status']);
+const ignoredSubresources = new Set(['exec', 'attach', 'binding', 'eviction', 'log', 'portforward', 'proxy', 'status']);
 const noLabels: Readonly<Record<string, string>> = {};
 
-/** Holds pods to the level that their namespace's labels set; warns about what would make pods that are refused. */
+/** Enforces the level in a namespace's labels on pods, and warns about pod templates that would violate it. */
 export function podSecurity(
   reader: ObjectReader,
   clock: Clock,
@@ -64,14 +65,14 @@ export function podSecurity(
   const { exemptions } = options;
   const namespaces = (): ReturnType<ObjectReader['cacheOf']> => reader.cacheOf(resources.namespaces);
   const evaluate = (attributes: AdmissionAttributes, read: (object: ApiObject) => PodLike | undefined): void => {
-    const { namespace, user, object, old, stored } = attributes;
+    const { namespace, user, object, old, storedKind } = attributes;
     if (exemptions.namespaces.has(namespace) || exemptions.usernames.has(user.name) || object === undefined) {
       return;
     }
     const labels = namespaces().get('', namespace)?.attributes.labels ?? noLabels;
     const { policy, errors } = policyOf(labels, options.defaults);
-    const isPod = stored.resource === 'pods';
-    if (errors.length === 0 && isIndifferent(policy, isPod)) {
+    const isPod = storedKind.resource === 'pods';
+    if (errors.length === 0 && isFullyPrivileged(policy, isPod)) {
       return;
     }
     if (isPod && old !== undefined && !isSignificantUpdate(object as Pod, old as Pod)) {
@@ -79,23 +80,23 @@ export function podSecurity(
     }
     const pod = read(object);
     if (pod !== undefined && !exemptions.runtimeClasses.has(pod.spec.runtimeClassName ?? '')) {
-      judge(attributes, policy, pod, isPod, count);
+      evaluatePod(attributes, policy, pod, isPod, count);
     }
   };
   return {
     name: 'PodSecurity',
     resources: ['/pods', '/namespaces', ...controllers],
     validate(attributes) {
-      const { stored, operation, subresource } = attributes;
+      const { storedKind, operation, subresource } = attributes;
       if (operation === 'DELETE') {
         return;
       }
-      if (stored.resource === 'namespaces') {
+      if (storedKind.resource === 'namespaces') {
         if (subresource === '') {
           checkNamespace(attributes, reader, clock, options);
         }
-      } else if (stored.resource === 'pods') {
-        if (!silentSubresources.has(subresource)) {
+      } else if (storedKind.resource === 'pods') {
+        if (!ignoredSubresources.has(subresource)) {
           evaluate(attributes, podOf);
         }
       } else if (subresource === '') {
@@ -116,59 +117,61 @@ function podOf(object: ApiObject): PodLike | undefined {
 }
 
 function templateOf(object: ApiObject): PodLike | undefined {
-  const { template: own } = object as PodTemplate;
+  const { template: podTemplate } = object as PodTemplate;
   const { template, jobTemplate } = ((object as Deployment | CronJob).spec ?? {}) as {
     readonly template?: PodTemplateSpec;
     readonly jobTemplate?: { readonly spec?: { readonly template: PodTemplateSpec } };
   };
-  const found = own ?? template ?? jobTemplate?.spec?.template;
+  const found = podTemplate ?? template ?? jobTemplate?.spec?.template;
   return found === undefined ? undefined : podOf(found as ApiObject);
 }
 
-function isIndifferent({ enforce, audit, warn }: Policy, isPod: boolean): boolean {
+function isFullyPrivileged({ enforce, audit, warn }: Policy, isPod: boolean): boolean {
   return warn.level === 'privileged' && audit.level === 'privileged' && (!isPod || enforce.level === 'privileged');
 }
 
 /** @throws StatusError Forbidden */
-function judge(
+function evaluatePod(
   attributes: AdmissionAttributes,
   { enforce, audit, warn }: Policy,
   { spec, metadata }: PodLike,
   isPod: boolean,
   count: CountEvaluation,
 ): void {
-  const known: { readonly policy: LevelVersion; readonly findings: readonly PodFinding[] }[] = [];
-  const findingsOf = (policy: LevelVersion): readonly PodFinding[] => {
-    const found = known.find((each) => isSame(each.policy, policy));
+  const evaluated: { readonly policy: LevelVersion; readonly violations: readonly Violation[] }[] = [];
+  const violationsOf = (policy: LevelVersion): readonly Violation[] => {
+    const found = evaluated.find((each) => isSame(each.policy, policy));
     if (found !== undefined) {
-      return found.findings;
+      return found.violations;
     }
-    const findings = podFindings(policy, spec, metadata);
-    known.push({ policy, findings });
-    return findings;
+    const violations = podViolations(policy, spec, metadata);
+    evaluated.push({ policy, violations });
+    return violations;
   };
-  if (findingsOf(audit).length > 0) {
+  if (violationsOf(audit).length > 0) {
     count('deny', audit, 'audit', attributes);
   }
   if (isPod) {
-    const findings = findingsOf(enforce);
-    count(findings.length === 0 ? 'allow' : 'deny', enforce, 'enforce', attributes);
-    if (findings.length > 0) {
-      const { stored, object, name } = attributes;
-      const text = `violates PodSecurity "${policyText(enforce)}": ${detailText(findings)}`;
-      throw forbidden(stored, object?.metadata?.name ?? name, text);
+    const violations = violationsOf(enforce);
+    count(violations.length === 0 ? 'allow' : 'deny', enforce, 'enforce', attributes);
+    if (violations.length > 0) {
+      const { storedKind, object, name } = attributes;
+      const text = `violates PodSecurity "${policyText(enforce)}": ${detailText(violations)}`;
+      throw forbidden(storedKind, object?.metadata?.name ?? name, text);
     }
   }
-  const worrying = findingsOf(warn);
-  if (worrying.length > 0) {
+  const warned = violationsOf(warn);
+  if (warned.length > 0) {
     count('deny', warn, 'warn', attributes);
-    attributes.warnings.push(`would violate PodSecurity "${policyText(warn)}": ${detailText(worrying)}`);
+    attributes.warnings.push(`would violate PodSecurity "${policyText(warn)}": ${detailText(warned)}`);
   }
 }
 
-/** New labels must be readable; a stricter level says which pods it would refuse. @throws StatusError Invalid */
+/**
+ * Validates the labels, and warns about existing pods when the enforce level gets stricter. @throws StatusError Invalid
+ */
 function checkNamespace(
-  { object, old, operation, warnings, stored }: AdmissionAttributes,
+  { object, old, operation, warnings, storedKind }: AdmissionAttributes,
   reader: ObjectReader,
   clock: Clock,
   { defaults, exemptions }: PodSecurityOptions,
@@ -177,13 +180,13 @@ function checkNamespace(
   const name = next.metadata?.name ?? '';
   const { policy, errors } = policyOf(next.metadata?.labels ?? noLabels, defaults);
   const before = policyOf(old?.metadata?.labels ?? noLabels, defaults);
-  const isNews = operation === 'CREATE' || JSON.stringify(errors) !== JSON.stringify(before.errors);
-  if (errors.length > 0 && isNews) {
-    throw invalid(stored, name, errors);
+  const isNewError = operation === 'CREATE' || JSON.stringify(errors) !== JSON.stringify(before.errors);
+  if (errors.length > 0 && isNewError) {
+    throw invalid(storedKind, name, errors);
   }
   const { enforce } = policy;
-  const was = before.policy.enforce;
-  const isRelaxed = enforce.version === was.version && !isStricter(enforce.level, was.level);
+  const oldEnforce = before.policy.enforce;
+  const isRelaxed = enforce.version === oldEnforce.version && !isStricter(enforce.level, oldEnforce.level);
   if (operation === 'CREATE' || enforce.level === 'privileged' || isRelaxed || exemptions.namespaces.has(name)) {
     return;
   }

@@ -3,7 +3,7 @@ import type { Container, Pod } from '@wherry/api';
 const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod';
 const seccompContainer = 'container.seccomp.security.alpha.kubernetes.io/';
 
-/** Whether an update can turn a pod that was allowed into one that is not: most of a pod never changes. */
+/** Whether an update changes a field that the checks depend on. Most of a pod is immutable. */
 export function isSignificantUpdate(next: Pod, old: Pod): boolean {
   if (annotation(next, seccompPod) !== annotation(old, seccompPod)) {
     return true;

@@ -1,10 +1,11 @@
+// Upstream: k8s.io/pod-security-admission/api/helpers.go.
 import { type FieldError, invalidValue } from '@wherry/api';
 
 export type Level = 'privileged' | 'baseline' | 'restricted';
 
 export interface LevelVersion {
   readonly level: Level;
-  /** Minor version of Kubernetes 1.x whose checks count. */
+  /** The Kubernetes 1.x minor version whose checks apply. */
   readonly version: number | 'latest';
 }
 
@@ -19,13 +20,13 @@ export const defaultPolicy: Policy = { enforce: privileged, audit: privileged, w
 
 const prefix = 'pod-security.kubernetes.io/';
 const levels: readonly string[] = ['privileged', 'baseline', 'restricted'];
-const versionShape = /^v1\.(0|[1-9]\d*)$/;
+const versionPattern = /^v1\.(0|[1-9]\d*)$/;
 
 type Labels = Readonly<Record<string, string>>;
 
 /**
- * What a namespace's labels ask for. A level or version that cannot be read is an error and counts as the strictest for
- * what is enforced, as nothing for warnings and audit.
+ * The policy in a namespace's labels. An invalid label is an error; an invalid level counts as restricted for `enforce`
+ * and as privileged for `warn` and `audit`.
  */
 export function policyOf(labels: Labels, defaults: Policy): { policy: Policy; errors: readonly FieldError[] } {
   const errors: FieldError[] = [];
@@ -66,11 +67,11 @@ export function isLevel(text: string): text is Level {
 }
 
 export function parseVersion(text: string): number | 'latest' | undefined {
-  const minor = versionShape.exec(text)?.[1];
+  const minor = versionPattern.exec(text)?.[1];
   return text === 'latest' ? 'latest' : minor === undefined ? undefined : Number(minor);
 }
 
-/** `restricted:v1.30`, as messages say it. */
+/** `restricted:v1.30`, as in messages. */
 export function policyText({ level, version }: LevelVersion): string {
   return `${level}:${version === 'latest' ? version : `v1.${version}`}`;
 }

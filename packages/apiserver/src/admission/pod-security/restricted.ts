@@ -1,27 +1,31 @@
-// The checks of the restricted level (Pod Security Standards): good practice, required.
+// The checks of the restricted Pod Security Standard, which enforces hardening best practices.
+// Upstream: k8s.io/pod-security-admission/policy.
 import type { Volume } from '@wherry/api';
 import {
+  containerNamesWhere,
   containersText,
-  hasOwnUsers,
   isWindows,
-  namesWhere,
   type PodCheck,
   plural,
   quoted,
   settersText,
-  sortedOnce,
+  sortedUnique,
+  usesUserNamespace,
 } from './violation.ts';
 
 function unlessWindows(check: PodCheck): PodCheck {
   return (spec, metadata) => (isWindows(spec) ? undefined : check(spec, metadata));
 }
 
-function unlessOwnUsers(check: PodCheck): PodCheck {
-  return (spec, metadata) => (hasOwnUsers(spec) ? undefined : check(spec, metadata));
+function unlessUserNamespace(check: PodCheck): PodCheck {
+  return (spec, metadata) => (usesUserNamespace(spec) ? undefined : check(spec, metadata));
 }
 
 export const privilegeEscalation: PodCheck = (spec) => {
-  const containers = namesWhere(spec, ({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false);
+  const containers = containerNamesWhere(
+    spec,
+    ({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false,
+  );
   if (containers.length === 0) return undefined;
   return {
     reason: 'allowPrivilegeEscalation != false',
@@ -31,21 +35,23 @@ export const privilegeEscalation: PodCheck = (spec) => {
 export const privilegeEscalationOnLinux = unlessWindows(privilegeEscalation);
 
 export const capabilities: PodCheck = (spec) => {
-  const keeping = namesWhere(
+  const notDropping = containerNamesWhere(
     spec,
     ({ securityContext }) => securityContext?.capabilities?.drop?.includes('ALL') !== true,
   );
   const forbidden = new Set<string>();
-  const adding = namesWhere(spec, ({ securityContext }) => {
+  const adding = containerNamesWhere(spec, ({ securityContext }) => {
     const added = (securityContext?.capabilities?.add ?? []).filter((name) => name !== 'NET_BIND_SERVICE');
     for (const name of added) forbidden.add(name);
     return added.length > 0;
   });
   const details = [
-    ...(keeping.length > 0 ? [`${containersText(keeping)} must set securityContext.capabilities.drop=["ALL"]`] : []),
+    ...(notDropping.length > 0
+      ? [`${containersText(notDropping)} must set securityContext.capabilities.drop=["ALL"]`]
+      : []),
     ...(adding.length > 0
       ? [
-          `${containersText(adding)} must not include ${quoted(sortedOnce(forbidden))} in securityContext.capabilities.add`,
+          `${containersText(adding)} must not include ${quoted(sortedUnique(forbidden))} in securityContext.capabilities.add`,
         ]
       : []),
   ];
@@ -53,7 +59,7 @@ export const capabilities: PodCheck = (spec) => {
 };
 export const capabilitiesOnLinux = unlessWindows(capabilities);
 
-const ordinaryVolumes = [
+const allowedVolumes = [
   'configMap',
   'csi',
   'downwardAPI',
@@ -65,9 +71,9 @@ const ordinaryVolumes = [
 ] as const satisfies readonly (keyof Volume)[];
 
 export const volumes: PodCheck = (spec) => {
-  const bad = (spec.volumes ?? []).filter((volume) => ordinaryVolumes.every((type) => volume[type] === undefined));
+  const bad = (spec.volumes ?? []).filter((volume) => allowedVolumes.every((type) => volume[type] === undefined));
   if (bad.length === 0) return undefined;
-  const types = sortedOnce(bad.map(typeOf));
+  const types = sortedUnique(bad.map(typeOf));
   const uses = bad.length === 1 ? 'uses' : 'use';
   const named = `${plural('volume', bad.length)} ${quoted(bad.map(({ name }) => name))}`;
   return {
@@ -76,64 +82,66 @@ export const volumes: PodCheck = (spec) => {
   };
 };
 
-/** Upstream has no name for images here. */
+/** Upstream reports an image volume as `unknown`. */
 function typeOf(volume: Volume): string {
   return Object.keys(volume).find((key) => key !== 'name' && key !== 'image') ?? 'unknown';
 }
 
 export const runAsNonRoot: PodCheck = (spec) => {
-  const forAll = spec.securityContext?.runAsNonRoot;
-  const refusing = namesWhere(spec, ({ securityContext }) => securityContext?.runAsNonRoot === false);
-  if (forAll === false || refusing.length > 0) {
-    const setters = settersText(forAll === false, refusing);
+  const podValue = spec.securityContext?.runAsNonRoot;
+  const offending = containerNamesWhere(spec, ({ securityContext }) => securityContext?.runAsNonRoot === false);
+  if (podValue === false || offending.length > 0) {
+    const setters = settersText(podValue === false, offending);
     return { reason: 'runAsNonRoot != true', detail: `${setters} must not set securityContext.runAsNonRoot=false` };
   }
-  const silent =
-    forAll === true ? [] : namesWhere(spec, ({ securityContext }) => securityContext?.runAsNonRoot === undefined);
-  if (silent.length === 0) return undefined;
+  const unset =
+    podValue === true
+      ? []
+      : containerNamesWhere(spec, ({ securityContext }) => securityContext?.runAsNonRoot === undefined);
+  if (unset.length === 0) return undefined;
   return {
     reason: 'runAsNonRoot != true',
-    detail: `pod or ${containersText(silent)} must set securityContext.runAsNonRoot=true`,
+    detail: `pod or ${containersText(unset)} must set securityContext.runAsNonRoot=true`,
   };
 };
-export const runAsNonRootWithUsers = unlessOwnUsers(runAsNonRoot);
+export const runAsNonRootWithUsers = unlessUserNamespace(runAsNonRoot);
 
 export const runAsUser: PodCheck = (spec) => {
   const isBadPod = spec.securityContext?.runAsUser === 0;
-  const containers = namesWhere(spec, ({ securityContext }) => securityContext?.runAsUser === 0);
+  const containers = containerNamesWhere(spec, ({ securityContext }) => securityContext?.runAsUser === 0);
   if (!isBadPod && containers.length === 0) return undefined;
   return { reason: 'runAsUser=0', detail: `${settersText(isBadPod, containers)} must not set runAsUser=0` };
 };
-export const runAsUserWithUsers = unlessOwnUsers(runAsUser);
+export const runAsUserWithUsers = unlessUserNamespace(runAsUser);
 
-const goodProfiles = new Set(['RuntimeDefault', 'Localhost']);
+const allowedProfiles = new Set(['RuntimeDefault', 'Localhost']);
 
 export const seccomp: PodCheck = (spec) => {
   const values = new Set<string>();
   const isBad = (type: string | undefined): boolean => {
-    const bad = type !== undefined && !goodProfiles.has(type);
+    const bad = type !== undefined && !allowedProfiles.has(type);
     if (bad) values.add(type);
     return bad;
   };
-  const forAll = spec.securityContext?.seccompProfile?.type;
-  const isBadPod = isBad(forAll);
-  const refusing = namesWhere(spec, ({ securityContext }) => isBad(securityContext?.seccompProfile?.type));
-  if (isBadPod || refusing.length > 0) {
-    const setters = settersText(isBadPod, refusing);
-    const types = quoted(sortedOnce(values));
+  const podValue = spec.securityContext?.seccompProfile?.type;
+  const isBadPod = isBad(podValue);
+  const offending = containerNamesWhere(spec, ({ securityContext }) => isBad(securityContext?.seccompProfile?.type));
+  if (isBadPod || offending.length > 0) {
+    const setters = settersText(isBadPod, offending);
+    const types = quoted(sortedUnique(values));
     return {
       reason: 'seccompProfile',
       detail: `${setters} must not set securityContext.seccompProfile.type to ${types}`,
     };
   }
-  const silent =
-    forAll === undefined
-      ? namesWhere(spec, ({ securityContext }) => securityContext?.seccompProfile === undefined)
+  const unset =
+    podValue === undefined
+      ? containerNamesWhere(spec, ({ securityContext }) => securityContext?.seccompProfile === undefined)
       : [];
-  if (silent.length === 0) return undefined;
+  if (unset.length === 0) return undefined;
   return {
     reason: 'seccompProfile',
-    detail: `pod or ${containersText(silent)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
+    detail: `pod or ${containersText(unset)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
   };
 };
 export const seccompOnLinux = unlessWindows(seccomp);

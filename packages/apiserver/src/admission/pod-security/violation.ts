@@ -1,16 +1,16 @@
 import type { Container, ObjectMeta, PodSpec } from '@wherry/api';
 
-/** What a check has against a pod. */
-export interface PodFinding {
-  /** Short, for lists of pods. */
+/** A failed check. */
+export interface Violation {
+  /** The short form, used in warnings about existing pods. */
   readonly reason: string;
-  /** With names and values; '' when there is no more to say. */
+  /** The offending names and values; may be ''. */
   readonly detail: string;
 }
 
-export type PodCheck = (spec: PodSpec, metadata: ObjectMeta) => PodFinding | undefined;
+export type PodCheck = (spec: PodSpec, metadata: ObjectMeta) => Violation | undefined;
 
-/** Init, ordinary and ephemeral containers, as far as checks look at them. */
+/** Init, regular and ephemeral containers. */
 export function everyContainer(spec: PodSpec): readonly Container[] {
   const { initContainers, containers, ephemeralContainers } = spec;
   if (initContainers === undefined && ephemeralContainers === undefined) {
@@ -23,7 +23,7 @@ export function quoted(items: Iterable<string>): string {
   return `"${[...items].join('", "')}"`;
 }
 
-export function sortedOnce(items: Iterable<string>): readonly string[] {
+export function sortedUnique(items: Iterable<string>): readonly string[] {
   return [...new Set(items)].sort();
 }
 
@@ -36,13 +36,13 @@ export function plural(word: string, count: number): string {
   return count === 1 ? word : `${word}s`;
 }
 
-/** The pod itself, its containers or both, as those who set something. */
+/** `pod`, `container "a"` or `pod and container "a"`: whichever set a field. */
 export function settersText(pod: boolean, containers: readonly string[]): string {
   const parts = [...(pod ? ['pod'] : []), ...(containers.length > 0 ? [containersText(containers)] : [])];
   return parts.join(' and ');
 }
 
-export function namesWhere(spec: PodSpec, isBad: (container: Container) => boolean): readonly string[] {
+export function containerNamesWhere(spec: PodSpec, isBad: (container: Container) => boolean): readonly string[] {
   const names: string[] = [];
   for (const container of everyContainer(spec)) {
     if (isBad(container)) {
@@ -52,8 +52,8 @@ export function namesWhere(spec: PodSpec, isBad: (container: Container) => boole
   return names;
 }
 
-/** Pods in a user namespace of their own are no root outside of it. */
-export function hasOwnUsers(spec: PodSpec): boolean {
+/** Root in a pod's own user namespace is not root on the host. */
+export function usesUserNamespace(spec: PodSpec): boolean {
   return spec.hostUsers === false;
 }
 

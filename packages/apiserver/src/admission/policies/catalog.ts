@@ -3,7 +3,7 @@ import type { ObjectReader } from '../../cache/object-reader.ts';
 import { selectorFilter } from '../matching/selectors.ts';
 import type { CompiledPolicy, PolicyObject } from './compiled-policy.ts';
 
-/** Those of mutating policies have the same fields, but for one. */
+/** Mutating bindings have the same fields, except validationActions. */
 type BindingObject = ValidatingAdmissionPolicyBinding;
 
 export interface Binding {
@@ -13,32 +13,32 @@ export interface Binding {
   readonly objects: LabelFilter | undefined;
 }
 
-/** A policy that somebody has put into force. */
+/** A policy with at least one binding. */
 export interface BoundPolicy<C extends CompiledPolicy> {
   readonly policy: C;
   readonly bindings: readonly Binding[];
 }
 
-/** One of the two kinds of policies. */
+/** Validating or mutating. */
 export interface PolicyKind<P extends PolicyObject, C extends CompiledPolicy> {
   readonly policies: Resource<P>;
   readonly bindings: Resource<BindingObject>;
   readonly compile: (policy: P) => C;
 }
 
-interface Known<C> {
+interface CachedPolicy<C> {
   readonly uid: string | undefined;
   readonly generation: number | undefined;
   readonly compiled: C;
 }
 
-/** All policies of a kind with bindings. Each is compiled once per generation, when the first request after its change comes. */
+/** The bound policies of one kind. Each is compiled once per generation, on the first request after a change. */
 export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
   readonly #reader: ObjectReader;
   readonly #kind: PolicyKind<P, C>;
-  /** Undefined after a change. */
+  /** Undefined after a change, until the next request. */
   #bound: readonly BoundPolicy<C>[] | undefined;
-  #known = new Map<string, Known<C>>();
+  #cache = new Map<string, CachedPolicy<C>>();
 
   constructor(reader: ObjectReader, kind: PolicyKind<P, C>) {
     this.#reader = reader;
@@ -60,23 +60,23 @@ export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
       byName([...this.#reader.all(this.#kind.bindings)]),
       ({ spec }) => spec?.policyName ?? '',
     );
-    const known = new Map<string, Known<C>>();
+    const cached = new Map<string, CachedPolicy<C>>();
     const bound = byName([...this.#reader.all(this.#kind.policies)]).flatMap((policy) => {
       const name = policy.metadata?.name ?? '';
-      const own = bindings.get(name);
-      if (own === undefined) return [];
+      const policyBindings = bindings.get(name);
+      if (policyBindings === undefined) return [];
       const compiled = this.#compiled(name, policy);
-      known.set(name, compiled);
-      return [{ policy: compiled.compiled, bindings: own.map(bindingOf) }];
+      cached.set(name, compiled);
+      return [{ policy: compiled.compiled, bindings: policyBindings.map(bindingOf) }];
     });
-    this.#known = known;
+    this.#cache = cached;
     return bound;
   }
 
-  #compiled(name: string, policy: P): Known<C> {
+  #compiled(name: string, policy: P): CachedPolicy<C> {
     const { uid, generation } = policy.metadata ?? {};
-    const known = this.#known.get(name);
-    if (known !== undefined && known.uid === uid && known.generation === generation) return known;
+    const cached = this.#cache.get(name);
+    if (cached !== undefined && cached.uid === uid && cached.generation === generation) return cached;
     return { uid, generation, compiled: this.#kind.compile(policy) };
   }
 }
@@ -92,5 +92,5 @@ function bindingOf({ metadata, spec = {} }: BindingObject): Binding {
 
 function byName<T extends Pick<PolicyObject, 'metadata'>>(objects: readonly T[]): readonly T[] {
   const nameOf = ({ metadata }: T): string => metadata?.name ?? '';
-  return objects.toSorted((one, other) => (nameOf(one) < nameOf(other) ? -1 : 1));
+  return objects.toSorted((left, right) => (nameOf(left) < nameOf(right) ? -1 : 1));
 }

@@ -11,7 +11,7 @@ import {
 import { compileConditions } from '../matching/compiled-conditions.ts';
 import { selectorFilter } from '../matching/selectors.ts';
 
-/** What validating and mutating policies have in common. */
+/** The fields that validating and mutating policies share. */
 export interface PolicyObject {
   readonly metadata?: ObjectMeta;
   readonly spec?: {
@@ -23,10 +23,10 @@ export interface PolicyObject {
   };
 }
 
-/** The same, with its expressions ready to run. */
+/** A policy with its selectors and expressions compiled. */
 export interface CompiledPolicy {
   readonly name: string;
-  readonly mayFail: boolean;
+  readonly ignoresFailures: boolean;
   readonly paramKind: ParamKind | undefined;
   readonly constraints: MatchResources | undefined;
   readonly namespaces: LabelFilter | undefined;
@@ -37,24 +37,24 @@ export interface CompiledPolicy {
 
 type EnvironmentOptions = NonNullable<Parameters<typeof admissionEnvironment>[0]>;
 
-/** @returns besides the policy what the environments of its own expressions know */
+/** @returns the policy, and the options for the CEL environment of its remaining expressions */
 export function compilePolicy(
   { metadata, spec = {} }: PolicyObject,
   options: EnvironmentOptions = {},
-): { readonly policy: CompiledPolicy; readonly known: EnvironmentOptions } {
+): { readonly policy: CompiledPolicy; readonly environmentOptions: EnvironmentOptions } {
   const { failurePolicy, paramKind, matchConstraints: constraints } = spec;
   const params = paramKind === undefined ? {} : { params: DYN };
   const types = new Map<string, Type>();
-  const known = { ...options, ...params, variables: types };
+  const environmentOptions = { ...options, ...params, variables: types };
   const variables = new Map<string, Expression>();
   for (const { name, expression } of spec.variables ?? []) {
-    const variable = compile(admissionEnvironment({ ...known, authorizer: true }), expression, []);
+    const variable = compile(admissionEnvironment({ ...environmentOptions, authorizer: true }), expression, []);
     types.set(name, 'program' in variable.compiled ? variable.compiled.program.type : DYN);
     variables.set(name, variable);
   }
   const policy = {
     name: metadata?.name ?? '',
-    mayFail: failurePolicy === 'Ignore',
+    ignoresFailures: failurePolicy === 'Ignore',
     paramKind,
     constraints,
     namespaces: selectorFilter(constraints?.namespaceSelector),
@@ -62,7 +62,7 @@ export function compilePolicy(
     conditions: compileConditions(spec.matchConditions, admissionEnvironment({ ...params, authorizer: true })),
     variables,
   };
-  return { policy, known };
+  return { policy, environmentOptions };
 }
 
 export const compile = (environment: Environment, source: string, wanted: readonly Type[]): Expression => ({

@@ -4,8 +4,8 @@ import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { MatchConditions } from '../matching/conditions.ts';
 import type { Parameters } from './parameters.ts';
 
-/** What both kinds of policies work with. */
-export interface PolicyParts {
+/** The dependencies of both policy plugins. */
+export interface PolicyDependencies {
   readonly reader: ObjectReader;
   readonly authorizer: Authorizer;
   readonly conditions: MatchConditions;

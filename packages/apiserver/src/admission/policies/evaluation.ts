@@ -1,7 +1,10 @@
 import { Budget, LazyVariables, POLICY_BUDGET, type Variables } from '@wherry/cel';
 import type { CompiledPolicy } from './compiled-policy.ts';
 
-/** Runs expressions of a policy together: its variables are evaluated once for all, and within the same budget. */
+/**
+ * Evaluates expressions under one cost budget. They share the policy's variables, each of which is evaluated at most
+ * once.
+ */
 export function withBudget<T>(
   { variables }: CompiledPolicy,
   others: Variables,
@@ -12,5 +15,5 @@ export function withBudget<T>(
   return use(all, budget);
 }
 
-/** Bounds of upstream's histograms: most expressions take less than a microsecond there. */
+/** The buckets of upstream's policy histograms. */
 export const EXPRESSION_SECONDS = [0.0000005, 0.001, 0.01, 0.1, 1];

@@ -1,16 +1,16 @@
 import { type ApiObject, compileLabelSelector, labelsMatch, type ParamKind, type ParamRef } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { prepared } from '../../resources/custom-conversion.ts';
+import { awaitConversion } from '../../resources/custom-conversion.ts';
 import type { KindTable, ServedKind } from '../../resources/served-kind.ts';
 import { servedObject } from '../../resources/served-object.ts';
 
-/** Something about a policy or its binding that keeps it from being asked: its failurePolicy decides what follows. */
+/** A policy or binding is misconfigured; the policy's failurePolicy decides what follows. */
 export class ConfigurationError extends Error {
   override readonly name = 'ConfigurationError';
 }
 
-/** Finds the objects that a binding gives its policy, to be asked about one after the other. */
+/** Resolves a binding's paramRef. The policy is evaluated once per parameter object. */
 export class Parameters {
   readonly #kinds: Pick<KindTable, 'all'>;
   readonly #reader: ObjectReader;
@@ -22,7 +22,7 @@ export class Parameters {
 
   /**
    * @param namespace of the request
-   * @returns `[undefined]` where there are no parameters: the policy is asked once all the same
+   * @returns `[undefined]` for a policy without parameters, which is evaluated once
    * @throws ConfigurationError
    */
   async of(
@@ -32,19 +32,19 @@ export class Parameters {
   ): Promise<readonly (ApiObject | undefined)[]> {
     if (served === undefined || reference === undefined) return [undefined];
     const entries = await this.#entries(served, reference, scopeOf(served, reference, namespace));
-    await prepared(served, entries);
+    await awaitConversion(served, entries);
     if (entries.length === 0 && reference.parameterNotFoundAction === 'Deny') {
       throw new ConfigurationError('no params found for policy binding with `Deny` parameterNotFoundAction');
     }
     return entries.map((entry) => servedObject(served, entry));
   }
 
-  /** Undefined where a policy has none. @throws ConfigurationError */
-  kindOf(wanted: ParamKind | undefined): ServedKind | undefined {
-    if (wanted === undefined) return undefined;
-    const { apiVersion = '', kind = '' } = wanted;
+  /** Undefined for a policy without a paramKind. @throws ConfigurationError */
+  kindOf(paramKind: ParamKind | undefined): ServedKind | undefined {
+    if (paramKind === undefined) return undefined;
+    const { apiVersion = '', kind = '' } = paramKind;
     for (const served of this.#kinds.all()) {
-      if (served.apiVersion === apiVersion && served.resource.kind === kind && served.stored !== undefined)
+      if (served.apiVersion === apiVersion && served.resource.kind === kind && served.storedKind !== undefined)
         return served;
     }
     throw new ConfigurationError(`failed to find resource referenced by paramKind: '${apiVersion}, Kind=${kind}'`);
@@ -57,7 +57,7 @@ export class Parameters {
   ): Promise<readonly Entry[]> {
     const cache = this.#reader.cacheOf(resource);
     if (name !== '') {
-      // A parameter may be younger than the cache.
+      // The parameter may have been created a moment ago.
       await this.#reader.readFresh(resource, namespace, name);
       const entry = cache.get(namespace, name);
       return entry === undefined ? [] : [entry];
@@ -67,7 +67,7 @@ export class Parameters {
   }
 }
 
-/** Where to look: in the namespace that the binding names, or in the request's. */
+/** The namespace of the parameters: the one in the paramRef, or else the request's. */
 function scopeOf({ resource }: ServedKind, { namespace = '' }: ParamRef, requested: string): string {
   if (!resource.namespaced) {
     if (namespace === '') return '';

@@ -1,44 +1,45 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/policy/generic/policy_dispatcher.go.
 import { type ApiObject, type MatchResources, type Namespace, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { RequestAttributes } from '../chain.ts';
-import { type Asked, askedOf, type Telling } from '../matching/admission-request.ts';
-import { tellingFor } from '../matching/match-policy.ts';
+import { type AdmissionRequest, admissionRequestOf, type TargetVersion } from '../matching/admission-request.ts';
+import { matchingVersion } from '../matching/match-policy.ts';
 import { namespaceMatches, objectMatches } from '../matching/selectors.ts';
-import type { Shown } from '../matching/versioned-object.ts';
+import type { VersionedObject } from '../matching/versioned-object.ts';
 import type { Binding, BoundPolicy, PolicyCatalog } from './catalog.ts';
 import type { CompiledPolicy, PolicyObject } from './compiled-policy.ts';
 import { ConfigurationError, type Parameters } from './parameters.ts';
 
-/** A policy that is to be asked, with one of the parameters that a binding gives it. */
+/** One evaluation of a policy, for one binding and one parameter. */
 export interface Invocation<C extends CompiledPolicy> {
   readonly policy: C;
   readonly binding: Binding;
-  readonly telling: Telling;
+  readonly target: TargetVersion;
   readonly parameter: ApiObject | undefined;
 }
 
-/** One that cannot be asked: its failurePolicy decides what follows. */
-export interface Mistake<C extends CompiledPolicy> {
+/** A policy or binding that cannot be evaluated; the failurePolicy decides what follows. */
+export interface Misconfiguration<C extends CompiledPolicy> {
   readonly policy: C;
-  /** Undefined: it is the policy itself that is wrong. */
+  /** Undefined when the policy itself is misconfigured. */
   readonly binding: Binding | undefined;
-  readonly mistake: string;
+  readonly problem: string;
 }
 
-interface Concerned<C extends CompiledPolicy> extends BoundPolicy<C> {
-  readonly telling: Telling;
+interface MatchedPolicy<C extends CompiledPolicy> extends BoundPolicy<C> {
+  readonly target: TargetVersion;
 }
 
-/** Policies whose rules name a request. */
-export interface Hearing<C extends CompiledPolicy> {
-  readonly asked: Asked;
-  readonly concerned: readonly Concerned<C>[];
+/** The policies whose rules match a request. */
+export interface MatchedPolicies<C extends CompiledPolicy> {
+  readonly request: AdmissionRequest;
+  readonly matched: readonly MatchedPolicy<C>[];
 }
 
-/** A policy that nobody can delete would be a trap. */
+/** Policies and their bindings are exempt, so that a broken policy can always be deleted. */
 const POLICIES = /admissionpolic/;
 
-/** Finds the policies of one kind that have a say in a request. */
+/** Finds the policies of one kind that apply to a request. */
 export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
   readonly #catalog: PolicyCatalog<P, C>;
   readonly #parameters: Parameters;
@@ -50,38 +51,38 @@ export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
     this.#reader = reader;
   }
 
-  /** Undefined: no rule names the request. */
-  hearing(attributes: RequestAttributes): Hearing<C> | undefined {
+  /** Undefined when no policy's rules match. */
+  match(attributes: RequestAttributes): MatchedPolicies<C> | undefined {
     const policies = this.#catalog.all();
-    const asked = policies.length === 0 ? undefined : askedOf(attributes, POLICIES);
-    if (asked === undefined) return undefined;
-    const concerned = policies.flatMap((bound) => {
-      const telling = concernsRequest(bound.policy.constraints, asked);
-      return telling === undefined ? [] : [{ ...bound, telling }];
+    const request = policies.length === 0 ? undefined : admissionRequestOf(attributes, POLICIES);
+    if (request === undefined) return undefined;
+    const matched = policies.flatMap((bound) => {
+      const target = matchResources(bound.policy.constraints, request);
+      return target === undefined ? [] : [{ ...bound, target }];
     });
-    return concerned.length === 0 ? undefined : { asked, concerned };
+    return matched.length === 0 ? undefined : { request, matched };
   }
 
-  /** In the order in which they are asked. */
+  /** Applies selectors and resolves parameters. The result is in evaluation order. */
   async find(
-    { asked, concerned }: Hearing<C>,
+    { request, matched }: MatchedPolicies<C>,
     object: ApiObject | undefined,
-    next: Shown,
-    old: Shown,
-  ): Promise<readonly (Invocation<C> | Mistake<C>)[]> {
+    next: VersionedObject,
+    old: VersionedObject,
+  ): Promise<readonly (Invocation<C> | Misconfiguration<C>)[]> {
     const isSelected = async ({ namespaces, objects }: C | Binding): Promise<boolean> =>
-      objectMatches(objects, next, old) && (await namespaceMatches(namespaces, asked, object, this.#reader));
-    const found: (Invocation<C> | Mistake<C>)[] = [];
-    for (const { policy, bindings, telling } of concerned) {
+      objectMatches(objects, next, old) && (await namespaceMatches(namespaces, request, object, this.#reader));
+    const found: (Invocation<C> | Misconfiguration<C>)[] = [];
+    for (const { policy, bindings, target } of matched) {
       if (!(await isSelected(policy))) continue;
-      await noting(found, { policy, binding: undefined }, async () => {
+      await catchMisconfiguration(found, { policy, binding: undefined }, async () => {
         const kind = this.#parameters.kindOf(policy.paramKind);
         for (const binding of bindings) {
-          if (concernsRequest(binding.spec.matchResources, asked) === undefined || !(await isSelected(binding)))
+          if (matchResources(binding.spec.matchResources, request) === undefined || !(await isSelected(binding)))
             continue;
-          await noting(found, { policy, binding }, async () => {
-            for (const parameter of await this.#parameters.of(kind, binding.spec.paramRef, asked.namespace))
-              found.push({ policy, binding, telling, parameter });
+          await catchMisconfiguration(found, { policy, binding }, async () => {
+            for (const parameter of await this.#parameters.of(kind, binding.spec.paramRef, request.namespace))
+              found.push({ policy, binding, target, parameter });
           });
         }
       });
@@ -89,33 +90,33 @@ export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
     return found;
   }
 
-  /** Undefined for what is in none, and for namespaces themselves. */
-  async namespaceOf({ namespace, from }: Asked): Promise<Namespace | undefined> {
-    const isNamespace = from.info.group === '' && from.info.resource === 'namespaces';
+  /** Undefined for cluster-scoped objects, including namespaces. */
+  async namespaceOf({ namespace, context }: AdmissionRequest): Promise<Namespace | undefined> {
+    const isNamespace = context.info.group === '' && context.info.resource === 'namespaces';
     return namespace === '' || isNamespace ? undefined : this.#reader.readFresh(resources.namespaces, '', namespace);
   }
 }
 
-async function noting<C extends CompiledPolicy>(
-  found: (Invocation<C> | Mistake<C>)[],
-  about: Omit<Mistake<C>, 'mistake'>,
-  look: () => Promise<void>,
+async function catchMisconfiguration<C extends CompiledPolicy>(
+  found: (Invocation<C> | Misconfiguration<C>)[],
+  source: Omit<Misconfiguration<C>, 'problem'>,
+  resolve: () => Promise<void>,
 ): Promise<void> {
   try {
-    await look();
+    await resolve();
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;
-    const what = about.binding === undefined ? 'policy' : 'binding';
-    found.push({ ...about, mistake: `failed to configure ${what}: ${error.message}` });
+    const subject = source.binding === undefined ? 'policy' : 'binding';
+    found.push({ ...source, problem: `failed to configure ${subject}: ${error.message}` });
   }
 }
 
-/** Without rules everything is meant; what is excluded is never meant. */
-function concernsRequest(
+/** No rules match everything; exclusions take precedence. */
+function matchResources(
   { resourceRules = [], excludeResourceRules = [], matchPolicy }: MatchResources = {},
-  asked: Asked,
-): Telling | undefined {
-  if (excludeResourceRules.length > 0 && tellingFor(excludeResourceRules, matchPolicy, asked) !== undefined)
+  request: AdmissionRequest,
+): TargetVersion | undefined {
+  if (excludeResourceRules.length > 0 && matchingVersion(excludeResourceRules, matchPolicy, request) !== undefined)
     return undefined;
-  return resourceRules.length === 0 ? asked.asPut : tellingFor(resourceRules, matchPolicy, asked);
+  return resourceRules.length === 0 ? request.original : matchingVersion(resourceRules, matchPolicy, request);
 }

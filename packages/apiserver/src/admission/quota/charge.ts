@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go, CheckRequest.
 import {
   type ApiObject,
   addAmounts,
@@ -16,7 +17,7 @@ import {
   withoutZeros,
 } from '@wherry/api';
 
-/** A write that quotas may be about. */
+/** A write that may consume quota. */
 export interface QuotaRequest {
   readonly evaluator: QuotaEvaluator;
   /** `group/resource`. */
@@ -27,7 +28,7 @@ export interface QuotaRequest {
   readonly old: ApiObject | undefined;
 }
 
-/** What may only be used where a quota covers it (`limitedResources` of the plugin's configuration). */
+/** An entry of `limitedResources`: consumption that is allowed only if a quota covers it. */
 export interface LimitedResource {
   /** `group/resource`. */
   readonly resource: string;
@@ -36,11 +37,11 @@ export interface LimitedResource {
 }
 
 export type Charge =
-  /** Quotas by index that must be written before the request may go on. */
+  /** `changed` has the indexes of the quotas that must be written before the request proceeds. */
   | { readonly kind: 'fits'; readonly quotas: readonly ResourceQuota[]; readonly changed: readonly number[] }
   | { readonly kind: 'refused'; readonly reason: string };
 
-/** Whether a request fits into all quotas of its namespace, and how they stand afterwards. */
+/** Checks a request against all quotas of its namespace, and computes their new usage. */
 export function chargeQuotas(
   quotas: readonly ResourceQuota[],
   request: QuotaRequest,
@@ -48,7 +49,7 @@ export function chargeQuotas(
   nowMs: number,
 ): Charge {
   const { evaluator, object } = request;
-  const concerned: { readonly index: number; readonly names: readonly string[] }[] = [];
+  const matching: { readonly index: number; readonly names: readonly string[] }[] = [];
   for (const [index, quota] of quotas.entries()) {
     const hard = Object.keys(quota.status?.hard ?? {});
     if (!quotaMatches(quota, hard, evaluator, object)) continue;
@@ -58,35 +59,35 @@ export function chargeQuotas(
     if (names.some((name) => quota.status?.used?.[name] === undefined)) {
       return refused(`status unknown for quota: ${nameOf(quota)}, resources: ${[...names].sort().join(',')}`);
     }
-    concerned.push({ index, names });
+    matching.push({ index, names });
   }
   const usage = evaluator.usage(object, nowMs);
   const negative = [...usage].filter(([, { nano }]) => nano < 0n).map(([name]) => name);
   if (negative.length > 0) {
     return refused(`quota usage is negative for resource(s): ${negative.sort().join(',')}`);
   }
-  const deltas = new Map(concerned.map(({ index }) => [index, deltaFor(quotas[index], request, usage, nowMs)]));
+  const deltas = new Map(matching.map(({ index }) => [index, deltaFor(quotas[index], request, usage, nowMs)]));
   if (
     [...deltas.values()].every(({ size }) => size === 0) &&
-    (concerned.length > 0 || isUnchanged(request, usage, nowMs))
+    (matching.length > 0 || isUnchanged(request, usage, nowMs))
   ) {
     return { kind: 'fits', quotas, changed: [] };
   }
-  const uncovered = coverage(
+  const uncovered = missingCoverage(
     quotas,
-    concerned.flatMap(({ names }) => names),
+    matching.flatMap(({ names }) => names),
     request,
     usage,
     limitedResources,
   );
-  return uncovered === undefined ? applied(quotas, request, deltas) : refused(uncovered);
+  return uncovered === undefined ? addUsage(quotas, request, deltas) : refused(uncovered);
 }
 
 function refused(reason: string): Charge {
   return { kind: 'refused', reason };
 }
 
-/** What an update adds to what the old object took of the same quota. */
+/** The usage that the request adds to a quota; for an update, net of the old object's. */
 function deltaFor(
   quota: ResourceQuota | undefined,
   { evaluator, operation, old }: QuotaRequest,
@@ -106,8 +107,8 @@ function isUnchanged({ evaluator, operation, old }: QuotaRequest, usage: QuotaAm
   return withoutZeros(before === undefined ? usage : subtractAmounts(usage, before)).size === 0;
 }
 
-/** Why the request may not go on although no quota is exceeded: what it uses needs a quota that covers it. */
-function coverage(
+/** The reason for a denial if the request consumes a limited resource that no quota covers. */
+function missingCoverage(
   quotas: readonly ResourceQuota[],
   coveredNames: readonly string[],
   { evaluator, object, resource }: QuotaRequest,
@@ -127,17 +128,19 @@ function coverage(
       .filter((requirement) => evaluator.inScope(object, requirement))
       .map(({ scopeName }) => scopeName),
   );
-  const bare = limited
+  const uncoveredScopes = limited
     .flatMap(({ matchScopes }) => matchScopes)
     .filter((scope) => evaluator.inScope(object, scope) && !covering.has(scope.scopeName));
-  return bare.length === 0 ? undefined : `insufficient quota to match these scopes: [${bare.map(scopeText).join(' ')}]`;
+  return uncoveredScopes.length === 0
+    ? undefined
+    : `insufficient quota to match these scopes: [${uncoveredScopes.map(scopeText).join(' ')}]`;
 }
 
 function scopeText({ scopeName, operator, values = [] }: ScopedResourceSelectorRequirement): string {
   return `{${scopeName} ${operator} [${values.join(' ')}]}`;
 }
 
-function applied(
+function addUsage(
   quotas: readonly ResourceQuota[],
   { subresource }: QuotaRequest,
   deltas: ReadonlyMap<number, QuotaAmounts>,

@@ -2,7 +2,7 @@ import { resources } from '@wherry/api';
 import { expect, it } from 'vitest';
 import type { AdmissionAttributes } from '../chain.ts';
 import { resourceQuota } from './plugin.ts';
-import type { QuotaLedger } from './reservations.ts';
+import type { QuotaReservations } from './reservations.ts';
 
 it.each([
   ['', undefined, 30, true],
@@ -18,7 +18,7 @@ it.each([
   };
   const [old, object] = [before, after].map((activeDeadlineSeconds) => ({ spec: { activeDeadlineSeconds } }));
   const attributes = { stored: resources.pods, namespace: 'ns', operation: 'UPDATE', subresource, old, object };
-  const plugin = resourceQuota({ isNeeded: () => true, reserve } as unknown as QuotaLedger);
+  const plugin = resourceQuota({ isNeeded: () => true, reserve } as unknown as QuotaReservations);
   await plugin.validate?.(attributes as unknown as AdmissionAttributes);
   expect(isCharged).toBe(expected);
 });

@@ -1,24 +1,28 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/resourcequota/admission.go.
 import { forbidden, type Pod, quotaEvaluatorOf } from '@wherry/api';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
-import type { QuotaLedger } from './reservations.ts';
+import type { QuotaReservations } from './reservations.ts';
 
-/** Nobody counts what comes and goes by itself. */
+/** Events are never counted against quota. */
 const ignored = new Set(['/events', 'events.k8s.io/events']);
 
-/** What is written must fit into the quotas of its namespace. Comes last: what it takes is not given back. */
-export function resourceQuota(ledger: QuotaLedger): AdmissionPlugin {
+/**
+ * Enforces ResourceQuotas. It runs last, because a reservation is not released if the write then fails; the quota
+ * controller's next recount corrects that.
+ */
+export function resourceQuota(reservations: QuotaReservations): AdmissionPlugin {
   return {
     name: 'ResourceQuota',
     validate(attributes) {
-      const { stored, namespace, operation, object } = attributes;
-      if (namespace === '' || operation === 'DELETE' || object === undefined || !isMeasured(attributes)) {
+      const { storedKind, namespace, operation, object } = attributes;
+      if (namespace === '' || operation === 'DELETE' || object === undefined || !affectsUsage(attributes)) {
         return undefined;
       }
-      const resource = `${stored.group}/${stored.resource}`;
-      if (ignored.has(resource) || !ledger.isNeeded(namespace)) {
+      const resource = `${storedKind.group}/${storedKind.resource}`;
+      if (ignored.has(resource) || !reservations.isNeeded(namespace)) {
         return undefined;
       }
-      return charge(attributes, { operation, object, resource }, ledger);
+      return charge(attributes, { operation, object, resource }, reservations);
     },
   };
 }
@@ -29,21 +33,25 @@ type Charged = {
   readonly resource: string;
 };
 
-async function charge(attributes: AdmissionAttributes, charged: Charged, ledger: QuotaLedger): Promise<void> {
-  const { stored, namespace, subresource, old, dryRun, name } = attributes;
-  const request = { ...charged, evaluator: quotaEvaluatorOf(stored), subresource, old };
-  const reason = await ledger.reserve(namespace, request, dryRun);
+async function charge(
+  attributes: AdmissionAttributes,
+  charged: Charged,
+  reservations: QuotaReservations,
+): Promise<void> {
+  const { storedKind, namespace, subresource, old, dryRun, name } = attributes;
+  const request = { ...charged, evaluator: quotaEvaluatorOf(storedKind), subresource, old };
+  const reason = await reservations.reserve(namespace, request, dryRun);
   if (reason !== '') {
-    throw forbidden(stored, name, reason);
+    throw forbidden(storedKind, name, reason);
   }
 }
 
-/** Writes that can change what an object takes of a quota. */
-function isMeasured({ stored, operation, subresource, object, old }: AdmissionAttributes): boolean {
-  switch (stored.group === '' ? stored.resource : '') {
+/** Whether the write can change the object's quota usage. */
+function affectsUsage({ storedKind, operation, subresource, object, old }: AdmissionAttributes): boolean {
+  switch (storedKind.group === '' ? storedKind.resource : '') {
     case 'pods':
       if (subresource !== '') return subresource === 'resize' && operation === 'UPDATE';
-      // A first activeDeadlineSeconds moves a pod into the scope Terminating.
+      // Setting activeDeadlineSeconds moves a pod into the Terminating scope.
       return operation === 'CREATE' || hasDeadline(object) !== hasDeadline(old);
     case 'services':
       return subresource === '';

@@ -3,7 +3,7 @@ import { systemClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { startTestServer } from '../../testing/test-server.ts';
 import type { QuotaRequest } from './charge.ts';
-import { QuotaLedger } from './reservations.ts';
+import { QuotaReservations } from './reservations.ts';
 
 const request: QuotaRequest = {
   evaluator: quotaEvaluatorOf({ group: '', resource: 'configmaps' }),
@@ -16,17 +16,17 @@ const request: QuotaRequest = {
 
 it('several servers together reserve no more than there is', async () => {
   await using api = await startTestServer();
-  const { reader, store } = api.server.registry;
-  const { stored: quotas } = api.server.kinds.storedVersion('', 'resourcequotas');
+  const { reader, objects } = api.server.registry;
+  const { storedKind: quotas } = api.server.kinds.storedVersion('', 'resourcequotas');
   if (quotas === undefined) throw new Error('resourcequotas are not stored');
   const base = '/api/v1/namespaces/default/resourcequotas';
   const quota: ResourceQuota = { metadata: { name: 'q' }, spec: { hard: { configmaps: '20' } } };
   await api.request('POST', base, { body: quota });
   const status = { hard: { configmaps: '20' }, used: { configmaps: '0' } };
   await api.request('PUT', `${base}/q/status`, { body: { ...quota, status } });
-  await store.fresh();
+  await objects.fresh();
   const servers = [1, 2, 3].map(
-    () => new QuotaLedger({ reader, store, quotas, clock: systemClock, limitedResources: [] }),
+    () => new QuotaReservations({ reader, objects, quotas, clock: systemClock, limitedResources: [] }),
   );
   const outcomes = await Promise.all(
     servers.flatMap((ledger) =>

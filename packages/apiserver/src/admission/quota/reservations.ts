@@ -5,14 +5,14 @@ import type { ObjectStore } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
 import { chargeQuotas, type LimitedResource, type QuotaRequest } from './charge.ts';
 
-/** Upstream tries as often again when another server was faster. */
+/** Upstream's number of retries after a conflict with another API server. */
 const RETRIES = 3;
-/** Namespaces whose last written quotas are remembered; the cache knows them too, a moment later. */
+/** Limit on the recently written quotas that are remembered until the watch cache has them. */
 const REMEMBERED_MAX = 1_000;
 
-export interface LedgerOptions {
+export interface QuotaReservationsOptions {
   readonly reader: ObjectReader;
-  readonly store: ObjectStore;
+  readonly objects: ObjectStore;
   /** The stored kind of resourcequotas. */
   readonly quotas: StoredKind;
   readonly clock: Clock;
@@ -22,30 +22,32 @@ export interface LedgerOptions {
 interface Waiter {
   readonly request: QuotaRequest;
   readonly dryRun: boolean;
-  /** '' when it fits. */
+  /** Called with the reason for a denial, or '' on success. */
   settle(reason: string): void;
   fail(error: unknown): void;
 }
 
 /**
- * Reserves amounts in quotas before objects are written. Requests of one namespace that arrive while a reservation is
- * being written wait and go into the next one together: a thousand creations cost a few writes, none of which collide.
+ * Reserves usage in ResourceQuotas before objects are written. Requests that arrive while a namespace's quotas are
+ * being written are batched into the next write, so a thousand creates cost a few writes and no conflicts.
  */
-export class QuotaLedger {
-  readonly #options: LedgerOptions;
+export class QuotaReservations {
+  readonly #options: QuotaReservationsOptions;
   readonly #waiting = new Map<string, Waiter[]>();
   readonly #written = new Map<string, ResourceQuota>();
 
-  constructor(options: LedgerOptions) {
+  constructor(options: QuotaReservationsOptions) {
     this.#options = options;
   }
 
-  /** Whether a request in this namespace has to be looked at; costs a look into the cache. */
+  /** Whether requests in this namespace need a quota check; only reads the cache. */
   isNeeded(namespace: string): boolean {
-    return this.#options.limitedResources.length > 0 || this.#options.quotas.cache.snapshot(namespace).some(isFilled);
+    return this.#options.limitedResources.length > 0 || this.#options.quotas.cache.snapshot(namespace).some(isNonEmpty);
   }
 
-  /** Why the request does not fit, '' once its amounts are reserved. @throws StatusError when they cannot be */
+  /**
+   * Resolves with the reason for a denial, or '' once the usage is reserved. @throws StatusError when the write fails
+   */
   reserve(namespace: string, request: QuotaRequest, dryRun: boolean): Promise<string> {
     return new Promise((settle, fail) => {
       const waiter: Waiter = { request, dryRun, settle, fail };
@@ -59,11 +61,11 @@ export class QuotaLedger {
     });
   }
 
-  /** Never rejects: whatever goes wrong is told to those who wait. */
+  /** Never rejects: errors go to the waiting requests. */
   async #work(namespace: string, first: readonly Waiter[]): Promise<void> {
     for (let batch = first; batch.length > 0; batch = this.#next(namespace)) {
       try {
-        await this.#settle(namespace, batch, this.#quotasIn(namespace), RETRIES);
+        await this.#reserveBatch(namespace, batch, this.#quotasIn(namespace), RETRIES);
       } catch (error) {
         for (const waiter of batch) {
           waiter.fail(error);
@@ -82,7 +84,7 @@ export class QuotaLedger {
     return queue;
   }
 
-  async #settle(
+  async #reserveBatch(
     namespace: string,
     batch: readonly Waiter[],
     before: readonly ResourceQuota[],
@@ -106,35 +108,37 @@ export class QuotaLedger {
         reserving.push(waiter);
       }
     }
-    const lost: { readonly name: string; readonly error: StatusError }[] = [];
+    const conflicts: { readonly name: string; readonly error: StatusError }[] = [];
     for (const index of changed) {
       const quota = quotas[index];
       const error = quota === undefined ? undefined : await this.#write(namespace, quota);
       if (error !== undefined) {
-        lost.push({ name: quota?.metadata?.name ?? '', error });
+        conflicts.push({ name: quota?.metadata?.name ?? '', error });
       }
     }
-    if (lost.length === 0) {
+    if (conflicts.length === 0) {
       for (const waiter of reserving) {
         waiter.settle('');
       }
       return;
     }
     if (retries === 0) {
-      throw lost[0]?.error;
+      throw conflicts[0]?.error;
     }
-    // The others are reserved already. A quota that is gone limits nobody any more.
-    await this.#options.store.fresh();
-    const again = this.#quotasIn(namespace).filter(({ metadata }) => lost.some(({ name }) => name === metadata?.name));
-    await this.#settle(namespace, reserving, again, retries - 1);
+    // Only the conflicting quotas are retried; the others are already reserved. A deleted quota no longer applies.
+    await this.#options.objects.fresh();
+    const refreshed = this.#quotasIn(namespace).filter(({ metadata }) =>
+      conflicts.some(({ name }) => name === metadata?.name),
+    );
+    await this.#reserveBatch(namespace, reserving, refreshed, retries - 1);
   }
 
-  /** The conflict, when the quota is not any more what the decision was based on. */
+  /** Returns the error if the quota has changed or been deleted since it was read. */
   async #write(namespace: string, quota: ResourceQuota): Promise<StatusError | undefined> {
-    const { store, quotas } = this.#options;
+    const { objects, quotas } = this.#options;
     const { name = '', resourceVersion } = quota.metadata ?? {};
     try {
-      const { entry } = await store.update(quotas, namespace, name, { dryRun: false }, (current) => {
+      const { entry } = await objects.update(quotas, namespace, name, { dryRun: false }, (current) => {
         if (String(current.revision) !== resourceVersion) {
           throw changedMeanwhile(name);
         }
@@ -160,7 +164,7 @@ export class QuotaLedger {
     }
   }
 
-  /** As the cache knows them, or as this server has just written them. */
+  /** The cached quotas, replaced by this server's own writes where those are newer. */
   #quotasIn(namespace: string): readonly ResourceQuota[] {
     return [...this.#options.reader.all(resources.resourcequotas, namespace)].map((quota) => {
       const { name = '', uid, resourceVersion = '0' } = quota.metadata ?? {};
@@ -172,7 +176,7 @@ export class QuotaLedger {
   }
 }
 
-function isFilled(entries: readonly unknown[]): boolean {
+function isNonEmpty(entries: readonly unknown[]): boolean {
   return entries.length > 0;
 }
 

@@ -1,4 +1,4 @@
-// All webhooks of one kind, ready to be asked: read anew only after a configuration has changed.
+// The webhooks of all configurations of one kind, compiled again only after a configuration changes.
 import type {
   LabelFilter,
   MutatingWebhook,
@@ -9,30 +9,30 @@ import type {
 import type { Condition } from '@wherry/cel';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
-import type { Asked, Telling } from '../matching/admission-request.ts';
+import type { AdmissionRequest, TargetVersion } from '../matching/admission-request.ts';
 import { compileConditions } from '../matching/compiled-conditions.ts';
-import { tellingFor } from '../matching/match-policy.ts';
+import { matchingVersion } from '../matching/match-policy.ts';
 import { selectorFilter } from '../matching/selectors.ts';
 
-/** Validating ones have the same fields, but for one. */
+/** Validating webhooks have the same fields, except reinvocationPolicy. */
 export type Webhook = MutatingWebhook;
 
 export interface Hook {
-  /** `configuration/webhook/2`: names may repeat in old configurations. */
+  /** `configuration/webhook/2`; old configurations may repeat a name. */
   readonly id: string;
   readonly configuration: string;
   readonly webhook: Webhook;
-  /** Its place among all. */
+  /** The position in the call order. */
   readonly index: number;
   readonly namespaces: LabelFilter | undefined;
   readonly objects: LabelFilter | undefined;
   readonly conditions: readonly Condition[];
 }
 
-/** A webhook whose rules a request meets, and how it wants to be told. */
-export interface Concerned {
+/** A webhook whose rules match a request, and the version in which it receives it. */
+export interface MatchedWebhook {
   readonly hook: Hook;
-  readonly telling: Telling;
+  readonly target: TargetVersion;
 }
 
 type Configuration = MutatingWebhookConfiguration | ValidatingWebhookConfiguration;
@@ -40,17 +40,17 @@ type Configuration = MutatingWebhookConfiguration | ValidatingWebhookConfigurati
 export class WebhookConfigurations {
   readonly #reader: ObjectReader;
   readonly #resource: Resource<Configuration>;
-  /** Undefined after a change. */
+  /** Undefined after a change, until the next request. */
   #hooks: readonly Hook[] | undefined;
   /** By version, then by operation and subresource. */
-  #concerned = new WeakMap<ServedKind, Map<string, readonly Concerned[]>>();
+  #matched = new WeakMap<ServedKind, Map<string, readonly MatchedWebhook[]>>();
 
   constructor(reader: ObjectReader, resource: Resource<Configuration>) {
     this.#reader = reader;
     this.#resource = resource;
     reader.onChange(resource, () => {
       this.#hooks = undefined;
-      this.#concerned = new WeakMap();
+      this.#matched = new WeakMap();
     });
   }
 
@@ -58,29 +58,29 @@ export class WebhookConfigurations {
     return this.#all().length === 0;
   }
 
-  /** In the order in which they are asked. */
-  concernedBy(asked: Asked): readonly Concerned[] {
-    const { served } = asked.asPut;
-    let known = this.#concerned.get(served);
-    if (known === undefined) {
-      known = new Map();
-      this.#concerned.set(served, known);
+  /** The matching webhooks, in call order. */
+  matching(request: AdmissionRequest): readonly MatchedWebhook[] {
+    const { served } = request.original;
+    let byOperation = this.#matched.get(served);
+    if (byOperation === undefined) {
+      byOperation = new Map();
+      this.#matched.set(served, byOperation);
     }
-    const key = `${asked.attributes.operation}/${asked.subresource}`;
-    let found = known.get(key);
+    const key = `${request.attributes.operation}/${request.subresource}`;
+    let found = byOperation.get(key);
     if (found === undefined) {
       found = this.#all().flatMap((hook) => {
-        const telling = tellingFor(hook.webhook.rules, hook.webhook.matchPolicy, asked);
-        return telling === undefined ? [] : [{ hook, telling }];
+        const target = matchingVersion(hook.webhook.rules, hook.webhook.matchPolicy, request);
+        return target === undefined ? [] : [{ hook, target }];
       });
-      known.set(key, found);
+      byOperation.set(key, found);
     }
     return found;
   }
 
   #all(): readonly Hook[] {
     this.#hooks ??= [...this.#reader.all(this.#resource)]
-      .sort((one, other) => (nameOf(one) < nameOf(other) ? -1 : 1))
+      .sort((left, right) => (nameOf(left) < nameOf(right) ? -1 : 1))
       .flatMap(hooksOf)
       .map((hook, index) => ({ ...hook, index }));
     return this.#hooks;
@@ -94,8 +94,8 @@ function nameOf({ metadata }: Configuration): string {
 function hooksOf(object: Configuration): readonly Omit<Hook, 'index'>[] {
   const configuration = nameOf(object);
   const webhooks: readonly Webhook[] = object.webhooks ?? [];
-  return webhooks.map((webhook, place) => {
-    const before = webhooks.slice(0, place).filter(({ name }) => name === webhook.name).length;
+  return webhooks.map((webhook, position) => {
+    const before = webhooks.slice(0, position).filter(({ name }) => name === webhook.name).length;
     return {
       id: `${configuration}/${webhook.name}/${before}`,
       configuration,

@@ -1,10 +1,10 @@
-// The shape of a webhook's answer; what is said in it is for the verdict to judge.
+// Decodes a webhook's AdmissionReview and checks its field types; verify-response.ts checks its content.
 import { jsonKind, type Status } from '@wherry/api';
 import { isObject, type Json, type JsonObject } from '@wherry/formats';
 import { reviewOf } from '../../webhook-client/review-type.ts';
 import type { ReviewVersion } from './review.ts';
 
-export interface Answer {
+export interface AdmissionReview {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly response?: {
@@ -18,7 +18,7 @@ export interface Answer {
   };
 }
 
-/** Go's types of the fields. */
+/** The Go types of the fields, for error messages. */
 const responseTypes: Readonly<Record<string, string>> = {
   uid: 'types.UID',
   allowed: 'bool',
@@ -29,16 +29,16 @@ const responseTypes: Readonly<Record<string, string>> = {
   auditAnnotations: 'map[string]string',
 };
 
-/** @throws Error in upstream's words for what is no AdmissionReview of this version */
-export function decodeAnswer(value: unknown, version: ReviewVersion): Answer {
-  const answer = reviewOf(value, { group: 'admission.k8s.io', version, kind: 'AdmissionReview' });
-  const { response } = answer;
+/** @throws Error, with upstream's message, when the value is not an AdmissionReview of this version */
+export function decodeReview(value: unknown, version: ReviewVersion): AdmissionReview {
+  const review = reviewOf(value, { group: 'admission.k8s.io', version, kind: 'AdmissionReview' });
+  const { response } = review;
   if (response === undefined || response === null) return {};
   if (!isObject(response)) throw new Error(mismatch(response, 'AdmissionResponse', 'AdmissionReview.response'));
   checkFields(response);
-  // Go takes null for what is left out.
-  const given = Object.entries(response).filter(([, field]) => field !== null);
-  return { ...answer, response: Object.fromEntries(given) } as Answer;
+  // Go treats null as an absent field.
+  const present = Object.entries(response).filter(([, field]) => field !== null);
+  return { ...review, response: Object.fromEntries(present) } as AdmissionReview;
 }
 
 function checkFields(response: JsonObject): void {

@@ -1,25 +1,26 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go.
 import { type ApiObject, internalError, jsonKind } from '@wherry/api';
 import { isList, type Json, jsonSyntaxProblem, parseJson } from '@wherry/formats';
-import type { Look } from '../chain.ts';
-import type { Asked } from '../matching/admission-request.ts';
+import type { Round } from '../chain.ts';
+import type { AdmissionRequest } from '../matching/admission-request.ts';
 import type { Reinvocation } from '../matching/reinvocation.ts';
-import { Shown, shownOld } from '../matching/versioned-object.ts';
-import { patched } from './apply-patch.ts';
-import type { Concerned } from './configurations.ts';
+import { VersionedObject, versionedOld } from '../matching/versioned-object.ts';
+import { applyWebhookPatch } from './apply-patch.ts';
+import type { MatchedWebhook } from './configurations.ts';
 import type { ObjectTexts } from './review.ts';
 import type { WebhookSelection } from './selection.ts';
-import type { Verdict } from './verify-response.ts';
+import type { WebhookResult } from './verify-response.ts';
 import { CallFailure, type WebhookCaller } from './webhook-caller.ts';
 
 export interface MutatingRoundOptions {
-  readonly asked: Asked;
-  readonly look: Look;
+  readonly request: AdmissionRequest;
+  readonly round: Round;
   readonly reinvocation: Reinvocation;
   readonly selection: WebhookSelection;
   readonly caller: WebhookCaller;
 }
 
-/** One passage of an object from webhook to webhook: each sees what those before it have made of it. */
+/** One round of mutating webhooks; each sees the result of those before it. */
 export class MutatingRound {
   readonly #options: MutatingRoundOptions;
 
@@ -27,59 +28,67 @@ export class MutatingRound {
     this.#options = options;
   }
 
-  /** @returns the object to go on with: the same one if nobody changed it */
-  async run(concerned: readonly Concerned[], object: ApiObject | undefined): Promise<ApiObject | undefined> {
-    const { asked, look, reinvocation, selection } = this.#options;
-    const old = shownOld(asked);
+  /** @returns the mutated object, or the same one if nothing changed */
+  async run(matched: readonly MatchedWebhook[], object: ApiObject | undefined): Promise<ApiObject | undefined> {
+    const { request, round, reinvocation, selection } = this.#options;
+    const old = versionedOld(request);
     let current = object;
-    let shown = new Shown(asked, current);
-    for (const one of concerned) {
-      const { id, webhook } = one.hook;
-      if (look === 'second' && !reinvocation.isDue(id)) continue;
-      if (!(await selection.isWanted('admit', one, { asked, object: current, next: shown, old }))) continue;
-      const texts = { object: await shown.text(one.telling), old: await old.text(one.telling) };
-      const next = await this.#ask(one, texts, current);
-      reinvocation.asked(id, next !== current, webhook.reinvocationPolicy === 'IfNeeded');
+    let versioned = new VersionedObject(request, current);
+    for (const match of matched) {
+      const { id, webhook } = match.hook;
+      if (round === 'second' && !reinvocation.isDue(id)) continue;
+      if (!(await selection.shouldCall('admit', match, { request, object: current, next: versioned, old }))) continue;
+      const texts = { object: await versioned.text(match.target), old: await old.text(match.target) };
+      const next = await this.#call(match, texts, current);
+      reinvocation.invoked(id, next !== current, webhook.reinvocationPolicy === 'IfNeeded');
       if (next === current) continue;
       current = next;
-      shown = new Shown(asked, current);
+      versioned = new VersionedObject(request, current);
     }
     return current;
   }
 
-  async #ask(concerned: Concerned, texts: ObjectTexts, object: ApiObject | undefined): Promise<ApiObject | undefined> {
-    const { asked, look, caller } = this.#options;
-    const { hook, telling } = concerned;
-    const place = `round_${look === 'first' ? 0 : 1}_index_${hook.index}`;
-    const about = { configuration: hook.configuration, webhook: hook.webhook.name };
+  async #call(
+    matched: MatchedWebhook,
+    texts: ObjectTexts,
+    object: ApiObject | undefined,
+  ): Promise<ApiObject | undefined> {
+    const { request, round, caller } = this.#options;
+    const { hook, target } = matched;
+    const auditKey = `round_${round === 'first' ? 0 : 1}_index_${hook.index}`;
+    const source = { configuration: hook.configuration, webhook: hook.webhook.name };
     const annotate = (prefix: string, value: object, level?: 'Request') =>
-      asked.from.trail?.annotate(`${prefix}.webhook.admission.k8s.io/${place}`, JSON.stringify(value), level);
+      request.context.trail?.annotate(`${prefix}.webhook.admission.k8s.io/${auditKey}`, JSON.stringify(value), level);
     let mutated = false;
     try {
-      const next = await caller.ask({ type: 'admit', concerned, asked, texts, place }, async (verdict) => {
-        const patch = patchIn(verdict, hook.webhook.name, object);
+      const next = await caller.call({ type: 'admit', matched, request, texts, auditKey }, async (outcome) => {
+        const patch = patchOf(outcome, hook.webhook.name, object);
         if (patch === undefined || object === undefined) return object;
-        const result = await patched(patch, telling, asked, texts.object, object);
+        const result = await applyWebhookPatch(patch, target, request, texts.object, object);
         mutated = result !== object;
-        annotate('patch', { ...about, patch, patchType: 'JSONPatch' }, 'Request');
+        annotate('patch', { ...source, patch, patchType: 'JSONPatch' }, 'Request');
         return result;
       });
       return next ?? object;
     } finally {
-      annotate('mutation', { ...about, mutated });
+      annotate('mutation', { ...source, mutated });
     }
   }
 }
 
-/** Undefined when there is nothing to change. @throws StatusError InternalError, CallFailure */
-function patchIn({ patch, patchType }: Verdict, webhook: string, object: ApiObject | undefined): Json | undefined {
+/** The patch operations; undefined when there are none. @throws StatusError InternalError, CallFailure */
+function patchOf(
+  { patch, patchType }: WebhookResult,
+  webhook: string,
+  object: ApiObject | undefined,
+): Json | undefined {
   if (patch === '') return undefined;
-  const operations = parsed(patch, webhook);
+  const operations = parsePatch(patch, webhook);
   if (operations.length === 0) return undefined;
-  const named = JSON.stringify(webhook);
+  const quotedName = JSON.stringify(webhook);
   if (object === undefined) {
     throw internalError(
-      `admission webhook ${named} attempted to modify the object, which is not supported for this operation`,
+      `admission webhook ${quotedName} attempted to modify the object, which is not supported for this operation`,
     );
   }
   if (patchType !== 'JSONPatch') {
@@ -88,15 +97,15 @@ function patchIn({ patch, patchType }: Verdict, webhook: string, object: ApiObje
   return operations;
 }
 
-function parsed(patch: string, webhook: string): readonly Json[] {
-  const refused = (why: string, cause?: unknown) =>
-    new CallFailure(webhook, `received undecodable patch in webhook response: ${why}`, 503, { cause });
+function parsePatch(patch: string, webhook: string): readonly Json[] {
+  const undecodable = (reason: string, cause?: unknown) =>
+    new CallFailure(webhook, `received undecodable patch in webhook response: ${reason}`, 503, { cause });
   let value: Json;
   try {
     value = parseJson(patch) as Json;
   } catch (cause) {
-    throw refused(jsonSyntaxProblem(patch) ?? String(cause), cause);
+    throw undecodable(jsonSyntaxProblem(patch) ?? String(cause), cause);
   }
   if (isList(value)) return value;
-  throw refused(`json: cannot unmarshal ${jsonKind(value)} into Go value of type jsonpatch.Patch`);
+  throw undecodable(`json: cannot unmarshal ${jsonKind(value)} into Go value of type jsonpatch.Patch`);
 }

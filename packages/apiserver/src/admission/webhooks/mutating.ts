@@ -1,37 +1,38 @@
 import { type ApiObject, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { Look, RequestAttributes, UniversalPlugin } from '../chain.ts';
-import { askedOf } from '../matching/admission-request.ts';
-import { FirstLooks } from '../matching/reinvocation.ts';
+import type { RequestAttributes, Round, UniversalPlugin } from '../chain.ts';
+import { admissionRequestOf } from '../matching/admission-request.ts';
+import { FirstRounds } from '../matching/reinvocation.ts';
 import { WebhookConfigurations } from './configurations.ts';
 import { MutatingRound } from './mutating-round.ts';
 import type { WebhookSelection } from './selection.ts';
 import type { WebhookCaller } from './webhook-caller.ts';
 
-/** Webhooks that may change what is written, asked one after the other. */
+/** Calls the mutating webhooks one after the other. */
 export function mutatingAdmissionWebhook(
   reader: ObjectReader,
   selection: WebhookSelection,
   caller: WebhookCaller,
 ): UniversalPlugin {
   const configurations = new WebhookConfigurations(reader, resources.mutatingwebhookconfigurations);
-  const firstLooks = new FirstLooks<ApiObject | undefined>();
+  const firstRounds = new FirstRounds<ApiObject | undefined>();
 
-  /** @returns undefined when no webhook is concerned */
-  function ask(attributes: RequestAttributes, object: ApiObject | undefined, look: Look) {
-    const asked = configurations.isEmpty ? undefined : askedOf(attributes);
-    const concerned = asked === undefined ? [] : configurations.concernedBy(asked);
-    if (asked === undefined || concerned.length === 0) return undefined;
-    return firstLooks.during(attributes, object, look, (reinvocation) =>
-      new MutatingRound({ asked, look, reinvocation, selection, caller }).run(concerned, object),
+  /** @returns undefined when no webhook matches */
+  function dispatch(attributes: RequestAttributes, object: ApiObject | undefined, round: Round) {
+    const request = configurations.isEmpty ? undefined : admissionRequestOf(attributes);
+    const matched = request === undefined ? [] : configurations.matching(request);
+    if (request === undefined || matched.length === 0) return undefined;
+    return firstRounds.during(attributes, object, round, (reinvocation) =>
+      new MutatingRound({ request, round, reinvocation, selection, caller }).run(matched, object),
     );
   }
 
   return {
     name: 'MutatingAdmissionWebhook',
     isUniversal: true,
-    mayUpsetOthers: true,
-    admit: (attributes, object, look) => ask(attributes, object, look)?.then((result) => result ?? object) ?? object,
-    admitDeletion: (attributes) => ask(attributes, undefined, 'first')?.then(() => undefined),
+    triggersReinvocation: true,
+    admit: (attributes, object, round) =>
+      dispatch(attributes, object, round)?.then((result) => result ?? object) ?? object,
+    admitDeletion: (attributes) => dispatch(attributes, undefined, 'first')?.then(() => undefined),
   };
 }

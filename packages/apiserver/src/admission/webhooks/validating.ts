@@ -1,13 +1,14 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/validating/dispatcher.go.
 import { resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { UniversalPlugin } from '../chain.ts';
-import { type Asked, askedOf } from '../matching/admission-request.ts';
-import { Shown, shownOld } from '../matching/versioned-object.ts';
-import { type Concerned, WebhookConfigurations } from './configurations.ts';
+import { type AdmissionRequest, admissionRequestOf } from '../matching/admission-request.ts';
+import { VersionedObject, versionedOld } from '../matching/versioned-object.ts';
+import { type MatchedWebhook, WebhookConfigurations } from './configurations.ts';
 import type { WebhookSelection } from './selection.ts';
 import type { WebhookCaller } from './webhook-caller.ts';
 
-/** Webhooks that may refuse a request, asked all at once. */
+/** Calls the validating webhooks in parallel. */
 export function validatingAdmissionWebhook(
   reader: ObjectReader,
   selection: WebhookSelection,
@@ -18,33 +19,35 @@ export function validatingAdmissionWebhook(
     name: 'ValidatingAdmissionWebhook',
     isUniversal: true,
     validate(attributes) {
-      const asked = configurations.isEmpty ? undefined : askedOf(attributes);
-      const concerned = asked === undefined ? [] : configurations.concernedBy(asked);
-      return asked === undefined || concerned.length === 0 ? undefined : validate(asked, concerned, selection, caller);
+      const request = configurations.isEmpty ? undefined : admissionRequestOf(attributes);
+      const matched = request === undefined ? [] : configurations.matching(request);
+      return request === undefined || matched.length === 0 ? undefined : validate(request, matched, selection, caller);
     },
   };
 }
 
-/** Waits for all, so that none is cut off in the middle, and tells the refusal that came first. @throws StatusError */
+/** Waits for all calls, so that none is cancelled midway, and throws the first error. @throws StatusError */
 async function validate(
-  asked: Asked,
-  concerned: readonly Concerned[],
+  request: AdmissionRequest,
+  matched: readonly MatchedWebhook[],
   selection: WebhookSelection,
   caller: WebhookCaller,
 ): Promise<void> {
-  const { object } = asked.attributes;
-  const next = new Shown(asked, object);
-  const old = shownOld(asked);
-  const selected: Concerned[] = [];
-  for (const one of concerned) {
-    if (await selection.isWanted('validating', one, { asked, object, next, old })) selected.push(one);
+  const { object } = request.attributes;
+  const next = new VersionedObject(request, object);
+  const old = versionedOld(request);
+  const selected: MatchedWebhook[] = [];
+  for (const match of matched) {
+    if (await selection.shouldCall('validating', match, { request, object, next, old })) selected.push(match);
   }
-  const refusals: unknown[] = [];
-  const ask = async (one: Concerned, index: number): Promise<void> => {
-    const texts = { object: await next.text(one.telling), old: await old.text(one.telling) };
-    const call = { type: 'validating', concerned: one, asked, texts, place: `round_0_index_${index}` } as const;
-    await caller.ask(call, () => undefined);
+  const errors: unknown[] = [];
+  const callOne = async (match: MatchedWebhook, index: number): Promise<void> => {
+    const texts = { object: await next.text(match.target), old: await old.text(match.target) };
+    const call = { type: 'validating', matched: match, request, texts, auditKey: `round_0_index_${index}` } as const;
+    await caller.call(call, () => undefined);
   };
-  await Promise.all(selected.map((one, index) => ask(one, index).catch((error: unknown) => refusals.push(error))));
-  if (refusals.length > 0) throw refusals[0];
+  await Promise.all(
+    selected.map((match, index) => callOne(match, index).catch((error: unknown) => errors.push(error))),
+  );
+  if (errors.length > 0) throw errors[0];
 }

@@ -1,9 +1,10 @@
-// What a webhook answers, held against what it was asked.
+// Checks a webhook's response against the request.
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/request/admissionreview.go, VerifyAdmissionResponse.
 import { type Status, StatusError } from '@wherry/api';
-import type { Answer } from './decode-response.ts';
+import type { AdmissionReview } from './decode-response.ts';
 import type { ReviewVersion } from './review.ts';
 
-export interface Verdict {
+export interface WebhookResult {
   readonly allowed: boolean;
   /** '' for none. */
   readonly patch: string;
@@ -13,11 +14,16 @@ export interface Verdict {
   readonly status: Partial<Status> | undefined;
 }
 
-type Response = NonNullable<Answer['response']>;
+type Response = NonNullable<AdmissionReview['response']>;
 
-/** @throws Error in upstream's words */
-export function readVerdict(answer: Answer, version: ReviewVersion, uid: string, mayPatch: boolean): Verdict {
-  const { apiVersion = '', kind = '', response } = answer;
+/** @throws Error with upstream's message */
+export function verifyResponse(
+  review: AdmissionReview,
+  version: ReviewVersion,
+  uid: string,
+  mayPatch: boolean,
+): WebhookResult {
+  const { apiVersion = '', kind = '', response } = review;
   if (response === undefined) throw new Error('webhook response was absent');
   if (version === 'v1') {
     if ((response.uid ?? '') !== uid) {
@@ -54,20 +60,20 @@ function checkPatch({ patch = '', patchType }: Response, mayPatch: boolean): voi
   if (patchType === '') throw new Error('webhook returned invalid response.patchType of ""');
 }
 
-/** A webhook's own refusal. */
+/** A webhook denied the request. */
 export class Denial extends StatusError {}
 
-/** What the client is told; a refusal never looks like a success. */
+/** The error for a denial. Its code is at least 400, so that it cannot look like a success. */
 export function denial(webhook: string, status: Partial<Status> = {}): Denial {
   const { code = 0, message = '', reason = '' } = status;
-  const why = message || reason;
+  const explanation = message || reason;
   return new Denial({
     ...status,
     kind: 'Status',
     apiVersion: 'v1',
     metadata: status.metadata ?? {},
     status: 'Failure',
-    message: `admission webhook ${JSON.stringify(webhook)} denied the request${why === '' ? ' without explanation' : `: ${why}`}`,
+    message: `admission webhook ${JSON.stringify(webhook)} denied the request${explanation === '' ? ' without explanation' : `: ${explanation}`}`,
     code: Math.max(code, 400),
   });
 }

@@ -1,25 +1,25 @@
-// One webhook is asked, and what follows if it agrees, refuses or fails.
+// Calls one admission webhook, and applies its failurePolicy.
 import { badRequest, internalError, timeout } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
-import type { CredentialBook } from '../../webhook-client/credentials.ts';
+import type { CredentialsByHost } from '../../webhook-client/credentials.ts';
 import { UnusableConfigError, WebhookCallError, type WebhookClient } from '../../webhook-client/webhook-client.ts';
-import type { Asked } from '../matching/admission-request.ts';
-import type { Concerned, Webhook } from './configurations.ts';
-import { decodeAnswer } from './decode-response.ts';
+import type { AdmissionRequest } from '../matching/admission-request.ts';
+import type { MatchedWebhook, Webhook } from './configurations.ts';
+import { decodeReview } from './decode-response.ts';
 import { type ObjectTexts, reviewText, reviewVersion } from './review.ts';
-import { Denial, denial, readVerdict, type Verdict } from './verify-response.ts';
+import { Denial, denial, verifyResponse, type WebhookResult } from './verify-response.ts';
 import type { WebhookMetrics, WebhookType } from './webhook-metrics.ts';
 
 export interface Call {
   readonly type: WebhookType;
-  readonly concerned: Concerned;
-  readonly asked: Asked;
+  readonly matched: MatchedWebhook;
+  readonly request: AdmissionRequest;
   readonly texts: ObjectTexts;
-  /** Of the call among the request's, in upstream's words: `round_0_index_2`. */
-  readonly place: string;
+  /** The call's suffix in audit annotations: `round_0_index_2`. */
+  readonly auditKey: string;
 }
 
-/** A webhook that is no help: its failurePolicy decides. */
+/** The call failed or its response was invalid; the webhook's failurePolicy decides what follows. */
 export class CallFailure extends Error {
   override readonly name = 'CallFailure';
   readonly code: number;
@@ -37,12 +37,12 @@ const failedOpenPrefixes: Readonly<Record<WebhookType, string>> = {
 };
 
 export interface WebhookCallerOptions {
-  readonly client: Pick<WebhookClient, 'ask'>;
+  readonly client: Pick<WebhookClient, 'post'>;
   readonly metrics: WebhookMetrics;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  readonly credentials: Readonly<Record<WebhookType, CredentialBook>>;
+  readonly credentials: Readonly<Record<WebhookType, CredentialsByHost>>;
 }
 
 export class WebhookCaller {
@@ -53,23 +53,23 @@ export class WebhookCaller {
   }
 
   /**
-   * Resolves with what `use` makes of the verdict, or undefined when the webhook failed and that does not matter.
+   * Resolves with the result of `use`, or with undefined when the call failed and failurePolicy is Ignore.
    * @throws StatusError
    */
-  async ask<T>(call: Call, use: (verdict: Verdict) => T | Promise<T>): Promise<T | undefined> {
+  async call<T>(call: Call, use: (outcome: WebhookResult) => T | Promise<T>): Promise<T | undefined> {
     const { metrics, clock, logger } = this.#options;
-    const { type, asked, concerned } = call;
-    const { name, failurePolicy } = concerned.hook.webhook;
+    const { type, request, matched } = call;
+    const { name, failurePolicy } = matched.hook.webhook;
     const startedMs = clock.monotonicMs();
     const observe = (code: number, rejection?: 'calling_webhook_error' | 'apiserver_internal_error' | 'no_error') => {
       const elapsedMs = clock.monotonicMs() - startedMs;
-      if (type === 'admit') asked.from.delays.add(elapsedMs);
-      else asked.from.delays.addSimultaneous(elapsedMs);
+      if (type === 'admit') request.context.latency.add(elapsedMs);
+      else request.context.latency.addParallel(elapsedMs);
       const seconds = elapsedMs / 1000;
-      metrics.observe(type, { name, operation: asked.attributes.operation, seconds, code, rejection });
+      metrics.observe(type, { name, operation: request.attributes.operation, seconds, code, rejection });
     };
     try {
-      const result = await use(await this.#verdict(call));
+      const result = await use(await this.#outcome(call));
       observe(200);
       return result;
     } catch (error) {
@@ -80,78 +80,80 @@ export class WebhookCaller {
       }
       if (failurePolicy !== 'Ignore') {
         observe(error.code, 'calling_webhook_error');
-        this.#remainingMs(asked);
+        this.#remainingMs(request);
         throw internalError(error.message, { cause: error });
       }
       observe(error.code);
       logger.warn({ err: error, webhook: name }, 'Failed calling webhook, failing open');
       metrics.failedOpen(type, name);
-      asked.from.trail?.annotate(`${failedOpenPrefixes[type]}${call.place}`, name);
-      this.#remainingMs(asked);
+      request.context.trail?.annotate(`${failedOpenPrefixes[type]}${call.auditKey}`, name);
+      this.#remainingMs(request);
       return undefined;
     }
   }
 
-  async #verdict({ type, concerned, asked, texts }: Call): Promise<Verdict> {
-    const { webhook } = concerned.hook;
+  async #outcome({ type, matched, request, texts }: Call): Promise<WebhookResult> {
+    const { webhook } = matched.hook;
     const { name, clientConfig, timeoutSeconds = TIMEOUT_SECONDS_DEFAULT } = webhook;
-    checkDryRun(webhook, asked);
+    checkDryRun(webhook, request);
     const version = reviewVersion(webhook.admissionReviewVersions);
     if (version === undefined) {
-      const why = 'webhook does not accept known AdmissionReview versions (v1, v1beta1)';
-      throw new CallFailure(name, `could not create admission objects: ${why}`, 400);
+      const reason = 'webhook does not accept known AdmissionReview versions (v1, v1beta1)';
+      throw new CallFailure(name, `could not create admission objects: ${reason}`, 400);
     }
     const uid = this.#options.random.uuid();
-    const body = reviewText(version, uid, concerned.telling, asked, texts);
-    const timeoutMs = Math.min(timeoutSeconds * 1000, this.#remainingMs(asked));
-    const said = await this.#ask(name, clientConfig, {
+    const body = reviewText(version, uid, matched.target, request, texts);
+    const timeoutMs = Math.min(timeoutSeconds * 1000, this.#remainingMs(request));
+    const responseBody = await this.#post(name, clientConfig, {
       body,
       timeoutMs,
-      signal: asked.from.signal,
+      signal: request.context.signal,
       users: this.#options.credentials[type],
     });
-    const answer = checked(name, 'failed to call webhook', 400, () => decodeAnswer(said, version));
-    const verdict = checked(name, 'received invalid webhook response', 503, () =>
-      readVerdict(answer, version, uid, type === 'admit'),
+    const review = checked(name, 'failed to call webhook', 400, () => decodeReview(responseBody, version));
+    const outcome = checked(name, 'received invalid webhook response', 503, () =>
+      verifyResponse(review, version, uid, type === 'admit'),
     );
-    for (const [key, value] of Object.entries(verdict.auditAnnotations)) {
-      asked.from.trail?.annotate(`${name}/${key}`, value);
+    for (const [key, value] of Object.entries(outcome.auditAnnotations)) {
+      request.context.trail?.annotate(`${name}/${key}`, value);
     }
-    asked.attributes.warnings.push(...verdict.warnings);
-    if (!verdict.allowed) throw denial(name, verdict.status);
-    return verdict;
+    request.attributes.warnings.push(...outcome.warnings);
+    if (!outcome.allowed) throw denial(name, outcome.status);
+    return outcome;
   }
 
-  async #ask(name: string, ...about: Parameters<WebhookClient['ask']>): Promise<unknown> {
+  async #post(name: string, ...args: Parameters<WebhookClient['post']>): Promise<unknown> {
     try {
-      return await this.#options.client.ask(...about);
+      return await this.#options.client.post(...args);
     } catch (error) {
       if (!(error instanceof WebhookCallError)) throw error;
-      const what = error instanceof UnusableConfigError ? 'could not get REST client' : 'failed to call webhook';
-      throw new CallFailure(name, `${what}: ${error.message}`, error.code, { cause: error });
+      const stage = error instanceof UnusableConfigError ? 'could not get REST client' : 'failed to call webhook';
+      throw new CallFailure(name, `${stage}: ${error.message}`, error.code, { cause: error });
     }
   }
 
-  /** @throws StatusError Timeout when the request itself is over, whatever became of the webhook */
-  #remainingMs({ from }: Asked): number {
-    const ms = from.endsAtMs - this.#options.clock.monotonicMs();
-    // Timers may be a moment early.
-    if (ms < 1 || from.signal.aborted) throw timeout('request did not complete within the allotted timeout');
+  /**
+   * @throws StatusError Timeout when the request has timed out or been cancelled, which overrides the webhook's result
+   */
+  #remainingMs({ context }: AdmissionRequest): number {
+    const ms = context.endsAtMs - this.#options.clock.monotonicMs();
+    // Timers can fire slightly early.
+    if (ms < 1 || context.signal.aborted) throw timeout('request did not complete within the allotted timeout');
     return ms;
   }
 }
 
-function checked<T>(name: string, what: string, code: number, read: () => T): T {
+function checked<T>(name: string, stage: string, code: number, read: () => T): T {
   try {
     return read();
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message : String(cause);
-    throw new CallFailure(name, `${what}: ${why}`, code, { cause });
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    throw new CallFailure(name, `${stage}: ${reason}`, code, { cause });
   }
 }
 
 /** @throws StatusError BadRequest */
-function checkDryRun({ name, sideEffects }: Webhook, { attributes }: Asked): void {
+function checkDryRun({ name, sideEffects }: Webhook, { attributes }: AdmissionRequest): void {
   if (attributes.dryRun && sideEffects !== 'None' && sideEffects !== 'NoneOnDryRun') {
     throw badRequest(`admission webhook ${JSON.stringify(name)} does not support dry run`);
   }

@@ -7,14 +7,14 @@ export interface WebhookOutcome {
   readonly name: string;
   readonly operation: Operation;
   readonly seconds: number;
-  /** 200 when the webhook agreed. */
+  /** 200 when the webhook allowed the request. */
   readonly code: number;
-  /** Why the request ends here; undefined: it goes on. */
+  /** Undefined when the request continues. */
   readonly rejection: 'calling_webhook_error' | 'apiserver_internal_error' | 'no_error' | undefined;
 }
 
-const BOUNDS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25];
-/** Webhooks may make codes up; so many series are enough. */
+const BUCKETS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25];
+/** Webhooks can return any code; clamping it bounds the number of series. */
 const CODE_MAX = 600;
 
 /** Upstream's metrics of webhooks. */
@@ -25,26 +25,26 @@ export class WebhookMetrics {
   readonly #requests;
 
   constructor(metrics: Metrics) {
-    const each = 'identified by name and broken out for each';
+    const helpInfix = 'identified by name and broken out for each';
     this.#durations = metrics.histogram(
       'apiserver_admission_webhook_admission_duration_seconds',
-      `Admission webhook latency histogram in seconds, ${each} operation and API resource and type (validate or admit).`,
-      BOUNDS,
+      `Admission webhook latency histogram in seconds, ${helpInfix} operation and API resource and type (validate or admit).`,
+      BUCKETS,
       ['name', 'type', 'operation', 'rejected'],
     );
     this.#rejections = metrics.counter(
       'apiserver_admission_webhook_rejection_count',
-      `Admission webhook rejection count, ${each} admission type (validating or admit) and operation.`,
+      `Admission webhook rejection count, ${helpInfix} admission type (validating or admit) and operation.`,
       ['name', 'type', 'operation', 'error_type', 'rejection_code'],
     );
     this.#failOpens = metrics.counter(
       'apiserver_admission_webhook_fail_open_count',
-      `Admission webhook fail open count, ${each} admission type (validating or mutating).`,
+      `Admission webhook fail open count, ${helpInfix} admission type (validating or mutating).`,
       ['name', 'type'],
     );
     this.#requests = metrics.counter(
       'apiserver_admission_webhook_request_total',
-      `Admission webhook request total, ${each} admission type (validating or mutating) and operation.`,
+      `Admission webhook request total, ${helpInfix} admission type (validating or mutating) and operation.`,
       ['name', 'type', 'operation', 'code', 'rejected'],
     );
   }

@@ -2,7 +2,7 @@ import type { MutatingWebhook } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Auditor } from '../../audit/auditor.ts';
-import { keepDefinitions } from '../../controllers/crd-controller.ts';
+import { runCrdController } from '../../controllers/crd-controller.ts';
 import { startTestServer, type TestResponse, type TestServer } from '../../testing/test-server.ts';
 import {
   type Answer,
@@ -24,7 +24,7 @@ beforeAll(async () => {
   const write = (event: object) => audited.push(event as (typeof audited)[number]);
   const policy = { rules: [{ level: 'Request' }], omitStages: ['RequestReceived'] } as const;
   api = await startTestServer({ auditor: new Auditor(policy, { write }, systemClock) });
-  void keepDefinitions(api.server, systemClock, silentLogger, ending.signal);
+  void runCrdController(api.server, systemClock, silentLogger, ending.signal);
   await api.request('POST', `${core}/serviceaccounts`, { body: { metadata: { name: 'default' } } });
 });
 afterAll(async () => {
@@ -42,8 +42,8 @@ afterEach(async () => {
   await settled();
 });
 
-/** Writes are acknowledged before the watch cache, which tells admission, has seen them. */
-const settled = () => api.server.registry.store.fresh();
+/** Waits for the watch cache, which admission reads and which lags behind acknowledged writes. */
+const settled = () => api.server.registry.objects.fresh();
 
 const rule = { operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['configmaps'] };
 
@@ -89,7 +89,7 @@ describe('mutating webhooks', () => {
     expect(asked()).toEqual(['CREATE /first', 'CREATE /second', 'CREATE /third']);
   });
 
-  it('see again what others changed, if they ask for it; then defaults and rules apply to all', async () => {
+  it('are reinvoked with IfNeeded, and their result is defaulted and validated', async () => {
     const pods = { rules: [{ ...rule, resources: ['pods'] }] };
     await configure('mutating', { eager: { ...pods, reinvocationPolicy: 'IfNeeded' }, calm: pods, last: pods });
     say('calm', patching({ op: 'add', path: '/spec/initContainers', value: [{ name: 'i', image: 'x' }] }));
@@ -174,7 +174,7 @@ describe('validating webhooks', () => {
     expect(json.message).toContain(`Internal error occurred: failed calling webhook "strict.hook.example": ${why}`);
   });
 
-  it('are asked all at once', async () => {
+  it('are called in parallel', async () => {
     await configure('validating', { one: {}, other: {} });
     const bothAsked = () => vi.waitFor(() => expect(hooks.seen).toHaveLength(2), 5_000);
     for (const path of ['one', 'other']) say(path, () => bothAsked().then(() => ({ allowed: true })));
@@ -188,7 +188,7 @@ describe('validating webhooks', () => {
     expect([status, json.message]).toEqual([504, 'Timeout: request did not complete within the allotted timeout']);
   });
 
-  it('may fail if their policy says so, which is written down', async () => {
+  it('fail open with failurePolicy Ignore, which is audited', async () => {
     const nowhere = { url: 'https://127.0.0.1:1/' };
     await configure('validating', { hook: { clientConfig: nowhere, failurePolicy: 'Ignore' } });
     expect((await make({ metadata: { name: 'c' } })).status).toBe(201);
@@ -198,7 +198,7 @@ describe('validating webhooks', () => {
     });
   });
 
-  it('are asked about what meets all their conditions; those that fail count as their policy says', async () => {
+  it('are called if their match conditions hold; errors follow the failurePolicy', async () => {
     const matchConditions = [
       { name: 'user', expression: "request.userInfo.username != 'somebody'" },
       {
@@ -217,13 +217,13 @@ describe('validating webhooks', () => {
     expect(asked().toSorted()).toEqual(['CREATE /calm', 'CREATE /hook']);
   });
 
-  it('are asked only when nothing happens by it, if nothing shall happen', async () => {
+  it('are called in a dry run only if they have no side effects', async () => {
     await configure('validating', { hook: { sideEffects: 'None' } });
     expect((await make({ metadata: { name: 'c' } }, '?dryRun=All')).status).toBe(201);
     expect(hooks.seen[0]?.review.request).toMatchObject({ dryRun: true, options: { dryRun: ['All'] } });
   });
 
-  it('warn, and leave notes in the audit log', async () => {
+  it('add warnings and audit annotations', async () => {
     await configure('validating', { hook: {} });
     say('hook', {
       allowed: true,
@@ -236,7 +236,7 @@ describe('validating webhooks', () => {
     expect(Object.keys(annotations)).toEqual(['hook.hook.example/mood', 'wherry.io/resource-version']);
   });
 
-  it('are asked for each object of a collection, and about connections', async () => {
+  it('are called for each object of a deletecollection, and for CONNECT', async () => {
     await make({ metadata: { name: 'a' } });
     await make({ metadata: { name: 'b' } });
     await configure('validating', { hook: { rules: [{ ...rule, resources: ['configmaps', 'pods/exec'] }] } });
@@ -257,7 +257,7 @@ describe('matching', () => {
   ];
   const scaleTargetRef = { kind: 'Deployment', name: 'd', apiVersion: 'apps/v1' };
 
-  it('tells a request in the version that a webhook knows, unless it wants an exact one', async () => {
+  it('converts a request to the webhook’s version unless matchPolicy is Exact', async () => {
     await configure('validating', { v1: { rules: only('v1') }, exact: { rules: only('v1'), matchPolicy: 'Exact' } });
     const metrics = [
       { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } },
@@ -272,7 +272,7 @@ describe('matching', () => {
     });
   });
 
-  it('changes custom resources in a version that their client does not speak', async () => {
+  it('mutates custom resources in another version than the client’s', async () => {
     const schema = {
       openAPIV3Schema: {
         type: 'object',
@@ -308,7 +308,7 @@ describe('matching', () => {
     expect(asked().sort()).toEqual(here.sort());
   });
 
-  it('leaves webhook configurations alone, and asks once about a change that is refused', async () => {
+  it('exempts webhook configurations, and calls a webhook once for a denied update', async () => {
     await configure('mutating', { hook: { rules: [{ ...rule, resources: ['*'] }] } });
     await configure('validating', { hook: { rules: [{ ...rule, resources: ['*'] }] } });
     say('hook', { allowed: false });
@@ -323,7 +323,7 @@ describe('matching', () => {
   });
 });
 
-it('counts what is asked', async () => {
+it('records metrics of calls', async () => {
   await configure('validating', { counted: {} });
   say('counted', { allowed: false });
   await make({ metadata: { name: 'c' } });

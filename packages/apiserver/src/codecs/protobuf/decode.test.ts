@@ -39,7 +39,7 @@ describe('decodeProtobuf', () => {
     });
   });
 
-  it('keeps a map key that JavaScript has a meaning for', () => {
+  it('keeps the map key __proto__', () => {
     const data = text(2, Buffer.concat([text(1, '__proto__'), text(2, 'b')]));
     const decoded = decodeProtobuf(body('v1', 'ConfigMap', data)) as { readonly data: object };
     expect(Object.entries(decoded.data)).toEqual([['__proto__', 'b']]);
@@ -65,7 +65,7 @@ describe('decodeProtobuf', () => {
     expect(() => decodeProtobuf(body('v1', 'ConfigMap', raw))).toThrow(message);
   });
 
-  it('refuses a double that JSON has no word for', () => {
+  it('rejects a double that JSON cannot represent', () => {
     const infinity = Buffer.concat([Buffer.of(0x49), Buffer.from([0, 0, 0, 0, 0, 0, 0xf0, 0x7f])]);
     expect(() => decodeProtobuf(body('apiextensions.k8s.io/v1', 'JSONSchemaProps', infinity))).toThrow(
       'json: unsupported value: Infinity',

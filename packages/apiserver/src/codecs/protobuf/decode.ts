@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apimachinery/pkg/runtime/serializer/protobuf/protobuf.go.
 import type { Json } from '@wherry/formats';
 import { MalformedBytes, WireReader } from '@wherry/formats';
 import { MAGIC } from './encode.ts';
@@ -5,20 +6,20 @@ import { ProtobufError } from './errors.ts';
 import { type Message, messageAt, messageOf } from './messages.ts';
 import { readMessage } from './read-message.ts';
 
-/** What a body is taken for if it does not name its kind. */
+/** The kind to assume when a body names none. */
 export interface KindName {
   readonly apiVersion: string;
   readonly kind: string;
 }
 
-/** The parts of a body: the kind it names, and where its message lies. */
+/** A runtime.Unknown: the kind, and the offsets of the object's message. */
 interface Envelope extends KindName {
   readonly start: number;
   readonly end: number;
 }
 
 /**
- * A body in `application/vnd.kubernetes.protobuf` as the JSON value it stands for.
+ * Decodes an `application/vnd.kubernetes.protobuf` body to its JSON value.
  * @throws ProtobufError
  */
 export function decodeProtobuf(body: Buffer, fallback: KindName = { apiVersion: '', kind: '' }): Json {

@@ -3,32 +3,32 @@ import { type FieldType, type Message, type MessageField, messageAt, type Scalar
 /** A field, prepared for writing. */
 export interface Field {
   readonly name: string;
-  /** Field number and wire type, as they stand before the value. */
+  /** Field number and wire type. */
   readonly tag: number;
   readonly code: ScalarCode | 'message';
-  /** Of `message`: which one. */
+  /** For a message field, the message's line in the generated table. */
   readonly line: number;
   readonly shape: 'one' | 'inline' | 'list' | 'map';
-  /** Written even when absent: what Go keeps as a plain value has no way to be absent. */
+  /** Written even when absent, because the Go field is not a pointer. */
   readonly always: boolean;
-  /** Of maps: the value of an entry. */
+  /** For a map, the value field of its entries. */
   readonly entry: Field | undefined;
-  /** Of unions of JSON schemas: the schema's message. */
+  /** For the JSONSchemaPropsOr* unions, the line of JSONSchemaProps. */
   readonly schemaLine: number;
-  /** Tag and value of an absent field, made when first needed. */
+  /** The encoded tag and zero value, cached on first use. */
   empty: Uint8Array | undefined;
 }
 
 /** How a message is written: its fields from the highest number to the lowest. */
 export interface Plan {
   readonly fields: readonly Field[];
-  /** By place: 1 where something is written even if the object has no such key. */
+  /** By field position: 1 if the field is written even when the object lacks it. */
   readonly unconditional: Uint8Array;
-  /** Place in `fields` by the field's name. */
-  readonly places: ReadonlyMap<string, number>;
-  /** Where the values of the object at hand are put in order; all undefined between two objects. */
+  /** Position in `fields` by field name. */
+  readonly positions: ReadonlyMap<string, number>;
+  /** Scratch space that sorts an object's values into field order; all undefined between two objects. */
   readonly slots: unknown[];
-  /** Whether an object is in the slots: a message may contain itself. */
+  /** Whether `slots` is in use, since a message may contain itself. */
   busy: boolean;
   readonly isList: boolean;
 }
@@ -45,7 +45,7 @@ function makePlan(line: number): Plan {
   const plan: Plan = {
     fields,
     unconditional: Uint8Array.from(fields, ({ always, shape }) => (always || shape === 'inline' ? 1 : 0)),
-    places: new Map(fields.flatMap((field, place) => (field.shape === 'inline' ? [] : [[field.name, place]]))),
+    positions: new Map(fields.flatMap((field, position) => (field.shape === 'inline' ? [] : [[field.name, position]]))),
     slots: emptySlots(fields.length),
     busy: false,
     isList: message.isList,
@@ -58,7 +58,7 @@ export function emptySlots(length: number): unknown[] {
   return Array.from({ length }, () => undefined);
 }
 
-/** After an object that could not be written: forgets what is left of it. */
+/** Drops the plans after a failed encoding, which may have left values in their slots. */
 export function clearPlans(): void {
   plans.length = 0;
 }
@@ -73,7 +73,7 @@ function planField(field: MessageField, schemaLine: number): Field {
   return { ...item, shape, always: shape === 'one' && !field.pointer && !mayBeNil(values) };
 }
 
-/** Slices are nil when absent although no pointer leads to them: bytes, and messages that wrap a list. */
+/** Go slices are nil when absent although they are not pointers: bytes, and messages that wrap a list. */
 function mayBeNil(type: FieldType): boolean {
   return type.kind === 'scalar' ? type.code === 'y' : type.kind === 'message' && messageAt(type.line).isList;
 }

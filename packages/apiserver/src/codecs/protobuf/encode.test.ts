@@ -111,7 +111,7 @@ describe('encodeMessage', () => {
     expect(decodeProtobuf(encodeObject(body))).toMatchObject(body);
   });
 
-  it('says which field of a damaged object it cannot write, and goes on with others', () => {
+  it('names the bad field of a corrupt object, and still encodes others', () => {
     expect(() => hex('v1', 'LocalObjectReference', { name: 7 })).toThrow('field name must be a string, not 7');
     expect(() => hex('v1', 'Pod', { spec: { containers: {} } })).toThrow('field containers must be a list, not {}');
     expect(() => hex('meta.k8s.io/v1', 'DeleteOptions', { gracePeriodSeconds: 1e300 })).toThrow(

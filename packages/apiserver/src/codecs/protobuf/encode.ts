@@ -1,42 +1,43 @@
 import { ReverseWriter, varintLength } from '@wherry/formats';
+import type { Fields } from '../../managedfields/values.ts';
 import { clearPlans, planOf } from './encode-plan.ts';
 import { type Message, messageOf } from './messages.ts';
-import { type Bag, writeMessage } from './write-message.ts';
+import { writeMessage } from './write-message.ts';
 
-/** Every body in upstream's protobuf form begins with these, then comes a runtime.Unknown message. */
+/** The prefix of every Kubernetes protobuf body; a runtime.Unknown message follows it. */
 export const MAGIC = Buffer.from([0x6b, 0x38, 0x73, 0x00]);
 
-/** One for all: encoding is synchronous and leaves it empty. */
+/** Shared: encoding is synchronous and leaves it empty. */
 const writer = new ReverseWriter();
 
 /**
- * An object's message, without the envelope that names its kind: what stands in lists.
- * @throws EncodeError when a value is not of its field's type
+ * An object's message without the envelope, as it appears in a list.
+ * @throws EncodeError when a value does not match its field's type
  */
 export function encodeMessage(message: Message, value: object): Buffer {
-  return taking(() => writeMessage(writer, planOf(message.line), value as Bag));
+  return encodeWith(() => writeMessage(writer, planOf(message.line), value as Fields));
 }
 
 /**
- * An object as a whole body.
- * @throws NotEncodable for a kind without protobuf, EncodeError
+ * An object with its envelope.
+ * @throws NotEncodable for a kind without a protobuf encoding, EncodeError
  */
 export function encodeObject(value: object): Buffer {
   const { apiVersion = '', kind = '' } = value as { apiVersion?: string; kind?: string };
   return encodeBody(encodableMessage(apiVersion, kind), apiVersion, kind, value);
 }
 
-/** A value as a whole body of a given kind. @throws EncodeError */
+/** A value with the envelope of the given kind. @throws EncodeError */
 export function encodeBody(message: Message, apiVersion: string, kind: string, value: object): Buffer {
-  return taking(() => {
+  return encodeWith(() => {
     writer.raw(ENVELOPE_END);
     const before = writer.size;
-    writeMessage(writer, planOf(message.line), value as Bag);
+    writeMessage(writer, planOf(message.line), value as Fields);
     writeEnvelopeStart(writer, apiVersion, kind, writer.size - before);
   });
 }
 
-/** A kind that has no protobuf form; the text is upstream's, where `v1.Table` is a Go type. */
+/** The kind has no protobuf encoding. The message is upstream's, which names a Go type such as `v1.Table`. */
 export class NotEncodable extends Error {
   override readonly name = 'NotEncodable';
 }
@@ -53,17 +54,17 @@ export function encodableMessage(apiVersion: string, kind: string): Message {
   return message;
 }
 
-/** What stands before a message of `length` bytes to make it a body. */
+/** The part of the envelope before a message of `length` bytes. */
 export function envelopeStart(apiVersion: string, kind: string, length: number): Buffer {
-  return taking(() => writeEnvelopeStart(writer, apiVersion, kind, length));
+  return encodeWith(() => writeEnvelopeStart(writer, apiVersion, kind, length));
 }
 
-/** Content encoding and content type, both empty: what stands after the message. */
+/** The part of the envelope after the message: empty contentEncoding and contentType. */
 export const ENVELOPE_END = Buffer.from([0x1a, 0, 0x22, 0]);
 
 /** Tag and length of a list's next item. */
 export function itemStart(length: number): Buffer {
-  return taking(() => {
+  return encodeWith(() => {
     writer.unsigned(length);
     writer.byte(0x12);
   });
@@ -74,19 +75,19 @@ export function itemStartSize(length: number): number {
   return 1 + varintLength(length);
 }
 
-/** The metadata with which a list's message begins. */
+/** The ListMeta field with which a list's message begins. */
 export function listMetadata(metadata: object): Buffer {
   const message = encodableMessage('meta.k8s.io/v1', 'ListMeta');
-  return taking(() => {
-    writeMessage(writer, planOf(message.line), metadata as Bag);
+  return encodeWith(() => {
+    writeMessage(writer, planOf(message.line), metadata as Fields);
     writer.unsigned(writer.size);
     writer.byte(0x0a);
   });
 }
 
-/** One frame of a watch: its length in four bytes, then a WatchEvent around a whole body. */
+/** One watch frame: a four-byte length, then a WatchEvent around an object with its envelope. */
 export function watchFrame(type: string, body: readonly Uint8Array[]): Buffer {
-  return taking(() => {
+  return encodeWith(() => {
     for (const part of body.toReversed()) {
       writer.raw(part);
     }
@@ -102,7 +103,7 @@ export function watchFrame(type: string, body: readonly Uint8Array[]): Buffer {
   });
 }
 
-function taking(write: () => void): Buffer {
+function encodeWith(write: () => void): Buffer {
   try {
     write();
     return writer.take();

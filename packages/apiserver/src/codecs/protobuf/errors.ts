@@ -1,9 +1,9 @@
 import { MalformedBytes } from '@wherry/formats';
 
-/** Bytes that are no protobuf message. */
+/** The bytes are not a valid protobuf message. */
 export class ProtobufError extends MalformedBytes {
   override readonly name = 'ProtobufError';
-  /** The kind that the body names, as far as it could be read. */
+  /** The kind in the envelope, if it could be read. */
   readonly named: { readonly apiVersion: string; readonly kind: string } | undefined;
 
   constructor(message: string, options?: ErrorOptions & { readonly named?: ProtobufError['named'] }) {
@@ -12,7 +12,7 @@ export class ProtobufError extends MalformedBytes {
   }
 }
 
-/** A value that does not fit the message it belongs to: the stored object is damaged. */
+/** A value does not match its field's type, which means that the stored object is corrupt. */
 export class EncodeError extends Error {
   override readonly name = 'EncodeError';
 }

@@ -1,14 +1,15 @@
+// The protobuf schema of the built-in kinds, parsed on demand from the generated table.
 import { protobufFields } from './generated/fields.ts';
 
-/** What a field's bytes mean. */
 export type FieldType =
   | { readonly kind: 'scalar'; readonly code: ScalarCode }
   | { readonly kind: 'message'; readonly line: number }
   | { readonly kind: 'map'; readonly values: FieldType };
 
 /**
- * string, bool, integer, double, bytes; then messages whose JSON is not an object of their fields: Quantity, Time,
- * MicroTime, IntOrString, RawExtension and its likes, and the three unions of JSON schemas.
+ * Codes of the generated table. `s` string, `b` bool, `i` integer, `d` double, `y` bytes. The special codes are
+ * messages with their own JSON form: `q` Quantity, `t` Time, `m` MicroTime, `x` IntOrString, `r` RawExtension and
+ * similar.
  */
 export type ScalarCode = 's' | 'b' | 'i' | 'd' | 'y' | SpecialCode;
 export type SpecialCode = 'q' | 't' | 'm' | 'x' | 'r' | UnionCode;
@@ -20,9 +21,9 @@ export interface MessageField {
   readonly number: number;
   readonly type: FieldType;
   readonly repeated: boolean;
-  /** Its fields stand in the JSON of the message around it. */
+  /** In JSON, its fields belong to the enclosing object. */
   readonly inline: boolean;
-  /** Written only when it is given. Other fields that are neither lists nor maps are always written. */
+  /** A Go pointer, written only when set. Other fields, except lists and maps, are always written. */
   readonly pointer: boolean;
   /** JSON leaves the zero value out. */
   readonly omitEmpty: boolean;
@@ -31,20 +32,19 @@ export interface MessageField {
 export interface Message {
   readonly name: string;
   readonly line: number;
-  /** In the order of their numbers. */
+  /** Sorted by field number. */
   readonly fields: readonly MessageField[];
-  /** The same by number. */
   readonly byNumber: readonly (MessageField | undefined)[];
-  /** Wrappers around a list of strings: JSON is the list itself. */
+  /** The message only wraps a list of strings; its JSON form is the list. */
   readonly isList: boolean;
-  /** The message of JSON schemas in its package: what the unions contain. */
+  /** The line of JSONSchemaProps in the same package, which the unions refer to. */
   readonly schemaLine: number;
 }
 
 interface Index {
   readonly lines: readonly string[];
   readonly byKind: ReadonlyMap<string, number>;
-  readonly homes: readonly string[];
+  readonly packages: readonly string[];
 }
 
 let built: Index | undefined;
@@ -54,22 +54,25 @@ function index(): Index {
   if (built === undefined) {
     const lines = protobufFields.split('\n');
     const byKind = new Map<string, number>();
-    const homes: string[] = [];
-    let home = '';
+    const packages: string[] = [];
+    let currentPackage = '';
     for (const [number, line] of lines.entries()) {
       if (line.startsWith('=')) {
-        home = line.slice(1);
+        currentPackage = line.slice(1);
       } else {
-        byKind.set(`${home}/${line.slice(0, line.indexOf('|') === -1 ? line.length : line.indexOf('|'))}`, number);
+        byKind.set(
+          `${currentPackage}/${line.slice(0, line.indexOf('|') === -1 ? line.length : line.indexOf('|'))}`,
+          number,
+        );
       }
-      homes.push(home);
+      packages.push(currentPackage);
     }
-    built = { lines, byKind, homes };
+    built = { lines, byKind, packages };
   }
   return built;
 }
 
-/** The message of a kind; the kinds that exist in every group (DeleteOptions, Status) are found as well. */
+/** The message of a kind, including the kinds that exist in every group (DeleteOptions, Status). */
 export function messageOfKind(group: string, version: string, kind: string): Message | undefined {
   const { byKind } = index();
   const line = byKind.get(`${group}/${version}/${kind}`) ?? byKind.get(`meta.k8s.io/v1/${kind}`);
@@ -94,7 +97,7 @@ export function messageAt(line: number): Message {
 const listWrappers = new Set(['ExtraValue', 'Verbs']);
 
 function parseMessage(line: number): Message {
-  const { lines, byKind, homes } = index();
+  const { lines, byKind, packages } = index();
   const [name = '', ...parts] = (lines[line] ?? '').split('|');
   const byNumber: (MessageField | undefined)[] = [];
   for (const part of parts) {
@@ -110,7 +113,7 @@ function parseMessage(line: number): Message {
       omitEmpty: flags.includes('?') || flags.includes('!'),
     };
   }
-  const schemaLine = byKind.get(`${homes[line] ?? ''}/JSONSchemaProps`) ?? -1;
+  const schemaLine = byKind.get(`${packages[line] ?? ''}/JSONSchemaProps`) ?? -1;
   const fields = byNumber.filter((field) => field !== undefined);
   return { name, line, fields, byNumber, isList: listWrappers.has(name), schemaLine };
 }

@@ -4,10 +4,10 @@ import { ProtobufError } from './errors.ts';
 import type { SpecialCode, UnionCode } from './messages.ts';
 import { microTimeText, timeText } from './times.ts';
 
-/** Go's zero time in seconds since 1970; JSON says null. */
+/** Go's zero time in seconds since 1970, which is null in JSON. */
 const ZERO_TIME = -62_135_596_800;
 
-/** The value of a small message that ends at `end`. */
+/** Reads a message whose JSON form is a single value: Quantity, IntOrString, RawExtension, Time or MicroTime. */
 export function readLeaf(reader: WireReader, code: Exclude<SpecialCode, UnionCode>, end: number): Json {
   switch (code) {
     case 'q':
@@ -16,12 +16,13 @@ export function readLeaf(reader: WireReader, code: Exclude<SpecialCode, UnionCod
       return readIntOrString(reader, end);
     case 'r':
       return rawJson(readText(reader, end));
-    default:
+    case 't':
+    case 'm':
       return readTime(reader, code, end);
   }
 }
 
-/** Field 1, a text. */
+/** Reads the string in field 1. */
 function readText(reader: WireReader, end: number): string {
   let text = '';
   while (reader.at < end) {
@@ -91,7 +92,7 @@ function rawJson(text: string): Json {
   }
 }
 
-/** @throws ProtobufError in Go's words */
+/** @throws ProtobufError with upstream's message */
 export function wrongWire(wire: number, field: string): never {
   const name = `${field.slice(0, 1).toUpperCase()}${field.slice(1)}`;
   throw new ProtobufError(`proto: wrong wireType = ${wire} for field ${name}`);

@@ -4,13 +4,13 @@ import { ProtobufError } from './errors.ts';
 import { type FieldType, type Message, type MessageField, messageAt, type ScalarCode } from './messages.ts';
 import { readLeaf, wrongWire } from './read-leaf.ts';
 
-/** Messages in messages. Go has no limit; ours leaves the stack room. */
+/** Maximum nesting of messages, chosen to fit the stack. Upstream has no limit. */
 const NESTING_MAX = 250;
 
-type Bag = Record<string, Json>;
+type Fields = Record<string, Json>;
 
-/** The message between the reader's place and `end`, into a given object. */
-export function readMessage(reader: WireReader, message: Message, end: number, into: Bag, depth: number): Json {
+/** Reads the fields up to `end` into `into`. */
+export function readMessage(reader: WireReader, message: Message, end: number, into: Fields, depth: number): Json {
   if (depth > NESTING_MAX) {
     throw new ProtobufError(`a message is nested deeper than ${NESTING_MAX} levels`);
   }
@@ -31,13 +31,13 @@ function readField(
   message: Message,
   field: MessageField,
   end: number,
-  into: Bag,
+  into: Fields,
   depth: number,
 ): void {
   const { type, name } = field;
   if (type.kind === 'map') {
     into[name] ??= {};
-    readEntry(reader, message, type.values, open(reader, name, end), into[name] as Bag, depth);
+    readEntry(reader, message, type.values, open(reader, name, end), into[name] as Fields, depth);
   } else if (field.inline) {
     const inner = type.kind === 'message' ? messageAt(type.line) : message;
     readMessage(reader, inner, open(reader, name, end), into, depth + 1);
@@ -45,7 +45,10 @@ function readField(
     readItem(reader, message, field, end, into, depth);
   } else {
     const value = readValue(reader, message, type, name, end, depth);
-    if (value !== null && !(field.omitEmpty && (value === '' || value === false || (value === 0 && isPlain(type))))) {
+    if (
+      value !== null &&
+      !(field.omitEmpty && (value === '' || value === false || (value === 0 && isOmittable(type))))
+    ) {
       into[name] = value;
     } else if (value === null && !field.omitEmpty && !field.pointer) {
       into[name] = null;
@@ -53,8 +56,8 @@ function readField(
   }
 }
 
-/** An IntOrString of 0 is no zero value to Go's encoder. */
-function isPlain(type: FieldType): boolean {
+/** Go's omitempty does not omit an IntOrString of 0. */
+function isOmittable(type: FieldType): boolean {
   return type.kind === 'scalar' && type.code !== 'x';
 }
 
@@ -63,7 +66,7 @@ function readItem(
   message: Message,
   field: MessageField,
   end: number,
-  into: Bag,
+  into: Fields,
   depth: number,
 ): void {
   const list = (into[field.name] ?? []) as Json[];
@@ -86,7 +89,7 @@ function readEntry(
   message: Message,
   values: FieldType,
   end: number,
-  into: Bag,
+  into: Fields,
   depth: number,
 ): void {
   let key = '';
@@ -148,12 +151,16 @@ function readScalar(
     case 'B':
     case 'S':
       return readUnion(reader, message, code, open(reader, name, end), depth);
-    default:
+    case 'q':
+    case 't':
+    case 'm':
+    case 'x':
+    case 'r':
       return readLeaf(reader, code, open(reader, name, end));
   }
 }
 
-/** A schema, or a list or a flag in its place. */
+/** Reads a JSONSchemaPropsOr* union: a schema, a list or a boolean. */
 function readUnion(reader: WireReader, message: Message, code: 'A' | 'B' | 'S', end: number, depth: number): Json {
   let schema: Json | undefined;
   let allows = false;

@@ -45,7 +45,7 @@ describe('JSON → protobuf → JSON', () => {
 });
 
 describe('decodeProtobuf', () => {
-  it('has an answer for any bytes', () => {
+  it('returns or throws ProtobufError for any bytes', () => {
     const body = encodeObject({
       apiVersion: 'v1',
       kind: 'Pod',
@@ -73,7 +73,7 @@ describe('decodeProtobuf', () => {
     );
   });
 
-  it('does not follow nesting without end', () => {
+  it('limits nesting', () => {
     const schema = (depth: number): object => (depth === 0 ? {} : { not: schema(depth - 1) });
     const review = (depth: number): Buffer =>
       encodeObject({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'JSONSchemaProps', ...schema(depth) });

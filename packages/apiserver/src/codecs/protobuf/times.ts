@@ -11,12 +11,12 @@ const SECONDS_PER_DAY = 86_400;
 let lastText = '';
 let lastInstant: Instant = { seconds: 0, nanos: 0 };
 
-/** Reads an RFC 3339 time; undefined if it is none. An object says the same few times again and again. */
+/** Parses an RFC 3339 time; undefined if it is invalid. The last result is cached, since objects repeat their times. */
 export function instantOf(text: string): Instant | undefined {
   if (text === lastText) {
     return lastInstant;
   }
-  const found = text.length === 20 && text.charCodeAt(19) === 0x5a ? canonicalSeconds(text) : parsed(text);
+  const found = text.length === 20 && text.charCodeAt(19) === 0x5a ? canonicalSeconds(text) : parseAnyForm(text);
   if (found !== undefined) {
     lastText = text;
     lastInstant = found;
@@ -24,7 +24,7 @@ export function instantOf(text: string): Instant | undefined {
   return found;
 }
 
-/** `2006-01-02T15:04:05Z` by arithmetic; Date.parse takes ten times as long. */
+/** Parses `2006-01-02T15:04:05Z` by arithmetic; Date.parse takes ten times as long. */
 function canonicalSeconds(text: string): Instant | undefined {
   const pair = (at: number): number => (text.charCodeAt(at) - 48) * 10 + text.charCodeAt(at + 1) - 48;
   const year = pair(0) * 100 + pair(2);
@@ -33,7 +33,7 @@ function canonicalSeconds(text: string): Instant | undefined {
   return Number.isNaN(seconds) ? undefined : { seconds, nanos: 0 };
 }
 
-/** Days from 1970-01-01 in the Gregorian calendar; years begin in March here, so the leap day is a year's last. */
+/** Days since 1970-01-01 in the Gregorian calendar. Years start in March here, so that the leap day comes last. */
 function daysBefore(year: number, month: number, day: number): number {
   const shifted = month > 2 ? year : year - 1;
   const era = Math.floor(shifted / 400);
@@ -43,7 +43,7 @@ function daysBefore(year: number, month: number, day: number): number {
   return era * 146_097 + dayOfEra - 719_468;
 }
 
-function parsed(text: string): Instant | undefined {
+function parseAnyForm(text: string): Instant | undefined {
   const ms = Date.parse(text);
   if (Number.isNaN(ms)) {
     return undefined;
@@ -55,10 +55,10 @@ function parsed(text: string): Instant | undefined {
 let lastSeconds = Number.NaN;
 let lastSecondsText = '';
 
-/** Whole seconds, as Go writes a Time; undefined for years that cannot be written. */
+/** Formats a metav1.Time (whole seconds); undefined outside the years 0 to 9999. */
 export function timeText(seconds: number): string | undefined {
   if (seconds !== lastSeconds) {
-    if (!isYear(seconds)) {
+    if (!isInYearRange(seconds)) {
       return undefined;
     }
     lastSecondsText = rfc3339(seconds * 1000);
@@ -67,14 +67,14 @@ export function timeText(seconds: number): string | undefined {
   return lastSecondsText;
 }
 
-/** Six decimals, as Go writes a MicroTime. */
+/** Formats a metav1.MicroTime (six decimals). */
 export function microTimeText(seconds: number, nanos: number): string | undefined {
   const whole = timeText(seconds + Math.floor(nanos / 1e9));
   const micros = Math.floor((((nanos % 1e9) + 1e9) % 1e9) / 1000);
   return whole === undefined ? undefined : `${whole.slice(0, 19)}.${String(micros).padStart(6, '0')}Z`;
 }
 
-/** Years 0 to 9999 can be written; Go refuses others in JSON. */
-function isYear(seconds: number): boolean {
+/** Go encodes only the years 0 to 9999 in JSON. */
+function isInYearRange(seconds: number): boolean {
   return seconds >= -62_167_219_200 && seconds < 253_402_300_800;
 }

@@ -5,63 +5,59 @@ import { EncodeError } from './errors.ts';
 import type { SpecialCode, UnionCode } from './messages.ts';
 import { instantOf } from './times.ts';
 
-/** The content of a small message that is a single value in JSON, without its length. */
-export function writeLeaf(
-  to: ReverseWriter,
-  field: Field,
-  code: Exclude<SpecialCode, UnionCode>,
-  value: unknown,
-): void {
+/** Writes a message whose JSON form is a single value, without its length. */
+export function writeLeaf(writer: ReverseWriter, field: Field, code: Exclude<SpecialCode, UnionCode>, value: unknown): void {
   switch (code) {
     case 'q':
-      to.string(quantity(field, value));
-      to.byte(0x0a);
+      writer.string(quantity(field, value));
+      writer.byte(0x0a);
       return;
     case 'x':
-      writeIntOrString(to, field, value);
+      writeIntOrString(writer, field, value);
       return;
     case 'r':
-      to.string(goEscaped(JSON.stringify(value)));
-      to.byte(0x0a);
+      writer.string(goEscaped(JSON.stringify(value)));
+      writer.byte(0x0a);
       return;
-    default:
-      writeTime(to, field, code, value);
+    case 't':
+    case 'm':
+      writeTime(writer, field, code, value);
   }
 }
 
 function quantity(field: Field, value: unknown): string {
   if (typeof value !== 'string' && typeof value !== 'number') {
-    throw wrong(field, 'a quantity', value);
+    throw typeMismatch(field, 'a quantity', value);
   }
   return String(value);
 }
 
-function writeTime(to: ReverseWriter, field: Field, code: 't' | 'm', value: unknown): void {
+function writeTime(writer: ReverseWriter, field: Field, code: 't' | 'm', value: unknown): void {
   const instant = typeof value === 'string' ? instantOf(value) : undefined;
   if (instant === undefined) {
-    throw wrong(field, 'a time', value);
+    throw typeMismatch(field, 'a time', value);
   }
-  // Upstream drops the fraction of a Time, which JSON does not show either, and keeps microseconds of a MicroTime.
-  to.integer(code === 't' ? 0 : instant.nanos - (instant.nanos % 1000));
-  to.byte(0x10);
-  to.integer(instant.seconds);
-  to.byte(0x08);
+  // As upstream, a Time keeps whole seconds and a MicroTime microseconds.
+  writer.integer(code === 't' ? 0 : instant.nanos - (instant.nanos % 1000));
+  writer.byte(0x10);
+  writer.integer(instant.seconds);
+  writer.byte(0x08);
 }
 
-function writeIntOrString(to: ReverseWriter, field: Field, value: unknown): void {
+function writeIntOrString(writer: ReverseWriter, field: Field, value: unknown): void {
   const isText = typeof value === 'string';
   if (!isText && !Number.isInteger(value)) {
-    throw wrong(field, 'an integer or a string', value);
+    throw typeMismatch(field, 'an integer or a string', value);
   }
-  to.string(isText ? value : '');
-  to.byte(0x1a);
-  to.integer(isText ? 0 : (value as number));
-  to.byte(0x10);
-  to.byte(isText ? 1 : 0);
-  to.byte(0x08);
+  writer.string(isText ? value : '');
+  writer.byte(0x1a);
+  writer.integer(isText ? 0 : (value as number));
+  writer.byte(0x10);
+  writer.byte(isText ? 1 : 0);
+  writer.byte(0x08);
 }
 
-/** The refusal of a stored value that its field cannot hold. */
-export function wrong(field: Field, expected: string, value: unknown): EncodeError {
+/** The error for a stored value that does not match its field's type. */
+export function typeMismatch(field: Field, expected: string, value: unknown): EncodeError {
   return new EncodeError(`field ${field.name} must be ${expected}, not ${JSON.stringify(value)}`);
 }

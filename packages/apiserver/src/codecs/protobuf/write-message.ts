@@ -1,245 +1,240 @@
 import type { ReverseWriter } from '@wherry/formats';
 import { isInt64, isJsonNumber } from '@wherry/formats';
+import type { Fields } from '../../managedfields/values.ts';
+import { isFields } from '../../managedfields/values.ts';
 import { emptySlots, type Field, type Plan, planOf } from './encode-plan.ts';
 import type { SpecialCode } from './messages.ts';
-import { writeLeaf, wrong } from './write-leaf.ts';
+import { typeMismatch, writeLeaf } from './write-leaf.ts';
 
-/** Values whose fields are read by name. */
-export type Bag = Readonly<Record<string, unknown>>;
-
-const nothing: Bag = {};
+const noFields: Fields = {};
 
 /**
- * A message without its length. The object's own keys are walked, not the message's many fields: looking a name up in
- * an object that lacks it is the dearest step here.
+ * Writes a message without its length. It iterates over the object's keys, not the message's many fields, because
+ * looking up a missing property is the most expensive step here.
  */
-export function writeMessage(to: ReverseWriter, plan: Plan, value: Bag): void {
-  const { fields, places, unconditional } = plan;
+export function writeMessage(writer: ReverseWriter, plan: Plan, value: Fields): void {
+  const { fields, positions, unconditional } = plan;
   const slots = plan.busy ? emptySlots(fields.length) : plan.slots;
   const wasBusy = plan.busy;
   plan.busy = true;
   for (const key in value) {
-    const place = places.get(key);
-    if (place !== undefined) {
-      slots[place] = value[key];
+    const position = positions.get(key);
+    if (position !== undefined) {
+      slots[position] = value[key];
     }
   }
-  for (let place = 0; place < slots.length; place += 1) {
-    const given = slots[place];
-    if (given !== undefined) {
-      slots[place] = undefined;
-      writeField(to, fields[place] as Field, given);
-    } else if (unconditional[place] !== 0) {
-      writeAbsent(to, fields[place] as Field, value);
+  for (let position = 0; position < slots.length; position += 1) {
+    const fieldValue = slots[position];
+    if (fieldValue !== undefined) {
+      slots[position] = undefined;
+      writeField(writer, fields[position] as Field, fieldValue);
+    } else if (unconditional[position] !== 0) {
+      writeAbsent(writer, fields[position] as Field, value);
     }
   }
   plan.busy = wasBusy;
 }
 
-/** What nobody gave: a value that is always there, or a message whose fields stand among those of its owner. */
-function writeAbsent(to: ReverseWriter, field: Field, owner: Bag): void {
+/** Writes a field that the object lacks: its zero value, or an inline message from the enclosing object's fields. */
+function writeAbsent(writer: ReverseWriter, field: Field, owner: Fields): void {
   if (field.shape === 'inline') {
-    writeNested(to, field.line, owner);
-    to.unsigned(field.tag);
+    writeNested(writer, field.line, owner);
+    writer.unsigned(field.tag);
   } else {
-    writeEmpty(to, field);
+    writeEmpty(writer, field);
   }
 }
 
-function writeField(to: ReverseWriter, field: Field, given: unknown): void {
-  if (given === null) {
-    if (field.always) writeEmpty(to, field);
+function writeField(writer: ReverseWriter, field: Field, fieldValue: unknown): void {
+  if (fieldValue === null) {
+    if (field.always) writeEmpty(writer, field);
   } else if (field.shape === 'one') {
-    writeValue(to, field, given);
-    to.unsigned(field.tag);
+    writeValue(writer, field, fieldValue);
+    writer.unsigned(field.tag);
   } else if (field.shape === 'list') {
-    writeList(to, field, given);
+    writeList(writer, field, fieldValue);
   } else {
-    writeMap(to, field, given);
+    writeMap(writer, field, fieldValue);
   }
 }
 
-/** Go's zero value, for a field that has no way to be absent. */
-function writeEmpty(to: ReverseWriter, field: Field): void {
+/** Writes Go's zero value for a field that is not a pointer. */
+function writeEmpty(writer: ReverseWriter, field: Field): void {
   if (field.empty === undefined) {
-    const before = to.size;
-    makeEmpty(to, field);
-    field.empty = to.copy(to.size - before);
+    const before = writer.size;
+    makeEmpty(writer, field);
+    field.empty = writer.copy(writer.size - before);
   } else {
-    to.raw(field.empty);
+    writer.raw(field.empty);
   }
 }
 
-function makeEmpty(to: ReverseWriter, field: Field): void {
+function makeEmpty(writer: ReverseWriter, field: Field): void {
   switch (field.code) {
     case 'd':
-      to.double(0);
+      writer.double(0);
       break;
     case 'message':
-      writeNested(to, field.line, nothing);
+      writeNested(writer, field.line, noFields);
       break;
     case 'q':
-      writeValue(to, field, '0');
+      writeValue(writer, field, '0');
       break;
     case 'x':
-      writeValue(to, field, 0);
+      writeValue(writer, field, 0);
       break;
     case 'B':
-      writeValue(to, field, false);
+      writeValue(writer, field, false);
       break;
     default:
-      // No text, false, 0; times, raw JSON and the other unions are messages with nothing in them.
-      to.byte(0);
+      // The empty string, false, 0, or an empty message (times, raw JSON and the other unions).
+      writer.byte(0);
   }
-  to.unsigned(field.tag);
+  writer.unsigned(field.tag);
 }
 
-function writeNested(to: ReverseWriter, line: number, value: Bag): void {
-  const before = to.size;
-  writeMessage(to, planOf(line), value);
-  to.unsigned(to.size - before);
+function writeNested(writer: ReverseWriter, line: number, value: Fields): void {
+  const before = writer.size;
+  writeMessage(writer, planOf(line), value);
+  writer.unsigned(writer.size - before);
 }
 
-function writeList(to: ReverseWriter, field: Field, given: unknown): void {
-  if (!Array.isArray(given)) {
-    throw wrong(field, 'a list', given);
+function writeList(writer: ReverseWriter, field: Field, fieldValue: unknown): void {
+  if (!Array.isArray(fieldValue)) {
+    throw typeMismatch(field, 'a list', fieldValue);
   }
-  for (let index = given.length - 1; index >= 0; index -= 1) {
-    const item: unknown = given[index];
+  for (let index = fieldValue.length - 1; index >= 0; index -= 1) {
+    const item: unknown = fieldValue[index];
     if (item === undefined || item === null) {
-      writeEmpty(to, field);
+      writeEmpty(writer, field);
     } else {
-      writeValue(to, field, item);
-      to.unsigned(field.tag);
+      writeValue(writer, field, item);
+      writer.unsigned(field.tag);
     }
   }
 }
 
-/** Entries in the order of their keys, as upstream writes them. */
-function writeMap(to: ReverseWriter, field: Field, given: unknown): void {
-  if (!isBag(given)) {
-    throw wrong(field, 'a map', given);
+/** Writes entries sorted by key, as upstream does. */
+function writeMap(writer: ReverseWriter, field: Field, fieldValue: unknown): void {
+  if (!isFields(fieldValue)) {
+    throw typeMismatch(field, 'a map', fieldValue);
   }
   const entry = field.entry ?? field;
-  const keys = Object.keys(given);
+  const keys = Object.keys(fieldValue);
   if (keys.length > 1) {
     keys.sort();
   }
   for (let index = keys.length - 1; index >= 0; index -= 1) {
     const key = keys[index] as string;
-    const before = to.size;
-    const value = given[key];
+    const before = writer.size;
+    const value = fieldValue[key];
     if (value === undefined || value === null) {
-      if (entry.code !== 'y') writeEmpty(to, entry);
+      if (entry.code !== 'y') writeEmpty(writer, entry);
     } else {
-      writeValue(to, entry, value);
-      to.unsigned(entry.tag);
+      writeValue(writer, entry, value);
+      writer.unsigned(entry.tag);
     }
-    to.string(key);
-    to.byte(0x0a);
-    to.unsigned(to.size - before);
-    to.unsigned(field.tag);
+    writer.string(key);
+    writer.byte(0x0a);
+    writer.unsigned(writer.size - before);
+    writer.unsigned(field.tag);
   }
 }
 
-function writeValue(to: ReverseWriter, field: Field, value: unknown): void {
+function writeValue(writer: ReverseWriter, field: Field, value: unknown): void {
   const { code } = field;
   switch (code) {
     case 's':
-      if (typeof value !== 'string') throw wrong(field, 'a string', value);
-      to.string(value);
+      if (typeof value !== 'string') throw typeMismatch(field, 'a string', value);
+      writer.string(value);
       return;
     case 'message':
-      writeStructured(to, field, value);
+      writeStructured(writer, field, value);
       return;
     case 'b':
-      if (typeof value !== 'boolean') throw wrong(field, 'a boolean', value);
-      to.byte(value ? 1 : 0);
+      if (typeof value !== 'boolean') throw typeMismatch(field, 'a boolean', value);
+      writer.byte(value ? 1 : 0);
       return;
     case 'i':
-      // Earlier releases stored the least int64 as the nearest number.
-      if (!isInt64(value) && value !== -(2 ** 63)) throw wrong(field, 'an integer', value);
-      to.integer(value as number | bigint);
+      // Earlier releases stored the minimum int64 as the nearest double.
+      if (!isInt64(value) && value !== -(2 ** 63)) throw typeMismatch(field, 'an integer', value);
+      writer.integer(value as number | bigint);
       return;
     case 'd':
-      if (!isJsonNumber(value)) throw wrong(field, 'a number', value);
-      to.double(Number(value));
+      if (!isJsonNumber(value)) throw typeMismatch(field, 'a number', value);
+      writer.double(Number(value));
       return;
     case 'y': {
-      if (typeof value !== 'string') throw wrong(field, 'base64', value);
+      if (typeof value !== 'string') throw typeMismatch(field, 'base64', value);
       const bytes = Buffer.from(value, 'base64');
-      to.raw(bytes);
-      to.unsigned(bytes.length);
+      writer.raw(bytes);
+      writer.unsigned(bytes.length);
       return;
     }
     default: {
-      const before = to.size;
-      writeSpecial(to, field, code, value);
-      to.unsigned(to.size - before);
+      const before = writer.size;
+      writeSpecial(writer, field, code, value);
+      writer.unsigned(writer.size - before);
     }
   }
 }
 
-/** A message; one that merely wraps a list is a list in JSON. */
-function writeStructured(to: ReverseWriter, field: Field, value: unknown): void {
+/** Writes a nested message. One that only wraps a list is a list in JSON. */
+function writeStructured(writer: ReverseWriter, field: Field, value: unknown): void {
   const plan = planOf(field.line);
-  const before = to.size;
+  const before = writer.size;
   if (!plan.isList) {
-    if (!isBag(value)) throw wrong(field, 'an object', value);
-    writeMessage(to, plan, value);
+    if (!isFields(value)) throw typeMismatch(field, 'an object', value);
+    writeMessage(writer, plan, value);
   } else {
     const [items] = plan.fields;
-    if (items !== undefined) writeList(to, items, value);
+    if (items !== undefined) writeList(writer, items, value);
   }
-  to.unsigned(to.size - before);
+  writer.unsigned(writer.size - before);
 }
 
-/** The content of a message that has a JSON form of its own. */
-function writeSpecial(to: ReverseWriter, field: Field, code: SpecialCode, value: unknown): void {
+/** Writes a message that has its own JSON form, without its length. */
+function writeSpecial(writer: ReverseWriter, field: Field, code: SpecialCode, value: unknown): void {
   switch (code) {
     case 'A':
     case 'S':
-      writeSchemaOrList(to, field, code, value);
+      writeSchemaOrList(writer, field, code, value);
       return;
     case 'B':
       if (typeof value !== 'boolean') {
-        writeSchema(to, field, value);
-        to.byte(0x12);
+        writeSchema(writer, field, value);
+        writer.byte(0x12);
       }
-      to.byte(value === false ? 0 : 1);
-      to.byte(0x08);
+      writer.byte(value === false ? 0 : 1);
+      writer.byte(0x08);
       return;
     default:
-      writeLeaf(to, field, code, value);
+      writeLeaf(writer, field, code, value);
   }
 }
 
-function writeSchemaOrList(to: ReverseWriter, field: Field, code: 'A' | 'S', value: unknown): void {
+function writeSchemaOrList(writer: ReverseWriter, field: Field, code: 'A' | 'S', value: unknown): void {
   if (!Array.isArray(value)) {
-    writeSchema(to, field, value);
-    to.byte(0x0a);
+    writeSchema(writer, field, value);
+    writer.byte(0x0a);
     return;
   }
   for (const item of value.toReversed() as readonly unknown[]) {
     if (code === 'A') {
-      writeSchema(to, field, item);
+      writeSchema(writer, field, item);
     } else if (typeof item === 'string') {
-      to.string(item);
+      writer.string(item);
     } else {
-      throw wrong(field, 'a list of strings', value);
+      throw typeMismatch(field, 'a list of strings', value);
     }
-    to.byte(0x12);
+    writer.byte(0x12);
   }
 }
 
 /** A schema with its length. */
-function writeSchema(to: ReverseWriter, field: Field, value: unknown): void {
-  if (!isBag(value)) {
-    throw wrong(field, 'a schema', value);
+function writeSchema(writer: ReverseWriter, field: Field, value: unknown): void {
+  if (!isFields(value)) {
+    throw typeMismatch(field, 'a schema', value);
   }
-  writeNested(to, field.schemaLine, value);
-}
-
-function isBag(value: unknown): value is Bag {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  writeNested(writer, field.schemaLine, value);
 }

@@ -1,17 +1,19 @@
-/** How many seats a priority level may have, in whole seats. */
+// Upstream: k8s.io/apiserver/pkg/util/flowcontrol/conc_alloc.go.
+
+/** A priority level's concurrency limits, in seats. */
 export interface LevelSeats {
-  /** Its part of the server by its shares. */
+  /** Its share of the server's seats. */
   readonly nominal: number;
-  /** What others cannot borrow from it. */
+  /** The seats that it never lends. */
   readonly min: number;
-  /** What it may grow to by borrowing. */
+  /** Its limit with borrowing. */
   readonly max: number;
 }
 
 export interface LevelShares {
   readonly shares: number;
   readonly lendablePercent: number;
-  /** Undefined: whatever the others lend. */
+  /** Undefined for no limit. */
   readonly borrowingLimitPercent: number | undefined;
 }
 
@@ -35,28 +37,28 @@ export function seatsOf(levels: ReadonlyMap<string, LevelShares>, serverSeats: n
 }
 
 export interface Demand extends LevelSeats {
-  /** Seats that would serve everything without waiting. */
+  /** The seats that would serve all its requests without queuing. */
   readonly wanted: number;
 }
 
 /**
- * Lends idle seats to the levels that want more: each gets the same multiple of what it wants, within its limits, so
- * that together they have what their shares make up.
+ * Lends idle seats to the levels that need more. Each level gets the same multiple of its demand, within its limits, so
+ * that the total equals the sum of the nominal limits.
  */
 export function lendSeats(levels: ReadonlyMap<string, Demand>): Map<string, number> {
   const all = [...levels.values()];
   const available = all.reduce((sum, { nominal }) => sum + nominal, 0);
-  const least = ({ min, nominal, wanted }: Demand) => Math.max(min, Math.min(nominal, wanted));
-  const given = (level: Demand, fraction: number) =>
-    Math.min(level.max, Math.max(least(level), fraction * Math.max(1, level.wanted)));
-  const total = (fraction: number) => all.reduce((sum, level) => sum + given(level, fraction), 0);
+  const lowerBound = ({ min, nominal, wanted }: Demand) => Math.max(min, Math.min(nominal, wanted));
+  const allocation = (level: Demand, fraction: number) =>
+    Math.min(level.max, Math.max(lowerBound(level), fraction * Math.max(1, level.wanted)));
+  const total = (fraction: number) => all.reduce((sum, level) => sum + allocation(level, fraction), 0);
   let low = 0;
   let high = Math.max(1, available);
-  // The sum grows with the fraction: halving finds it to within a seat long before the steps run out.
+  // The total is monotonic in the fraction, so bisection finds it; 40 steps are far more precise than one seat.
   for (let step = 0; step < 40; step++) {
     const middle = (low + high) / 2;
     if (total(middle) > available) high = middle;
     else low = middle;
   }
-  return new Map([...levels].map(([name, level]) => [name, Math.round(given(level, low))]));
+  return new Map([...levels].map(([name, level]) => [name, Math.round(allocation(level, low))]));
 }

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/util/flowcontrol/rule.go.
 import type { FlowSchema } from '@wherry/api';
 import { parseServiceAccountUser, type UserInfo } from '../../auth/user.ts';
 import type { RequestInfo } from '../../request/request-info.ts';
@@ -7,14 +8,14 @@ type Subject = Rule['subjects'][number];
 type ResourceRule = NonNullable<Rule['resourceRules']>[number];
 type NonResourceRule = NonNullable<Rule['nonResourceRules']>[number];
 
-/** In the order in which they are tried: lowest precedence first, then by name. */
+/** Sorts into matching order: lowest matchingPrecedence first, then by name. */
 export function inOrder(schemas: Iterable<FlowSchema>): readonly FlowSchema[] {
   const precedence = ({ spec }: FlowSchema) => spec?.matchingPrecedence ?? 1000;
   const name = ({ metadata }: FlowSchema) => metadata?.name ?? '';
   return [...schemas].sort((a, b) => precedence(a) - precedence(b) || (name(a) < name(b) ? -1 : 1));
 }
 
-/** The first schema that a request falls under. */
+/** The first FlowSchema that matches the request. */
 export function schemaFor(
   schemas: readonly FlowSchema[],
   user: UserInfo,
@@ -23,7 +24,7 @@ export function schemaFor(
   return schemas.find(({ spec }) => spec?.rules?.some((rule) => ruleMatches(rule, user, request)) === true);
 }
 
-/** What tells the requests of one schema apart into flows. */
+/** The flow distinguisher, which splits a schema's requests into flows. */
 export function distinguisherOf({ spec }: FlowSchema, user: UserInfo, { namespace }: RequestInfo): string {
   const method = spec?.distinguisherMethod?.type;
   return method === 'ByUser' ? user.name : method === 'ByNamespace' ? namespace : '';

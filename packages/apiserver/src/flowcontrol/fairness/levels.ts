@@ -4,17 +4,17 @@ import { inOrder } from './flow-schemas.ts';
 import { QueueSet, type Queuing } from './queue-set.ts';
 import { SeatDemand } from './seat-demand.ts';
 
-/** A priority level at work. */
+/** The runtime state of a priority level. */
 export interface Level {
   readonly configuration: PriorityLevelConfiguration;
   readonly seats: LevelSeats;
-  /** Undefined: its requests run at once, always. */
+  /** Undefined for an exempt level. */
   readonly queues: QueueSet | undefined;
   readonly demand: SeatDemand;
   readonly totals: LevelTotals;
 }
 
-/** Requests since the server's start. */
+/** Request counts since the server started. */
 export interface LevelTotals {
   dispatched: number;
   ended: number;
@@ -27,14 +27,14 @@ const noTotals: LevelTotals = { dispatched: 0, ended: 0, rejected: 0, timedOut: 
 
 export interface Levels {
   readonly byName: ReadonlyMap<string, Level>;
-  /** Those whose level exists, in the order in which they are tried. */
+  /** The schemas whose level exists, in matching order. */
   readonly schemas: readonly FlowSchema[];
 }
 
 export const noLevels: Levels = { byName: new Map(), schemas: [] };
 
-/** Levels for a new configuration; those that go on existing keep their queues and what waits in them. */
-export function arrange(
+/** Applies a new configuration. Levels that still exist keep their queues and waiting requests. */
+export function configureLevels(
   before: Levels,
   schemas: Iterable<FlowSchema>,
   configurations: Iterable<PriorityLevelConfiguration>,
@@ -45,28 +45,28 @@ export function arrange(
   const seats = seatsOf(new Map([...all].map(([name, each]) => [name, sharesOf(each)])), serverSeats);
   const byName = new Map<string, Level>();
   for (const [name, configuration] of all) {
-    const known = before.byName.get(name);
-    const own = seats.get(name) as LevelSeats;
+    const existing = before.byName.get(name);
+    const levelSeats = seats.get(name) as LevelSeats;
     const queuing = queuingOf(configuration);
-    let queues = known?.queues;
+    let queues = existing?.queues;
     if (configuration.spec?.type === 'Exempt') queues = undefined;
-    else if (queues === undefined) queues = new QueueSet(own.nominal, queuing);
-    else queues.configure(own.nominal, queuing, nowSeconds);
-    const demand = known?.demand ?? new SeatDemand(nowSeconds);
-    byName.set(name, { configuration, seats: own, queues, demand, totals: known?.totals ?? { ...noTotals } });
+    else if (queues === undefined) queues = new QueueSet(levelSeats.nominal, queuing);
+    else queues.configure(levelSeats.nominal, queuing, nowSeconds);
+    const demand = existing?.demand ?? new SeatDemand(nowSeconds);
+    byName.set(name, { configuration, seats: levelSeats, queues, demand, totals: existing?.totals ?? { ...noTotals } });
   }
   const usable = [...schemas].filter(({ spec }) => byName.has(spec?.priorityLevelConfiguration.name ?? ''));
   return { byName, schemas: inOrder(usable) };
 }
 
-/** Lends what some levels have not used lately to those that wanted more. To be called once a period. */
+/** Redistributes seats by recent demand. Call it once per period. */
 export function lend({ byName }: Levels, nowSeconds: number): void {
   const demands = new Map(
     [...byName].map(([name, { seats, demand }]) => [name, { ...seats, wanted: demand.take(nowSeconds) }]),
   );
-  const given = lendSeats(demands);
+  const limits = lendSeats(demands);
   for (const [name, { queues, configuration }] of byName) {
-    queues?.configure(given.get(name) ?? 0, queuingOf(configuration), nowSeconds);
+    queues?.configure(limits.get(name) ?? 0, queuingOf(configuration), nowSeconds);
   }
 }
 

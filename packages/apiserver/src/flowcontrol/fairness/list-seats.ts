@@ -1,18 +1,20 @@
-/** Bytes of a list that one seat stands for. */
-const BYTES_PER_SEAT = 100_000;
-/** Lists are sent in pieces as the connection drains, so more than this is never held for one (as upstream). */
-const BYTES_AT_ONCE_MAX = 1_000_000;
-/** The part of a level that a single request may take. */
-const LEVEL_PART_MAX = 0.15;
+// Upstream: k8s.io/apiserver/pkg/util/flowcontrol/request/list_work_estimator.go.
 
-/** How many seats a list takes up: as many as its size says, within reason. */
+/** The list size that costs one seat. */
+const BYTES_PER_SEAT = 100_000;
+/** As upstream: lists are streamed, so one never holds more than this in memory. */
+const BYTES_AT_ONCE_MAX = 1_000_000;
+/** The largest fraction of a level's seats that one request may take. */
+const LEVEL_FRACTION_MAX = 0.15;
+
+/** The seats of a list, by its estimated size. @param limit the list's limit; 0 for none */
 export function listSeats(
-  stored: { readonly count: number; readonly sizeBytes: number },
-  asked: number,
-  level: number,
+  resource: { readonly count: number; readonly sizeBytes: number },
+  limit: number,
+  levelSeats: number,
 ) {
-  const items = asked > 0 ? Math.min(asked, stored.count) : stored.count;
-  const sizeBytes = stored.count === 0 ? 0 : (stored.sizeBytes / stored.count) * items;
+  const items = limit > 0 ? Math.min(limit, resource.count) : resource.count;
+  const sizeBytes = resource.count === 0 ? 0 : (resource.sizeBytes / resource.count) * items;
   const wanted = Math.ceil(Math.min(sizeBytes, BYTES_AT_ONCE_MAX) / BYTES_PER_SEAT);
-  return Math.max(1, Math.min(wanted, Math.ceil(level * LEVEL_PART_MAX)));
+  return Math.max(1, Math.min(wanted, Math.ceil(levelSeats * LEVEL_FRACTION_MAX)));
 }

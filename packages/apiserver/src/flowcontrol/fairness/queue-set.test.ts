@@ -95,7 +95,7 @@ describe('QueueSet', () => {
     expect(play.started.toSorted()).toEqual(['b', 'wide']);
   });
 
-  it('forgets who gives up waiting, and lets those behind go', () => {
+  it('removes a cancelled request and dispatches those behind it', () => {
     const play = new Play(1);
     play.arrive('a', 'one');
     play.arrive('b', 'one');
@@ -105,7 +105,7 @@ describe('QueueSet', () => {
     expect(play.set).toMatchObject({ running: 0, waiting: 0, seatsInUse: 0, seatsWaiting: 0 });
   });
 
-  it('starts what waits when it gets more seats, also what is in queues that are no more', () => {
+  it('dispatches when it gets more seats, also from removed queues', () => {
     const play = new Play(1);
     for (const name of ['a', 'b', 'c', 'd']) play.arrive(name, name);
     play.set.configure(3, { ...queuing, queues: 1, handSize: 1 }, 0);

@@ -1,7 +1,8 @@
+// Upstream: k8s.io/apiserver/pkg/util/flowcontrol/fairqueuing/queueset/queueset.go.
 import type { RequestInfo } from '../../request/request-info.ts';
 import { dealHand } from './shuffle-sharding.ts';
 
-/** What a request is taken to last before it has; corrected once it is over. */
+/** The estimated duration of a request, corrected when it finishes. */
 const EXPECTED_SECONDS = 0.003;
 
 export interface Queuing {
@@ -12,13 +13,13 @@ export interface Queuing {
 
 /** A request as its priority level sees it. */
 export interface FlowRequest {
-  /** Names the flow; requests of one flow share their queues. */
+  /** The flow's name, which selects its hand of queues. */
   readonly flow: string;
-  /** How much of the level it takes up while it runs. */
+  /** The seats that it occupies while it executes. */
   readonly seats: number;
-  /** Called when a request that had to wait may run. */
+  /** Called when a queued request is dispatched. */
   readonly start: () => void;
-  /** Who asks for what; only to be shown. */
+  /** Only for the debug dumps. */
   readonly userName: string;
   readonly info: RequestInfo;
 }
@@ -29,32 +30,32 @@ export interface Queue {
   readonly waiting: Ticket[];
   seatsInUse: number;
   running: number;
-  /** Virtual time at which the next request of this queue would begin, were all queues served evenly. */
+  /** The virtual time at which this queue's next request would start under ideal fair sharing. */
   nextStart: number;
 }
 
-/** A request that runs or waits. */
+/** A request that is queued or executing. */
 export interface Ticket {
   readonly request: FlowRequest;
   readonly queue: Queue;
-  /** On the progress meter. */
+  /** In virtual time. */
   readonly arrivedAt: number;
   readonly arrivedSeconds: number;
   startedSeconds: number | undefined;
 }
 
 /**
- * One priority level: a number of seats, and queues for what finds none free. Fair queuing for server requests
- * (KEP-1040): each queue is due the same share of the seats, whoever has had least of it comes next. The progress
- * meter `#meter` is in seat-seconds for each busy queue. Time comes with each call, in seconds.
+ * The seats and queues of one priority level, with fair queuing for server requests (KEP-1040): every busy queue is due
+ * an equal share of the seats, and the one that has had least goes next. Virtual time is in seat-seconds per busy
+ * queue. Callers pass the real time, in seconds.
  */
 export class QueueSet {
   #limit: number;
   #queuing: Queuing | undefined;
   #queues: Queue[] = [];
-  /** In the order in which they were served last, so that equals take turns. */
+  /** Least recently served first, so that ties are broken round-robin. */
   readonly #withWaiting = new Set<Queue>();
-  #meter = 0;
+  #virtualTime = 0;
   #atSeconds = 0;
   #busyQueues = 0;
   #arrivals = 0;
@@ -63,7 +64,7 @@ export class QueueSet {
   running = 0;
   waiting = 0;
 
-  /** @param queuing undefined: what finds no seat is refused */
+  /** @param queuing undefined to reject requests that find no free seat */
   constructor(limit: number, queuing: Queuing | undefined) {
     this.#limit = limit;
     this.#queuing = queuing;
@@ -83,13 +84,13 @@ export class QueueSet {
     return this.#queues.map(({ waiting }) => waiting.length);
   }
 
-  /** Takes another configuration. Requests stay in the queues they have; those of a queue too many are served first. */
+  /** Applies a new configuration. Queued requests stay where they are, even in queues that are removed. */
   configure(limit: number, queuing: Queuing | undefined, nowSeconds: number): void {
     this.#advance(nowSeconds);
     this.#limit = limit;
     this.#queuing = queuing;
     this.#makeQueues();
-    this.#startNext(nowSeconds);
+    this.#dispatch(nowSeconds);
   }
 
   arrive(request: FlowRequest, nowSeconds: number): { readonly outcome: Arrival; readonly ticket: Ticket } {
@@ -98,19 +99,19 @@ export class QueueSet {
     const ticket: Ticket = {
       request,
       queue,
-      arrivedAt: this.#meter,
+      arrivedAt: this.#virtualTime,
       arrivedSeconds: nowSeconds,
       startedSeconds: undefined,
     };
-    // Whoever came before goes before, also when a smaller request would still fit.
+    // A request never overtakes queued ones, even if it would fit.
     if (this.waiting === 0 && this.#fits(request.seats)) {
-      if (isIdle(queue)) this.#wake(queue);
+      if (isIdle(queue)) this.#markBusy(queue);
       this.#run(ticket, nowSeconds);
       return { outcome: 'runs', ticket };
     }
     const lengthLimit = this.#queuing?.queueLengthLimit ?? 0;
     if (queue.waiting.length >= lengthLimit) return { outcome: 'refused', ticket };
-    if (isIdle(queue)) this.#wake(queue);
+    if (isIdle(queue)) this.#markBusy(queue);
     queue.waiting.push(ticket);
     this.#withWaiting.add(queue);
     this.waiting++;
@@ -118,7 +119,7 @@ export class QueueSet {
     return { outcome: 'waits', ticket };
   }
 
-  /** A request that ran is over. */
+  /** Releases the seats of a finished request. */
   finish({ request, queue, startedSeconds = 0 }: Ticket, nowSeconds: number): void {
     this.#advance(nowSeconds);
     this.running--;
@@ -126,36 +127,36 @@ export class QueueSet {
     queue.running--;
     queue.seatsInUse -= request.seats;
     queue.nextStart += request.seats * (nowSeconds - startedSeconds - EXPECTED_SECONDS);
-    this.#rest(queue);
-    this.#startNext(nowSeconds);
+    this.#markIfIdle(queue);
+    this.#dispatch(nowSeconds);
   }
 
-  /** A request that waited goes away. */
+  /** Removes a request that timed out or was cancelled while queued. */
   leave(ticket: Ticket, nowSeconds: number): void {
     this.#advance(nowSeconds);
     const { queue, request } = ticket;
-    const place = queue.waiting.indexOf(ticket);
-    if (place < 0) return;
-    queue.waiting.splice(place, 1);
-    this.#forget(queue, request.seats);
-    this.#rest(queue);
-    this.#startNext(nowSeconds);
+    const index = queue.waiting.indexOf(ticket);
+    if (index < 0) return;
+    queue.waiting.splice(index, 1);
+    this.#dequeued(queue, request.seats);
+    this.#markIfIdle(queue);
+    this.#dispatch(nowSeconds);
   }
 
   #makeQueues(): void {
-    const wanted = Math.max(1, this.#queuing?.queues ?? 1);
-    while (this.#queues.length < wanted) {
+    const count = Math.max(1, this.#queuing?.queues ?? 1);
+    while (this.#queues.length < count) {
       this.#queues.push({ waiting: [], seatsInUse: 0, running: 0, nextStart: 0 });
     }
-    // What still waits in the others is served all the same: `#withWaiting` knows them.
-    this.#queues.length = wanted;
+    // Requests in removed queues are still dispatched, through `#withWaiting`.
+    this.#queues.length = count;
   }
 
-  /** The shortest of the flow's queues, by seats that wait there. */
+  /** The queue in the flow's hand with the fewest waiting seats. */
   #queueFor(flow: string): Queue {
     const handSize = Math.min(this.#queuing?.handSize ?? 1, this.#queues.length);
     const hand = dealHand(flow, this.#queues.length, handSize);
-    // Begun elsewhere each time, or hands that overlap would prefer the same queue.
+    // Rotate the start, or overlapping hands would all prefer the same queue.
     const offset = this.#arrivals++ % handSize;
     let best: Queue | undefined;
     let least = Number.POSITIVE_INFINITY;
@@ -170,7 +171,7 @@ export class QueueSet {
     return best as Queue;
   }
 
-  /** A request wider than the whole level runs alone. */
+  /** A request that needs more seats than the level has runs alone. */
   #fits(seats: number): boolean {
     return this.seatsInUse + seats <= this.#limit || (seats > this.#limit && this.running === 0);
   }
@@ -185,26 +186,26 @@ export class QueueSet {
     queue.nextStart += request.seats * EXPECTED_SECONDS;
   }
 
-  #startNext(nowSeconds: number): void {
+  #dispatch(nowSeconds: number): void {
     while (this.waiting > 0) {
       const queue = this.#nextQueue();
       const ticket = queue?.waiting[0];
       if (queue === undefined || ticket === undefined || !this.#fits(ticket.request.seats)) return;
       queue.waiting.shift();
-      this.#forget(queue, ticket.request.seats);
+      this.#dequeued(queue, ticket.request.seats);
       this.#run(ticket, nowSeconds);
       ticket.request.start();
     }
   }
 
-  /** Whose oldest request would end first, were all queues served evenly. */
+  /** The queue whose oldest request has the earliest virtual finish time. */
   #nextQueue(): Queue | undefined {
     let next: Queue | undefined;
     let earliest = Number.POSITIVE_INFINITY;
     for (const queue of this.#withWaiting) {
       const [oldest] = queue.waiting;
       if (oldest === undefined) continue;
-      // A queue that did not use its share must not save it up.
+      // An idle queue must not accumulate credit.
       queue.nextStart = Math.max(queue.nextStart, oldest.arrivedAt);
       const end = queue.nextStart + oldest.request.seats * EXPECTED_SECONDS;
       if (end >= earliest) continue;
@@ -214,26 +215,26 @@ export class QueueSet {
     return next;
   }
 
-  /** One request less waits in the queue, which goes to the end of the row. */
-  #forget(queue: Queue, seats: number): void {
+  /** Accounts for a request that left the queue, and moves the queue to the back of the round-robin. */
+  #dequeued(queue: Queue, seats: number): void {
     this.waiting--;
     this.seatsWaiting -= seats;
     this.#withWaiting.delete(queue);
     if (queue.waiting.length > 0) this.#withWaiting.add(queue);
   }
 
-  #wake(queue: Queue): void {
+  #markBusy(queue: Queue): void {
     this.#busyQueues++;
-    queue.nextStart = this.#meter;
+    queue.nextStart = this.#virtualTime;
   }
 
-  #rest(queue: Queue): void {
+  #markIfIdle(queue: Queue): void {
     if (isIdle(queue)) this.#busyQueues--;
   }
 
   #advance(nowSeconds: number): void {
     const seats = Math.min(this.seatsInUse + this.seatsWaiting, this.#limit);
-    if (this.#busyQueues > 0) this.#meter += ((nowSeconds - this.#atSeconds) * seats) / this.#busyQueues;
+    if (this.#busyQueues > 0) this.#virtualTime += ((nowSeconds - this.#atSeconds) * seats) / this.#busyQueues;
     this.#atSeconds = nowSeconds;
   }
 }

@@ -1,7 +1,7 @@
-/** How much of the old peak remains after one period: half after five minutes of ten seconds each. */
+/** The fraction of a peak that remains after one ten-second period: a half-life of five minutes. */
 const DECAY = 0.977;
 
-/** How many seats a priority level has wanted lately: mean plus deviation of each period, falling slowly after a peak. */
+/** A level's smoothed seat demand: mean plus standard deviation per period, decaying slowly after a peak. */
 export class SeatDemand {
   #seats = 0;
   #sinceSeconds: number;
@@ -14,7 +14,7 @@ export class SeatDemand {
     this.#sinceSeconds = nowSeconds;
   }
 
-  /** From now on so many are in use or waited for. */
+  /** Records the seats now in use or waited for. */
   set(seats: number, nowSeconds: number): void {
     const seconds = nowSeconds - this.#sinceSeconds;
     this.#elapsed += seconds;
@@ -24,7 +24,7 @@ export class SeatDemand {
     this.#seats = seats;
   }
 
-  /** Ends a period. */
+  /** Ends a period and returns the smoothed demand. */
   take(nowSeconds: number): number {
     this.set(this.#seats, nowSeconds);
     const elapsed = this.#elapsed;

@@ -1,9 +1,10 @@
 import { fnv1a32 } from '@wherry/formats';
 
 /**
- * Deals a flow its hand of queues: always the same ones for a flow, different ones for most others, so that a flow
- * that fills its queues leaves every other flow at least one that is free (KEP-1040, shuffle sharding).
- * @param deckSize number of queues @param handSize at most `deckSize`
+ * Shuffle sharding (KEP-1040): a flow always gets the same hand of queues, and most other flows get a different one, so
+ * a flow that fills its queues rarely blocks another.
+ * @param deckSize number of queues
+ * @param handSize at most `deckSize`
  * @returns distinct queue numbers below `deckSize`
  */
 export function dealHand(flow: string, deckSize: number, handSize: number): number[] {
@@ -18,7 +19,7 @@ export function dealHand(flow: string, deckSize: number, handSize: number): numb
   return hand;
 }
 
-/** One step of splitmix32: each bit of the input tells on all of the output. */
+/** One step of splitmix32, in which every input bit affects all output bits. */
 function mixed(state: number): number {
   let mix = (state + 0x9e3779b9) | 0;
   mix = Math.imul(mix ^ (mix >>> 16), 0x21f0aaad);

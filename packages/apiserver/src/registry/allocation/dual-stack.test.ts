@@ -57,7 +57,7 @@ it('a repair knows addresses of both families', async () => {
   expect(await taken(api, 'web')).toEqual({ IPv6: first, IPv4: second });
 });
 
-it('the first family is the one that Services have who do not say', async () => {
+it('Services default to the first family', async () => {
   await using api = await startTestServer({ serviceRange: 'fd00:10:96::/112,10.96.0.0/16' });
   expect(await create(api, 'web', {})).toMatchObject({ ipFamilies: ['IPv6'] });
   const { json } = await api.request('GET', `${services}/kubernetes`);

@@ -1,19 +1,19 @@
 import { familyOfIp, formatIp, type IpBytes, type IpFamily, parseCidr, parseIp, unmapIp } from '@wherry/formats';
 
-/** Addresses for Services, in CIDR notation and as numbers. */
+/** A service CIDR, as text and as numbers. */
 export interface IpRange {
   readonly cidr: string;
   readonly family: IpFamily;
-  /** The network's own address, which no Service gets. */
+  /** The network address, which is never allocated. */
   readonly base: bigint;
-  /** All addresses, also those that no Service gets. */
+  /** The number of addresses, including those that are never allocated. */
   readonly size: bigint;
 }
 
-/** Of larger ranges Services get the first 2³² addresses, unless they ask for one. */
+/** In larger ranges, dynamic allocation uses only the first 2³² addresses. */
 const PICKED_OFFSET_MAX = 2 ** 32;
 
-/** Dynamic addresses come from above this band while there are any, so that chosen ones find room (KEP-3070). */
+/** Dynamic allocation prefers addresses above this band, which leaves room for statically chosen ones (KEP-3070). */
 const STATIC_BAND_MIN = 16;
 const STATIC_BAND_MAX = 256;
 
@@ -21,8 +21,8 @@ const SIZE_MIN = 8n;
 const SIZE_MAX = { IPv4: 2n ** 24n, IPv6: 2n ** 64n } as const;
 
 /**
- * The value of --service-cluster-ip-range: one range, or one of each family, the default first.
- * @throws Error that says what is wrong
+ * Parses --service-cluster-ip-range: one range, or one per IP family with the default first.
+ * @throws Error for an invalid value
  */
 export function parseServiceRanges(text: string): readonly [IpRange, ...IpRange[]] {
   const [first, ...others] = text.split(',').map(parseIpRange);
@@ -42,7 +42,7 @@ function parseIpRange(text: string): IpRange {
   return range;
 }
 
-/** Undefined for what is no CIDR. */
+/** Undefined for an invalid CIDR. */
 export function ipRange(cidr: string): IpRange | undefined {
   const block = parseCidr(cidr);
   if (block === undefined) return undefined;
@@ -69,7 +69,7 @@ export function isUsable(range: IpRange, address: string): boolean {
   return offset >= 1n && offset <= lastOffset(range);
 }
 
-/** IPv4 keeps its last address for broadcasts. */
+/** IPv4 reserves its last address for broadcast. */
 function lastOffset({ family, size }: IpRange): bigint {
   return size - (family === 'IPv4' ? 2n : 1n);
 }
@@ -79,7 +79,7 @@ export function staticBand(range: IpRange): number {
   return Math.min(Math.max(STATIC_BAND_MIN, sixteenth), STATIC_BAND_MAX, Number(lastOffset(range)));
 }
 
-/** Free offset: at random above the static band, then below it; undefined when all are taken. */
+/** A random free offset above the static band, or else within it; undefined when the range is full. */
 export function freeOffset(
   range: IpRange,
   isTaken: (address: string) => boolean,

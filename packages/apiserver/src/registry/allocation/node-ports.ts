@@ -1,7 +1,8 @@
+// Upstream: pkg/registry/core/service/portallocator/allocator.go.
 import { serviceUnavailable } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
 import { readStored } from '../../cache/stored-object.ts';
-import { translated } from '../../resources/object-store.ts';
+import { withStatusErrors } from '../../resources/object-store.ts';
 import type { Storage } from '../../storage/storage.ts';
 
 const KEY = '/registry/ranges/servicenodeports';
@@ -13,7 +14,7 @@ export interface PortRange {
   readonly to: number;
 }
 
-/** @throws Error for anything but `from-to` */
+/** @throws Error unless the text is `from-to` */
 export function parsePortRange(text: string): PortRange {
   const [from, to] = text.split('-').map(Number);
   if (from === undefined || to === undefined || !(from >= 1 && to <= 65_535 && from <= to)) {
@@ -22,16 +23,13 @@ export function parsePortRange(text: string): PortRange {
   return { from, to };
 }
 
-/**
- * Node ports that are taken, as one record in the store that is compared and set: several API servers agree through
- * it, as upstream's range allocation does.
- */
+/** Allocates node ports in a bitmap, a RangeAllocation that all API servers update by compare-and-swap. */
 export class NodePorts {
   readonly #storage: Storage;
   readonly #random: Random;
   readonly range: PortRange;
-  /** Changes of this process one after another: they would only lose against each other. */
-  #last: Promise<unknown> = Promise.resolve();
+  /** Serializes this server's updates, which would otherwise only conflict with each other. */
+  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(storage: Storage, random: Random, range: PortRange) {
     this.#storage = storage;
@@ -43,7 +41,7 @@ export class NodePorts {
     return port >= this.range.from && port <= this.range.to;
   }
 
-  /** False: the port is taken. */
+  /** Returns false if the port is already allocated. */
   take(port: number): Promise<boolean> {
     return this.#change((bits) => {
       if (has(bits, port - this.range.from)) {
@@ -54,7 +52,7 @@ export class NodePorts {
     });
   }
 
-  /** Undefined: all are taken. */
+  /** Undefined when the range is full. */
   takeAny(): Promise<number | undefined> {
     const count = this.range.to - this.range.from + 1;
     return this.#change((bits) => {
@@ -79,7 +77,7 @@ export class NodePorts {
     });
   }
 
-  /** Makes the record say exactly what the Services hold. */
+  /** Sets the bitmap to exactly the ports that Services hold. */
   repair(held: Iterable<number>): Promise<void> {
     return this.#change((bits) => {
       const before = bits.slice();
@@ -94,28 +92,28 @@ export class NodePorts {
   }
 
   #change<T>(change: (bits: Uint8Array) => { readonly write: boolean; readonly result: T }): Promise<T> {
-    const turn = this.#last.then(() => this.#attempt(change));
-    this.#last = turn.catch(() => undefined);
-    return turn;
+    const result = this.#queue.then(() => this.#attempt(change));
+    this.#queue = result.catch(() => undefined);
+    return result;
   }
 
   async #attempt<T>(change: (bits: Uint8Array) => { readonly write: boolean; readonly result: T }): Promise<T> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-      const stored = await translated(this.#storage.get(KEY));
-      const bits = this.#bits(stored?.value);
+      const existing = await withStatusErrors(this.#storage.get(KEY));
+      const bits = this.#bits(existing?.value);
       const { write, result } = change(bits);
       if (!write) {
         return result;
       }
       const value = this.#encode(bits);
-      const outcome = await translated(
-        stored === undefined ? this.#storage.create(KEY, value) : this.#storage.update(KEY, value, stored.revision),
+      const outcome = await withStatusErrors(
+        existing === undefined ? this.#storage.create(KEY, value) : this.#storage.update(KEY, value, existing.revision),
       );
       if (outcome.done) {
         return result;
       }
     }
-    throw serviceUnavailable('node ports could not be allocated, too many servers change them');
+    throw serviceUnavailable('node ports could not be allocated, too many conflicting updates');
   }
 
   #bits(value: Buffer | undefined): Uint8Array {
@@ -123,8 +121,8 @@ export class NodePorts {
     const bits = new Uint8Array(bytes);
     if (value !== undefined) {
       const record = readStored(KEY, value).object as Partial<RangeAllocation>;
-      // Another range means other positions; the next repair fills them in.
-      if (record.range === this.#name() && record.data !== undefined) {
+      // A bitmap of another range is ignored; the next repair rebuilds it.
+      if (record.range === this.#rangeText() && record.data !== undefined) {
         bits.set(Buffer.from(record.data, 'base64').subarray(0, bytes));
       }
     }
@@ -136,13 +134,13 @@ export class NodePorts {
       kind: 'RangeAllocation',
       apiVersion: 'v1',
       metadata: { creationTimestamp: null },
-      range: this.#name(),
+      range: this.#rangeText(),
       data: Buffer.from(bits).toString('base64'),
     };
     return Buffer.from(JSON.stringify(record));
   }
 
-  #name(): string {
+  #rangeText(): string {
     return `${this.range.from}-${this.range.to}`;
   }
 }

@@ -1,3 +1,4 @@
+// Upstream: pkg/registry/core/service/storage/alloc.go.
 import {
   type ApiObject,
   type FieldError,
@@ -22,22 +23,22 @@ import type { NodePorts } from './node-ports.ts';
 import { serviceRanges } from './service-ranges.ts';
 
 const MANAGED_BY = 'ipallocator.k8s.io';
-/** Two servers may pick the same free address; the loser picks again. */
+/** Two servers may pick the same free address; the one that loses picks again. */
 const PICKS_MAX = 100;
 
 export interface Allocated {
   readonly object: ApiObject;
-  /** Undoes the allocation when the write fails. */
-  giveBack(): Promise<void>;
-  /** Frees what the object held before an update that was written. */
+  /** Undoes the allocation after a failed write. */
+  rollback(): Promise<void>;
+  /** After a successful update, releases what only the old object held. */
   releaseOld(): Promise<void>;
 }
 
 export interface ServiceAllocationOptions {
-  readonly store: ObjectStore;
+  readonly objects: ObjectStore;
   readonly reader: ObjectReader;
   readonly nodePorts: NodePorts;
-  /** The server's own ranges, which a ServiceCIDR stands for as soon as the cluster has begun; the default first. */
+  /** The ranges of --service-cluster-ip-range, the default family first. Used until a ServiceCIDR exists. */
   readonly ranges: readonly IpRange[];
   readonly addresses: StoredKind;
   readonly clock: Clock;
@@ -45,11 +46,11 @@ export interface ServiceAllocationOptions {
   readonly logger: Logger;
 }
 
-const nothing = async (): Promise<void> => {};
+const noop = async (): Promise<void> => {};
 
 /**
- * Cluster IPs and node ports of Services. A cluster IP is taken by creating the IPAddress object of that name
- * (KEP-1880), which only one can; node ports by the record in `NodePorts`.
+ * Allocates the cluster IPs and node ports of Services. An IP is claimed by creating the IPAddress object of that name
+ * (KEP-1880), a node port in the bitmap of `NodePorts`.
  */
 export class ServiceAllocation {
   readonly #options: ServiceAllocationOptions;
@@ -63,103 +64,110 @@ export class ServiceAllocation {
     return this.#options.ranges.map(({ family }) => family);
   }
 
-  /** The object with addresses and ports, for a Service; any other as it is. @throws StatusError Invalid */
+  /** Fills in a Service's cluster IPs and node ports; other kinds pass unchanged. @throws StatusError Invalid */
   async allocate(
-    stored: StoredKind,
+    storedKind: StoredKind,
     object: ApiObject,
     old: ApiObject | undefined,
     dryRun: boolean,
   ): Promise<Allocated> {
-    if (!isServices(stored)) {
-      return { object, giveBack: nothing, releaseOld: nothing };
+    if (!isServices(storedKind)) {
+      return { object, rollback: noop, releaseOld: noop };
     }
     const service = object as Service;
     const needs = serviceNeeds(service, old as Service | undefined);
-    const taken: Taken = { addresses: [], ports: [] };
+    const claimed: Claimed = { addresses: [], ports: [] };
     try {
-      const clusterIPs = await this.#addresses(service, needs.clusterIPs, taken, dryRun);
+      const clusterIPs = await this.#allocateIps(service, needs.clusterIPs, claimed, dryRun);
       const nodePorts = new Map<number, number>();
       for (const { index, need, sameAs } of needs.nodePorts) {
         const shared = sameAs === undefined ? undefined : nodePorts.get(sameAs);
         const path = `spec.ports[${index}].nodePort`;
-        nodePorts.set(index, shared ?? (await this.#port(service, need, path, taken, dryRun)));
+        nodePorts.set(index, shared ?? (await this.#allocatePort(service, need, path, claimed, dryRun)));
       }
       const health = needs.healthCheckNodePort;
       const healthCheckNodePort =
-        health === undefined ? undefined : await this.#port(service, health, 'spec.healthCheckNodePort', taken, dryRun);
-      const granted = grantService(service, {
+        health === undefined
+          ? undefined
+          : await this.#allocatePort(service, health, 'spec.healthCheckNodePort', claimed, dryRun);
+      const allocated = grantService(service, {
         clusterIPs,
         nodePorts,
         ...(healthCheckNodePort === undefined ? {} : { healthCheckNodePort }),
       });
       return {
-        object: granted,
-        giveBack: () => this.#free(taken.addresses, taken.ports),
-        releaseOld: dryRun || old === undefined ? nothing : () => this.#releaseDifference(old as Service, granted),
+        object: allocated,
+        rollback: () => this.#release(claimed.addresses, claimed.ports),
+        releaseOld: dryRun || old === undefined ? noop : () => this.#releaseDifference(old as Service, allocated),
       };
     } catch (error) {
-      await this.#free(taken.addresses, taken.ports);
+      await this.#release(claimed.addresses, claimed.ports);
       throw error;
     }
   }
 
   /** Frees everything a deleted Service held. */
-  async release(stored: StoredKind, object: ApiObject): Promise<void> {
-    if (isServices(stored)) {
+  async release(storedKind: StoredKind, object: ApiObject): Promise<void> {
+    if (isServices(storedKind)) {
       const service = object as Service;
-      await this.#free(addressesOf(service), portsOf(service));
+      await this.#release(addressesOf(service), portsOf(service));
     }
   }
 
   async #releaseDifference(old: Service, next: Service): Promise<void> {
     const kept = new Set(addressesOf(next));
     const keptPorts = new Set(portsOf(next));
-    await this.#free(
+    await this.#release(
       addressesOf(old).filter((address) => !kept.has(address)),
       portsOf(old).filter((port) => !keptPorts.has(port)),
     );
   }
 
-  async #addresses(
+  async #allocateIps(
     service: Service,
     needs: readonly ClusterIpNeed[],
-    taken: Taken,
+    claimed: Claimed,
     dryRun: boolean,
   ): Promise<readonly string[]> {
     const addresses: string[] = [];
     for (const need of needs) {
       if (need.kind === 'auto') {
-        addresses.push(await this.#any(need.family, service, taken, dryRun));
+        addresses.push(await this.#allocateIp(need.family, service, claimed, dryRun));
         continue;
       }
       const { address } = need;
-      const problem = need.kind === 'kept' ? undefined : await this.#problemOf(address, service, taken, dryRun);
+      const problem = need.kind === 'kept' ? undefined : await this.#claimSpecific(address, service, claimed, dryRun);
       if (problem !== undefined) {
-        const wanted = needs.map((one) => (one.kind === 'auto' ? '' : one.address));
+        const requested = needs.map((candidate) => (candidate.kind === 'auto' ? '' : candidate.address));
         const detail = `failed to allocate IP ${address}: ${problem}`;
-        throw refused(service, invalidValue('spec.clusterIPs', wanted, detail));
+        throw invalidService(service, invalidValue('spec.clusterIPs', requested, detail));
       }
       addresses.push(address);
     }
     return addresses;
   }
 
-  /** Undefined: it is the Service's now. */
-  async #problemOf(address: string, service: Service, taken: Taken, dryRun: boolean): Promise<string | undefined> {
+  /** Claims a specific address. Returns the reason if that fails. */
+  async #claimSpecific(
+    address: string,
+    service: Service,
+    claimed: Claimed,
+    dryRun: boolean,
+  ): Promise<string | undefined> {
     if (!this.#ranges().some((range) => isUsable(range, address))) {
       return 'the provided network does not match the current range';
     }
-    const isTaken = await this.#take(service, canonicalIp(address), taken, dryRun);
-    return isTaken ? undefined : 'provided IP is already allocated';
+    const isClaimed = await this.#claim(service, canonicalIp(address), claimed, dryRun);
+    return isClaimed ? undefined : 'provided IP is already allocated';
   }
 
-  async #any(family: IpFamily, service: Service, taken: Taken, dryRun: boolean): Promise<string> {
-    for (const range of this.#ranges().filter((one) => one.family === family)) {
-      // As upstream: a dry run names no address that another could get meanwhile.
+  async #allocateIp(family: IpFamily, service: Service, claimed: Claimed, dryRun: boolean): Promise<string> {
+    for (const range of this.#ranges().filter((candidate) => candidate.family === family)) {
+      // As upstream, a dry run returns a placeholder instead of an address that another Service could get.
       if (dryRun) {
         return addressAt(range, 0);
       }
-      const address = await this.#anyOf(range, service, taken);
+      const address = await this.#allocateInRange(range, service, claimed);
       if (address !== undefined) {
         return address;
       }
@@ -171,8 +179,8 @@ export class ServiceAllocation {
     return serviceRanges(this.#options.reader, this.#options.ranges);
   }
 
-  /** Undefined: the range is full. */
-  async #anyOf(range: IpRange, service: Service, taken: Taken): Promise<string | undefined> {
+  /** Undefined when the range is full. */
+  async #allocateInRange(range: IpRange, service: Service, claimed: Claimed): Promise<string | undefined> {
     for (let pick = 0; pick < PICKS_MAX; pick += 1) {
       const offset = freeOffset(
         range,
@@ -183,7 +191,7 @@ export class ServiceAllocation {
         return undefined;
       }
       const address = addressAt(range, offset);
-      if (await this.#take(service, address, taken, false)) {
+      if (await this.#claim(service, address, claimed, false)) {
         return address;
       }
     }
@@ -194,11 +202,11 @@ export class ServiceAllocation {
     return this.#options.reader.read(resources.ipaddresses, '', address) !== undefined;
   }
 
-  /** False: someone has it. */
-  async #take(service: Service, address: string, taken: Taken, dryRun: boolean): Promise<boolean> {
-    const { store, addresses } = this.#options;
+  /** Returns false if the address is already allocated. */
+  async #claim(service: Service, address: string, claimed: Claimed, dryRun: boolean): Promise<boolean> {
+    const { objects, addresses } = this.#options;
     try {
-      await store.create(addresses, this.#record(service, address), dryRun);
+      await objects.create(addresses, this.#ipAddress(service, address), dryRun);
     } catch (error) {
       if (isAlreadyExists(error)) {
         return false;
@@ -206,12 +214,12 @@ export class ServiceAllocation {
       throw error;
     }
     if (!dryRun) {
-      taken.addresses.push(address);
+      claimed.addresses.push(address);
     }
     return true;
   }
 
-  #record(service: Service, address: string): IPAddress {
+  #ipAddress(service: Service, address: string): IPAddress {
     const { clock, random } = this.#options;
     const { name = '', namespace = '' } = service.metadata ?? {};
     return {
@@ -231,23 +239,29 @@ export class ServiceAllocation {
     };
   }
 
-  async #port(service: Service, need: PortNeed, path: string, taken: Taken, dryRun: boolean): Promise<number> {
+  async #allocatePort(
+    service: Service,
+    need: PortNeed,
+    path: string,
+    claimed: Claimed,
+    dryRun: boolean,
+  ): Promise<number> {
     const { nodePorts } = this.#options;
     if (need.kind === 'auto') {
       if (dryRun) {
-        // As upstream: a dry run names no port that another could get meanwhile.
+        // As upstream, a dry run returns a placeholder.
         return nodePorts.range.from;
       }
       const port = await nodePorts.takeAny();
       if (port === undefined) {
         throw internalError('failed to allocate a nodePort: range is full');
       }
-      taken.ports.push(port);
+      claimed.ports.push(port);
       return port;
     }
     const { from, to } = nodePorts.range;
     if (!nodePorts.inRange(need.port)) {
-      throw refused(
+      throw invalidService(
         service,
         invalidValue(
           path,
@@ -258,18 +272,18 @@ export class ServiceAllocation {
     }
     if (!dryRun) {
       if (!(await nodePorts.take(need.port))) {
-        throw refused(service, invalidValue(path, need.port, 'provided port is already allocated'));
+        throw invalidService(service, invalidValue(path, need.port, 'provided port is already allocated'));
       }
-      taken.ports.push(need.port);
+      claimed.ports.push(need.port);
     }
     return need.port;
   }
 
-  async #free(addresses: readonly string[], ports: readonly number[]): Promise<void> {
-    const { store, nodePorts, logger } = this.#options;
+  async #release(addresses: readonly string[], ports: readonly number[]): Promise<void> {
+    const { objects, nodePorts, logger } = this.#options;
     try {
       for (const address of addresses) {
-        await store
+        await objects
           .update(this.#options.addresses, '', address, { dryRun: false }, () => ({ kind: 'remove' }))
           .catch((error: unknown) => {
             if (!isNotFound(error)) {
@@ -281,12 +295,12 @@ export class ServiceAllocation {
         await nodePorts.release(ports);
       }
     } catch (error) {
-      // The Service is written or gone already; what stays allocated is found by the next repair.
-      logger.warn({ err: error, addresses, ports }, 'could not free what a Service held');
+      // The Service has already been written or deleted; the next repair releases what leaked.
+      logger.warn({ err: error, addresses, ports }, 'cannot release the cluster IPs and node ports of a Service');
     }
   }
 
-  /** Frees what no Service holds and takes what one holds: after a crash between two writes. */
+  /** Releases allocations without a Service and restores missing ones, which a crash between two writes can cause. */
   async repair(): Promise<void> {
     const { reader, nodePorts } = this.#options;
     const ranges = this.#ranges();
@@ -296,7 +310,7 @@ export class ServiceAllocation {
       for (const address of addressesOf(service)) {
         held.add(address);
         if (ranges.some((range) => isUsable(range, address)) && !this.#isTaken(address)) {
-          await this.#take(service, address, { addresses: [], ports: [] }, false);
+          await this.#claim(service, address, { addresses: [], ports: [] }, false);
         }
       }
       for (const port of portsOf(service)) {
@@ -308,30 +322,30 @@ export class ServiceAllocation {
       const name = address.metadata?.name ?? '';
       const ours = address.metadata?.labels?.['ipaddress.kubernetes.io/managed-by'] === MANAGED_BY;
       const ageMs = this.#options.clock.now() - Date.parse(address.metadata?.creationTimestamp ?? '');
-      // A Service that is being created right now has its address before it exists.
+      // Recent addresses are spared: a Service that is being created has its IPAddress before it exists.
       if (ours && !held.has(name) && ageMs > 60_000) {
         orphans.push(name);
       }
     }
-    await this.#free(orphans, []);
+    await this.#release(orphans, []);
     await nodePorts.repair(ports);
   }
 }
 
-interface Taken {
+interface Claimed {
   readonly addresses: string[];
   readonly ports: number[];
 }
 
-function isServices(stored: StoredKind): boolean {
-  return stored.group === '' && stored.resource === 'services';
+function isServices(storedKind: StoredKind): boolean {
+  return storedKind.group === '' && storedKind.resource === 'services';
 }
 
-function refused(service: Service, error: FieldError): Error {
+function invalidService(service: Service, error: FieldError): Error {
   return invalid({ group: '', kind: 'Service' }, service.metadata?.name ?? '', [error]);
 }
 
-/** As the names of IPAddresses. */
+/** In canonical form, as IPAddress objects are named. */
 function addressesOf(service: Service): readonly string[] {
   return (service.spec?.clusterIPs ?? [service.spec?.clusterIP ?? ''])
     .filter((address) => address !== '' && address !== 'None')

@@ -1,4 +1,5 @@
-// A webhook that turns custom objects of one version into those of another; texts as upstream's.
+// Calls a conversion webhook and checks its response, with upstream's error messages.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go.
 import {
   type ApiObject,
   aggregateText,
@@ -9,7 +10,7 @@ import {
 } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
 import { isJsonNumber, isObject, type Json, type JsonObject } from '@wherry/formats';
-import { plainFailure } from '../../resources/generic-error.ts';
+import { genericError } from '../../resources/generic-error.ts';
 import { reviewOf } from '../../webhook-client/review-type.ts';
 import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
 import { annotationErrors, labelErrors } from '../metadata.ts';
@@ -19,14 +20,14 @@ const TIMEOUT_MS = 30_000;
 const reviewVersions = ['v1', 'v1beta1'];
 
 export interface ConversionOptions {
-  readonly client: Pick<WebhookClient, 'ask'>;
+  readonly client: Pick<WebhookClient, 'post'>;
   readonly random: Random;
 }
 
-/** @returns the same objects in another version, in their order. @throws StatusError */
+/** @returns the objects converted to `apiVersion`, in the same order. @throws StatusError */
 export type Convert = (objects: readonly ApiObject[], apiVersion: string) => Promise<readonly ApiObject[]>;
 
-/** Undefined: the versions differ in nothing but their names. */
+/** Undefined for conversion strategy None. */
 export function conversionOf(
   { spec: { conversion } }: CustomResourceDefinition,
   options: ConversionOptions,
@@ -41,23 +42,23 @@ async function convert(
   objects: readonly ApiObject[],
   apiVersion: string,
 ): Promise<readonly ApiObject[]> {
-  const about = `conversion webhook for ${typeText(objects[0] ?? {})}`;
-  const version = conversionReviewVersions.find((one) => reviewVersions.includes(one)) ?? 'v1';
+  const errorPrefix = `conversion webhook for ${typeText(objects[0] ?? {})}`;
+  const version = conversionReviewVersions.find((item) => reviewVersions.includes(item)) ?? 'v1';
   const uid = random.uuid();
   const request = { uid, desiredAPIVersion: apiVersion, objects };
   const review = { kind: 'ConversionReview', apiVersion: `${GROUP}/${version}`, request };
   let converted: readonly Json[];
   try {
     const { signal } = new AbortController();
-    const answer = await client.ask(clientConfig, { body: JSON.stringify(review), timeoutMs: TIMEOUT_MS, signal });
-    converted = convertedIn(reviewOf(answer, { group: GROUP, version, kind: review.kind }), version, uid);
+    const body = await client.post(clientConfig, { body: JSON.stringify(review), timeoutMs: TIMEOUT_MS, signal });
+    converted = convertedObjectsOf(reviewOf(body, { group: GROUP, version, kind: review.kind }), version, uid);
   } catch (error) {
-    throw plainFailure(`${about} failed: ${(error as Error).message}`, error);
+    throw genericError(`${errorPrefix} failed: ${(error as Error).message}`, error);
   }
   if (converted.length !== objects.length) {
-    throw plainFailure(`${about} returned ${converted.length} objects, expected ${objects.length}`);
+    throw genericError(`${errorPrefix} returned ${converted.length} objects, expected ${objects.length}`);
   }
-  return objects.map((object, index) => restored(about, object, converted[index] as Json, apiVersion));
+  return objects.map((object, index) => restoreMetadata(errorPrefix, object, converted[index] as Json, apiVersion));
 }
 
 function typeText({ apiVersion = '', kind = '' }: ApiObject): string {
@@ -65,65 +66,69 @@ function typeText({ apiVersion = '', kind = '' }: ApiObject): string {
 }
 
 /** @throws Error */
-function convertedIn(
+function convertedObjectsOf(
   { apiVersion = '', kind = '', response }: JsonObject,
   version: string,
   uid: string,
 ): readonly Json[] {
-  // The older reviews were never asked who they are.
-  const isAsked = version === 'v1';
-  if (isAsked && (apiVersion === '' || kind === '')) {
+  // Upstream checks the type and uid only of v1 responses.
+  const isV1 = version === 'v1';
+  if (isV1 && (apiVersion === '' || kind === '')) {
     const got = `${apiVersion === '' ? '/' : apiVersion}, Kind=${kind}`;
     throw new Error(`expected webhook response of ${GROUP}/v1, Kind=ConversionReview, got ${got}`);
   }
   if (!isObject(response)) throw new Error('no response provided');
-  const { uid: given = '', result = {}, convertedObjects = [] } = response;
-  if (isAsked && given !== uid) {
-    throw new Error(`expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(given)}`);
+  const { uid: returned = '', result = {}, convertedObjects = [] } = response;
+  if (isV1 && returned !== uid) {
+    throw new Error(`expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(returned)}`);
   }
   const { status = '', message = '' } = isObject(result) ? result : {};
   if (status !== 'Success') throw new Error(String(message || `response.result.status was '${status}', not 'Success'`));
   if (Array.isArray(convertedObjects)) return convertedObjects as readonly Json[];
-  const place = 'Go struct field ConversionResponse.response.convertedObjects of type []runtime.RawExtension';
-  throw new Error(`json: cannot unmarshal ${jsonKind(convertedObjects)} into ${place}`);
+  const goField = 'Go struct field ConversionResponse.response.convertedObjects of type []runtime.RawExtension';
+  throw new Error(`json: cannot unmarshal ${jsonKind(convertedObjects)} into ${goField}`);
 }
 
-/** A webhook changes what an object says, not which one it is: of its metadata only labels and annotations count. */
-function restored(about: string, object: ApiObject, converted: Json, apiVersion: string): ApiObject {
-  const given = (isObject(converted) ? converted : {}) as ApiObject;
+/**
+ * Checks that the webhook kept the object's identity. Of its metadata changes, only labels and annotations are taken.
+ */
+function restoreMetadata(errorPrefix: string, object: ApiObject, converted: Json, apiVersion: string): ApiObject {
+  const returned = (isObject(converted) ? converted : {}) as ApiObject;
   const { metadata = {} } = object;
-  const received = given.metadata ?? {};
-  const invalid = `${about} returned invalid object`;
-  if (given.apiVersion !== apiVersion) {
-    const expected = `expected ${apiVersion}, received ${given.apiVersion ?? ''}`;
-    throw plainFailure(`${invalid} at index 0: invalid groupVersion (${expected})`);
+  const received = returned.metadata ?? {};
+  const invalid = `${errorPrefix} returned invalid object`;
+  if (returned.apiVersion !== apiVersion) {
+    const expected = `expected ${apiVersion}, received ${returned.apiVersion ?? ''}`;
+    throw genericError(`${invalid} at index 0: invalid groupVersion (${expected})`);
   }
-  if (given.kind !== object.kind) {
-    throw plainFailure(`${invalid} at index 0: invalid kind (expected ${object.kind}, received ${given.kind ?? ''})`);
+  if (returned.kind !== object.kind) {
+    throw genericError(
+      `${invalid} at index 0: invalid kind (expected ${object.kind}, received ${returned.kind ?? ''})`,
+    );
   }
   for (const [field, name] of Object.entries({ name: 'name', namespace: 'namespace', uid: 'UID' } as const)) {
-    const [own = '', other = ''] = [metadata, received].map((one) => one[field as 'name' | 'namespace' | 'uid']);
-    if (own !== other) throw plainFailure(`${invalid}: must have the same ${name}: ${own} != ${other}`);
+    const [before = '', after = ''] = [metadata, received].map((item) => item[field as 'name' | 'namespace' | 'uid']);
+    if (before !== after) throw genericError(`${invalid}: must have the same ${name}: ${before} != ${after}`);
   }
   const { labels: _labels, annotations: _annotations, ...identity } = metadata;
-  return { ...given, metadata: { ...identity, ...descriptionOf(about, received) } };
+  return { ...returned, metadata: { ...identity, ...labelsAndAnnotations(errorPrefix, received) } };
 }
 
-function descriptionOf(about: string, received: ObjectMeta): Pick<ObjectMeta, 'labels' | 'annotations'> {
-  const invalid = `${about} returned invalid metadata`;
-  const description: { labels?: Record<string, string>; annotations?: Record<string, string> } = {};
+function labelsAndAnnotations(errorPrefix: string, received: ObjectMeta): Pick<ObjectMeta, 'labels' | 'annotations'> {
+  const invalid = `${errorPrefix} returned invalid metadata`;
+  const result: { labels?: Record<string, string>; annotations?: Record<string, string> } = {};
   for (const field of ['labels', 'annotations'] as const) {
     const texts: unknown = received[field];
     if (texts === undefined || texts === null) continue;
-    if (typeof texts !== 'object') throw plainFailure(`${invalid}: invalid metadata.${field} in converted object`);
+    if (typeof texts !== 'object') throw genericError(`${invalid}: invalid metadata.${field} in converted object`);
     for (const [key, value] of Object.entries(texts)) {
       if (typeof value === 'string') continue;
       const type = isJsonNumber(value) ? 'int64' : typeof value === 'boolean' ? 'bool' : typeof value;
-      throw plainFailure(`${invalid}: metadata.${field}[${key}] must be a string, but is ${type} in converted object`);
+      throw genericError(`${invalid}: metadata.${field}[${key}] must be a string, but is ${type} in converted object`);
     }
-    description[field] = texts as Record<string, string>;
+    result[field] = texts as Record<string, string>;
   }
-  const problems = [...labelErrors(description), ...annotationErrors(description)];
-  if (problems.length > 0) throw plainFailure(`${invalid}: ${aggregateText(problems)}`);
-  return description;
+  const problems = [...labelErrors(result), ...annotationErrors(result)];
+  if (problems.length > 0) throw genericError(`${invalid}: ${aggregateText(problems)}`);
+  return result;
 }

@@ -1,4 +1,4 @@
-// Custom resources of which a webhook knows the versions.
+// Custom resources with a conversion webhook.
 import type {
   ApiObject,
   CustomResourceDefinition,
@@ -7,7 +7,7 @@ import type {
 } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { keepDefinitions } from '../../controllers/crd-controller.ts';
+import { runCrdController } from '../../controllers/crd-controller.ts';
 import { startTestServer, type TestServer } from '../../testing/test-server.ts';
 import { type SeenReview, startWebhookServer, type WebhookServer } from '../../testing/webhook-server.ts';
 
@@ -56,14 +56,14 @@ async function store(versions: readonly CustomResourceDefinitionVersion[]): Prom
   expect(await api.request('PATCH', target, { body, contentType: 'application/merge-patch+json' })).toMatchObject({
     status: 200,
   });
-  await api.server.registry.store.fresh();
+  await api.server.registry.objects.fresh();
   await api.server.customKinds.settled();
 }
 
 beforeAll(async () => {
   hooks = await startWebhookServer();
   api = await startTestServer();
-  void keepDefinitions(api.server, systemClock, silentLogger, ending.signal);
+  void runCrdController(api.server, systemClock, silentLogger, ending.signal);
   const webhook = { clientConfig: hooks.clientConfig('/convert'), conversionReviewVersions: ['v1'] };
   const body: CustomResourceDefinition = {
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -89,16 +89,16 @@ beforeEach(async () => {
   hooks.answers.set('/convert', (review) => ({ result: { status: 'Success' }, convertedObjects: convert(review) }));
   await store([v1(true), v2(false)]);
   await api.request('DELETE', path('v1'));
-  await api.server.registry.store.fresh();
+  await api.server.registry.objects.fresh();
   hooks.seen.length = 0;
 });
 
 describe('a conversion webhook', () => {
-  it('is asked where versions differ, once for a list and never again', async () => {
+  it('is called once per list, and its results are cached', async () => {
     await api.request('POST', path('v1'), { body: place('a', 'v1', { host: 'a', port: '1' }) });
     await api.request('POST', path('v1'), { body: place('b', 'v1', { host: 'b', port: '2', note: 'new' }) });
     expect(hooks.seen).toHaveLength(0);
-    await api.server.registry.store.fresh();
+    await api.server.registry.objects.fresh();
     expect(await specs('v2')).toEqual([{ address: 'a:1' }, { address: 'b:2' }]);
     expect(await specs('v2')).toEqual([{ address: 'a:1' }, { address: 'b:2' }]);
     expect(hooks.seen).toHaveLength(1);
@@ -123,23 +123,23 @@ describe('a conversion webhook', () => {
     all.close();
   });
 
-  it('knows objects that were stored before another version was', async () => {
+  it('converts objects that were stored in an earlier storage version', async () => {
     await api.request('POST', path('v1'), { body: place('a', 'v1', { host: 'a', port: '1' }) });
     await store([v1(false), v2(true)]);
     hooks.seen.length = 0;
     expect(await specs('v1')).toEqual([{ host: 'a', port: '1', note: 'old' }]);
     expect(hooks.seen).toHaveLength(0);
     expect(await specs('v2')).toEqual([{ address: 'a:1' }]);
-    // A write that changes nothing brings them into the version of today.
+    // A no-op write migrates them to the current storage version.
     const same = { body: {}, contentType: 'application/merge-patch+json' };
     expect((await api.request('PATCH', `${path('v2')}/a`, same)).status).toBe(200);
     const stored = await api.storage.get('/registry/net.example/places/default/a');
     expect(stored?.value.toString()).toContain('"apiVersion":"net.example/v2"');
   });
 
-  it('may fail, and whoever needed it is told', async () => {
+  it('fails only the requests that need it', async () => {
     await api.request('POST', path('v1'), { body: place('a', 'v1', { host: 'a', port: '1' }) });
-    await api.server.registry.store.fresh();
+    await api.server.registry.objects.fresh();
     const said = async (answer: object) => {
       hooks.answers.set('/convert', () => ({ ...answer }));
       const { status, json } = await api.request('GET', `${path('v2')}/a`);
@@ -183,7 +183,7 @@ describe('a field selector', () => {
     const page = await api.request('GET', selected('=x:1', '&limit=1'));
     await move('c', 'z');
     expect(await names(selected('=x:1', `&limit=1&continue=${page.json.metadata?.continue}`))).toEqual(['c']);
-    await api.server.registry.store.fresh();
+    await api.server.registry.objects.fresh();
     const past = `&resourceVersion=${resourceVersion}&resourceVersionMatch=Exact`;
     expect(await names(selected('=x:1', past))).toEqual(['a', 'c']);
     expect(await names(selected('=z:1'), 'DELETE')).toEqual(['c']);

@@ -1,5 +1,6 @@
-// Keeps the table of kinds as the CustomResourceDefinitions have it. Level, not edge: names of definitions that changed
-// wait here, and what is true of them is looked up when their turn comes.
+// Keeps the table of served kinds in sync with the CustomResourceDefinitions. Level-triggered: the names of changed
+// CRDs are queued, and each is read again when it is processed.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go.
 import { type CustomResourceDefinition, type GroupResource, resources } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { isCrdConditionTrue, isCrdServed } from '@wherry/kinds';
@@ -11,13 +12,13 @@ import { StorageError } from '../../storage/storage.ts';
 import { type ConversionOptions, conversionOf } from './conversion-webhook.ts';
 import { type ServedDefinition, servedDefinition } from './served-definition.ts';
 
-/** How long a request for something unknown waits for its definition. */
+/** How long a request for an unknown resource waits for the cache to catch up. */
 const FRESH_MS_MAX = 3_000;
 const STORE_RETRY_MS = 1_000;
 
 interface Installed extends GroupResource {
-  /** What it was made of. */
-  readonly source: string;
+  /** The fingerprint of the CRD that it was built from. */
+  readonly fingerprint: string;
   readonly served: ServedDefinition;
   readonly cache: ResourceCache;
 }
@@ -42,30 +43,30 @@ export class CustomKinds {
     this.#options = options;
     options.reader.onChange(resources.customresourcedefinitions, ({ entry }) => {
       this.#changed.add(entry.name);
-      if (this.#scope !== undefined) this.#begin(this.#scope);
+      if (this.#scope !== undefined) this.#scheduleInstall(this.#scope);
     });
   }
 
   /**
-   * Installs what is defined now, for the watch cache to begin with. It still shows the past, in which a definition may
-   * not be there yet: served only when the stream comes to it, its objects would have no history before that.
+   * Installs the current CRDs before the watch cache starts. The cache begins in the past, and a CRD that was installed
+   * only when the watch reached it would have no history for its objects.
    */
   async prepare(signal: AbortSignal): Promise<void> {
     const { reader, watchCache } = this.#options;
     const definitions = reader.cacheOf(resources.customresourcedefinitions);
-    for (const entry of await watchCache.stored(definitions, signal)) {
+    for (const entry of await watchCache.listFromStore(definitions, signal)) {
       await this.#tryInstall(entry.name, entry.object() as CustomResourceDefinition, signal);
     }
   }
 
-  /** Installs what has changed since, and from then on what changes. */
+  /** Installs the CRDs that have changed since `prepare`, and all later changes. */
   async start(scope: Scope): Promise<void> {
     this.#scope = scope;
-    this.#begin(scope);
+    this.#scheduleInstall(scope);
     await this.settled();
   }
 
-  /** Resolves when everything that this server knows of is served. */
+  /** Resolves when all queued CRD changes are installed. */
   async settled(): Promise<void> {
     for (let done: Promise<void> | undefined; done !== this.#work; ) {
       done = this.#work;
@@ -73,32 +74,32 @@ export class CustomKinds {
     }
   }
 
-  /** A kind that another server may have learned of first: a miss is believed only once this one has caught up. */
+  /** Looks a kind up after catching up with the store, since another API server may have just created its CRD. */
   async find(group: string, version: string, resource: string): Promise<ServedKind | undefined> {
     const { kinds, watchCache } = this.#options;
-    // Groups of definitions have a domain, and those that are built in do not change.
+    // A CRD's group must contain a dot.
     if (!group.includes('.')) return undefined;
     await watchCache.fresh(FRESH_MS_MAX);
     await this.settled();
     return kinds.find(group, version, resource);
   }
 
-  #begin(scope: Scope): void {
+  #scheduleInstall(scope: Scope): void {
     this.#work = this.#work.then(() => this.#installChanged(scope));
   }
 
   async #installChanged({ signal }: Scope): Promise<void> {
     const { reader, clock } = this.#options;
     for (const name of this.#changed) {
-      const present = () => reader.read(resources.customresourcedefinitions, '', name);
-      while (!(await this.#tryInstall(name, present(), signal))) {
+      const current = () => reader.read(resources.customresourcedefinitions, '', name);
+      while (!(await this.#tryInstall(name, current(), signal))) {
         if (!(await pause(clock, STORE_RETRY_MS, signal))) return;
       }
       this.#changed.delete(name);
     }
   }
 
-  /** False: not now, the store is away. */
+  /** Returns false if the store is unavailable and the caller should retry. */
   async #tryInstall(
     name: string,
     definition: CustomResourceDefinition | undefined,
@@ -116,19 +117,19 @@ export class CustomKinds {
   async #install(name: string, definition: CustomResourceDefinition | undefined, signal: AbortSignal): Promise<void> {
     const { kinds, watchCache, reader } = this.#options;
     const old = this.#installed.get(name);
-    if (definition === undefined || !isCrdServed(definition) || kinds.isBuiltIn(place(definition))) {
+    if (definition === undefined || !isCrdServed(definition) || kinds.isBuiltIn(groupResource(definition))) {
       if (old !== undefined) this.#remove(name, old);
       return;
     }
-    const source = sourceOf(definition);
-    if (old?.source === source) return;
+    const fingerprint = fingerprintOf(definition);
+    if (old?.fingerprint === fingerprint) return;
     const served = servedDefinition(definition, conversionOf(definition, this.#options.conversion));
-    const isRead = old?.served.reading === served.reading;
-    const cache = isRead ? old.cache : await watchCache.fill(served.cached, signal);
-    const { group, resource } = place(definition);
+    const isCacheValid = old?.served.cacheFingerprint === served.cacheFingerprint;
+    const cache = isCacheValid ? old.cache : await watchCache.fill(served.cached, signal);
+    const { group, resource } = groupResource(definition);
     reader.register({ group, resource }, cache);
     kinds.serve({ group, resource }, served.versions(cache));
-    this.#installed.set(name, { group, resource, source, served, cache });
+    this.#installed.set(name, { group, resource, fingerprint, served, cache });
   }
 
   #remove(name: string, { group, resource, cache }: Installed): void {
@@ -140,12 +141,12 @@ export class CustomKinds {
   }
 }
 
-function place({ spec }: CustomResourceDefinition): GroupResource {
+function groupResource({ spec }: CustomResourceDefinition): GroupResource {
   return { group: spec.group, resource: spec.names.plural };
 }
 
-/** All that what is served depends on: conditions come and go without consequence but for the end. */
-function sourceOf(definition: CustomResourceDefinition): string {
+/** Everything that serving depends on. Of the conditions, only Terminating matters. */
+function fingerprintOf(definition: CustomResourceDefinition): string {
   const { spec, status, metadata } = definition;
   return JSON.stringify([metadata?.uid, spec, status?.acceptedNames, isCrdConditionTrue(definition, 'Terminating')]);
 }

@@ -2,7 +2,7 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion, JSONSchemaProps } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { keepDefinitions } from '../../controllers/crd-controller.ts';
+import { runCrdController } from '../../controllers/crd-controller.ts';
 import { startTestServer, type TestServer } from '../../testing/test-server.ts';
 
 const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
@@ -11,7 +11,7 @@ let api: TestServer;
 
 beforeAll(async () => {
   api = await startTestServer();
-  void keepDefinitions(api.server, systemClock, silentLogger, ending.signal);
+  void runCrdController(api.server, systemClock, silentLogger, ending.signal);
 });
 afterAll(async () => {
   ending.abort();
@@ -86,7 +86,7 @@ describe('a CustomResourceDefinition', () => {
     await expect.poll(found).toMatchObject({ acceptedNames: { kind: 'Hat' } });
   });
 
-  it('is told of in discovery and OpenAPI', async () => {
+  it('appears in discovery and OpenAPI', async () => {
     await define(definition('lamps', { subresources: { status: {} } }));
     expect((await api.request('GET', '/apis/shop.example/v1')).text).toContain('"name":"lamps/status"');
     const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
@@ -105,7 +105,7 @@ describe('a CustomResourceDefinition', () => {
     expect(document).not.toContain('strategic-merge');
   });
 
-  it('goes after its objects', async () => {
+  it('is removed after its objects', async () => {
     await define(definition('cups'));
     const body = object('Cup', 'a');
     const held = { ...body, metadata: { name: 'b', finalizers: ['shop.example/wash'] } };

@@ -1,44 +1,44 @@
-// Between the versions of a custom kind whose objects differ in their apiVersion alone (conversion strategy None).
+// Conversion strategy None: versions differ in apiVersion and in what their schemas prune.
 import { type ApiObject, type CustomResourceDefinitionVersion, parseGroupVersion } from '@wherry/api';
 import { type Json, jsonEqual, privateCopy } from '@wherry/formats';
 import type { StructuralSchema } from '@wherry/kinds';
 import { type CoercionMode, SchemaCoercer } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
-import type { Recoding } from '../../resources/custom-conversion.ts';
+import type { CustomConverter } from '../../resources/custom-conversion.ts';
 
 interface VersionParts {
   readonly version: CustomResourceDefinitionVersion;
   readonly structure: StructuralSchema;
 }
 
-/** Undefined for the stored version. */
-export function recodingOf(
+/** Undefined for the storage version. */
+export function noneConverter(
   { name, schema }: CustomResourceDefinitionVersion,
   structure: StructuralSchema,
   storage: VersionParts,
-): Recoding | undefined {
+): CustomConverter | undefined {
   if (name === storage.version.name) return undefined;
-  const isSame = jsonEqual(schema as Json | undefined, storage.version.schema as Json | undefined);
-  const known = new WeakMap<Entry, ApiObject>();
+  const isSameSchema = jsonEqual(schema as Json | undefined, storage.version.schema as Json | undefined);
+  const converted = new WeakMap<Entry, ApiObject>();
   return {
     prepare: () => undefined,
-    isPlain: () => false,
+    isStoredInVersion: () => false,
     read: (entry) => {
-      let object = known.get(entry);
+      let object = converted.get(entry);
       if (object === undefined) {
-        object = inVersion(name, isSame ? undefined : structure, entry.object());
-        known.set(entry, object);
+        object = inVersion(name, isSameSchema ? undefined : structure, entry.object());
+        converted.set(entry, object);
       }
       return object;
     },
-    show: (object) => inVersion(name, isSame ? undefined : structure, object),
-    // What is read from the store has the defaults of the stored version.
-    write: (object) =>
-      inVersion(storage.version.name, isSame ? undefined : storage.structure, object, 'prune and default'),
+    fromStored: (object) => inVersion(name, isSameSchema ? undefined : structure, object),
+    // Stored objects carry the defaults of the storage version.
+    toStored: (object) =>
+      inVersion(storage.version.name, isSameSchema ? undefined : storage.structure, object, 'prune and default'),
   };
 }
 
-/** @param structure what other fields must not be there; undefined: there are none */
+/** @param structure the schema to prune by; undefined when both versions have the same schema */
 function inVersion(
   version: string,
   structure: StructuralSchema | undefined,

@@ -1,4 +1,4 @@
-// Makes served kinds of a CustomResourceDefinition, like those that are built in.
+// Builds served kinds from a CustomResourceDefinition, in the same form as the built-in ones.
 import {
   type ApiObject,
   type CustomResourceDefinition,
@@ -21,16 +21,16 @@ import {
 import { encodingOf } from '../../cache/encoding.ts';
 import type { CachedResource, ResourceCache } from '../../cache/resource-cache.ts';
 import { REGISTRY_PREFIX } from '../../cache/watch-cache.ts';
-import { attributesWith, type ServedKind, type StoredKind } from '../../resources/served-kind.ts';
+import { attributeExtractor, type ServedKind, type StoredKind } from '../../resources/served-kind.ts';
 import type { Convert } from './conversion-webhook.ts';
-import { recodingOf } from './none-converter.ts';
-import { type CodedVersion, webhookRecoding } from './webhook-converter.ts';
+import { noneConverter } from './none-converter.ts';
+import { type CodedVersion, webhookConverter } from './webhook-converter.ts';
 
 export interface ServedDefinition {
-  /** What its objects are in the store, and how they are read from there. */
+  /** Where its objects are stored and how they are decoded. */
   readonly cached: CachedResource;
-  /** Another text: objects in caches have to be read anew. */
-  readonly reading: string;
+  /** When this changes, the cached objects must be decoded again. */
+  readonly cacheFingerprint: string;
   versions(cache: ResourceCache): readonly ServedKind[];
 }
 
@@ -39,9 +39,9 @@ interface VersionParts extends CodedVersion {
 }
 
 const objectVerbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
-const partVerbs = ['get', 'patch', 'update'];
+const subresourceVerbs = ['get', 'patch', 'update'];
 
-/** @param convert undefined: versions differ in nothing but their names */
+/** @param convert undefined for conversion strategy None */
 export function servedDefinition(definition: CustomResourceDefinition, convert: Convert | undefined): ServedDefinition {
   const { spec, status } = definition;
   const { group } = spec;
@@ -66,19 +66,19 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
     prefix: `${REGISTRY_PREFIX}${group}/${names.plural}/`,
     namespaced,
     encoding: storage.encoding,
-    attributesOf: attributesWith({ fieldSelectors }, namespaced),
+    attributesOf: attributeExtractor({ fieldSelectors }, namespaced),
     ...(convert === undefined
-      ? { renew: (object) => renewed(storage, object) }
+      ? { normalize: (object) => normalized(storage, object) }
       : {
-          // Only the webhook can bring an object into another version, and it may be away.
-          renew: (object) => renewed(versionOf(object) ?? storage, object),
+          // Objects are cached in the version they were stored in, because the conversion webhook may be unavailable.
+          normalize: (object) => normalized(versionOf(object) ?? storage, object),
           encodingOf: (object) => versionOf(object)?.encoding ?? storage.encoding,
         }),
   };
   const served = all.filter(({ version }) => version.served).sort(byPreference);
   return {
     cached,
-    reading: JSON.stringify([
+    cacheFingerprint: JSON.stringify([
       names,
       storage.version.name,
       (convert === undefined ? [storage] : all).map(({ version }) => version.schema),
@@ -86,7 +86,7 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
       convert === undefined,
     ]),
     versions: (cache) => {
-      const stored: StoredKind = {
+      const storedKind: StoredKind = {
         group,
         version: storage.version.name,
         resource: names.plural,
@@ -105,25 +105,25 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
           resource,
           apiVersion: groupVersion(resource),
           node: customResourceFacts(version.schema?.openAPIV3Schema ?? {}, `${group}.${version.name}.${names.kind}`),
-          stored,
+          storedKind,
           conversion: undefined,
           hasStatus: version.subresources?.status !== undefined,
           strategy: version === storage.version ? strategy : customResourceStrategy(version, structure),
           custom: {
-            form: customResourceDecoder(structure),
+            decoder: customResourceDecoder(structure),
             schema: version.schema?.openAPIV3Schema,
-            isEnding: isCrdConditionTrue(definition, 'Terminating'),
+            isTerminating: isCrdConditionTrue(definition, 'Terminating'),
             deprecation: deprecationOf(definition, version),
             scale: parseScaleFields(version),
-            recoding:
+            converter:
               convert === undefined
-                ? recodingOf(version, structure, storage)
-                : webhookRecoding(parts, storage, convert),
+                ? noneConverter(version, structure, storage)
+                : webhookConverter(parts, storage, convert),
           },
         };
-        stored.versions.set(kind.apiVersion, kind);
+        storedKind.versions.set(kind.apiVersion, kind);
       }
-      return [...stored.versions.values()];
+      return [...storedKind.versions.values()];
     },
   };
 }
@@ -132,14 +132,14 @@ function byPreference(left: VersionParts, right: VersionParts): number {
   return compareVersionPriority(left.version.name, right.version.name);
 }
 
-/** An object as it would be stored today. */
-function renewed({ structure, encoding: { apiVersion } }: CodedVersion, object: ApiObject): ApiObject {
+/** Prunes and defaults a stored object by the current schema. */
+function normalized({ structure, encoding: { apiVersion } }: CodedVersion, object: ApiObject): ApiObject {
   const coercer = new SchemaCoercer();
-  const settled = coercer.root(structure, object as unknown as JsonObject as Record<string, never>);
+  const coerced = coercer.root(structure, object as unknown as JsonObject as Record<string, never>);
   const { generation } = object.metadata ?? {};
   const isSame = !coercer.changed && object.apiVersion === apiVersion && generation !== undefined;
   if (isSame) return object;
-  return { ...settled, apiVersion, metadata: { ...object.metadata, generation: generation ?? 1 } } as ApiObject;
+  return { ...coerced, apiVersion, metadata: { ...object.metadata, generation: generation ?? 1 } } as ApiObject;
 }
 
 function resourceOf(
@@ -157,10 +157,10 @@ function resourceOf(
     categories = [],
   } = status?.acceptedNames ?? spec.names;
   const parts = [
-    ...(subresources?.status === undefined ? [] : [{ name: 'status', group, version, kind, verbs: partVerbs }]),
+    ...(subresources?.status === undefined ? [] : [{ name: 'status', group, version, kind, verbs: subresourceVerbs }]),
     ...(subresources?.scale === undefined
       ? []
-      : [{ name: 'scale', group: 'autoscaling', version: 'v1', kind: 'Scale', verbs: partVerbs }]),
+      : [{ name: 'scale', group: 'autoscaling', version: 'v1', kind: 'Scale', verbs: subresourceVerbs }]),
   ];
   return {
     group,
@@ -185,10 +185,10 @@ function deprecationOf(
 ): string | undefined {
   if (deprecated !== true) return undefined;
   if (deprecationWarning !== undefined) return deprecationWarning;
-  const [better] = versions
+  const [replacement] = versions
     .filter((other) => other.served && other.deprecated !== true && compareVersionPriority(other.name, name) < 0)
     .map((other) => other.name)
     .sort(compareVersionPriority);
-  const instead = better === undefined ? '' : `; use ${group}/${better} ${names.kind}`;
+  const instead = replacement === undefined ? '' : `; use ${group}/${replacement} ${names.kind}`;
   return `${group}/${name} ${names.kind} is deprecated${instead}`;
 }

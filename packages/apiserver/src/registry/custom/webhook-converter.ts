@@ -1,14 +1,14 @@
-// Between the versions of a custom kind whose objects a webhook converts. What it made of an entry is kept with the entry.
+// Conversion strategy Webhook. Each entry is converted once per version, and the result lives as long as the entry.
 import type { ApiObject } from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
 import type { StructuralSchema } from '@wherry/kinds';
 import { type CoercionMode, SchemaCoercer } from '@wherry/kinds';
 import type { Encoding } from '../../cache/encoding.ts';
 import type { Entry } from '../../cache/entry.ts';
-import type { Recoding } from '../../resources/custom-conversion.ts';
+import type { CustomConverter } from '../../resources/custom-conversion.ts';
 import type { Convert } from './conversion-webhook.ts';
 
-/** So many objects go to the webhook at once. */
+/** Objects per ConversionReview. */
 const OBJECTS_PER_REVIEW = 200;
 
 export interface CodedVersion {
@@ -16,54 +16,54 @@ export interface CodedVersion {
   readonly structure: StructuralSchema;
 }
 
-export function webhookRecoding(served: CodedVersion, storage: CodedVersion, convert: Convert): Recoding {
-  const known = new WeakMap<Entry, ApiObject>();
-  const underway = new WeakMap<Entry, Promise<void>>();
-  const isPlain = ({ bytes }: Entry): boolean => {
+export function webhookConverter(served: CodedVersion, storage: CodedVersion, convert: Convert): CustomConverter {
+  const cache = new WeakMap<Entry, ApiObject>();
+  const inFlight = new WeakMap<Entry, Promise<void>>();
+  const isStoredInVersion = ({ bytes }: Entry): boolean => {
     const { prefix } = served.encoding;
     return bytes.compare(prefix, 0, prefix.length, 0, prefix.length) === 0;
   };
-  const learn = async (entries: readonly Entry[]): Promise<void> => {
+  const convertBatch = async (entries: readonly Entry[]): Promise<void> => {
     const objects = await inVersion(
       served,
       entries.map((entry) => entry.object()),
       convert,
     );
-    for (const [index, entry] of entries.entries()) known.set(entry, objects[index] as ApiObject);
+    for (const [index, entry] of entries.entries()) cache.set(entry, objects[index] as ApiObject);
   };
   return {
     prepare: (entries) => {
       const waiting = new Set<Promise<void>>();
-      const unknown: Entry[] = [];
+      const unconverted: Entry[] = [];
       for (const entry of entries) {
-        if (isPlain(entry) || known.has(entry)) continue;
-        const other = underway.get(entry);
-        if (other === undefined) unknown.push(entry);
-        else waiting.add(other);
+        if (isStoredInVersion(entry) || cache.has(entry)) continue;
+        const pending = inFlight.get(entry);
+        if (pending === undefined) unconverted.push(entry);
+        else waiting.add(pending);
       }
-      for (let from = 0; from < unknown.length; from += OBJECTS_PER_REVIEW) {
-        const some = unknown.slice(from, from + OBJECTS_PER_REVIEW);
-        const learning = learn(some).finally(() => {
-          for (const entry of some) underway.delete(entry);
+      for (let start = 0; start < unconverted.length; start += OBJECTS_PER_REVIEW) {
+        const batch = unconverted.slice(start, start + OBJECTS_PER_REVIEW);
+        const conversion = convertBatch(batch).finally(() => {
+          for (const entry of batch) inFlight.delete(entry);
         });
-        for (const entry of some) underway.set(entry, learning);
-        waiting.add(learning);
+        for (const entry of batch) inFlight.set(entry, conversion);
+        waiting.add(conversion);
       }
       return waiting.size === 0 ? undefined : Promise.all(waiting).then(() => undefined);
     },
-    isPlain,
+    isStoredInVersion,
     read: (entry) => {
-      const object = isPlain(entry) ? entry.object() : known.get(entry);
-      if (object === undefined) throw new Error(`Nobody waited for the conversion of ${entry.key}`);
+      const object = isStoredInVersion(entry) ? entry.object() : cache.get(entry);
+      if (object === undefined) throw new Error(`${entry.key} was read before its conversion finished`);
       return object;
     },
-    show: (object) => one(served, object, convert),
-    // What is read from the store has the defaults of the stored version.
-    write: (object) => one(storage, object, convert, 'prune and default'),
+    fromStored: (object) => convertOne(served, object, convert),
+    // Stored objects carry the defaults of the storage version.
+    toStored: (object) => convertOne(storage, object, convert, 'prune and default'),
   };
 }
 
-async function one(
+async function convertOne(
   version: CodedVersion,
   object: ApiObject,
   convert: Convert,

@@ -3,64 +3,66 @@ import type { Entry } from '../../cache/entry.ts';
 import { mediaTypes } from '../../codecs/negotiate.ts';
 import { encodeValue, valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
-import { prepared } from '../../resources/custom-conversion.ts';
+import { awaitConversion } from '../../resources/custom-conversion.ts';
 import { servedBytes, servedObject } from '../../resources/served-object.ts';
-import type { StoredRequest } from '../context.ts';
+import type { StoredContext } from '../context.ts';
 import { tableOf } from './object-response.ts';
 import { goType, metaApiVersion, partialOf } from './partial-metadata.ts';
 import { protobufList } from './protobuf-list.ts';
 
 /** Lists up to this size are sent in one piece. */
-const WHOLE_BYTES_MAX = 64 * 1024;
+const UNCHUNKED_BYTES_MAX = 64 * 1024;
 const CHUNK_BYTES = 64 * 1024;
 const COMMA = Buffer.from(',');
 const LIST_END = Buffer.from(']}\n');
 
 export async function listResponse(
-  from: StoredRequest,
+  context: StoredContext,
   entries: readonly Entry[],
   metadata: ListMeta,
 ): Promise<ApiResponse> {
-  const { how, kind } = from;
-  await prepared(kind, entries);
-  if (how.form === 'table') {
-    return valueResponse(200, tableOf(from, entries, metadata), how);
+  const { representation, kind } = context;
+  await awaitConversion(kind, entries);
+  if (representation.form === 'table') {
+    return valueResponse(200, tableOf(context, entries, metadata), representation);
   }
-  const partial = how.form === 'partial';
-  if (partial && !how.partialList) {
+  const partial = representation.form === 'partial';
+  if (partial && !representation.partialList) {
     throw notAcceptable(
-      `you requested PartialObjectMetadata, but the requested object is a list (${goType(from)}List)`,
+      `you requested PartialObjectMetadata, but the requested object is a list (${goType(context)}List)`,
     );
   }
   const head = partial
-    ? { kind: 'PartialObjectMetadataList', apiVersion: metaApiVersion(how), metadata }
+    ? { kind: 'PartialObjectMetadataList', apiVersion: metaApiVersion(representation), metadata }
     : { kind: kind.resource.listKind ?? `${kind.resource.kind}List`, apiVersion: kind.apiVersion, metadata };
-  if (how.encoding === 'protobuf') {
-    return protobufList(from, entries, head);
+  if (representation.encoding === 'protobuf') {
+    return protobufList(context, entries, head);
   }
-  if (how.encoding !== 'json' || how.pretty) {
-    const items = entries.map((entry) => (partial ? partialOf(entry.object(), how) : servedObject(kind, entry)));
+  if (representation.encoding !== 'json' || representation.pretty) {
+    const items = entries.map((entry) =>
+      partial ? partialOf(entry.object(), representation) : servedObject(kind, entry),
+    );
     return {
       kind: 'bytes',
       status: 200,
-      headers: { 'content-type': mediaTypes[how.encoding] },
-      body: encodeValue({ ...head, items }, how),
+      headers: { 'content-type': mediaTypes[representation.encoding] },
+      body: encodeValue({ ...head, items }, representation),
     };
   }
   const headBytes = Buffer.from(`${JSON.stringify(head).slice(0, -1)},"items":[`);
-  const encode = jsonEncoder(from);
+  const encode = jsonEncoder(context);
   const headers = { 'content-type': mediaTypes.json };
-  if (sizeWithin(entries, WHOLE_BYTES_MAX)) {
+  if (sizeWithin(entries, UNCHUNKED_BYTES_MAX)) {
     return { kind: 'bytes', status: 200, headers, body: Buffer.concat([...chunks(headBytes, entries, encode)]) };
   }
   return { kind: 'chunks', status: 200, headers, chunks: chunks(headBytes, entries, encode), compressible: true };
 }
 
-function jsonEncoder({ how, kind }: StoredRequest): (entry: Entry) => Buffer {
-  if (how.form === 'partial') {
-    return (entry) => Buffer.from(JSON.stringify(partialOf(entry.object(), how)));
+function jsonEncoder({ representation, kind }: StoredContext): (entry: Entry) => Buffer {
+  if (representation.form === 'partial') {
+    return (entry) => Buffer.from(JSON.stringify(partialOf(entry.object(), representation)));
   }
-  const isStoredVersion = kind.conversion === undefined && kind.custom?.recoding === undefined;
+  const isStoredVersion = kind.conversion === undefined && kind.custom?.converter === undefined;
   return isStoredVersion ? (entry) => entry.bytes : (entry) => servedBytes(kind, entry);
 }
 
@@ -75,7 +77,7 @@ function sizeWithin(entries: readonly Entry[], limit: number): boolean {
   return true;
 }
 
-/** The whole list never exists at once: a chunk is joined from cached bytes when the connection has room for it. */
+/** Joins cached bytes into chunks on demand, so that the whole list is never in memory at once. */
 function* chunks(head: Buffer, entries: readonly Entry[], encode: (entry: Entry) => Buffer): Generator<Buffer> {
   let parts: Buffer[] = [head];
   let size = head.length;

@@ -5,50 +5,55 @@ import { ENVELOPE_END, envelopeStart } from '../../codecs/protobuf/encode.ts';
 import { jsonBytesResponse, valueResponse } from '../../codecs/respond.ts';
 import type { BytesResponse, Headers } from '../../request/exchange.ts';
 import { isMutating } from '../../request/request-info.ts';
-import { prepared, ruledObject } from '../../resources/custom-conversion.ts';
+import { awaitConversion, strategyObject } from '../../resources/custom-conversion.ts';
 import { servedBytes, servedObject } from '../../resources/served-object.ts';
-import type { ResourceRequest } from '../context.ts';
+import type { RequestContext } from '../context.ts';
 import { goType, metaApiVersion, partialOf } from './partial-metadata.ts';
 import { columnsOf, type IncludeObject, tableRow } from './table.ts';
 
-/** The answer that carries one stored object. */
+/** The response for one stored object. */
 export async function entryResponse(
-  from: ResourceRequest,
+  context: RequestContext,
   status: number,
   entry: Entry,
   headers: Headers = {},
 ): Promise<BytesResponse> {
-  await prepared(from.kind, [entry]);
-  const response = rendered(from, status, entry, headers);
-  return isMutating(from.info.verb) ? { ...response, written: writtenBy(entry) } : response;
+  await awaitConversion(context.kind, [entry]);
+  const response = rendered(context, status, entry, headers);
+  return isMutating(context.info.verb) ? { ...response, written: writtenBy(entry) } : response;
 }
 
-/** What a write has made, for those who ask later who it was. */
+/** The name and revision of a write, for the audit event. */
 export const writtenBy = ({ name, revision }: Entry) => ({ name, revision });
 
-function rendered(from: ResourceRequest, status: number, entry: Entry, headers: Headers): BytesResponse {
-  const { kind, how } = from;
-  switch (how.form) {
+function rendered(context: RequestContext, status: number, entry: Entry, headers: Headers): BytesResponse {
+  const { kind, representation } = context;
+  switch (representation.form) {
     case 'object':
-      if (how.encoding === 'protobuf' && kind.conversion === undefined) {
-        return protobufResponse(from, status, entry, headers);
+      if (representation.encoding === 'protobuf' && kind.conversion === undefined) {
+        return protobufResponse(context, status, entry, headers);
       }
-      return jsonBytesResponse(status, servedBytes(kind, entry), how, headers);
+      return jsonBytesResponse(status, servedBytes(kind, entry), representation, headers);
     case 'partial':
-      if (how.partialList) {
+      if (representation.partialList) {
         throw notAcceptable(
-          `you requested PartialObjectMetadataList, but the requested object is not a list (${goType(from)})`,
+          `you requested PartialObjectMetadataList, but the requested object is not a list (${goType(context)})`,
         );
       }
-      return valueResponse(status, partialOf(entry.object(), how), how, headers);
+      return valueResponse(status, partialOf(entry.object(), representation), representation, headers);
     case 'table':
-      return valueResponse(status, tableOf(from, [entry], { resourceVersion: String(entry.revision) }), how, headers);
+      return valueResponse(
+        status,
+        tableOf(context, [entry], { resourceVersion: String(entry.revision) }),
+        representation,
+        headers,
+      );
   }
 }
 
-/** The cached message with the name of its kind around it. */
-function protobufResponse(from: ResourceRequest, status: number, entry: Entry, headers: Headers): BytesResponse {
-  const { kind, registry } = from;
+/** Wraps the cached message in its envelope. */
+function protobufResponse(context: RequestContext, status: number, entry: Entry, headers: Headers): BytesResponse {
+  const { kind, registry } = context;
   const message = registry.watchCache.protobuf.of(entry);
   const start = envelopeStart(kind.apiVersion, kind.resource.kind, message.length);
   const body = Buffer.concat([start, message, ENVELOPE_END]);
@@ -58,18 +63,25 @@ function protobufResponse(from: ResourceRequest, status: number, entry: Entry, h
 /** A Table in either version of `meta.k8s.io`. */
 type AnyTable = Omit<Table, 'apiVersion'> & { readonly apiVersion: string };
 
-export function tableOf(from: ResourceRequest, entries: readonly Entry[], metadata: Table['metadata']): AnyTable {
-  const nowMs = from.registry.clock.now();
-  const include = includeObject(from.query);
-  const { strategy } = from.kind;
+export function tableOf(context: RequestContext, entries: readonly Entry[], metadata: Table['metadata']): AnyTable {
+  const nowMs = context.registry.clock.now();
+  const include = includeObject(context.query);
+  const { strategy } = context.kind;
   return {
     kind: 'Table',
-    apiVersion: metaApiVersion(from.how),
+    apiVersion: metaApiVersion(context.representation),
     metadata,
     columnDefinitions: columnsOf(strategy),
     rows: entries.map(
       (entry): TableRow =>
-        tableRow(strategy, ruledObject(from.kind, entry), servedObject(from.kind, entry), include, nowMs, from.how),
+        tableRow(
+          strategy,
+          strategyObject(context.kind, entry),
+          servedObject(context.kind, entry),
+          include,
+          nowMs,
+          context.representation,
+        ),
     ),
   };
 }

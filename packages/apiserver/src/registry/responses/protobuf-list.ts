@@ -12,11 +12,11 @@ import {
 } from '../../codecs/protobuf/encode.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { servedObject } from '../../resources/served-object.ts';
-import type { StoredRequest } from '../context.ts';
+import type { StoredContext } from '../context.ts';
 import { partialOf } from './partial-metadata.ts';
 
 const CHUNK_BYTES = 64 * 1024;
-/** Objects encoded in one turn of the event loop: about two milliseconds of work. */
+/** Objects encoded per event loop iteration: about two milliseconds of work. */
 const ENCODED_PER_TURN = 128;
 
 interface ListHead {
@@ -25,34 +25,33 @@ interface ListHead {
   readonly metadata: ListMeta;
 }
 
-/** Where a list's messages come from. */
+/** The source of the items' messages. */
 interface Messages {
-  /** Undefined as long as the message was not made. */
+  /** Undefined until the entry has been encoded. */
   sizeOf(entry: Entry): number | undefined;
   of(entry: Entry): Buffer;
 }
 
 /**
- * A list in protobuf. The whole message's length stands before everything else, so all items are measured first, which
- * makes those that nobody asked for before; then they are sent as the connection drains, and made again where they
- * did not fit into the cache.
+ * A list in protobuf. The total length comes first, so all items are measured, and encoded if need be, before the first
+ * byte is sent. They are then sent as the connection drains; those evicted from the cache meanwhile are encoded again.
  */
 export async function protobufList(
-  from: StoredRequest,
+  context: StoredContext,
   entries: readonly Entry[],
   head: ListHead,
 ): Promise<ApiResponse> {
-  const messages = messagesOf(from);
+  const messages = messagesOf(context);
   const metadata = listMetadata(head.metadata);
   let length = metadata.length;
-  let made = 0;
+  let encoded = 0;
   for (const entry of entries) {
     let size = messages.sizeOf(entry);
     if (size === undefined) {
       size = messages.of(entry).length;
-      made += 1;
-      if (made % ENCODED_PER_TURN === 0) {
-        await from.registry.watchCache.turn();
+      encoded += 1;
+      if (encoded % ENCODED_PER_TURN === 0) {
+        await context.registry.watchCache.yieldToEventLoop();
       }
     }
     length += itemStartSize(size) + size;
@@ -65,18 +64,19 @@ export async function protobufList(
     : { kind: 'chunks', status: 200, headers, chunks: all, compressible: true };
 }
 
-function messagesOf(from: StoredRequest): Messages {
-  const { how, kind, registry } = from;
-  if (how.form === 'object' && kind.conversion === undefined) {
+function messagesOf(context: StoredContext): Messages {
+  const { representation, kind, registry } = context;
+  if (representation.form === 'object' && kind.conversion === undefined) {
     return registry.watchCache.protobuf;
   }
-  const partial = how.form === 'partial';
+  const partial = representation.form === 'partial';
   const message = partial
     ? encodableMessage('meta.k8s.io/v1', 'PartialObjectMetadata')
     : encodableMessage(kind.apiVersion, kind.resource.kind);
   return {
     sizeOf: () => undefined,
-    of: (entry) => encodeMessage(message, partial ? partialOf(entry.object(), how) : servedObject(kind, entry)),
+    of: (entry) =>
+      encodeMessage(message, partial ? partialOf(entry.object(), representation) : servedObject(kind, entry)),
   };
 }
 
@@ -85,9 +85,9 @@ function* chunks(start: Buffer, entries: readonly Entry[], messages: Messages): 
   let size = start.length;
   for (const entry of entries) {
     const message = messages.of(entry);
-    const before = itemStart(message.length);
-    parts.push(before, message);
-    size += before.length + message.length;
+    const itemHeader = itemStart(message.length);
+    parts.push(itemHeader, message);
+    size += itemHeader.length + message.length;
     if (size >= CHUNK_BYTES) {
       yield Buffer.concat(parts);
       parts = [];

@@ -5,7 +5,7 @@ import { partialOf } from './partial-metadata.ts';
 
 export type IncludeObject = 'None' | 'Metadata' | 'Object';
 
-const fallback: readonly Column[] = [
+const defaultColumns: readonly Column[] = [
   {
     name: 'Name',
     type: 'string',
@@ -24,35 +24,38 @@ const fallback: readonly Column[] = [
 const definitions = new WeakMap<readonly Column[], readonly TableColumnDefinition[]>();
 
 export function columnsOf(strategy: Strategy | undefined): readonly TableColumnDefinition[] {
-  const columns = strategy?.columns ?? fallback;
-  let made = definitions.get(columns);
-  if (made === undefined) {
-    made = columns.map(({ name, type, format = '', description, priority = 0 }) => ({
+  const columns = strategy?.columns ?? defaultColumns;
+  let result = definitions.get(columns);
+  if (result === undefined) {
+    result = columns.map(({ name, type, format = '', description, priority = 0 }) => ({
       name,
       type,
       format,
       description,
       priority,
     }));
-    definitions.set(columns, made);
+    definitions.set(columns, result);
   }
-  return made;
+  return result;
 }
 
-/** @param stored in the version of the strategy; `served` in the one the client asked for */
+/**
+ * @param object in the version that the strategy works on
+ * @param served in the requested version
+ */
 export function tableRow(
   strategy: Strategy | undefined,
-  stored: ApiObject,
+  object: ApiObject,
   served: ApiObject,
   include: IncludeObject,
   nowMs: number,
-  how: Representation,
+  representation: Representation,
 ): TableRow {
-  const columns = strategy?.columns ?? fallback;
-  const conditions = strategy?.rowConditions?.(stored);
+  const columns = strategy?.columns ?? defaultColumns;
+  const conditions = strategy?.rowConditions?.(object);
   return {
-    cells: columns.map((column) => column.cell(stored, nowMs)),
+    cells: columns.map((column) => column.cell(object, nowMs)),
     ...(conditions === undefined || conditions.length === 0 ? {} : { conditions }),
-    ...(include === 'None' ? {} : { object: include === 'Object' ? served : partialOf(served, how) }),
+    ...(include === 'None' ? {} : { object: include === 'Object' ? served : partialOf(served, representation) }),
   };
 }

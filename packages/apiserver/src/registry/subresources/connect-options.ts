@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import type { ResourceRequest } from '../context.ts';
+import type { RequestContext } from '../context.ts';
 
 type Field = 'flag' | 'text' | 'texts' | 'numbers';
 
@@ -13,34 +13,39 @@ const execFields = {
 } as const satisfies Record<string, Field>;
 const { command: _command, ...attachFields } = execFields;
 
-/** What can be said in the query, by subresource. Of a proxy the path is said, and in the URL itself. */
+/** The query parameters of each subresource. A proxy's only option is the path, which comes from the URL. */
 const fields: Readonly<Record<string, Readonly<Record<string, Field>>>> = {
   exec: execFields,
   attach: attachFields,
   portforward: { ports: 'numbers' },
 };
 
-/** A connection's options as an object (PodExecOptions, …), for those who decide whether it may be. */
-export function connectOptions({ info, kind, query, request }: ResourceRequest): ApiObject {
-  const below = kind.resource.subresources.find(({ name }) => name === info.subresource);
+/** A connect request's options as an object (PodExecOptions and so on), for admission. */
+export function connectOptions({ info, kind, query, request }: RequestContext): ApiObject {
+  const subresource = kind.resource.subresources.find(({ name }) => name === info.subresource);
   const values = Object.entries(fields[info.subresource] ?? {}).flatMap(([name, field]) => {
     const value = fieldValue(query.getAll(name), field);
     return value === undefined ? [] : [[name, value] as const];
   });
   const path = info.subresource === 'proxy' ? (/\/proxy(\/.*)?$/s.exec(request.path)?.[1] ?? '') : '';
-  return { kind: below?.kind ?? '', apiVersion: 'v1', ...Object.fromEntries(values), ...(path !== '' && { path }) };
+  return {
+    kind: subresource?.kind ?? '',
+    apiVersion: 'v1',
+    ...Object.fromEntries(values),
+    ...(path !== '' && { path }),
+  };
 }
 
-/** Undefined for what Go leaves out. */
-function fieldValue(given: readonly string[], field: Field): unknown {
+/** Undefined where Go's omitempty drops the field. */
+function fieldValue(values: readonly string[], field: Field): unknown {
   switch (field) {
     case 'flag':
-      return given[0] === 'true' || given[0] === '1' ? true : undefined;
+      return values[0] === 'true' || values[0] === '1' ? true : undefined;
     case 'text':
-      return given[0] || undefined;
+      return values[0] || undefined;
     case 'texts':
-      return given.length === 0 ? null : given;
+      return values.length === 0 ? null : values;
     case 'numbers':
-      return given.length === 0 ? undefined : given.map(Number);
+      return values.length === 0 ? undefined : values.map(Number);
   }
 }

@@ -1,9 +1,10 @@
+// Upstream: pkg/registry/core/pod/rest/subresources.go.
 import type { IncomingMessage } from 'node:http';
 import { badRequest, internalError, type KubeletAddress, notFound, type Pod, resources } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import type { Dialer } from '../../proxying/dialer.ts';
-import { forwardedHeaders, passed } from '../../proxying/forwarding.ts';
+import { forwardedHeaders, proxiedResponse } from '../../proxying/forwarding.ts';
 import { HttpProxy } from '../../proxying/http-proxy.ts';
 import type { KubeletClient } from '../../proxying/kubelet-client.ts';
 import { execPath, logPath, portForwardPath } from '../../proxying/kubelet-paths.ts';
@@ -12,21 +13,21 @@ import { spdyTranslation } from '../../proxying/spdy-translation.ts';
 import { upgradeTo } from '../../proxying/upgrade.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { notAllowed } from '../../request/router-errors.ts';
-import type { ResourceRequest } from '../context.ts';
+import type { RequestContext } from '../context.ts';
 import { type ProxyTarget, proxyTarget, splitName } from './proxy-target.ts';
 
-/** Up to `/proxy`, and what follows it. */
+/** Captures the path up to `/proxy`, and the rest. */
 const proxyPath = /^(\/api\/v1(?:\/namespaces\/[^/]+)?\/[^/]+\/[^/]+\/proxy)(\/.*)?$/s;
 
-/** Requests that end at a node: logs, exec, attach, port-forward and the HTTP proxies. */
-export class NodeConnections {
+/** Serves the connect subresources: log, exec, attach, portforward and proxy. */
+export class ConnectHandler {
   readonly #kubelets: KubeletClient | undefined;
   readonly #proxy: HttpProxy;
   readonly #dialer: Dialer;
   readonly #clock: Clock;
   readonly #logger: Logger;
 
-  /** @param kubelets undefined: this server has no certificate for kubelets, and says so when asked */
+  /** @param kubelets undefined without --kubelet-client-certificate; requests that need a kubelet then fail */
   constructor(kubelets: KubeletClient | undefined, dialer: Dialer, clock: Clock, logger: Logger) {
     this.#dialer = dialer;
     this.#clock = clock;
@@ -35,89 +36,89 @@ export class NodeConnections {
     this.#logger = logger;
   }
 
-  connect(from: ResourceRequest): Promise<ApiResponse> {
-    switch (from.info.subresource) {
+  connect(context: RequestContext): Promise<ApiResponse> {
+    switch (context.info.subresource) {
       case 'log':
-        return this.#log(from);
+        return this.#log(context);
       case 'exec':
       case 'attach':
       case 'portforward':
-        return this.#stream(from, from.info.subresource);
+        return this.#stream(context, context.info.subresource);
       default:
-        return this.#proxied(from);
+        return this.#proxied(context);
     }
   }
 
-  async #log(from: ResourceRequest): Promise<ApiResponse> {
-    if (from.info.verb !== 'get') {
+  async #log(context: RequestContext): Promise<ApiResponse> {
+    if (context.info.verb !== 'get') {
       throw notAllowed();
     }
-    const pod = await this.#pod(from);
-    const path = logPath(pod, from.query);
+    const pod = await this.#pod(context);
+    const path = logPath(pod, context.query);
     if ((pod.spec?.nodeName ?? '') === '') {
       return { kind: 'bytes', status: 200, headers: { 'content-type': 'text/plain' }, body: Buffer.alloc(0) };
     }
-    const address = await this.#addressOf(from, pod.spec?.nodeName ?? '');
-    const response = await this.#client().request(address, 'GET', path, {}, undefined, from.signal);
+    const address = await this.#addressOf(context, pod.spec?.nodeName ?? '');
+    const response = await this.#client().request(address, 'GET', path, {}, undefined, context.signal);
     if ((response.statusCode ?? 500) >= 400) {
-      throw await refused(response, pod);
+      throw await kubeletError(response, pod);
     }
-    return passed(response, { 'content-type': 'text/plain' });
+    return proxiedResponse(response, { 'content-type': 'text/plain' });
   }
 
-  async #stream(from: ResourceRequest, kind: 'exec' | 'attach' | 'portforward'): Promise<ApiResponse> {
-    const pod = await this.#pod(from);
-    if (from.request.header('upgrade') === undefined) {
+  async #stream(context: RequestContext, kind: 'exec' | 'attach' | 'portforward'): Promise<ApiResponse> {
+    const pod = await this.#pod(context);
+    if (context.request.header('upgrade') === undefined) {
       throw badRequest('Upgrade request required');
     }
-    const path = kind === 'portforward' ? portForwardPath(pod, from.query) : execPath(kind, pod, from.query);
+    const path = kind === 'portforward' ? portForwardPath(pod, context.query) : execPath(kind, pod, context.query);
     const nodeName = pod.spec?.nodeName ?? '';
     if (nodeName === '') {
-      throw badRequest(`pod ${from.info.name} does not have a host assigned`);
+      throw badRequest(`pod ${context.info.name} does not have a host assigned`);
     }
-    const address = await this.#addressOf(from, nodeName);
+    const address = await this.#addressOf(context, nodeName);
     const target = {
       ...address,
       path,
       tls: this.#client().tls(),
-      translation: spdyTranslation(from.request, kind, path),
+      translation: spdyTranslation(context.request, kind, path),
     };
-    return upgradeTo(from.request, target, this.#dialer, this.#clock, (error) => this.#failed(error, from));
+    return upgradeTo(context.request, target, this.#dialer, this.#clock, (error) => this.#failed(error, context));
   }
 
-  async #proxied(from: ResourceRequest): Promise<ApiResponse> {
-    const { info, request } = from;
+  async #proxied(context: RequestContext): Promise<ApiResponse> {
+    const { info, request } = context;
     const query = request.query === '' ? '' : `?${request.query}`;
-    const target = info.resource === 'nodes' ? await this.#nodeTarget(from) : await proxyTarget(from);
-    // As the client wrote it: what is escaped in a path must stay so.
+    const target = info.resource === 'nodes' ? await this.#nodeTarget(context) : await proxyTarget(context);
+    // Taken from the raw path, to preserve its percent-encoding.
     const [, prefix = '', rest = ''] = proxyPath.exec(request.path) ?? [];
     const path = `${rest || '/'}${query}`;
     if (request.header('upgrade') !== undefined) {
       const tls = target.kubelet ? this.#client().tls() : target.secure ? { rejectUnauthorized: false } : undefined;
-      const to = { ...target, path, tls };
-      return upgradeTo(request, to, this.#dialer, this.#clock, (error) => this.#failed(error, from));
+      const backend = { ...target, path, tls };
+      return upgradeTo(request, backend, this.#dialer, this.#clock, (error) => this.#failed(error, context));
     }
     if (rest === '' && (request.method === 'GET' || request.method === 'HEAD')) {
-      // Relative links of the page would lead beside the proxy, not through it.
+      // Without the trailing slash, the page's relative links would resolve outside the proxy.
       return { kind: 'bytes', status: 301, headers: { location: `${request.path}/${query}` }, body: Buffer.alloc(0) };
     }
     const headers = { ...forwardedHeaders(request), 'x-forwarded-uri': [request.path] };
     const response = target.kubelet
-      ? await this.#client().request(target, request.method, path, headers, request.bodyStream(), from.signal)
-      : await this.#proxy.request(target, request, path, headers, from.signal);
+      ? await this.#client().request(target, request.method, path, headers, request.bodyStream(), context.signal)
+      : await this.#proxy.request(target, request, path, headers, context.signal);
     const hosts = [formatHostPort(target.host, target.port), target.host];
-    return withProxiedLinks(passed(response, {}), { prefix, hosts }, request.method);
+    return withProxiedLinks(proxiedResponse(response, {}), { prefix, hosts }, request.method);
   }
 
   /** `nodes/<scheme:name:port>/proxy`: the kubelet, unless another port is named. */
-  async #nodeTarget(from: ResourceRequest): Promise<ProxyTarget> {
-    const { name, port, scheme } = splitName(from.info.name);
-    const kubelet = await this.#addressOf(from, name);
+  async #nodeTarget(context: RequestContext): Promise<ProxyTarget> {
+    const { name, port, scheme } = splitName(context.info.name);
+    const kubelet = await this.#addressOf(context, name);
     if (port === '' || port === String(kubelet.port)) {
       return { ...kubelet, secure: true, kubelet: true };
     }
     if (!/^\d+$/.test(port)) {
-      throw badRequest(`invalid node request ${JSON.stringify(from.info.name)}`);
+      throw badRequest(`invalid node request ${JSON.stringify(context.info.name)}`);
     }
     return { host: kubelet.host, port: Number(port), secure: scheme === 'https' };
   }
@@ -129,12 +130,12 @@ export class NodeConnections {
     return this.#kubelets;
   }
 
-  #failed(error: unknown, from: ResourceRequest): void {
-    this.#logger.warn({ err: error, path: from.info.path }, 'connection to a node or pod failed');
+  #failed(error: unknown, context: RequestContext): void {
+    this.#logger.warn({ err: error, path: context.info.path }, 'connection to a node or pod failed');
   }
 
-  async #pod(from: ResourceRequest): Promise<Pod> {
-    const { info, registry } = from;
+  async #pod(context: RequestContext): Promise<Pod> {
+    const { info, registry } = context;
     const pod = await registry.reader.readFresh(resources.pods, info.namespace, info.name);
     if (pod === undefined) {
       throw notFound(resources.pods, info.name);
@@ -142,8 +143,8 @@ export class NodeConnections {
     return pod;
   }
 
-  async #addressOf(from: ResourceRequest, nodeName: string): Promise<KubeletAddress> {
-    const node = await from.registry.reader.readFresh(resources.nodes, '', nodeName);
+  async #addressOf(context: RequestContext, nodeName: string): Promise<KubeletAddress> {
+    const node = await context.registry.reader.readFresh(resources.nodes, '', nodeName);
     if (node === undefined) {
       throw notFound(resources.nodes, nodeName);
     }
@@ -151,8 +152,8 @@ export class NodeConnections {
   }
 }
 
-/** A kubelet's refusal is plain text; clients expect a Status. */
-async function refused(response: IncomingMessage, pod: Pod): Promise<Error> {
+/** Turns a kubelet's plain-text error into a Status. */
+async function kubeletError(response: IncomingMessage, pod: Pod): Promise<Error> {
   let text = '';
   for await (const chunk of response) {
     text += String(chunk);

@@ -1,8 +1,9 @@
+// Upstream: pkg/registry/core/pod/storage/eviction.go.
+
 import {
   badRequest,
   conflict,
   type Eviction,
-  facts,
   forbidden,
   getCondition,
   internalError,
@@ -19,22 +20,22 @@ import { rfc3339 } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import { success, valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
-import { readObject } from '../../resources/decode.ts';
+import { builtInKind, readObject } from '../../resources/decode.ts';
 import type { Updated } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
-import type { StoredRequest } from '../context.ts';
+import type { StoredContext } from '../context.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { type Deletion, removeObject } from '../verbs/delete.ts';
 
-/** Evictions a budget may have let through that its controller has not seen yet. */
+/** Limit on evictions that the disruption controller has not yet observed, per budget. */
 const DISRUPTED_PODS_MAX = 2_000;
 
-/** A pod that changes all the time cannot be judged. */
+/** Limit on retries for a pod that keeps changing. */
 const ATTEMPTS_MAX = 20;
 
-/** Whether a pod may end, and how long that holds. */
-type Leave = 'given' | 'while pending' | 'while unready';
+/** Whether the eviction is allowed outright, or only while the pod stays pending or unready. */
+type Permission = 'allowed' | 'while pending' | 'while unready';
 
 const DISRUPTED = {
   type: 'DisruptionTarget',
@@ -43,35 +44,31 @@ const DISRUPTED = {
   message: 'Eviction API: evicting',
 } as const;
 
-/** POST of `pods/<name>/eviction`: a delete that PodDisruptionBudgets may refuse. */
-export async function evict(from: StoredRequest, budgets: StoredKind): Promise<ApiResponse> {
-  const options = parseWriteOptions(from.query, 'CreateOptions');
-  const node = facts.ofKind('policy', 'v1', 'Eviction');
-  if (node === undefined) {
-    throw new Error('No facts about Eviction');
-  }
-  const expected = { group: 'policy', version: 'v1', kind: 'Eviction', node, formerVersion: 'policy/v1beta1' };
-  const body = await readObject(from.request, expected, options.fieldValidation);
-  const { registry, stored, info } = from;
+/** POST of `pods/<name>/eviction`: a delete that respects PodDisruptionBudgets. */
+export async function evict(context: StoredContext, budgets: StoredKind): Promise<ApiResponse> {
+  const options = parseWriteOptions(context.query, 'CreateOptions');
+  const expected = { ...builtInKind('policy', 'v1', 'Eviction'), formerVersion: 'policy/v1beta1' };
+  const body = await readObject(context.request, expected, options.fieldValidation);
+  const { registry, storedKind, info } = context;
   if (body.object.metadata?.name !== info.name) {
     throw badRequest('name in URL does not match name in Eviction object');
   }
-  const entry = await registry.store.current(stored, info.namespace, info.name);
+  const entry = await registry.objects.current(storedKind, info.namespace, info.name);
   const posted = inNamespace(body.object, info.namespace);
-  const asked = {
+  const attributes = {
     operation: 'CREATE',
-    stored,
+    storedKind,
     subresource: 'eviction',
     namespace: info.namespace,
     name: info.name,
     object: posted,
     old: entry?.object(),
-    user: from.user,
+    user: context.user,
     dryRun: options.dryRun,
-    warnings: from.warnings,
-    from,
+    warnings: context.warnings,
+    context,
   } as const;
-  const eviction = (await registry.admission.admitPosted(asked, posted)) as Eviction;
+  const eviction = (await registry.admission.admitPosted(attributes, posted)) as Eviction;
   const deletion: Deletion = {
     gracePeriodSeconds: eviction.deleteOptions?.gracePeriodSeconds,
     propagation: undefined,
@@ -79,61 +76,67 @@ export async function evict(from: StoredRequest, budgets: StoredKind): Promise<A
     resourceVersion: eviction.deleteOptions?.preconditions?.resourceVersion,
     dryRun: options.dryRun || (eviction.deleteOptions?.dryRun ?? []).length > 0,
   };
-  const ended = await endWithinBudget(from, budgets, entry, deletion);
-  const revision = (ended.kind === 'removed' ? ended.revision : undefined) ?? ended.entry.revision;
-  return { ...valueResponse(201, { ...success(), code: 201 }, from.how), written: { name: info.name, revision } };
+  const result = await deleteWithinBudget(context, budgets, entry, deletion);
+  const revision = (result.kind === 'removed' ? result.revision : undefined) ?? result.entry.revision;
+  return {
+    ...valueResponse(201, { ...success(), code: 201 }, context.representation),
+    written: { name: info.name, revision },
+  };
 }
 
 /**
- * A pod that is not ready ends without a budget's leave only if it is still as it was when that was decided: in the
- * meantime it may have become ready, and count.
+ * A pod that bypasses its budget because it is pending or unready is deleted only at the revision that was checked,
+ * since it may have become ready meanwhile.
  */
-async function endWithinBudget(
-  from: StoredRequest,
+async function deleteWithinBudget(
+  context: StoredContext,
   budgets: StoredKind,
   first: Entry | undefined,
   deletion: Deletion,
 ): Promise<Updated> {
-  const { registry, stored, info } = from;
+  const { registry, storedKind, info } = context;
   let entry = first;
   for (let attempt = 1; ; attempt += 1) {
-    const leave = entry === undefined ? 'given' : await askLeave(from, budgets, entry.object() as Pod, deletion.dryRun);
-    const judged = leave === 'given' ? undefined : entry?.revision;
+    const permission =
+      entry === undefined ? 'allowed' : await checkBudget(context, budgets, entry.object() as Pod, deletion.dryRun);
+    const checkedRevision = permission === 'allowed' ? undefined : entry?.revision;
     try {
-      const marked = await markDisrupted(from, deletion, judged);
-      const asJudged = judged === undefined ? deletion : { ...deletion, resourceVersion: String(marked) };
-      return await removeObject(from, info.namespace, info.name, asJudged);
+      const marked = await markDisrupted(context, deletion, checkedRevision);
+      const conditional = checkedRevision === undefined ? deletion : { ...deletion, resourceVersion: String(marked) };
+      return await removeObject(context, info.namespace, info.name, conditional);
     } catch (error) {
-      const isOvertaken = judged !== undefined && deletion.resourceVersion === undefined && isConflict(error);
-      if (!isOvertaken || attempt === ATTEMPTS_MAX) throw error;
-      if (leave === 'while unready') throw violation('The pod has changed since the disruption budget was asked.', 10);
+      const hasChanged = checkedRevision !== undefined && deletion.resourceVersion === undefined && isConflict(error);
+      if (!hasChanged || attempt === ATTEMPTS_MAX) throw error;
+      if (permission === 'while unready')
+        throw violation('The pod has changed since the disruption budget was asked.', 10);
     }
-    entry = await registry.store.current(stored, info.namespace, info.name);
+    entry = await registry.objects.current(storedKind, info.namespace, info.name);
   }
 }
 
 /**
- * Says why the pod ends: Jobs need not count it as a failure of its own. A pod that is not the one meant is left alone.
- *
- * @returns the revision of the pod then
- * @throws StatusError Conflict if it has changed since `judged`
+ * Adds the DisruptionTarget condition, so that Jobs need not count the eviction as a failure. A pod that does not match
+ * the preconditions is left alone.
+ * @returns the pod's revision afterwards
+ * @throws StatusError Conflict if the pod is no longer at `checkedRevision`
  */
 async function markDisrupted(
-  from: StoredRequest,
+  context: StoredContext,
   { uid, resourceVersion, dryRun }: Deletion,
-  judged: number | undefined,
+  checkedRevision: number | undefined,
 ): Promise<number> {
-  const { registry, stored, info } = from;
+  const { registry, storedKind, info } = context;
   const now = rfc3339(registry.clock.now());
-  const { entry } = await registry.store.update(stored, info.namespace, info.name, { dryRun }, (current) => {
-    if (judged !== undefined && judged !== current.revision) {
-      throw conflict(stored, info.name, 'the pod has changed since its eviction was allowed');
+  const { entry } = await registry.objects.update(storedKind, info.namespace, info.name, { dryRun }, (current) => {
+    if (checkedRevision !== undefined && checkedRevision !== current.revision) {
+      throw conflict(storedKind, info.name, 'the pod has changed since its eviction was allowed');
     }
     const pod = current.object() as Pod;
-    const isMeant = (uid ?? pod.metadata?.uid) === pod.metadata?.uid && resourceVersion === undefined;
+    const matchesPreconditions = (uid ?? pod.metadata?.uid) === pod.metadata?.uid && resourceVersion === undefined;
     const conditions = pod.status?.conditions ?? [];
-    const known = getCondition(conditions, DISRUPTED.type);
-    if (!isMeant || (known?.status === DISRUPTED.status && known.reason === DISRUPTED.reason)) return { kind: 'keep' };
+    const existing = getCondition(conditions, DISRUPTED.type);
+    if (!matchesPreconditions || (existing?.status === DISRUPTED.status && existing.reason === DISRUPTED.reason))
+      return { kind: 'keep' };
     const others = conditions.filter(({ type }) => type !== DISRUPTED.type);
     const status = { ...pod.status, conditions: [...others, { ...DISRUPTED, lastTransitionTime: now }] };
     return { kind: 'write', object: { ...pod, status } };
@@ -141,14 +144,24 @@ async function markDisrupted(
   return entry.revision;
 }
 
-/** Pods that serve nobody any more, or not yet, count for no budget. */
-async function askLeave(from: StoredRequest, budgets: StoredKind, pod: Pod, dryRun: boolean): Promise<Leave> {
-  if (isPodTerminal(pod) || pod.metadata?.deletionTimestamp !== undefined) return 'given';
-  return pod.status?.phase === 'Pending' ? 'while pending' : spendBudget(from, budgets, pod, dryRun);
+/** Finished, terminating and pending pods do not count against a budget. */
+async function checkBudget(
+  context: StoredContext,
+  budgets: StoredKind,
+  pod: Pod,
+  dryRun: boolean,
+): Promise<Permission> {
+  if (isPodTerminal(pod) || pod.metadata?.deletionTimestamp !== undefined) return 'allowed';
+  return pod.status?.phase === 'Pending' ? 'while pending' : checkAndDecrement(context, budgets, pod, dryRun);
 }
 
-async function spendBudget(from: StoredRequest, budgets: StoredKind, pod: Pod, dryRun: boolean): Promise<Leave> {
-  const { registry, info } = from;
+async function checkAndDecrement(
+  context: StoredContext,
+  budgets: StoredKind,
+  pod: Pod,
+  dryRun: boolean,
+): Promise<Permission> {
+  const { registry, info } = context;
   const matching: PodDisruptionBudget[] = [];
   for (const budget of registry.reader.all(resources.poddisruptionbudgets, info.namespace)) {
     if (labelSelectorMatches(budget.spec?.selector, pod.metadata?.labels)) {
@@ -157,7 +170,7 @@ async function spendBudget(from: StoredRequest, budgets: StoredKind, pod: Pod, d
   }
   const budget = matching[0];
   if (budget === undefined) {
-    return 'given';
+    return 'allowed';
   }
   if (matching.length > 1) {
     throw internalError(
@@ -170,14 +183,14 @@ async function spendBudget(from: StoredRequest, budgets: StoredKind, pod: Pod, d
   }
   const name = budget.metadata?.name ?? '';
   try {
-    await registry.store.update(budgets, info.namespace, name, { dryRun }, (current) => ({
+    await registry.objects.update(budgets, info.namespace, name, { dryRun }, (current) => ({
       kind: 'write',
-      object: spent(current.object() as PodDisruptionBudget, info.name, rfc3339(registry.clock.now())),
+      object: decremented(current.object() as PodDisruptionBudget, info.name, rfc3339(registry.clock.now())),
     }));
   } catch (error) {
     throw isConflict(error) ? tooManyRequests('Too many concurrent evictions of pods of one budget', 1) : error;
   }
-  return 'given';
+  return 'allowed';
 }
 
 function mayEvictUnready(budget: PodDisruptionBudget): boolean {
@@ -195,8 +208,8 @@ function violation(message: string, retryAfterSeconds = 0): StatusError {
   ]);
 }
 
-/** The budget with one disruption less. @throws StatusError TooManyRequests when there is none left */
-function spent(budget: PodDisruptionBudget, podName: string, now: string): PodDisruptionBudget {
+/** The budget with one allowed disruption fewer. @throws StatusError TooManyRequests when none is left */
+function decremented(budget: PodDisruptionBudget, podName: string, now: string): PodDisruptionBudget {
   const name = budget.metadata?.name ?? '';
   const { status } = budget;
   if (status === undefined || (status.observedGeneration ?? 0) < (budget.metadata?.generation ?? 0)) {

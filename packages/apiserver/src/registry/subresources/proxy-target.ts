@@ -9,21 +9,21 @@ import {
 } from '@wherry/api';
 import type { Destination } from '../../proxying/dialer.ts';
 import { podOf } from '../../proxying/pod-tunnel.ts';
-import { serviceFacts } from '../../proxying/service-endpoints.ts';
-import type { ResourceRequest } from '../context.ts';
+import { serviceEndpoints } from '../../proxying/service-endpoints.ts';
+import type { RequestContext } from '../context.ts';
 
 export interface ProxyTarget extends Destination {
   readonly secure: boolean;
-  /** A kubelet, which wants to see our certificate. */
+  /** A kubelet, which requires the API server's client certificate. */
   readonly kubelet?: true;
 }
 
-/** Where `pods/<scheme:name:port>/proxy` and `services/<scheme:name:port>/proxy` lead. */
-export async function proxyTarget(from: ResourceRequest): Promise<ProxyTarget> {
-  const { scheme, name, port } = splitName(from.info.name);
-  const { reader } = from.registry;
-  const { namespace } = from.info;
-  if (from.info.resource === 'pods') {
+/** Resolves the backend of `pods/<scheme:name:port>/proxy` or `services/<scheme:name:port>/proxy`. */
+export async function proxyTarget(context: RequestContext): Promise<ProxyTarget> {
+  const { scheme, name, port } = splitName(context.info.name);
+  const { reader } = context.registry;
+  const { namespace } = context.info;
+  if (context.info.resource === 'pods') {
     const pod = await reader.readFresh(resources.pods, namespace, name);
     if (pod === undefined) {
       throw notFound(resources.pods, name);
@@ -34,16 +34,16 @@ export async function proxyTarget(from: ResourceRequest): Promise<ProxyTarget> {
   if (service === undefined) {
     throw notFound(resources.services, name);
   }
-  const { slices } = serviceFacts(reader, namespace, name);
+  const { slices } = serviceEndpoints(reader, namespace, name);
   const candidates = serviceTargets(service, slices, port, scheme);
-  const first = candidates.length === 0 ? 0 : from.registry.random.integer(candidates.length);
-  const isPods = ({ host, pod }: ProxyTarget): boolean => {
+  const first = candidates.length === 0 ? 0 : context.registry.random.integer(candidates.length);
+  const isPodAddress = ({ host, pod }: ProxyTarget): boolean => {
     if (pod?.namespace !== namespace) return false;
     const { podIP, podIPs = [] } = reader.read(resources.pods, namespace, pod.name)?.status ?? {};
     return host === podIP || podIPs.some(({ ip }) => ip === host);
   };
-  // Whoever may write EndpointSlices could else have this server call whatever it can reach.
-  const chosen = [...candidates.slice(first), ...candidates.slice(0, first)].find(isPods);
+  // Only pods of the namespace qualify. Otherwise, write access to EndpointSlices would allow reaching any address.
+  const chosen = [...candidates.slice(first), ...candidates.slice(0, first)].find(isPodAddress);
   if (chosen === undefined) {
     throw serviceUnavailable(`no endpoints available for service ${JSON.stringify(name)}`);
   }
@@ -83,15 +83,15 @@ function serviceTargets(
   scheme: string,
 ): readonly ProxyTarget[] {
   const ports = service.spec?.ports ?? [];
-  const wanted = port === '' ? ports[0] : ports.find((item) => item.name === port || String(item.port) === port);
-  if (wanted === undefined) {
+  const servicePort = port === '' ? ports[0] : ports.find((item) => item.name === port || String(item.port) === port);
+  if (servicePort === undefined) {
     throw serviceUnavailable(
       `no service port ${JSON.stringify(port)} found for service ${JSON.stringify(service.metadata?.name ?? '')}`,
     );
   }
   const candidates: ProxyTarget[] = [];
   for (const slice of slices) {
-    const number = slice.ports?.find((item) => (item.name ?? '') === (wanted.name ?? ''))?.port;
+    const number = slice.ports?.find((item) => (item.name ?? '') === (servicePort.name ?? ''))?.port;
     for (const endpoint of number === undefined ? [] : (slice.endpoints ?? [])) {
       const host = endpoint.addresses[0];
       if (host !== undefined && number !== undefined && endpoint.conditions?.ready !== false) {

@@ -1,4 +1,4 @@
-// Where an object keeps what its Scale shows: built-in kinds all in the same fields, custom ones where they say.
+// Maps an object to the fields of its Scale. Built-in kinds all use the same fields; a CRD names its own.
 import {
   type ApiObject,
   compileLabelSelector,
@@ -12,48 +12,48 @@ import { readField, type ScaleFields, withField } from '@wherry/kinds';
 import type { ServedKind } from '../../resources/served-kind.ts';
 
 export interface ScaleView {
-  /** Names that lead to the wanted number. */
+  /** The path of the desired replica count. */
   readonly replicasPath: readonly string[];
-  /** @throws StatusError InternalError for an object that does not say how many there should be */
-  read(object: ApiObject): Shown;
+  /** @throws StatusError InternalError when the object has no desired replica count */
+  read(object: ApiObject): ScaleValues;
   withReplicas(object: ApiObject, replicas: number): ApiObject;
 }
 
-interface Shown {
-  readonly wanted: number;
-  readonly present: number;
+interface ScaleValues {
+  readonly desired: number;
+  readonly actual: number;
   /** '' for none. */
   readonly selector: string;
 }
 
-/** The parts of a built-in kind that a Scale shows. */
+/** The fields of a built-in kind that a Scale exposes. */
 interface Scalable extends ApiObject {
   readonly spec?: { readonly replicas?: number; readonly selector?: LabelSelector | Readonly<Record<string, string>> };
   readonly status?: { readonly replicas?: number };
 }
 
 export function scaleViewOf({ custom }: ServedKind): ScaleView {
-  return custom?.scale === undefined ? ofBuiltIn : ofCustom(custom.scale);
+  return custom?.scale === undefined ? builtInView : customView(custom.scale);
 }
 
-const ofBuiltIn: ScaleView = {
+const builtInView: ScaleView = {
   replicasPath: ['spec', 'replicas'],
   read: (object) => {
     const { spec, status } = object as Scalable;
-    return { wanted: spec?.replicas ?? 0, present: status?.replicas ?? 0, selector: selectorText(spec?.selector) };
+    return { desired: spec?.replicas ?? 0, actual: status?.replicas ?? 0, selector: selectorText(spec?.selector) };
   },
   withReplicas: (object, replicas) => ({ ...object, spec: { ...(object as Scalable).spec, replicas } }) as ApiObject,
 };
 
-function ofCustom({ specReplicas, statusReplicas, selector }: ScaleFields): ScaleView {
+function customView({ specReplicas, statusReplicas, selector }: ScaleFields): ScaleView {
   return {
     replicasPath: specReplicas.names,
     read: (object) => {
-      const wanted = readField(specReplicas, object);
-      if (wanted === undefined) throw internalError(`the spec replicas field "${specReplicas.path}" does not exist`);
+      const desired = readField(specReplicas, object);
+      if (desired === undefined) throw internalError(`the spec replicas field "${specReplicas.path}" does not exist`);
       const text = selector === undefined ? undefined : readField(selector, object);
-      const present = readField(statusReplicas, object);
-      return { wanted: numberOf(wanted), present: numberOf(present), selector: typeof text === 'string' ? text : '' };
+      const actual = readField(statusReplicas, object);
+      return { desired: numberOf(desired), actual: numberOf(actual), selector: typeof text === 'string' ? text : '' };
     },
     withReplicas: (object, replicas) => withField(specReplicas, object, replicas),
   };

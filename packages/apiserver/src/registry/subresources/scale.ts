@@ -1,18 +1,9 @@
-import {
-  type ApiObject,
-  badRequest,
-  conflict,
-  decodeObject,
-  facts,
-  invalid,
-  invalidValue,
-  type Scale,
-} from '@wherry/api';
+import { type ApiObject, badRequest, conflict, decodeObject, invalid, invalidValue, type Scale } from '@wherry/api';
 import type { Json } from '@wherry/formats';
 import { rfc3339 } from '@wherry/formats';
 import type { Strategy } from '@wherry/kinds';
 import { scaleStrategy } from '@wherry/kinds';
-import type { Excerpt } from '../../admission/chain.ts';
+import type { SubresourceView } from '../../admission/chain.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { valueResponse } from '../../codecs/respond.ts';
 import { writeFilter } from '../../managedfields/reset-fields.ts';
@@ -20,37 +11,33 @@ import { parentEntries, scaleApiVersion, scaleEntries } from '../../managedfield
 import { shapeOfKind } from '../../managedfields/shape.ts';
 import { type Entries, trackUpdate, type Writer } from '../../managedfields/track-update.ts';
 import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
-import type { Bag } from '../../managedfields/values.ts';
+import type { Fields } from '../../managedfields/values.ts';
 import type { ApiResponse, BytesResponse } from '../../request/exchange.ts';
-import { prepared, ruledObject } from '../../resources/custom-conversion.ts';
-import { type Expected, readObject } from '../../resources/decode.ts';
+import { awaitConversion, strategyObject } from '../../resources/custom-conversion.ts';
+import { builtInKind, type ExpectedKind, readObject } from '../../resources/decode.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
-import { presentObject } from '../../resources/served-object.ts';
-import type { StoredRequest } from '../context.ts';
+import { mutableObject } from '../../resources/served-object.ts';
+import type { StoredContext } from '../context.ts';
 import { fieldManagerOf } from '../field-tracking.ts';
-import { checkIdentity } from '../name-checks.ts';
+import { checkName } from '../name-checks.ts';
 import { parseWriteOptions, type WriteOptions } from '../options.ts';
 import { includeObject, writtenBy } from '../responses/object-response.ts';
 import { metaApiVersion, partialOf } from '../responses/partial-metadata.ts';
 import { columnsOf, tableRow } from '../responses/table.ts';
 import { readConfig } from '../verbs/applied-config.ts';
-import { applied409, decodedObject, isApply } from '../verbs/apply.ts';
+import { applyOrConflict, decodedObject, isApply } from '../verbs/apply.ts';
 import { patchedObject, readPatch } from '../verbs/patch.ts';
 import { getEntry } from '../verbs/read.ts';
 import { writeUpdate } from '../verbs/update.ts';
 import { type ScaleView, scaleViewOf } from './scale-view.ts';
 
-function expected(): Expected {
-  const node = facts.ofKind('autoscaling', 'v1', 'Scale');
-  if (node === undefined) {
-    throw new Error('No facts about Scale');
-  }
-  return { group: 'autoscaling', version: 'v1', kind: 'Scale', node };
+function expected(): ExpectedKind {
+  return builtInKind('autoscaling', 'v1', 'Scale');
 }
 
 const resource = { group: 'autoscaling', resource: 'scale', subresource: 'scale', hasStatus: false };
 
-/** A Scale as its writers own it; they and those of the object are told apart by `scale` alone. */
+/** Field tracking for the Scale itself; managedfields/scale.ts maps the result to the parent object. */
 function tracked(): TrackedKind {
   const { node } = expected();
   const blank = { metadata: {}, ...decodeObject(node, {}, { fieldValidation: 'Ignore' }).object };
@@ -58,66 +45,66 @@ function tracked(): TrackedKind {
 }
 
 /** get, update and patch of `<resource>/scale`. */
-export async function scale(from: StoredRequest): Promise<ApiResponse> {
-  switch (from.info.verb) {
+export async function scale(context: StoredContext): Promise<ApiResponse> {
+  switch (context.info.verb) {
     case 'get':
-      return respond(from, await getEntry(from));
+      return respond(context, await getEntry(context));
     case 'update': {
-      const options = parseWriteOptions(from.query, 'UpdateOptions');
-      const body = await readObject(from.request, expected(), options.fieldValidation);
-      const wanted = checkIdentity(from, body.object) as Scale;
-      return write(from, options, () => wanted);
+      const options = parseWriteOptions(context.query, 'UpdateOptions');
+      const body = await readObject(context.request, expected(), options.fieldValidation);
+      const desired = checkName(context, body.object) as Scale;
+      return write(context, options, () => desired);
     }
     default:
-      return isApply(from) ? applyScale(from) : patchScale(from);
+      return isApply(context) ? applyScale(context) : patchScale(context);
   }
 }
 
-async function patchScale(from: StoredRequest): Promise<ApiResponse> {
-  const options = parseWriteOptions(from.query, 'PatchOptions');
-  const parsed = await readPatch(from);
-  return write(from, options, (current) => {
-    const present = (): Json => scaleOf(from.kind, current) as unknown as Json;
+async function patchScale(context: StoredContext): Promise<ApiResponse> {
+  const options = parseWriteOptions(context.query, 'PatchOptions');
+  const parsed = await readPatch(context);
+  return write(context, options, (current) => {
+    const present = (): Json => scaleOf(context.kind, current) as unknown as Json;
     return patchedObject(present, parsed, expected(), options.fieldValidation).object as Scale;
   });
 }
 
-/** A configuration states how many replicas there shall be. */
-async function applyScale(from: StoredRequest): Promise<ApiResponse> {
-  const options = parseWriteOptions(from.query, 'apply');
+/** Server-side apply to the Scale. */
+async function applyScale(context: StoredContext): Promise<ApiResponse> {
+  const options = parseWriteOptions(context.query, 'apply');
   const kind = tracked();
-  const config = await readConfig(from, expected(), kind, options);
-  const by = writer(from, options);
-  return write(from, options, (current) => {
-    const live = scaleOf(from.kind, current) as unknown as Bag;
-    const managed = scaleEntries(current.object().metadata?.managedFields, scaleViewOf(from.kind).replicasPath);
-    const applied = applied409({ kind, live, managed, config, writer: by, force: options.force });
+  const config = await readConfig(context, expected(), kind, options);
+  const scaleWriter = writer(context, options);
+  return write(context, options, (current) => {
+    const live = scaleOf(context.kind, current) as unknown as Fields;
+    const managed = scaleEntries(current.object().metadata?.managedFields, scaleViewOf(context.kind).replicasPath);
+    const applied = applyOrConflict({ kind, live, managed, config, writer: scaleWriter, force: options.force });
     return { scale: decodedObject(applied, expected()) as Scale, entries: applied.managed };
   });
 }
 
-function writer(from: StoredRequest, { fieldManager }: WriteOptions): Writer {
-  const { name: manager, subresource } = fieldManagerOf(from, fieldManager);
-  return { manager, subresource, filter: writeFilter(resource), now: rfc3339(from.registry.clock.now()) };
+function writer(context: StoredContext, { fieldManager }: WriteOptions): Writer {
+  const { name: manager, subresource } = fieldManagerOf(context, fieldManager);
+  return { manager, subresource, filter: writeFilter(resource), now: rfc3339(context.registry.clock.now()) };
 }
 
-/** A Scale, and who owns what of it if that is known. */
-type WantedScale = Scale | { readonly scale: Scale; readonly entries: Entries };
+/** The desired Scale; for an apply, with its managedFields. */
+type DesiredScale = Scale | { readonly scale: Scale; readonly entries: Entries };
 
 async function write(
-  from: StoredRequest,
+  context: StoredContext,
   options: WriteOptions,
-  wanted: (current: Entry) => WantedScale,
+  desired: (current: Entry) => DesiredScale,
 ): Promise<ApiResponse> {
-  const { info, kind } = from;
-  const by = writer(from, options);
+  const { info, kind } = context;
+  const scaleWriter = writer(context, options);
   const view = scaleViewOf(kind);
-  // The object itself is written, so its own rules for updates apply.
-  const asObject: StoredRequest = { ...from, info: { ...info, subresource: '' }, excerpt: excerptOf(view) };
-  const result = await writeUpdate(asObject, options.dryRun, (current) => {
-    const found = wanted(current);
+  // The parent object is updated, so its strategy and validation apply.
+  const parentContext: StoredContext = { ...context, info: { ...info, subresource: '' }, view: admissionView(view) };
+  const result = await writeUpdate(parentContext, options.dryRun, (current) => {
+    const found = desired(current);
     const next = 'scale' in found ? found.scale : found;
-    check(from, current, next);
+    check(context, current, next);
     const replicas = next.spec?.replicas ?? 0;
     const live = current.object().metadata?.managedFields;
     const entries =
@@ -125,13 +112,13 @@ async function write(
         ? found.entries
         : trackUpdate(
             tracked(),
-            bagOf(scaleOf(from.kind, current)),
-            bagOf(next),
+            asFields(scaleOf(context.kind, current)),
+            asFields(next),
             scaleEntries(live, view.replicasPath),
             undefined,
-            by,
+            scaleWriter,
           );
-    const object = presentObject(kind, current);
+    const object = mutableObject(kind, current);
     const managed = {
       entries:
         live === undefined && !('scale' in found)
@@ -140,25 +127,25 @@ async function write(
     };
     return { object: view.withReplicas(object, replicas), managed };
   });
-  await prepared(kind, [result.entry]);
-  return { ...respond(from, result.entry), written: writtenBy(result.entry) };
+  await awaitConversion(kind, [result.entry]);
+  return { ...respond(context, result.entry), written: writtenBy(result.entry) };
 }
 
-/** What webhooks see, and may change. */
-function excerptOf(view: ScaleView): Excerpt {
+/** Admission webhooks see, and may mutate, the Scale instead of the parent object. */
+function admissionView(view: ScaleView): SubresourceView {
   return {
     subresource: 'scale',
     of: (object) => scaleOfObject(view, object),
-    putBack: (scale, object) => view.withReplicas(object, (scale as Scale).spec?.replicas ?? 0),
+    writeBack: (scale, object) => view.withReplicas(object, (scale as Scale).spec?.replicas ?? 0),
   };
 }
 
-function bagOf(scale: Scale): Bag {
-  return scale as unknown as Bag;
+function asFields(scale: Scale): Fields {
+  return scale as unknown as Fields;
 }
 
 /** @throws StatusError BadRequest, Conflict, Invalid */
-function check({ info, stored, kind }: StoredRequest, current: Entry, next: Scale): void {
+function check({ info, storedKind, kind }: StoredContext, current: Entry, next: Scale): void {
   if ((next.metadata?.name ?? info.name) !== info.name) {
     throw badRequest(
       `the name of the object (${next.metadata?.name ?? ''}) does not match the name on the URL (${info.name})`,
@@ -166,10 +153,10 @@ function check({ info, stored, kind }: StoredRequest, current: Entry, next: Scal
   }
   const revision = next.metadata?.resourceVersion ?? '';
   if (revision !== '' && revision !== String(current.revision)) {
-    throw conflict(stored, info.name);
+    throw conflict(storedKind, info.name);
   }
   const replicas = next.spec?.replicas ?? 0;
-  // Custom kinds have a rule of their own.
+  // For custom resources, the parent's validation checks this.
   if (replicas < 0 && kind.custom === undefined) {
     throw invalid({ group: 'autoscaling', kind: 'Scale' }, info.name, [
       invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0'),
@@ -177,34 +164,34 @@ function check({ info, stored, kind }: StoredRequest, current: Entry, next: Scal
   }
 }
 
-function respond(from: StoredRequest, entry: Entry): BytesResponse {
-  const { how, query, registry } = from;
-  const object = scaleOf(from.kind, entry);
-  if (how.form === 'object') {
-    return valueResponse(200, object, how);
+function respond(context: StoredContext, entry: Entry): BytesResponse {
+  const { representation, query, registry } = context;
+  const object = scaleOf(context.kind, entry);
+  if (representation.form === 'object') {
+    return valueResponse(200, object, representation);
   }
-  if (how.form === 'partial') {
-    return valueResponse(200, partialOf(object, how), how);
+  if (representation.form === 'partial') {
+    return valueResponse(200, partialOf(object, representation), representation);
   }
   const strategy = scaleStrategy as unknown as Strategy;
-  const row = tableRow(strategy, object, object, includeObject(query), registry.clock.now(), how);
+  const row = tableRow(strategy, object, object, includeObject(query), registry.clock.now(), representation);
   const table = {
     kind: 'Table',
-    apiVersion: metaApiVersion(how),
+    apiVersion: metaApiVersion(representation),
     metadata: { resourceVersion: String(entry.revision) },
     columnDefinitions: columnsOf(strategy),
     rows: [row],
   };
-  return valueResponse(200, table, how);
+  return valueResponse(200, table, representation);
 }
 
 function scaleOf(kind: ServedKind, entry: Entry): Scale {
-  return scaleOfObject(scaleViewOf(kind), ruledObject(kind, entry));
+  return scaleOfObject(scaleViewOf(kind), strategyObject(kind, entry));
 }
 
 function scaleOfObject(view: ScaleView, object: ApiObject): Scale {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata ?? {};
-  const { wanted, present, selector } = view.read(object);
+  const { desired, actual, selector } = view.read(object);
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
@@ -215,7 +202,7 @@ function scaleOfObject(view: ScaleView, object: ApiObject): Scale {
       ...(resourceVersion === undefined ? {} : { resourceVersion }),
       ...(creationTimestamp === undefined ? {} : { creationTimestamp }),
     },
-    spec: { replicas: wanted },
-    status: { replicas: present, ...(selector === '' ? {} : { selector }) },
+    spec: { replicas: desired },
+    status: { replicas: actual, ...(selector === '' ? {} : { selector }) },
   };
 }

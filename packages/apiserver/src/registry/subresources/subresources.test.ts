@@ -132,11 +132,11 @@ describe('pods', () => {
       expectedPods: 1,
     };
     await patch('/apis/policy/v1/namespaces/default/poddisruptionbudgets/b', counts);
-    const { store } = api.server.registry;
-    const { current } = store;
-    store.current = async (...about) => {
-      store.current = current;
-      const judged = await store.current(...about);
+    const { objects } = api.server.registry;
+    const { current } = objects;
+    objects.current = async (...about) => {
+      objects.current = current;
+      const judged = await objects.current(...about);
       await patch(`${core}/pods/${name}`, { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] });
       return judged;
     };

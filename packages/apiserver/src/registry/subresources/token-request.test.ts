@@ -113,7 +113,7 @@ describe('a requested token', () => {
     const spec = { token, ...(audiences === undefined ? {} : { audiences }) };
     return (await api.request('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { body: { spec } })).json.status;
   };
-  it('is reviewed for whom it is meant', async () => {
+  it('is reviewed against its audiences', async () => {
     const token = tokenOf(await ask({ audiences: ['vault'] }));
     expect(await review(token, ['vault', 'x'])).toMatchObject({ authenticated: true, audiences: ['vault'] });
     expect(await review(token)).toEqual({
@@ -123,7 +123,7 @@ describe('a requested token', () => {
     expect(await review('x')).toEqual({ user: {}, error: 'invalid bearer token' });
   });
 
-  it('of a former issuer still counts, of an unknown one does not, and none much longer than it says', async () => {
+  it('is valid from a former issuer but not an unknown one, and expires after the leeway', async () => {
     const claims = decodeJwt(tokenOf(await ask({})));
     const now = Math.floor(Date.now() / 1000);
     const signed = (change: object) => review(signToken({ ...claims, ...change }, privateKey));
@@ -142,7 +142,7 @@ describe('a requested token', () => {
   });
 });
 
-it('a server can forbid long lives, and say so', async () => {
+it('a server can cap the lifetime, with a warning', async () => {
   await using short = await startTestServer({ tokens: { expirationSecondsMax: 3600, extendExpiration: false } });
   await short.request('POST', `${core}/serviceaccounts`, { body: { metadata: { name: 'robot' } } });
   const answer = await short.request('POST', target, { body: { spec: { expirationSeconds: 7200 } } });
@@ -150,8 +150,8 @@ it('a server can forbid long lives, and say so', async () => {
   expect(String(answer.headers['warning'])).toContain('requested expiration of 7200 seconds shortened to 3600 seconds');
 });
 
-describe('who wants to check tokens himself', () => {
-  it('finds issuer and keys, as any service account may', async () => {
+describe('OIDC discovery', () => {
+  it('serves issuer and keys to any service account', async () => {
     const headers = { authorization: `Bearer ${tokenOf(await ask({}))}` };
     const get = (path: string) => api.request('GET', path, { user: null, headers });
     const discovery = await get('/.well-known/openid-configuration');
@@ -172,7 +172,7 @@ describe('who wants to check tokens himself', () => {
     expect(keys.json).toMatchObject({ keys: [{ use: 'sig', kty: 'EC', crv: 'P-256', alg: 'ES256' }] });
   });
 
-  it('finds nothing when the issuer is no address', async () => {
+  it('is not served when the issuer is not a URL', async () => {
     await using odd = await startTestServer({ tokens: { issuers: ['me'] } });
     expect((await odd.request('GET', '/.well-known/openid-configuration')).status).toBe(404);
   });

@@ -1,9 +1,10 @@
+// Upstream: pkg/registry/core/serviceaccount/storage/token.go.
+
 import {
   applyDefaults,
   badRequest,
   conflict,
   type FieldError,
-  facts,
   invalid,
   invalidValue,
   notFound,
@@ -14,34 +15,34 @@ import { rfc3339 } from '@wherry/formats';
 import type { BoundReference, ServiceAccountTokens, TokenOptions } from '../../auth/service-account-tokens.ts';
 import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
-import { readObject } from '../../resources/decode.ts';
-import type { StoredRequest } from '../context.ts';
+import { builtInKind, readObject } from '../../resources/decode.ts';
+import type { StoredContext } from '../context.ts';
 import { parseWriteOptions } from '../options.ts';
 
 const GROUP = 'authentication.k8s.io';
 const EXPIRATION_SECONDS_MIN = 600;
 const EXPIRATION_SECONDS_MAX = 2 ** 32;
 const EXPIRATION_SECONDS_DEFAULT = 3600;
-/** What kubelets ask for; such tokens live longer than they say, for clients that do not reload. */
+/** The lifetime that projected tokens request. Such tokens are extended, for clients that do not reload them. */
 const KUBELET_EXPIRATION_SECONDS = 3607;
 const EXTENDED_EXPIRATION_SECONDS = 365 * 24 * 3600;
 
 /** POST of `serviceaccounts/<name>/token`. */
-export async function requestToken(from: StoredRequest, tokens: ServiceAccountTokens): Promise<ApiResponse> {
-  const { info, registry } = from;
-  const admitted = await admittedRequest(from);
+export async function requestToken(context: StoredContext, tokens: ServiceAccountTokens): Promise<ApiResponse> {
+  const { info, registry } = context;
+  const admitted = await admittedRequest(context);
   checkMetadata(admitted, info.namespace, info.name);
   const account = await registry.reader.readFresh(resources.serviceaccounts, info.namespace, info.name);
   if (account === undefined) {
     throw notFound(resources.serviceaccounts, info.name);
   }
-  const asked = admitted.spec.expirationSeconds ?? EXPIRATION_SECONDS_DEFAULT;
-  checkExpiration(asked);
-  // kubectl leaves the field out although the schema requires it.
-  const wanted: readonly string[] | undefined = admitted.spec.audiences;
-  const audiences = wanted === undefined || wanted.length === 0 ? tokens.audiences : wanted;
-  const bound = await boundObject(from, admitted);
-  const expirationSeconds = shortened(asked, tokens.options, from.warnings);
+  const requestedSeconds = admitted.spec.expirationSeconds ?? EXPIRATION_SECONDS_DEFAULT;
+  checkExpiration(requestedSeconds);
+  // kubectl omits the field although the schema requires it.
+  const requested: readonly string[] | undefined = admitted.spec.audiences;
+  const audiences = requested === undefined || requested.length === 0 ? tokens.audiences : requested;
+  const bound = await boundObject(context, admitted);
+  const expirationSeconds = shortened(requestedSeconds, tokens.options, context.warnings);
   const isExtended =
     tokens.options.extendExpiration &&
     expirationSeconds === KUBELET_EXPIRATION_SECONDS &&
@@ -58,7 +59,7 @@ export async function requestToken(from: StoredRequest, tokens: ServiceAccountTo
     audiences,
     isExtended ? EXTENDED_EXPIRATION_SECONDS : expirationSeconds,
   );
-  const answer: TokenRequest = {
+  const result: TokenRequest = {
     ...admitted,
     metadata: {
       ...admitted.metadata,
@@ -70,48 +71,44 @@ export async function requestToken(from: StoredRequest, tokens: ServiceAccountTo
     spec: { ...admitted.spec, audiences, expirationSeconds },
     status: { token, expirationTimestamp: rfc3339(now + expirationSeconds * 1000) },
   };
-  return valueResponse(201, answer, from.how);
+  return valueResponse(201, result, context.representation);
 }
 
-async function admittedRequest(from: StoredRequest): Promise<TokenRequest> {
-  const { info, registry, user, warnings } = from;
-  const options = parseWriteOptions(from.query, 'CreateOptions');
-  const node = facts.ofKind(GROUP, 'v1', 'TokenRequest');
-  if (node === undefined) {
-    throw new Error('No facts about TokenRequest');
-  }
-  const expected = { group: GROUP, version: 'v1', kind: 'TokenRequest', node };
-  const body = await readObject(from.request, expected, options.fieldValidation);
+async function admittedRequest(context: StoredContext): Promise<TokenRequest> {
+  const { info, registry, user, warnings } = context;
+  const options = parseWriteOptions(context.query, 'CreateOptions');
+  const expected = builtInKind(GROUP, 'v1', 'TokenRequest');
+  const body = await readObject(context.request, expected, options.fieldValidation);
   const request = applyDefaults(expected.group, expected.version, expected.kind, body.object as TokenRequest);
-  const about = { operation: 'CREATE', stored: from.stored, subresource: 'token', old: undefined } as const;
+  const common = { operation: 'CREATE', storedKind: context.storedKind, subresource: 'token', old: undefined } as const;
   const { namespace, name } = info;
   const { dryRun } = options;
-  const attributes = { ...about, namespace, name, object: request, user, dryRun, warnings, from };
+  const attributes = { ...common, namespace, name, object: request, user, dryRun, warnings, context };
   return (await registry.admission.admitPosted(attributes, request)) as TokenRequest;
 }
 
-function refuse(name: string, errors: readonly FieldError[]): never {
+function throwInvalid(name: string, errors: readonly FieldError[]): never {
   throw invalid({ group: GROUP, kind: 'TokenRequest' }, name, errors);
 }
 
 function checkMetadata({ metadata }: TokenRequest, namespace: string, name: string): void {
   const { name: givenName = '', namespace: givenNamespace = '' } = metadata ?? {};
   if (givenName !== '' && givenName !== name) {
-    refuse(name, [invalidValue('metadata.name', givenName, 'must match the service account name if specified')]);
+    throwInvalid(name, [invalidValue('metadata.name', givenName, 'must match the service account name if specified')]);
   }
   if (givenNamespace !== '' && givenNamespace !== namespace) {
     const text = 'must match the service account namespace if specified';
-    refuse(name, [invalidValue('metadata.namespace', givenNamespace, text)]);
+    throwInvalid(name, [invalidValue('metadata.namespace', givenNamespace, text)]);
   }
 }
 
 function checkExpiration(seconds: number): void {
   const path = 'spec.expirationSeconds';
   if (seconds < EXPIRATION_SECONDS_MIN) {
-    refuse('', [invalidValue(path, seconds, 'may not specify a duration less than 10 minutes')]);
+    throwInvalid('', [invalidValue(path, seconds, 'may not specify a duration less than 10 minutes')]);
   }
   if (seconds > EXPIRATION_SECONDS_MAX) {
-    refuse('', [invalidValue(path, seconds, 'may not specify a duration larger than 2^32 seconds')]);
+    throwInvalid('', [invalidValue(path, seconds, 'may not specify a duration larger than 2^32 seconds')]);
   }
 }
 
@@ -129,15 +126,15 @@ interface Bound {
   readonly secret?: BoundReference;
 }
 
-/** The object whose life the token shares; a pod's node is noted as well. */
-async function boundObject(from: StoredRequest, { spec }: TokenRequest): Promise<Bound> {
+/** Resolves the object that the token is bound to. For a pod, its node is recorded too. */
+async function boundObject(context: StoredContext, { spec }: TokenRequest): Promise<Bound> {
   if (spec.boundObjectRef === undefined) {
     return {};
   }
-  const { reader } = from.registry;
-  const { namespace, name: account } = from.info;
+  const { reader } = context.registry;
+  const { namespace, name: account } = context.info;
   const { kind = '', apiVersion = '', name = '', uid = '' } = spec.boundObjectRef;
-  const found = { kind, name, wanted: uid };
+  const reference = { kind, name, expectedUid: uid };
   switch (apiVersion.includes('/') ? '' : kind) {
     case 'Pod': {
       const pod = await reader.readFresh(resources.pods, namespace, name);
@@ -149,7 +146,7 @@ async function boundObject(from: StoredRequest, { spec }: TokenRequest): Promise
           `cannot bind token for serviceaccount ${JSON.stringify(account)} to pod running with different serviceaccount name.`,
         );
       }
-      const bound = withUid(found, pod.metadata?.uid);
+      const bound = withUid(reference, pod.metadata?.uid);
       const nodeName = pod.spec.nodeName ?? '';
       const node = nodeName === '' ? undefined : await reader.readFresh(resources.nodes, '', nodeName);
       const nodeUid = node?.metadata?.uid;
@@ -162,14 +159,14 @@ async function boundObject(from: StoredRequest, { spec }: TokenRequest): Promise
       if (node === undefined) {
         throw notFound(resources.nodes, name);
       }
-      return { node: withUid(found, node.metadata?.uid) };
+      return { node: withUid(reference, node.metadata?.uid) };
     }
     case 'Secret': {
       const secret = await reader.readFresh(resources.secrets, namespace, name);
       if (secret === undefined) {
         throw notFound(resources.secrets, name);
       }
-      return { secret: withUid(found, secret.metadata?.uid) };
+      return { secret: withUid(reference, secret.metadata?.uid) };
     }
     default: {
       const groupVersion = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`;
@@ -179,14 +176,14 @@ async function boundObject(from: StoredRequest, { spec }: TokenRequest): Promise
 }
 
 function withUid(
-  { kind, name, wanted }: { readonly kind: string; readonly name: string; readonly wanted: string },
+  { kind, name, expectedUid }: { readonly kind: string; readonly name: string; readonly expectedUid: string },
   uid = '',
 ): BoundReference {
-  if (wanted !== '' && wanted !== uid) {
+  if (expectedUid !== '' && expectedUid !== uid) {
     throw conflict(
       { group: '', resource: kind },
       name,
-      `the UID in the bound object reference (${wanted}) does not match the UID in record. The object might have been deleted and then recreated`,
+      `the UID in the bound object reference (${expectedUid}) does not match the UID in record. The object might have been deleted and then recreated`,
     );
   }
   return { name, uid };

@@ -5,31 +5,31 @@ import { isObject, type Json } from '@wherry/formats';
 import { BODY_BYTES_MAX, checkNesting } from '../../codecs/body.ts';
 import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
 import { problemsOf } from '../../managedfields/validate.ts';
-import type { Bag } from '../../managedfields/values.ts';
-import { type Expected, warningsOf } from '../../resources/decode.ts';
-import type { ResourceRequest } from '../context.ts';
+import type { Fields } from '../../managedfields/values.ts';
+import { type ExpectedKind, warningsOf } from '../../resources/decode.ts';
+import type { RequestContext } from '../context.ts';
 import type { WriteOptions } from '../options.ts';
 
 /**
- * What a client wants to be so: any part of an object.
- * @throws StatusError BadRequest. Upstream answers 500 to a configuration that does not fit the schema (until 1.36);
- * it is the client's fault, so this server says so.
+ * Parses the applied configuration and checks it against the schema.
+ * @throws StatusError BadRequest. Upstream answers 500 to a schema mismatch (until 1.36), although it is a client
+ * error.
  */
 export async function readConfig(
-  from: ResourceRequest,
-  expected: Expected,
+  context: RequestContext,
+  expected: ExpectedKind,
   tracked: TrackedKind,
   options: WriteOptions,
-): Promise<Bag> {
-  const bytes = await from.request.readBody(BODY_BYTES_MAX);
-  const { value: read, duplicates } = readPatchText(bytes);
-  const value = read ?? {};
+): Promise<Fields> {
+  const bytes = await context.request.readBody(BODY_BYTES_MAX);
+  const { value: parsed, duplicates } = readPatchText(bytes);
+  const value = parsed ?? {};
   if (!isObject(value)) {
-    const why = `json: cannot unmarshal ${jsonKind(value)} into Go value of type map[string]interface {}`;
-    throw badRequest(`error decoding YAML: error unmarshaling JSON: while decoding JSON: ${why}`);
+    const reason = `json: cannot unmarshal ${jsonKind(value)} into Go value of type map[string]interface {}`;
+    throw badRequest(`error decoding YAML: error unmarshaling JSON: while decoding JSON: ${reason}`);
   }
   checkType(value, expected);
-  const config = value as ApiObject & Bag;
+  const config = value as ApiObject & Fields;
   if (isObject(value['metadata']) && (value['metadata']['managedFields'] ?? null) !== null) {
     throw badRequest('metadata.managedFields must be nil');
   }
@@ -42,7 +42,7 @@ export async function readConfig(
     if (options.fieldValidation === 'Strict') {
       throw badRequest(`error strict decoding YAML: ${duplicates}`);
     }
-    from.warnings.push(...warningsOf(duplicates));
+    context.warnings.push(...warningsOf(duplicates));
   }
   return value;
 }
@@ -50,8 +50,8 @@ export async function readConfig(
 /** @throws StatusError BadRequest */
 function readPatchText(bytes: Buffer): { readonly value: Json; readonly duplicates: string | undefined } {
   try {
-    const { repeatedKeys, value: read } = readYaml(bytes);
-    const value = read as Json;
+    const { repeatedKeys, value: parsed } = readYaml(bytes);
+    const value = parsed as Json;
     checkNesting(value);
     return {
       value,
@@ -65,7 +65,7 @@ function readPatchText(bytes: Buffer): { readonly value: Json; readonly duplicat
 }
 
 /** @throws StatusError BadRequest */
-function checkType(value: { readonly [key: string]: Json }, expected: Expected): void {
+function checkType(value: { readonly [key: string]: Json }, expected: ExpectedKind): void {
   const kind = typeof value['kind'] === 'string' ? value['kind'] : '';
   const apiVersion = typeof value['apiVersion'] === 'string' ? value['apiVersion'] : '';
   if (kind === expected.kind && apiVersion === groupVersion(expected)) {
@@ -75,6 +75,6 @@ function checkType(value: { readonly [key: string]: Json }, expected: Expected):
   throw badRequest(`invalid object type: ${typeText({ group, version, kind })}`);
 }
 
-function typeText({ group, version, kind }: Pick<Expected, 'group' | 'version' | 'kind'>): string {
+function typeText({ group, version, kind }: Pick<ExpectedKind, 'group' | 'version' | 'kind'>): string {
   return `${group}/${version}, Kind=${kind}`;
 }

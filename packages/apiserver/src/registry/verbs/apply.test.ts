@@ -53,7 +53,7 @@ const owners = (object: Peek) =>
   ]);
 const managers = (object: Peek) => owners(object).map(([who]) => who);
 
-describe('who owns what after other writes', () => {
+describe('managedFields after writes other than apply', () => {
   it('a create gives all fields to the program that sent it, or to whom it names', async () => {
     const made = await api.request('POST', `${core}/configmaps`, {
       body: configMap('made', { a: '1' }, { labels: { x: 'y' } }),
@@ -109,7 +109,7 @@ describe('who owns what after other writes', () => {
     ]);
   });
 
-  it('nobody owns elements that lack their keys', async () => {
+  it('list items without keys have no manager', async () => {
     const body = { metadata: { name: 'keyless' }, secrets: [{}] };
     const { json } = await api.request('POST', `${core}/serviceaccounts?fieldManager=m`, { body });
     expect(owners(json)).toEqual([['m Update', '{"f:secrets":{".":{}}}']]);
@@ -127,7 +127,7 @@ describe('who owns what after other writes', () => {
     expect(managers(status.json).toSorted()).toEqual(['c Update status', 'm Update']);
   });
 
-  it('a change takes a field, a removal frees it, and what says nothing new is not written', async () => {
+  it('an update takes a field, a removal releases it, and a no-op is not written', async () => {
     const target = `${core}/configmaps/moves`;
     await api.request('POST', `${core}/configmaps?fieldManager=one`, { body: configMap('moves', { a: '1', b: '1' }) });
     const changed = await patch(`${target}?fieldManager=two`, { data: { a: '2' } });
@@ -154,7 +154,7 @@ describe('who owns what after other writes', () => {
   it.each([
     ['[]', []],
     ['[{}]', [{}]],
-  ])('forgets all owners when told so by %s', async (name, managedFields) => {
+  ])('resets managedFields on %s', async (name, managedFields) => {
     const at = `forget-${name.length}`;
     await apply(`${core}/configmaps/${at}`, configMap(at, { a: '1' }));
     const { json } = await patch(`${core}/configmaps/${at}`, { metadata: { managedFields } });
@@ -194,7 +194,7 @@ describe('server-side apply', () => {
     expect([changed.status, changed.json.data]).toEqual([200, { a: '2' }]);
   });
 
-  it('removes what it states no more, unless somebody else owns it', async () => {
+  it('removes fields that it no longer applies, unless another manager owns them', async () => {
     const target = `${core}/configmaps/dropped`;
     await apply(target, configMap('dropped', { a: '1', b: '1', c: '1' }));
     await apply(target, configMap('dropped', { b: '1' }), 'fieldManager=friend');
@@ -286,7 +286,7 @@ describe('server-side apply', () => {
     );
   });
 
-  it('goes on where an older kubectl ended, and keeps its annotation true', async () => {
+  it('takes over from client-side apply, and updates its annotation', async () => {
     const target = `${core}/configmaps/migrated`;
     const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
     const applied = JSON.stringify(
@@ -357,7 +357,7 @@ describe('server-side apply', () => {
     expect(await ownersOfReplicas()).toEqual(['hpa Apply scale', 'putter Update scale']);
   });
 
-  it('knows owners that speak another version', async () => {
+  it('handles managers of another version', async () => {
     const target = '/namespaces/default/horizontalpodautoscalers/versions';
     const v2 = {
       apiVersion: 'autoscaling/v2',
@@ -460,13 +460,13 @@ describe('server-side apply', () => {
     expect([answer.status, answer.json.message]).toEqual([status, expect.stringContaining(message)]);
   });
 
-  it('warns of keys that stand twice', async () => {
+  it('warns about duplicate keys', async () => {
     const answer = await apply(`${core}/configmaps/c`, yaml);
     expect([answer.status, answer.json.data]).toEqual([201, { a: '2' }]);
     expect(String(answer.headers['warning'])).toMatch(/^299 - "line \d+: key \\"a\\" already set in map"$/);
   });
 
-  it('refuses elements that stand twice', async () => {
+  it('rejects duplicate list items', async () => {
     const port = { containerPort: 80 };
     const spec = { containers: [{ name: 'web', image: 'i', ports: [port, { ...port, protocol: 'TCP' }] }] };
     const { json } = await apply(`${deployments}/c`, deployment('c', { template: { ...template, spec } }));

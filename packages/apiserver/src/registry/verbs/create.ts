@@ -1,3 +1,5 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/handlers/create.go and k8s.io/apiserver/pkg/registry/rest/create.go,
+// BeforeCreate.
 import {
   type ApiObject,
   applyDefaults,
@@ -16,64 +18,67 @@ import type { UserInfo } from '../../auth/user.ts';
 import type { Entry } from '../../cache/entry.ts';
 import type { Entries } from '../../managedfields/track-update.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
-import { ruledType } from '../../resources/custom-conversion.ts';
+import { strategyTypeMeta } from '../../resources/custom-conversion.ts';
 import { expectedOf, readObject } from '../../resources/decode.ts';
-import { plainFailure } from '../../resources/generic-error.ts';
+import { genericError } from '../../resources/generic-error.ts';
 import { isTooLarge, mayHaveHappened, withoutManagedFields } from '../../resources/object-store.ts';
 import type { ServedKind, StoredKind } from '../../resources/served-kind.ts';
-import { type Registry, type ResourceRequest, type StoredRequest, strategyContext } from '../context.ts';
-import { entriesOfNew, type FieldManager, fieldManagerOf, settledMetadata } from '../field-tracking.ts';
+import { type Registry, type RequestContext, type StoredContext, strategyContext } from '../context.ts';
+import { entriesOfNew, type FieldManager, fieldManagerOf, repairAdmittedMetadata } from '../field-tracking.ts';
 import { generatedName, metadataErrors } from '../metadata.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
 import { entryResponse } from '../responses/object-response.ts';
 
-/** Upstream tries as often before it gives up on a generated name. */
+/** Upstream's number of attempts to find a free name for `generateName`. */
 const GENERATED_NAME_ATTEMPTS = 8;
 
-export async function create(from: StoredRequest): Promise<ApiResponse> {
-  const { kind, stored, info, registry } = from;
-  const options = parseWriteOptions(from.query, 'CreateOptions');
-  const body = await readObject(from.request, expectedOf(kind), options.fieldValidation);
-  from.warnings.push(...body.warnings);
+export async function create(context: StoredContext): Promise<ApiResponse> {
+  const { kind, storedKind, info, registry } = context;
+  const options = parseWriteOptions(context.query, 'CreateOptions');
+  const body = await readObject(context.request, expectedOf(kind), options.fieldValidation);
+  context.warnings.push(...body.warnings);
   const entry = await createObject(registry, {
     kind,
-    stored,
-    namespace: stored.namespaced ? info.namespace : '',
-    object: withoutRepeatedOwners(body.object, from.warnings),
-    user: from.user,
+    storedKind,
+    namespace: storedKind.namespaced ? info.namespace : '',
+    object: withoutRepeatedOwners(body.object, context.warnings),
+    user: context.user,
     dryRun: options.dryRun,
-    warnings: from.warnings,
-    managed: fieldManagerOf(from, options.fieldManager),
-    from,
+    warnings: context.warnings,
+    managed: fieldManagerOf(context, options.fieldManager),
+    context,
   });
-  return entryResponse(from, 201, entry);
+  return entryResponse(context, 201, entry);
 }
 
 export interface Creation {
   readonly kind: ServedKind;
-  readonly stored: StoredKind;
+  readonly storedKind: StoredKind;
   readonly namespace: string;
-  /** In the served version, decoded; its metadata is not trusted. */
+  /** Decoded, in the served version. Its metadata is still untrusted. */
   readonly object: ApiObject;
   readonly user: UserInfo;
   readonly dryRun: boolean;
   readonly warnings: string[];
-  /** Who writes, or what is known already of who owns what. */
+  /** The field manager, or the managedFields that server-side apply has already computed. */
   readonly managed: FieldManager | KnownManagers;
-  /** Absent for what the server makes by itself. */
-  readonly from?: ResourceRequest;
+  /** Absent for the API server's own writes. */
+  readonly context?: RequestContext;
 }
 
-/** What applying a configuration has found out. */
+/** managedFields computed by server-side apply. */
 export interface KnownManagers {
   readonly entries: Entries;
 }
 
-/** Everything from a decoded body to the stored object; also for the server's own objects. */
+/**
+ * Creates a decoded object: defaults, field tracking, mutating admission, strategy, validation, validating admission,
+ * Service allocation, write. The API server's own writes take this path too.
+ */
 export async function createObject(registry: Registry, creation: Creation): Promise<Entry> {
-  const admitted = await admittedObject(registry, creation);
+  const admitted = await mutate(registry, creation);
   const { name = '', generateName = '' } = admitted.metadata ?? {};
   if (name !== '' || generateName === '') {
     return createNamed(registry, creation, admitted, name);
@@ -89,54 +94,56 @@ export async function createObject(registry: Registry, creation: Creation): Prom
       }
     }
   }
-  throw generateNameConflict(creation.stored, generated, 1);
+  throw generateNameConflict(creation.storedKind, generated, 1);
 }
 
 async function createNamed(registry: Registry, creation: Creation, admitted: ApiObject, name: string): Promise<Entry> {
-  const { stored, dryRun } = creation;
-  const object = withoutResourceVersion(await validated(registry, creation, admitted, name), dryRun);
-  const granted = await registry.allocation.allocate(stored, object, undefined, dryRun);
+  const { storedKind, dryRun } = creation;
+  const object = withoutResourceVersion(await prepareAndValidate(registry, creation, admitted, name), dryRun);
+  const allocated = await registry.allocation.allocate(storedKind, object, undefined, dryRun);
   try {
-    const { recoding } = creation.kind.custom ?? {};
-    const storable = recoding === undefined ? granted.object : await recoding.write(granted.object);
-    return await registry.store.create(stored, storable, dryRun).catch((error: unknown) => {
+    const { converter } = creation.kind.custom ?? {};
+    const storable = converter === undefined ? allocated.object : await converter.toStored(allocated.object);
+    return await registry.objects.create(storedKind, storable, dryRun).catch((error: unknown) => {
       if (!isTooLarge(error) || 'entries' in creation.managed) throw error;
-      return registry.store.create(stored, withoutManagedFields(storable), dryRun);
+      return registry.objects.create(storedKind, withoutManagedFields(storable), dryRun);
     });
   } catch (error) {
     if (!mayHaveHappened(error)) {
-      await granted.giveBack();
+      await allocated.rollback();
     }
     throw error;
   }
 }
 
-/** Upstream's storage refuses a resourceVersion: after admission, not in a dry run, and only if it is a number. */
+/** As upstream, a resourceVersion is rejected after admission, only if it is a number, and not in a dry run. */
 function withoutResourceVersion(object: ApiObject, dryRun: boolean): ApiObject {
   if (object.metadata?.resourceVersion === undefined) return object;
   const { resourceVersion = '', ...metadata } = object.metadata;
   if (!dryRun && /^0*[1-9]\d*$/.test(resourceVersion)) {
-    throw plainFailure('resourceVersion should not be set on objects to be created');
+    throw genericError('resourceVersion should not be set on objects to be created');
   }
   return { ...object, metadata };
 }
 
-const attributesOf = ({ stored, namespace, user, dryRun, warnings, from }: Creation) =>
+const admissionAttributes = ({ storedKind, namespace, user, dryRun, warnings, context }: Creation) =>
   ({
     operation: 'CREATE',
-    stored,
+    storedKind,
     subresource: '',
     namespace,
     old: undefined,
     user,
     dryRun,
     warnings,
-    ...(from !== undefined && { from }),
+    ...(context !== undefined && { context }),
   }) as const;
 
-/** What admission makes of the object, in the stored version. It has no uid yet, and maybe no name. */
-async function admittedObject(registry: Registry, creation: Creation): Promise<ApiObject> {
-  const { kind, stored, namespace } = creation;
+/**
+ * Applies defaults, field tracking and mutating admission. The result has no uid yet, and no name if it is generated.
+ */
+async function mutate(registry: Registry, creation: Creation): Promise<ApiObject> {
+  const { kind, storedKind, namespace } = creation;
   const { resource } = kind;
   const defaulted = applyDefaults(resource.group, resource.version, resource.kind, creation.object);
   const { managed } = creation;
@@ -144,21 +151,21 @@ async function admittedObject(registry: Registry, creation: Creation): Promise<A
     'entries' in managed ? managed.entries : entriesOfNew(registry, kind, withoutDeletion(defaulted), managed);
   const metadata = { ...clientMetadata(creation.object, namespace), ...(managedFields && { managedFields }) };
   const converted = kind.conversion?.toStored(defaulted) ?? defaulted;
-  const object = { ...withoutStatus(converted, creation), ...ruledType(kind, stored), metadata };
+  const object = { ...withoutStatus(converted, creation), ...strategyTypeMeta(kind, storedKind), metadata };
   const name = metadata.name ?? '';
-  const admitted = await registry.admission.admit({ ...attributesOf(creation), name, object }, object);
+  const admitted = await registry.admission.admit({ ...admissionAttributes(creation), name, object }, object);
   if (admitted === object) return object;
-  return withoutStatus(settledMetadata(admitted, object, creation.warnings), creation);
+  return withoutStatus(repairAdmittedMetadata(admitted, object, creation.warnings), creation);
 }
 
-/** Server-set metadata, the kind's own rules, and whoever has a say in the finished object. */
-async function validated(
+/** Fills in the system metadata, then runs the strategy, validation and validating admission. */
+async function prepareAndValidate(
   registry: Registry,
   creation: Creation,
   admitted: ApiObject,
   name: string,
 ): Promise<ApiObject> {
-  const { kind, stored, namespace, user, warnings } = creation;
+  const { kind, storedKind, namespace, user, warnings } = creation;
   const { strategy } = kind;
   const metadata = {
     ...clientMetadata(admitted, namespace),
@@ -168,26 +175,26 @@ async function validated(
     creationTimestamp: rfc3339(registry.clock.now()),
     ...(strategy.generation === true ? { generation: 1 } : {}),
   };
-  const context = strategyContext(registry, user);
-  const ready = strategy.prepareForCreate({ ...admitted, metadata }, context);
+  const strategyInput = strategyContext(registry, user);
+  const candidate = strategy.prepareForCreate({ ...admitted, metadata }, strategyInput);
   const errors = [
-    ...metadataErrors({ ...stored, strategy }, ready.metadata ?? {}),
-    ...withErrorLimit(() => strategy.validate(ready, context)),
+    ...metadataErrors({ ...storedKind, strategy }, candidate.metadata ?? {}),
+    ...withErrorLimit(() => strategy.validate(candidate, strategyInput)),
   ];
   if (errors.length > 0) {
-    throw invalid(stored, name, errors);
+    throw invalid(storedKind, name, errors);
   }
   if (strategy.warnings !== undefined) {
-    warnings.push(...strategy.warnings(ready, undefined));
+    warnings.push(...strategy.warnings(candidate, undefined));
   }
-  if (kind.custom?.isEnding === true) {
-    throw forbidden(stored, name, 'create not allowed while custom resource definition is terminating');
+  if (kind.custom?.isTerminating === true) {
+    throw forbidden(storedKind, name, 'create not allowed while custom resource definition is terminating');
   }
-  await registry.admission.validate({ ...attributesOf(creation), name, object: ready });
-  return ready;
+  await registry.admission.validate({ ...admissionAttributes(creation), name, object: candidate });
+  return candidate;
 }
 
-/** What is made is not being deleted, whatever it says; nobody comes to own that. */
+/** Drops deletion fields from a new object, so that no manager comes to own them. */
 function withoutDeletion(object: ApiObject): ApiObject {
   const { metadata } = object;
   if (metadata?.deletionTimestamp === undefined && metadata?.deletionGracePeriodSeconds === undefined) {
@@ -197,24 +204,24 @@ function withoutDeletion(object: ApiObject): ApiObject {
   return { ...object, metadata: rest };
 }
 
-/** The status that a new object begins with, in the version that it has by now. */
-function withoutStatus(object: ApiObject, { kind, stored }: Creation): ApiObject {
+/** Resets the status, unless the kind accepts one on create. */
+function withoutStatus(object: ApiObject, { kind, storedKind }: Creation): ApiObject {
   const { acceptsStatus = 'never' } = kind.strategy;
   if (acceptsStatus !== 'never' || !kind.hasStatus) return object;
-  const { node } = stored.versions.get(object.apiVersion ?? '') ?? kind;
+  const { node } = storedKind.versions.get(object.apiVersion ?? '') ?? kind;
   return withEmptyStatus(object, node);
 }
 
-/** What a client says of the status does not count. Upstream writes one always; clients read on without a look. */
+/** Replaces the client's status with an empty one: upstream always writes it, and clients read it without checking. */
 function withEmptyStatus(object: ApiObject, { alwaysWritten }: ObjectNode): ApiObject {
   const { status: _status, ...rest } = object as ApiObject & { status?: unknown };
   const field = alwaysWritten.find(({ name }) => name === 'status');
   return field === undefined ? rest : ({ ...rest, status: emptyValue(field.node) } as ApiObject);
 }
 
-/** Metadata without what only the server sets. @throws StatusError BadRequest */
+/** The metadata without the fields that only the server sets. @throws StatusError BadRequest */
 function clientMetadata(object: ApiObject, namespace: string): ObjectMeta {
-  const given = inNamespace(object, namespace).metadata ?? {};
+  const sent = inNamespace(object, namespace).metadata ?? {};
   const {
     managedFields: _managed,
     selfLink: _self,
@@ -223,6 +230,6 @@ function clientMetadata(object: ApiObject, namespace: string): ObjectMeta {
     deletionTimestamp: _deletion,
     deletionGracePeriodSeconds: _grace,
     ...kept
-  } = given;
+  } = sent;
   return kept;
 }

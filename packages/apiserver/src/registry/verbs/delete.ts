@@ -1,10 +1,12 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/handlers/delete.go and
+// k8s.io/apiserver/pkg/registry/generic/registry/store.go, Delete.
+
 import {
   type ApiObject,
   badRequest,
   conflict,
   type DeleteOptions,
   type FieldError,
-  facts,
   invalid,
   invalidValue,
   notSupported,
@@ -16,10 +18,10 @@ import { BODY_BYTES_MAX, bodyType, parseBody } from '../../codecs/body.ts';
 import { success, valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { isTrue } from '../../request/request-info.ts';
-import { prepared, ruledObject } from '../../resources/custom-conversion.ts';
-import { decodeValue } from '../../resources/decode.ts';
+import { awaitConversion, strategyObject } from '../../resources/custom-conversion.ts';
+import { builtInKind, decodeValue } from '../../resources/decode.ts';
 import type { Change, Updated } from '../../resources/object-store.ts';
-import type { StoredRequest } from '../context.ts';
+import type { StoredContext } from '../context.ts';
 import { parseNumber } from '../options.ts';
 import { entryResponse } from '../responses/object-response.ts';
 import { type Propagation, planDeletion } from './deletion-plan.ts';
@@ -33,12 +35,12 @@ export interface Deletion {
   readonly uid: string | undefined;
   readonly resourceVersion: string | undefined;
   readonly dryRun: boolean;
-  /** What admission is told. Absent for evictions, which have been admitted as such, and for what the server cleans up. */
-  readonly asked?: { readonly from: StoredRequest; readonly options: DeleteOptions };
+  /** Input for admission. Absent for evictions, which were admitted as such, and for the server's own deletions. */
+  readonly admissionInput?: { readonly context: StoredContext; readonly options: DeleteOptions };
 }
 
-/** Whose DELETE answers with the object, as upstream; the others answer a Status. */
-const answersObject: Readonly<Record<string, ReadonlySet<string>>> = {
+/** Resources whose DELETE returns the object, as upstream. The others return a Status. */
+const returnsObject: Readonly<Record<string, ReadonlySet<string>>> = {
   '': new Set([
     'pods',
     'podtemplates',
@@ -64,48 +66,53 @@ const answersObject: Readonly<Record<string, ReadonlySet<string>>> = {
   ]),
 };
 
-const orphaned =
+const orphanWarning =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
 
-export async function remove(from: StoredRequest): Promise<ApiResponse> {
-  const { stored, info } = from;
-  const deletion = await readDeletion(from);
-  warnOfOrphans(from, deletion);
-  const result = await removeObject(from, stored.namespaced ? info.namespace : '', info.name, deletion);
-  const response = await answerTo(from, result);
+export async function remove(context: StoredContext): Promise<ApiResponse> {
+  const { storedKind, info } = context;
+  const deletion = await readDeletion(context);
+  warnOfOrphans(context, deletion);
+  const result = await removeObject(context, storedKind.namespaced ? info.namespace : '', info.name, deletion);
+  const response = await deleteResponse(context, result);
   if (result.kind !== 'removed' || result.revision === undefined || response.kind !== 'bytes') return response;
   return { ...response, written: { name: info.name, revision: result.revision } };
 }
 
-async function answerTo(from: StoredRequest, result: Updated): Promise<ApiResponse> {
-  const { stored } = from;
-  if (result.kind === 'removed' && stored.strategy.gracefulDeletion !== undefined && from.how.form === 'object') {
-    const last = lastMoment(result.entry.object(), rfc3339(from.registry.clock.now()));
-    return valueResponse(200, last, from.how);
+async function deleteResponse(context: StoredContext, result: Updated): Promise<ApiResponse> {
+  const { storedKind } = context;
+  if (
+    result.kind === 'removed' &&
+    storedKind.strategy.gracefulDeletion !== undefined &&
+    context.representation.form === 'object'
+  ) {
+    const last = withDeletionFields(result.entry.object(), rfc3339(context.registry.clock.now()));
+    return valueResponse(200, last, context.representation);
   }
-  if (result.kind !== 'removed' || ownValue(answersObject, stored.group)?.has(stored.resource) === true) {
-    return entryResponse(from, 200, result.entry);
+  if (result.kind !== 'removed' || ownValue(returnsObject, storedKind.group)?.has(storedKind.resource) === true) {
+    return entryResponse(context, 200, result.entry);
   }
-  return valueResponse(200, removedStatus(from, result.entry), { ...from.how, form: 'object' });
+  return valueResponse(200, removedStatus(context, result.entry), { ...context.representation, form: 'object' });
 }
 
-export function warnOfOrphans({ stored, warnings }: StoredRequest, { propagation }: Deletion): void {
-  if (stored.group === 'batch' && stored.resource === 'jobs' && propagation === undefined) warnings.push(orphaned);
+export function warnOfOrphans({ storedKind, warnings }: StoredContext, { propagation }: Deletion): void {
+  if (storedKind.group === 'batch' && storedKind.resource === 'jobs' && propagation === undefined)
+    warnings.push(orphanWarning);
 }
 
-/** What may take its time to end is shown as it ended, even if it took none. */
-function lastMoment(object: ApiObject, now: string): ApiObject {
+/** A gracefully deleted object is returned with its deletion fields set, even if it was removed at once. */
+function withDeletionFields(object: ApiObject, now: string): ApiObject {
   const { deletionTimestamp, generation = 0 } = object.metadata ?? {};
-  const begins =
+  const bumped =
     deletionTimestamp === undefined && generation > 0 ? { generation: nextInt64(generation) as number } : {};
   return {
     ...object,
-    metadata: { ...object.metadata, ...begins, deletionTimestamp: now, deletionGracePeriodSeconds: 0 },
+    metadata: { ...object.metadata, ...bumped, deletionTimestamp: now, deletionGracePeriodSeconds: 0 },
   };
 }
 
-function removedStatus(from: StoredRequest, entry: Entry): Status {
-  const { group, resource } = from.stored;
+function removedStatus(context: StoredContext, entry: Entry): Status {
+  const { group, resource } = context.storedKind;
   const uid = entry.object().metadata?.uid;
   return success({
     name: entry.name,
@@ -115,70 +122,74 @@ function removedStatus(from: StoredRequest, entry: Entry): Status {
   });
 }
 
-/** Marks or removes one object. @throws StatusError NotFound, Conflict, Forbidden */
+/** Removes one object, or marks it as terminating. @throws StatusError NotFound, Conflict, Forbidden */
 export async function removeObject(
-  from: Pick<StoredRequest, 'registry' | 'stored'>,
+  context: Pick<StoredContext, 'registry' | 'storedKind'>,
   namespace: string,
   name: string,
   deletion: Deletion,
 ): Promise<Updated> {
-  const { registry, stored } = from;
-  const result = await registry.store.update(
-    stored,
+  const { registry, storedKind } = context;
+  const result = await registry.objects.update(
+    storedKind,
     namespace,
     name,
     { dryRun: deletion.dryRun },
     async (current): Promise<Change> => {
-      checkPreconditions(from, current, deletion);
-      if (deletion.asked !== undefined) {
-        await admitDeletion(deletion.asked, current, deletion.dryRun);
+      checkPreconditions(context, current, deletion);
+      if (deletion.admissionInput !== undefined) {
+        await admitDeletion(deletion.admissionInput, current, deletion.dryRun);
       }
-      const plan = planDeletion(current.object(), stored.strategy, deletion, registry.clock.now(), rfc3339);
+      const plan = planDeletion(current.object(), storedKind.strategy, deletion, registry.clock.now(), rfc3339);
       return plan.kind === 'mark' ? { kind: 'write', object: plan.object } : plan;
     },
   );
   if (result.kind === 'removed' && !deletion.dryRun) {
-    await registry.allocation.release(stored, result.entry.object());
+    await registry.allocation.release(storedKind, result.entry.object());
   }
   return result;
 }
 
 async function admitDeletion(
-  { from, options }: NonNullable<Deletion['asked']>,
+  { context, options }: NonNullable<Deletion['admissionInput']>,
   current: Entry,
   dryRun: boolean,
 ): Promise<void> {
-  const { registry, stored, kind, user, warnings } = from;
-  await prepared(kind, [current]);
+  const { registry, storedKind, kind, user, warnings } = context;
+  await awaitConversion(kind, [current]);
   await registry.admission.validateDeletion({
     operation: 'DELETE',
-    stored,
+    storedKind,
     subresource: '',
     namespace: current.namespace,
     name: current.name,
     object: undefined,
-    old: ruledObject(kind, current),
+    old: strategyObject(kind, current),
     user,
     dryRun,
     warnings,
-    from,
+    context,
     deleteOptions: options,
   });
 }
 
-function checkPreconditions({ stored }: Pick<StoredRequest, 'stored'>, current: Entry, deletion: Deletion): void {
-  const check = (what: string, wanted: string | undefined, found: string, why: string): void => {
-    if (wanted === undefined || wanted === found) return;
-    if (stored.group === '' && stored.resource === 'namespaces') {
-      const detail = `Precondition failed: ${what} in precondition: ${wanted}, ${what} in object meta: ${found}`;
-      throw conflict(stored, current.name, detail);
+function checkPreconditions(
+  { storedKind }: Pick<StoredContext, 'storedKind'>,
+  current: Entry,
+  deletion: Deletion,
+): void {
+  const check = (field: string, expected: string | undefined, found: string, cause: string): void => {
+    if (expected === undefined || expected === found) return;
+    if (storedKind.group === '' && storedKind.resource === 'namespaces') {
+      const detail = `Precondition failed: ${field} in precondition: ${expected}, ${field} in object meta: ${found}`;
+      throw conflict(storedKind, current.name, detail);
     }
-    const text = `the ${what} in the precondition (${wanted}) does not match the ${what} in record (${found})`;
-    // Upstream names the kind where it names the resource elsewhere.
+    const text = `the ${field} in the precondition (${expected}) does not match the ${field} in record (${found})`;
+    // Upstream names the kind here, not the resource.
     throw conflict(
-      { group: stored.group, resource: stored.kind },
+      { group: storedKind.group, resource: storedKind.kind },
       current.name,
-      `${text}. The object might have been ${why}`,
+      `${text}. The object might have been ${cause}`,
     );
   };
   check('UID', deletion.uid, current.object().metadata?.uid ?? '', 'deleted and then recreated');
@@ -186,8 +197,8 @@ function checkPreconditions({ stored }: Pick<StoredRequest, 'stored'>, current: 
 }
 
 /** @throws StatusError BadRequest, Invalid */
-export async function readDeletion(from: StoredRequest): Promise<Deletion> {
-  const { query, request } = from;
+export async function readDeletion(context: StoredContext): Promise<Deletion> {
+  const { query, request } = context;
   const bytes = await request.readBody(BODY_BYTES_MAX);
   let options: DeleteOptions;
   if (bytes.length > 0) {
@@ -206,19 +217,15 @@ export async function readDeletion(from: StoredRequest): Promise<Deletion> {
     uid: options.preconditions?.uid,
     resourceVersion: options.preconditions?.resourceVersion,
     dryRun: (options.dryRun ?? []).length > 0 || query.get('dryRun') === 'All',
-    asked: { from, options },
+    admissionInput: { context, options },
   };
 }
 
 function decodeDeleteOptions(value: Parameters<typeof decodeValue>[0]): DeleteOptions {
-  const node = facts.ofKind('', 'v1', 'DeleteOptions');
-  if (node === undefined) {
-    throw new Error('No facts about DeleteOptions');
-  }
-  // Any group's version will do: the kind is the same in all of them.
+  // DeleteOptions is the same in every group, so any apiVersion is accepted.
   const plain =
     typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value, apiVersion: 'v1' } : value;
-  return decodeValue(plain, { ...deleteOptionsKind, node }, 'Ignore', badRequest).object as DeleteOptions;
+  return decodeValue(plain, builtInKind('', 'v1', 'DeleteOptions'), 'Ignore', badRequest).object as DeleteOptions;
 }
 
 function fromQuery(query: URLSearchParams): DeleteOptions {

@@ -17,11 +17,11 @@ const plan = (of: ApiObject, strategy: Strategy, request: Partial<DeletionReques
   planDeletion(of, strategy, { gracePeriodSeconds: undefined, propagation: undefined, ...request }, now, rfc3339);
 
 describe('planDeletion', () => {
-  it('removes what nothing holds', () => {
+  it('removes an object without finalizers', () => {
     expect(plan(object({}), plain)).toEqual({ kind: 'remove' });
   });
 
-  it('marks what finalizers hold, once', () => {
+  it('marks an object with finalizers, once', () => {
     const marked = plan(object({ finalizers: ['x/a'], generation: 1 }), plain);
     expect(marked).toMatchObject({
       kind: 'mark',
@@ -42,7 +42,7 @@ describe('planDeletion', () => {
     });
   });
 
-  it('lets Background undo an earlier wish', () => {
+  it('lets Background undo an earlier propagation policy', () => {
     expect(plan(object({ finalizers: ['orphan'] }), plain, { propagation: 'Background' })).toEqual({ kind: 'remove' });
   });
 
@@ -50,7 +50,7 @@ describe('planDeletion', () => {
     expect(plan(object({}), { ...plain, defaultDeletion: 'orphan' })).toMatchObject({ kind: 'mark' });
   });
 
-  it('gives time, shortens it, never lengthens it', () => {
+  it('sets a grace period and shortens it, but never extends it', () => {
     const first = plan(object({}), graceful);
     expect(first).toMatchObject({
       kind: 'mark',

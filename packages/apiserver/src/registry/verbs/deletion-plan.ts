@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/registry/rest/delete.go, BeforeDelete.
 import type { ApiObject, ObjectMeta } from '@wherry/api';
 import { nextInt64 } from '@wherry/formats';
 import type { Strategy } from '@wherry/kinds';
@@ -12,15 +13,15 @@ export interface DeletionRequest {
 /** What a DELETE does to an object. */
 export type DeletionPlan =
   | { readonly kind: 'remove' }
-  /** Deletion has begun: something must happen before the object goes. */
+  /** The object is marked as terminating and waits for its finalizers or grace period. */
   | { readonly kind: 'mark'; readonly object: ApiObject }
-  /** It had begun already, and nothing changes. */
+  /** The object is already terminating, and nothing changes. */
   | { readonly kind: 'keep' };
 
 const ORPHAN = 'orphan';
 const FOREGROUND = 'foregroundDeletion';
 
-/** Upstream's BeforeDelete and finalizer rules, as a decision. `now` is RFC 3339, `nowMs` the same instant. */
+/** Decides what a DELETE does, from the object's finalizers and grace period. */
 export function planDeletion(
   object: ApiObject,
   strategy: Strategy,
@@ -32,12 +33,12 @@ export function planDeletion(
   if (strategy.markForDeletion !== undefined && metadata.deletionTimestamp === undefined) {
     return { kind: 'mark', object: strategy.markForDeletion(object, rfc3339(nowMs)) };
   }
-  // A namespace's contents go first in any case.
+  // A namespace's contents are always deleted first, so propagation does not apply.
   const propagation = specFinalizers(object).length > 0 ? undefined : request.propagation;
   const finalizers = finalizersAfter(metadata.finalizers ?? [], strategy, propagation);
   const changed = !sameList(finalizers, metadata.finalizers ?? []);
   if (strategy.gracefulDeletion !== undefined) {
-    const seconds = graceLeft(object, strategy.gracefulDeletion, request.gracePeriodSeconds);
+    const seconds = nextGracePeriod(object, strategy.gracefulDeletion, request.gracePeriodSeconds);
     return seconds === undefined ? { kind: 'keep' } : planGraceful(object, seconds, finalizers, nowMs, rfc3339);
   }
   const blocked = finalizers.length > 0 || specFinalizers(object).length > 0;
@@ -57,8 +58,8 @@ export function planDeletion(
   return { kind: 'mark', object: marked };
 }
 
-/** Undefined: one still waits, and this request changes nothing of it. The wait can only be shortened. */
-function graceLeft(
+/** The grace period to apply; undefined if the current one stays. A grace period can only be shortened. */
+function nextGracePeriod(
   object: ApiObject,
   gracefulDeletion: NonNullable<Strategy['gracefulDeletion']>,
   requested: number | bigint | undefined,
@@ -82,13 +83,13 @@ function planGraceful(
   if (seconds === 0 && finalizers.length === 0) {
     return { kind: 'remove' };
   }
-  const begins = deletionTimestamp === undefined;
-  // Counted from when it began.
-  const beganMs = begins ? nowMs : Date.parse(deletionTimestamp) - durationMs(deletionGracePeriodSeconds);
-  return { kind: 'mark', object: mark(object, rfc3339(beganMs + durationMs(seconds)), seconds, finalizers, begins) };
+  const isFirst = deletionTimestamp === undefined;
+  // A shortened grace period counts from the start of the deletion.
+  const startedMs = isFirst ? nowMs : Date.parse(deletionTimestamp) - durationMs(deletionGracePeriodSeconds);
+  return { kind: 'mark', object: mark(object, rfc3339(startedMs + durationMs(seconds)), seconds, finalizers, isFirst) };
 }
 
-/** Go's time.Duration wraps around at 292 years, so any int64 gives a time that can be written. */
+/** Wraps around at 292 years like Go's time.Duration, so that any int64 gives a representable time. */
 function durationMs(seconds: number | bigint): number {
   return Number(BigInt.asIntN(64, BigInt(seconds) * 1_000_000_000n) / 1_000_000n);
 }
@@ -98,22 +99,22 @@ function mark(
   deletionTimestamp: string,
   seconds: number | bigint,
   finalizers: readonly string[],
-  begins: boolean,
+  isFirst: boolean,
 ): ApiObject {
   const { finalizers: _old, ...rest } = object.metadata ?? {};
   const generation = rest.generation;
   const metadata: ObjectMeta = {
     ...rest,
     deletionTimestamp,
-    // Namespaces are ended by their controller; no period applies.
+    // Namespaces have no grace period; their controller finishes the deletion.
     ...(isNamespace(object) ? {} : { deletionGracePeriodSeconds: seconds }),
     ...(finalizers.length === 0 ? {} : { finalizers }),
-    ...(begins && generation !== undefined && generation > 0 ? { generation: nextInt64(generation) as number } : {}),
+    ...(isFirst && generation !== undefined && generation > 0 ? { generation: nextInt64(generation) as number } : {}),
   };
   return withPhase({ ...object, metadata });
 }
 
-/** A namespace says by its phase that it is going. */
+/** Sets a namespace's phase to Terminating. */
 function withPhase(object: ApiObject): ApiObject {
   if (!isNamespace(object)) {
     return object;

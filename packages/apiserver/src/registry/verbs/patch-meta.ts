@@ -1,14 +1,14 @@
 import type { Field, ObjectNode, SchemaNode } from '@wherry/api';
-import type { MergeFacts, MergeField } from '../../patch/strategic-merge.ts';
+import type { MergeField, PatchMeta } from '../../patch/strategic-merge.ts';
 
-const known = new WeakMap<ObjectNode, MergeFacts>();
+const cache = new WeakMap<ObjectNode, PatchMeta>();
 
-/** What strategic merge needs to know of a kind, from the facts about it. */
-export function mergeFacts(node: ObjectNode): MergeFacts {
-  let made = known.get(node);
-  if (made === undefined) {
+/** A kind's patch strategies and merge keys, derived from its schema. */
+export function patchMeta(node: ObjectNode): PatchMeta {
+  let meta = cache.get(node);
+  if (meta === undefined) {
     const fields = new Map<string, MergeField>();
-    made = {
+    meta = {
       field(name) {
         const field = node.fields.get(name);
         if (field === undefined) {
@@ -19,14 +19,14 @@ export function mergeFacts(node: ObjectNode): MergeFacts {
         return merged;
       },
     };
-    known.set(node, made);
+    cache.set(node, meta);
   }
-  return made;
+  return meta;
 }
 
 function mergeField(field: Field): MergeField {
   return {
-    facts: inner(field.node),
+    meta: nestedMeta(field.node),
     mergeKey: field.patchMergeKey,
     merge: field.patchStrategy.includes('merge'),
     replace: field.patchStrategy.includes('replace'),
@@ -34,17 +34,17 @@ function mergeField(field: Field): MergeField {
   };
 }
 
-function inner(node: SchemaNode): MergeFacts | undefined {
+function nestedMeta(node: SchemaNode): PatchMeta | undefined {
   switch (node.type) {
     case 'object':
-      return mergeFacts(node);
+      return patchMeta(node);
     case 'array':
-      return inner(node.items);
+      return nestedMeta(node.items);
     case 'map': {
-      const values = inner(node.values);
+      const values = nestedMeta(node.values);
       return values === undefined
         ? undefined
-        : { field: () => ({ facts: values, mergeKey: undefined, merge: false, replace: false, retainKeys: false }) };
+        : { field: () => ({ meta: values, mergeKey: undefined, merge: false, replace: false, retainKeys: false }) };
     }
     default:
       return undefined;

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/handlers/patch.go.
 import {
   badRequest,
   type FieldValidation,
@@ -19,17 +20,17 @@ import { PatchError } from '../../patch/patch-error.ts';
 import { applyStrategicMerge } from '../../patch/strategic-merge.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { unknownBodyType } from '../../request/router-errors.ts';
-import { type DecodedBody, decodeValue, type Expected, expectedOf } from '../../resources/decode.ts';
-import { presentJson, presentObject } from '../../resources/served-object.ts';
-import type { StoredRequest } from '../context.ts';
+import { type DecodedBody, decodeValue, type ExpectedKind, expectedOf } from '../../resources/decode.ts';
+import { mutableJson, mutableObject } from '../../resources/served-object.ts';
+import type { StoredContext } from '../context.ts';
 import { fieldManagerOf } from '../field-tracking.ts';
-import { checkIdentity } from '../name-checks.ts';
+import { checkName } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
 import { entryResponse } from '../responses/object-response.ts';
 import { apply, applyType, isApply } from './apply.ts';
-import { mergeFacts } from './patch-meta.ts';
-import { type Wanted, writeUpdate } from './update.ts';
+import { patchMeta } from './patch-meta.ts';
+import { type DesiredObject, writeUpdate } from './update.ts';
 
 type PatchType = 'json' | 'merge' | 'strategic';
 
@@ -39,44 +40,44 @@ const patchTypes: Readonly<Record<string, PatchType>> = {
   'application/strategic-merge-patch+json': 'strategic',
 };
 
-/** A patch that has been read, ready to be applied as often as needed. */
+/** A parsed patch, which can be applied again after a conflict. */
 export interface ParsedPatch {
   readonly type: PatchType;
   readonly value: Json;
-  /** It may read or write managedFields. */
-  readonly seesManagers: boolean;
-  /** What a strict reader minds in the patch itself. */
+  /** The patch may read or write managedFields. */
+  readonly touchesManagedFields: boolean;
+  /** Strict decoding errors in the patch itself. */
   readonly strictProblems: readonly string[];
 }
 
-export async function patch(from: StoredRequest): Promise<ApiResponse> {
-  if (isApply(from)) {
-    return apply(from);
+export async function patch(context: StoredContext): Promise<ApiResponse> {
+  if (isApply(context)) {
+    return apply(context);
   }
-  const { kind } = from;
-  const options = parseWriteOptions(from.query, 'PatchOptions');
-  const parsed = await readPatch(from);
-  const managed = fieldManagerOf(from, options.fieldManager);
+  const { kind } = context;
+  const options = parseWriteOptions(context.query, 'PatchOptions');
+  const parsed = await readPatch(context);
+  const managed = fieldManagerOf(context, options.fieldManager);
   const expected = expectedOf(kind);
-  const next = (current: Entry): Wanted => {
-    const present = (): Json =>
-      parsed.seesManagers ? presentJson(kind, current) : (presentObject(kind, current) as unknown as Json);
-    const decoded = patchedObject(present, parsed, expected, options.fieldValidation);
-    from.warnings.push(...decoded.warnings);
-    return { object: withoutRepeatedOwners(checkIdentity(from, decoded.object), from.warnings), managed };
+  const next = (current: Entry): DesiredObject => {
+    const copyCurrent = (): Json =>
+      parsed.touchesManagedFields ? mutableJson(kind, current) : (mutableObject(kind, current) as unknown as Json);
+    const decoded = patchedObject(copyCurrent, parsed, expected, options.fieldValidation);
+    context.warnings.push(...decoded.warnings);
+    return { object: withoutRepeatedOwners(checkName(context, decoded.object), context.warnings), managed };
   };
-  const result = await writeUpdate(from, options.dryRun, next);
-  return entryResponse(from, 200, result.entry);
+  const result = await writeUpdate(context, options.dryRun, next);
+  return entryResponse(context, 200, result.entry);
 }
 
 /** @throws StatusError UnsupportedMediaType, BadRequest */
-export async function readPatch(from: StoredRequest): Promise<ParsedPatch> {
-  // Strategic merges need to know what Go's types say of their fields.
-  const isKnown = from.kind.custom === undefined;
-  const types = Object.keys(patchTypes).filter((one) => isKnown || patchTypes[one] !== 'strategic');
-  const given = mediaType(from.request.header('content-type'));
-  const type = types.includes(given) ? patchTypes[given] : undefined;
-  if (type === undefined && isKnown) {
+export async function readPatch(context: StoredContext): Promise<ParsedPatch> {
+  // Custom resources have no patch strategies, so they do not support strategic merge.
+  const isBuiltIn = context.kind.custom === undefined;
+  const types = Object.keys(patchTypes).filter((name) => isBuiltIn || patchTypes[name] !== 'strategic');
+  const contentType = mediaType(context.request.header('content-type'));
+  const type = types.includes(contentType) ? patchTypes[contentType] : undefined;
+  if (type === undefined && isBuiltIn) {
     throw unknownBodyType();
   }
   if (type === undefined) {
@@ -84,7 +85,7 @@ export async function readPatch(from: StoredRequest): Promise<ParsedPatch> {
       `the body of the request was in an unknown format - accepted media types include: ${[...types, applyType].join(', ')}`,
     );
   }
-  const bytes = await from.request.readBody(BODY_BYTES_MAX);
+  const bytes = await context.request.readBody(BODY_BYTES_MAX);
   const text = bytes.toString();
   const value = parsePatch(text, type);
   const unknown = type === 'json' ? unknownOperationFields(value) : [];
@@ -92,72 +93,76 @@ export async function readPatch(from: StoredRequest): Promise<ParsedPatch> {
   return {
     type,
     value,
-    // A JSON patch may name an ancestor.
-    seesManagers: type === 'json' || bytes.includes('managedFields'),
+    // A JSON patch can reach managedFields through an ancestor's path.
+    touchesManagedFields: type === 'json' || bytes.includes('managedFields'),
     strictProblems: type === 'json' ? found.map((problem) => `json patch ${problem}`) : found,
   };
 }
 
-/** @throws StatusError BadRequest in upstream's words */
+/** @throws StatusError BadRequest, with upstream's message */
 function parsePatch(text: string, type: PatchType): Json {
-  const refused = (why: string, cause?: unknown): StatusError =>
-    badRequest(type === 'strategic' ? why : `error decoding patch: ${why}`, { cause });
+  const toError = (reason: string, cause?: unknown): StatusError =>
+    badRequest(type === 'strategic' ? reason : `error decoding patch: ${reason}`, { cause });
   let value: Json;
   try {
     value = parseJson(text) as Json;
   } catch (cause) {
-    throw refused(jsonSyntaxProblem(text) ?? '', cause);
+    throw toError(jsonSyntaxProblem(text) ?? '', cause);
   }
   if (type === 'json' ? !Array.isArray(value) : !isObject(value)) {
-    const wanted = type === 'json' ? '[]handlers.jsonPatchOp' : 'map[string]interface {}';
-    throw refused(`json: cannot unmarshal ${jsonKind(value)} into Go value of type ${wanted}`);
+    const goType = type === 'json' ? '[]handlers.jsonPatchOp' : 'map[string]interface {}';
+    throw toError(`json: cannot unmarshal ${jsonKind(value)} into Go value of type ${goType}`);
   }
   checkNesting(value);
   return value;
 }
 
 /**
- * What a patch makes of an object.
- * @param present a copy of the object as it is; decoding takes it over
- * @throws StatusError BadRequest, RequestEntityTooLarge, Invalid when the result is no object of its kind
+ * Applies a patch and decodes the result.
+ * @param copyCurrent returns a copy of the current object, which decoding may mutate
+ * @throws StatusError BadRequest, RequestEntityTooLarge, Invalid when the result does not fit the schema
  */
 export function patchedObject(
-  present: () => Json,
+  copyCurrent: () => Json,
   parsed: ParsedPatch,
-  expected: Expected,
+  expected: ExpectedKind,
   fieldValidation: FieldValidation,
 ): DecodedBody {
-  const refused = (why: string): StatusError => {
-    const shown = parsed.type === 'strategic' ? goText(parsed.value) : applyPatch(present(), parsed, expected);
-    const text = typeof shown === 'string' ? shown : JSON.stringify(shown);
-    return invalid({ group: '', kind: '' }, '', [invalidValue('patch', text, why)]);
+  const toError = (reason: string): StatusError => {
+    const reported = parsed.type === 'strategic' ? goText(parsed.value) : applyPatch(copyCurrent(), parsed, expected);
+    const text = typeof reported === 'string' ? reported : JSON.stringify(reported);
+    return invalid({ group: '', kind: '' }, '', [invalidValue('patch', text, reason)]);
   };
-  const patched = applyPatch(present(), parsed, expected);
-  return decodeValue(patched, expected, fieldValidation, refused, (unknownFields) => [
+  const patched = applyPatch(copyCurrent(), parsed, expected);
+  return decodeValue(patched, expected, fieldValidation, toError, (unknownFields) => [
     ...parsed.strictProblems,
     ...unknownFields,
   ]);
 }
 
 /** @throws StatusError BadRequest, Invalid, RequestEntityTooLarge */
-function applyPatch(present: Json, { type, value }: Pick<ParsedPatch, 'type' | 'value'>, expected: Expected): Json {
+function applyPatch(
+  document: Json,
+  { type, value }: Pick<ParsedPatch, 'type' | 'value'>,
+  expected: ExpectedKind,
+): Json {
   try {
     switch (type) {
       case 'json':
-        return applyJsonPatch(present, value);
+        return applyJsonPatch(document, value);
       case 'merge':
-        return applyMergePatch(present, value);
+        return applyMergePatch(document, value);
       case 'strategic': {
         const node = facts.ofKind(expected.group, expected.version, expected.kind);
-        return applyStrategicMerge(present as JsonObject, value, node === undefined ? undefined : mergeFacts(node));
+        return applyStrategicMerge(document as JsonObject, value, node === undefined ? undefined : patchMeta(node));
       }
     }
   } catch (error) {
-    throw error instanceof PatchError ? refused(error) : error;
+    throw error instanceof PatchError ? toStatusError(error) : error;
   }
 }
 
-function refused(error: PatchError): StatusError {
+function toStatusError(error: PatchError): StatusError {
   switch (error.kind) {
     case 'malformed':
       return badRequest(error.message, { cause: error });

@@ -1,139 +1,150 @@
+// The get and list verbs.
+// Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, GetList.
 import { badRequest, expired, notFound, StatusError, timeout, tooManyRequests } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import type { Snapshot } from '../../cache/paged-lists.ts';
 import { lowerBound } from '../../cache/sorted-entries.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
-import { prepared } from '../../resources/custom-conversion.ts';
-import { REVISION_WAIT_MS_MAX, translated } from '../../resources/object-store.ts';
+import { awaitConversion } from '../../resources/custom-conversion.ts';
+import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../../resources/object-store.ts';
 import { isStorageError } from '../../storage/storage.ts';
-import type { StoredRequest } from '../context.ts';
+import type { StoredContext } from '../context.ts';
 import { type ContinueToken, continueExpired, decodeContinue, encodeContinue } from '../continue-token.ts';
 import { type ListOptions, parseListOptions, parseResourceVersion } from '../options.ts';
 import { listResponse } from '../responses/list-response.ts';
 import { entryResponse } from '../responses/object-response.ts';
 import { type EntrySelection, selectionOf } from '../selection.ts';
 
-/** Keys read from the store at one time for lists at a past revision. */
+/** Page size for lists that are read from the store at a past revision. */
 const PAGE_KEYS = 1_000;
 
-export async function get(from: StoredRequest): Promise<ApiResponse> {
-  return entryResponse(from, 200, await getEntry(from));
+export async function get(context: StoredContext): Promise<ApiResponse> {
+  return entryResponse(context, 200, await getEntry(context));
 }
 
-export async function getEntry(from: StoredRequest): Promise<Entry> {
-  const { info, stored } = from;
-  await awaitRevision(from, parseResourceVersion(from.query.get('resourceVersion') ?? ''));
-  const entry = stored.cache.get(info.namespace === '' || !stored.namespaced ? '' : info.namespace, info.name);
+export async function getEntry(context: StoredContext): Promise<Entry> {
+  const { info, storedKind } = context;
+  await awaitRevision(context, parseResourceVersion(context.query.get('resourceVersion') ?? ''));
+  const entry = storedKind.cache.get(info.namespace === '' || !storedKind.namespaced ? '' : info.namespace, info.name);
   if (entry === undefined) {
-    throw notFound(stored, info.name);
+    throw notFound(storedKind, info.name);
   }
-  await prepared(from.kind, [entry]);
+  await awaitConversion(context.kind, [entry]);
   return entry;
 }
 
-/** @param revision undefined: everything acknowledged so far; 0: whatever is there; else at least so new */
-export async function awaitRevision(from: StoredRequest, revision: number | undefined): Promise<void> {
-  const { store, watchCache } = from.registry;
+/** Waits for the cache. @param revision undefined: a consistent read; 0: any state; otherwise at least this revision */
+export async function awaitRevision(context: StoredContext, revision: number | undefined): Promise<void> {
+  const { objects, watchCache } = context.registry;
   if (revision === undefined) {
-    await store.fresh();
+    await objects.fresh();
   } else if (!(await watchCache.reached(revision, REVISION_WAIT_MS_MAX))) {
-    throw revision === 0 ? tooManyRequests('storage is (re)initializing', 1) : tooLarge(revision, watchCache.revision);
+    throw revision === 0
+      ? tooManyRequests('storage is (re)initializing', 1)
+      : revisionTooLarge(revision, watchCache.revision);
   }
 }
 
-export function tooLarge(revision: number, current: number): StatusError {
+export function revisionTooLarge(revision: number, current: number): StatusError {
   const error = timeout(`Too large resource version: ${revision}, current: ${current}`, 1);
   const causes = [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }];
   return new StatusError({ ...error.status, details: { ...error.status.details, causes } });
 }
 
-/** What a list found. */
-export interface Found {
+/** One page of a list. */
+export interface Page {
   readonly entries: readonly Entry[];
   readonly revision: number;
-  /** Key relative to the prefix at which the rest begins. */
+  /** The start of the next page, relative to the resource's prefix. */
   readonly next: string | undefined;
   readonly remaining: number | undefined;
 }
 
-export async function list(from: StoredRequest): Promise<ApiResponse> {
-  const options = parseListOptions(from.query, false);
-  const found = await findEntries(from, options);
-  return listResponse(from, found.entries, {
+export async function list(context: StoredContext): Promise<ApiResponse> {
+  const options = parseListOptions(context.query, false);
+  const found = await findEntries(context, options);
+  return listResponse(context, found.entries, {
     resourceVersion: String(found.revision),
     ...(found.next === undefined ? {} : { continue: encodeContinue({ revision: found.revision, start: found.next }) }),
     ...(found.remaining === undefined ? {} : { remainingItemCount: found.remaining }),
   });
 }
 
-export async function findEntries(from: StoredRequest, options: ListOptions): Promise<Found> {
-  const { kind, stored, info } = from;
-  const selection = selectionOf(kind, stored, stored.namespaced ? info.namespace : '', options.labels, options.fields);
-  const { watchCache } = from.registry;
+export async function findEntries(context: StoredContext, options: ListOptions): Promise<Page> {
+  const { kind, storedKind, info } = context;
+  const selection = selectionOf(
+    kind,
+    storedKind,
+    storedKind.namespaced ? info.namespace : '',
+    options.labels,
+    options.fields,
+  );
+  const { watchCache } = context.registry;
   if (options.continueToken !== '') {
     const token = decodeContinue(options.continueToken);
     if ((options.resourceVersion ?? 0) > 0) {
       throw badRequest('specifying resource version is not allowed when using continue');
     }
-    return findRest(from, selection, token, options.limit);
+    return findNextPage(context, selection, token, options.limit);
   }
   if (options.resourceVersion !== undefined && isExact(options)) {
-    await awaitRevision(from, options.resourceVersion);
-    if (stored.cache.changedAt > options.resourceVersion) {
-      return findInPast(from, selection, { revision: options.resourceVersion, start: '' }, options.limit);
+    await awaitRevision(context, options.resourceVersion);
+    if (storedKind.cache.changedAt > options.resourceVersion) {
+      return findInStore(context, selection, { revision: options.resourceVersion, start: '' }, options.limit);
     }
-    await checkNotCompacted(from, { revision: options.resourceVersion, start: '' });
-    return findInCache(from, selection, options.resourceVersion, '', options.limit);
+    await checkNotCompacted(context, { revision: options.resourceVersion, start: '' });
+    return findInCache(context, selection, options.resourceVersion, '', options.limit);
   }
-  await awaitRevision(from, options.resourceVersion);
-  // Who takes whatever is there gets all of it: upstream answers from its cache then and looks at no limit.
+  await awaitRevision(context, options.resourceVersion);
+  // With resourceVersion=0, upstream serves the whole list from its cache and ignores the limit.
   const limit = options.resourceVersion === 0 ? 0 : options.limit;
-  return findInCache(from, selection, watchCache.revision, '', limit);
+  return findInCache(context, selection, watchCache.revision, '', limit);
 }
 
-/** A further page. */
-async function findRest(
-  from: StoredRequest,
+/** A page after the first. */
+async function findNextPage(
+  context: StoredContext,
   selection: EntrySelection,
   token: ContinueToken,
   limit: number,
-): Promise<Found> {
-  const { cache } = from.stored;
-  const { store, watchCache } = from.registry;
-  if (token.revision > 0) await checkNotCompacted(from, token);
-  else await store.fresh();
+): Promise<Page> {
+  const { cache } = context.storedKind;
+  const { objects, watchCache } = context.registry;
+  if (token.revision > 0) await checkNotCompacted(context, token);
+  else await objects.fresh();
   const revision = token.revision > 0 ? token.revision : watchCache.revision;
   if (cache.changedAt <= revision && revision <= watchCache.revision) {
-    return findInCache(from, selection, revision, token.start, limit);
+    return findInCache(context, selection, revision, token.start, limit);
   }
-  const kept = cache.pagedLists.find(revision, selection.namespace);
-  return kept === undefined
-    ? findInPast(from, selection, token, limit)
-    : findInSnapshot(from, selection, kept, token, limit);
+  const snapshot = cache.pagedLists.find(revision, selection.namespace);
+  return snapshot === undefined
+    ? findInStore(context, selection, token, limit)
+    : findInSnapshot(context, selection, snapshot, token, limit);
 }
 
 /**
- * A revision expires by compaction, whatever a server still has in memory: the store is asked for keys that it cannot have.
+ * A revision expires on compaction even if this server still has it in memory, so the store is asked for an empty
+ * range.
  * @throws StatusError Expired
  */
-async function checkNotCompacted(from: StoredRequest, token: ContinueToken): Promise<void> {
-  const nowhere = `${from.stored.cache.resource.prefix}/`;
-  await listAt(from, nowhere, token, nowhere);
+async function checkNotCompacted(context: StoredContext, token: ContinueToken): Promise<void> {
+  const emptyRange = `${context.storedKind.cache.resource.prefix}/`;
+  await listAt(context, emptyRange, token, emptyRange);
 }
 
-/** A limited list at a revision has always meant that very revision. */
+/** For compatibility, a limit with a resourceVersion and no resourceVersionMatch means Exact. */
 function isExact({ match, limit, resourceVersion }: ListOptions): boolean {
   return match === 'Exact' || (match === '' && limit > 0 && (resourceVersion ?? 0) > 0);
 }
 
 async function findInCache(
-  from: StoredRequest,
+  context: StoredContext,
   selection: EntrySelection,
   revision: number,
   start: string,
   limit: number,
-): Promise<Found> {
-  const { cache } = from.stored;
+): Promise<Page> {
+  const { cache } = context.storedKind;
   if (selection.name !== undefined && selection.namespace !== undefined) {
     const entry = cache.get(selection.namespace, selection.name);
     if (entry !== undefined) await selection.prepare?.([entry]);
@@ -154,19 +165,19 @@ async function findInCache(
       remaining: undefined,
     };
   }
-  return findInSnapshot(from, selection, parts, { revision, start }, limit);
+  return findInSnapshot(context, selection, parts, { revision, start }, limit);
 }
 
 async function findInSnapshot(
-  { stored: { cache, namespaced } }: StoredRequest,
+  { storedKind: { cache, namespaced } }: StoredContext,
   selection: EntrySelection,
   parts: Snapshot,
   { revision, start }: ContinueToken,
   limit: number,
-): Promise<Found> {
+): Promise<Page> {
   await selection.prepare?.(parts.flat());
   const entries: Entry[] = [];
-  for (const [place, part] of parts.entries()) {
+  for (const [partIndex, part] of parts.entries()) {
     for (let index = startIndex(part, start, namespaced); index < part.length; index += 1) {
       const entry = part[index];
       if (entry === undefined || !selection.matches(entry)) {
@@ -174,7 +185,7 @@ async function findInSnapshot(
       }
       if (limit > 0 && entries.length >= limit) {
         cache.pagedLists.keep(revision, selection.namespace, parts);
-        const left = parts.slice(place).reduce((sum, { length }) => sum + length, -index);
+        const left = parts.slice(partIndex).reduce((sum, { length }) => sum + length, -index);
         const next = relativeKey(entries.at(-1) ?? entry, namespaced);
         return { entries, revision, next, remaining: selection.selectsAll ? left : undefined };
       }
@@ -184,7 +195,7 @@ async function findInSnapshot(
   return { entries, revision, next: undefined, remaining: undefined };
 }
 
-/** The key after the last one sent; nothing lies between a key and itself with a zero byte. */
+/** The smallest key after the entry's: its own with a zero byte appended. */
 function relativeKey(entry: Entry, namespaced: boolean): string {
   return `${namespaced ? `${entry.namespace}/` : ''}${entry.name}\0`;
 }
@@ -199,27 +210,27 @@ function startIndex(part: readonly Entry[], start: string, namespaced: boolean):
   }
   const slash = start.indexOf('/');
   const namespace = start.slice(0, slash + 1);
-  const own = `${first.namespace}/`;
-  if (own === namespace) {
+  const partNamespace = `${first.namespace}/`;
+  if (partNamespace === namespace) {
     return lowerBound(part, start.slice(slash + 1));
   }
-  return own < namespace ? part.length : 0;
+  return partNamespace < namespace ? part.length : 0;
 }
 
-/** A list as of a revision that the cache has left behind: read from the store's history, page by page. */
-async function findInPast(
-  from: StoredRequest,
+/** Lists at a revision that the cache has moved past, by paging through the store's history. */
+async function findInStore(
+  context: StoredContext,
   selection: EntrySelection,
   token: ContinueToken,
   limit: number,
-): Promise<Found> {
-  const { stored, registry } = from;
-  const { cache } = stored;
+): Promise<Page> {
+  const { storedKind, registry } = context;
+  const { cache } = storedKind;
   const prefix = cache.resource.prefix + (selection.namespace === undefined ? '' : `${selection.namespace}/`);
   const entries: Entry[] = [];
   let start = token.start === '' ? prefix : `${cache.resource.prefix}${token.start}`;
   for (;;) {
-    const page = await listAt(from, prefix, token, start);
+    const page = await listAt(context, prefix, token, start);
     const decoded = page.items.map((item) => cache.decode(item));
     await selection.prepare?.(decoded);
     for (const [index, entry] of decoded.entries()) {
@@ -228,7 +239,7 @@ async function findInPast(
       }
       if (limit > 0 && entries.length >= limit) {
         const remaining = page.items.length - index + page.remaining;
-        const next = relativeKey(entries.at(-1) ?? entry, stored.namespaced);
+        const next = relativeKey(entries.at(-1) ?? entry, storedKind.namespaced);
         return { entries, revision: token.revision, next, remaining: selection.selectsAll ? remaining : undefined };
       }
       entries.push(entry);
@@ -238,13 +249,13 @@ async function findInPast(
       return { entries, revision: token.revision, next: undefined, remaining: undefined };
     }
     start = `${last.key}\0`;
-    registry.logger.debug({ start }, 'list in the past goes on');
+    registry.logger.debug({ start }, 'reading the next page of a list at a past revision');
   }
 }
 
-async function listAt(from: StoredRequest, prefix: string, token: ContinueToken, start: string) {
+async function listAt(context: StoredContext, prefix: string, token: ContinueToken, start: string) {
   try {
-    return await from.registry.storage.list(prefix, { revision: token.revision, from: start, limit: PAGE_KEYS });
+    return await context.registry.storage.list(prefix, { revision: token.revision, from: start, limit: PAGE_KEYS });
   } catch (error) {
     if (isStorageError(error, 'compacted')) {
       throw token.start === ''
@@ -252,8 +263,8 @@ async function listAt(from: StoredRequest, prefix: string, token: ContinueToken,
         : continueExpired(token.start);
     }
     if (isStorageError(error, 'futureRevision')) {
-      throw tooLarge(token.revision, from.registry.watchCache.revision);
+      throw revisionTooLarge(token.revision, context.registry.watchCache.revision);
     }
-    return translated(Promise.reject(error));
+    return withStatusErrors(Promise.reject(error));
   }
 }

@@ -1,9 +1,11 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/handlers/update.go and k8s.io/apiserver/pkg/registry/rest/update.go,
+// BeforeUpdate.
 import { type ApiObject, applyDefaults, conflict, type FieldError, invalid, type ObjectMeta } from '@wherry/api';
 import { type Json, jsonEqual } from '@wherry/formats';
 import { withErrorLimit } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
-import { prepared, ruledObject, ruledType } from '../../resources/custom-conversion.ts';
+import { awaitConversion, strategyObject, strategyTypeMeta } from '../../resources/custom-conversion.ts';
 import { expectedOf, readObject } from '../../resources/decode.ts';
 import {
   type Change,
@@ -12,73 +14,72 @@ import {
   type Updated,
   withoutManagedFields,
 } from '../../resources/object-store.ts';
-import { type StoredRequest, strategyContext } from '../context.ts';
-import { entriesAfter, type FieldManager, fieldManagerOf, settledMetadata } from '../field-tracking.ts';
+import { type StoredContext, strategyContext } from '../context.ts';
+import { entriesAfter, type FieldManager, fieldManagerOf, repairAdmittedMetadata } from '../field-tracking.ts';
 import { carryOver, metadataUpdateErrors } from '../metadata.ts';
-import { checkIdentity } from '../name-checks.ts';
+import { checkName } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
 import { entryResponse } from '../responses/object-response.ts';
 import { createObject, type KnownManagers } from './create.ts';
 
-/** PUT of an object or of one of its subresources that have the object's own shape. */
-export async function update(from: StoredRequest): Promise<ApiResponse> {
-  const { kind, stored, info } = from;
-  const options = parseWriteOptions(from.query, 'UpdateOptions');
-  const body = await readObject(from.request, expectedOf(kind), options.fieldValidation);
-  from.warnings.push(...body.warnings);
-  const object = withoutRepeatedOwners(checkIdentity(from, body.object), from.warnings);
-  const creates = stored.strategy.allowCreateOnUpdate === true && info.subresource === '';
-  const managed = fieldManagerOf(from, options.fieldManager);
+/** PUT of an object, or of a subresource that has the object's schema. */
+export async function update(context: StoredContext): Promise<ApiResponse> {
+  const { kind, storedKind, info } = context;
+  const options = parseWriteOptions(context.query, 'UpdateOptions');
+  const body = await readObject(context.request, expectedOf(kind), options.fieldValidation);
+  context.warnings.push(...body.warnings);
+  const object = withoutRepeatedOwners(checkName(context, body.object), context.warnings);
+  const creates = storedKind.strategy.allowCreateOnUpdate === true && info.subresource === '';
+  const managed = fieldManagerOf(context, options.fieldManager);
   const result = await writeUpdate(
-    from,
+    context,
     options.dryRun,
     () => ({ object, managed }),
     creates ? () => ({ object, managed }) : undefined,
   );
-  return entryResponse(from, result.kind === 'created' ? 201 : 200, result.entry);
+  return entryResponse(context, result.kind === 'created' ? 201 : 200, result.entry);
 }
 
-/** What an object shall be, in the served version, and who makes it so or what is known of who owns what then. */
-export interface Wanted {
+/** The object to write, in the served version, with its field manager or its computed managedFields. */
+export interface DesiredObject {
   readonly object: ApiObject;
   readonly managed: FieldManager | KnownManagers;
 }
 
 /**
- * Carries out an update of the object that the request names. `next` makes the wanted object from the present one
- * and may be called several times; `missing` is created when there is none.
+ * Updates the object that the request names. `next` computes the desired object from the current one and is called
+ * again after a conflict. `missing`, if given, provides the object to create when there is none.
  */
 export async function writeUpdate(
-  from: StoredRequest,
+  context: StoredContext,
   dryRun: boolean,
-  next: (current: Entry) => Wanted,
-  missing?: () => Wanted,
+  next: (current: Entry) => DesiredObject,
+  missing?: () => DesiredObject,
 ): Promise<Updated> {
-  const { registry, stored, info } = from;
-  const namespace = stored.namespaced ? info.namespace : '';
-  let giveBack = async (): Promise<void> => {};
+  const { registry, storedKind, info } = context;
+  const namespace = storedKind.namespaced ? info.namespace : '';
+  let rollback = async (): Promise<void> => {};
   let releaseOld = async (): Promise<void> => {};
   let mayDropManagers = false;
   let dropsManagers = false;
   const change = async (current: Entry): Promise<Change> => {
-    await giveBack();
-    await prepared(from.kind, [current]);
-    const wanted = next(current);
-    mayDropManagers = !('entries' in wanted.managed);
-    let decided = await decide(from, current, wanted, dryRun);
-    if (dropsManagers && decided.kind === 'write')
-      decided = { ...decided, object: withoutManagedFields(decided.object) };
-    if (decided.kind !== 'write' || info.subresource !== '') {
-      return decided;
+    await rollback();
+    await awaitConversion(context.kind, [current]);
+    const desired = next(current);
+    mayDropManagers = !('entries' in desired.managed);
+    let plan = await planUpdate(context, current, desired, dryRun);
+    if (dropsManagers && plan.kind === 'write') plan = { ...plan, object: withoutManagedFields(plan.object) };
+    if (plan.kind !== 'write' || info.subresource !== '') {
+      return plan;
     }
-    const granted = await registry.allocation.allocate(stored, decided.object, current.object(), dryRun);
-    giveBack = granted.giveBack;
-    releaseOld = granted.releaseOld;
-    return { kind: 'write', object: granted.object };
+    const allocated = await registry.allocation.allocate(storedKind, plan.object, current.object(), dryRun);
+    rollback = allocated.rollback;
+    releaseOld = allocated.releaseOld;
+    return { kind: 'write', object: allocated.object };
   };
-  const createMissing = missing === undefined ? undefined : () => creating(from, missing(), namespace, dryRun);
-  const write = () => registry.store.update(stored, namespace, info.name, { dryRun, createMissing }, change);
+  const createMissing = missing === undefined ? undefined : () => createOnUpdate(context, missing(), namespace, dryRun);
+  const write = () => registry.objects.update(storedKind, namespace, info.name, { dryRun, createMissing }, change);
   try {
     const updated = await write().catch((error: unknown) => {
       if (!isTooLarge(error) || !mayDropManagers) throw error;
@@ -86,162 +87,179 @@ export async function writeUpdate(
       return write();
     });
     await releaseOld();
-    return await afterUpdate(from, updated, dryRun);
+    return await afterUpdate(context, updated, dryRun);
   } catch (error) {
     if (!mayHaveHappened(error)) {
-      await giveBack();
+      await rollback();
     }
     throw error;
   }
 }
 
-async function creating(
-  from: StoredRequest,
-  { object, managed }: Wanted,
+async function createOnUpdate(
+  context: StoredContext,
+  { object, managed }: DesiredObject,
   namespace: string,
   dryRun: boolean,
 ): Promise<Entry> {
   if ((object.metadata?.uid ?? '') !== '' || (object.metadata?.resourceVersion ?? '') !== '') {
-    // The client updates an object that it saw; that one is gone.
-    throw conflict(from.stored, from.info.name, storageText(from, namespace, dryRun, 'Precondition failed'));
+    // The client meant to update an object that no longer exists.
+    throw conflict(
+      context.storedKind,
+      context.info.name,
+      storageErrorText(context, namespace, dryRun, 'Precondition failed'),
+    );
   }
-  const { registry, kind, stored, user, warnings } = from;
-  return createObject(registry, { kind, stored, namespace, object, user, dryRun, warnings, managed, from });
+  const { registry, kind, storedKind, user, warnings } = context;
+  return createObject(registry, { kind, storedKind, namespace, object, user, dryRun, warnings, managed, context });
 }
 
-/** Upstream's storage speaks for itself here; it knows the whole key only if it writes. */
-function storageText({ stored, info }: StoredRequest, namespace: string, dryRun: boolean, detail: string): string {
-  const key = stored.cache.key(namespace, info.name).replace(dryRun ? /^\/registry(?=\/)/ : '', '');
+/** The message of upstream's StorageError. In a dry run, its key lacks the prefix. */
+function storageErrorText(
+  { storedKind, info }: StoredContext,
+  namespace: string,
+  dryRun: boolean,
+  detail: string,
+): string {
+  const key = storedKind.cache.key(namespace, info.name).replace(dryRun ? /^\/registry(?=\/)/ : '', '');
   return `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${detail}`;
 }
 
-async function afterUpdate(from: StoredRequest, updated: Updated, dryRun: boolean): Promise<Updated> {
+async function afterUpdate(context: StoredContext, updated: Updated, dryRun: boolean): Promise<Updated> {
   if (updated.kind === 'removed' && !dryRun) {
-    await from.registry.allocation.release(from.stored, updated.entry.object());
+    await context.registry.allocation.release(context.storedKind, updated.entry.object());
   }
   return updated;
 }
 
-/** What becomes of the present object when a client wants `wanted`. @throws StatusError Conflict, Invalid, Forbidden */
-async function decide(
-  from: StoredRequest,
+/**
+ * Runs defaults, field tracking, admission, strategy and validation. @throws StatusError Conflict, Invalid, Forbidden
+ */
+async function planUpdate(
+  context: StoredContext,
   current: Entry,
-  { object: wanted, managed }: Wanted,
+  { object: desired, managed }: DesiredObject,
   dryRun: boolean,
 ): Promise<Change> {
-  const { registry, stored, kind, info, user, warnings } = from;
+  const { registry, storedKind, kind, info, user, warnings } = context;
   const { strategy } = kind;
-  const old = ruledObject(kind, current);
-  checkPreconditions(from, current, wanted.metadata ?? {}, dryRun);
+  const old = strategyObject(kind, current);
+  checkPreconditions(context, current, desired.metadata ?? {}, dryRun);
   const { resource } = kind;
-  const defaulted = applyDefaults(resource.group, resource.version, resource.kind, wanted);
+  const defaulted = applyDefaults(resource.group, resource.version, resource.kind, desired);
   const converted = kind.conversion?.toStored(defaulted) ?? defaulted;
   const entries = 'entries' in managed ? managed.entries : entriesAfter(registry, kind, old, defaulted, managed);
-  const metadata = carryOver(wanted.metadata ?? {}, old.metadata ?? {}, entries);
-  const namespaced = stored.namespaced ? { ...metadata, namespace: info.namespace } : metadata;
-  const merged = merge({ ...converted, ...ruledType(kind, stored), metadata: namespaced }, old, from);
+  const metadata = carryOver(desired.metadata ?? {}, old.metadata ?? {}, entries);
+  const namespaced = storedKind.namespaced ? { ...metadata, namespace: info.namespace } : metadata;
+  const merged = keepUnwritable(
+    { ...converted, ...strategyTypeMeta(kind, storedKind), metadata: namespaced },
+    old,
+    context,
+  );
   const attributes = {
     operation: 'UPDATE',
-    stored,
+    storedKind,
     subresource: info.subresource,
-    namespace: stored.namespaced ? info.namespace : '',
+    namespace: storedKind.namespaced ? info.namespace : '',
     name: info.name,
     old,
     user,
     dryRun,
     warnings,
-    from,
+    context,
   } as const;
   const changed = await registry.admission.admit({ ...attributes, object: merged }, merged);
-  // Webhooks are held to what the client itself could have changed.
+  // Mutating admission may change only what the client could have changed.
   const admitted =
-    changed === merged ? merged : merge(withOwnMetadata(settledMetadata(changed, merged, warnings), old), old, from);
-  const context = strategyContext(registry, user);
+    changed === merged
+      ? merged
+      : keepUnwritable(withSystemMetadata(repairAdmittedMetadata(changed, merged, warnings), old), old, context);
+  const strategyInput = strategyContext(registry, user);
   const rules = info.subresource === '' ? strategy : strategy.subresources?.[info.subresource];
-  const ready = withGeneration(rules?.prepareForUpdate(admitted, old, context) ?? admitted, old, from);
+  const candidate = withGeneration(rules?.prepareForUpdate(admitted, old, strategyInput) ?? admitted, old, context);
   const errors: readonly FieldError[] = [
-    ...metadataUpdateErrors(kind, ready.metadata ?? {}, old.metadata ?? {}),
-    ...withErrorLimit(() => rules?.validateUpdate(ready, old, context) ?? []),
+    ...metadataUpdateErrors(kind, candidate.metadata ?? {}, old.metadata ?? {}),
+    ...withErrorLimit(() => rules?.validateUpdate(candidate, old, strategyInput) ?? []),
   ];
   if (errors.length > 0) {
-    throw invalid(stored, info.name, errors);
+    throw invalid(storedKind, info.name, errors);
   }
   if (rules?.warnings !== undefined) {
-    warnings.push(...rules.warnings(ready, old));
+    warnings.push(...rules.warnings(candidate, old));
   }
-  await registry.admission.validate({ ...attributes, object: ready });
-  if (isFinished(ready, stored.resource)) {
-    return { kind: 'remove', last: ready };
+  await registry.admission.validate({ ...attributes, object: candidate });
+  if (isFinished(candidate, storedKind.resource)) {
+    return { kind: 'remove', last: candidate };
   }
-  return { kind: 'write', object: (await kind.custom?.recoding?.write(ready)) ?? ready };
+  return { kind: 'write', object: (await kind.custom?.converter?.toStored(candidate)) ?? candidate };
 }
 
-function withOwnMetadata(next: ApiObject, old: ApiObject): ApiObject {
+function withSystemMetadata(next: ApiObject, old: ApiObject): ApiObject {
   const { metadata = {} } = next;
   return { ...next, metadata: carryOver(metadata, old.metadata ?? {}, metadata.managedFields) };
 }
 
-/** The value is Go's way to print an unsigned zero, known from many a log. */
+/** Upstream's error for an update without a resourceVersion. */
 const unconditionalUpdate: FieldError = {
   type: 'FieldValueInvalid',
   field: 'metadata.resourceVersion',
   message: 'Invalid value: 0: must be specified for an update',
 };
 
-function checkPreconditions(from: StoredRequest, current: Entry, wanted: ObjectMeta, dryRun: boolean): void {
-  const { stored, info } = from;
+function checkPreconditions(context: StoredContext, current: Entry, desired: ObjectMeta, dryRun: boolean): void {
+  const { storedKind, info } = context;
   const uid = current.object().metadata?.uid ?? '';
-  // A patch changes this very object: to give it another uid is as bad as any other change of what stays.
-  if (info.verb !== 'patch' && (wanted.uid ?? '') !== '' && wanted.uid !== uid) {
-    const detail = `Precondition failed: UID in precondition: ${wanted.uid}, UID in object meta: ${uid}`;
-    throw conflict(stored, info.name, storageText(from, current.namespace, dryRun, detail));
+  // In a patch, a changed uid is not a precondition; validation rejects it as an immutable field.
+  if (info.verb !== 'patch' && (desired.uid ?? '') !== '' && desired.uid !== uid) {
+    const detail = `Precondition failed: UID in precondition: ${desired.uid}, UID in object meta: ${uid}`;
+    throw conflict(storedKind, info.name, storageErrorText(context, current.namespace, dryRun, detail));
   }
-  const revision = wanted.resourceVersion ?? '';
+  const revision = desired.resourceVersion ?? '';
   if (revision === '' || revision === '0') {
-    if (stored.strategy.allowUnconditionalUpdate === false && info.verb === 'update') {
-      throw invalid({ group: stored.group, kind: stored.resource }, info.name, [unconditionalUpdate]);
+    if (storedKind.strategy.allowUnconditionalUpdate === false && info.verb === 'update') {
+      throw invalid({ group: storedKind.group, kind: storedKind.resource }, info.name, [unconditionalUpdate]);
     }
   } else if (revision !== String(current.revision)) {
-    throw conflict(stored, info.name);
+    throw conflict(storedKind, info.name);
   }
 }
 
-/** Status and specification are written by different hands; each leaves the other as it was. */
-function merge(next: ApiObject, old: ApiObject, from: StoredRequest): ApiObject {
+/** A write to `status` keeps the old spec, and a write to the object keeps the old status. */
+function keepUnwritable(next: ApiObject, old: ApiObject, context: StoredContext): ApiObject {
   const { status: oldStatus } = old as { status?: unknown };
-  if (from.info.subresource === 'status') {
+  if (context.info.subresource === 'status') {
     const { status } = next as { status?: unknown };
     const { status: _replaced, ...rest } = old as ApiObject & { status?: unknown };
     const merged = { ...rest, metadata: next.metadata ?? {} };
     return status === undefined ? merged : ({ ...merged, status } as ApiObject);
   }
-  const { hasStatus, strategy } = from.kind;
-  if (!hasStatus || from.info.subresource !== '' || strategy.acceptsStatus === 'always') {
+  const { hasStatus, strategy } = context.kind;
+  if (!hasStatus || context.info.subresource !== '' || strategy.acceptsStatus === 'always') {
     return next;
   }
   const { status: _dropped, ...rest } = next as ApiObject & { status?: unknown };
   return oldStatus === undefined ? rest : ({ ...rest, status: oldStatus } as ApiObject);
 }
 
-function withGeneration(next: ApiObject, old: ApiObject, from: StoredRequest): ApiObject {
-  const { generation = false } = from.kind.strategy;
-  const isCounted = generation !== false && from.info.subresource !== 'status';
-  if (!isCounted || sameSpecification(next, old, from.kind.hasStatus)) {
+function withGeneration(next: ApiObject, old: ApiObject, context: StoredContext): ApiObject {
+  const { generation = false } = context.kind.strategy;
+  const isCounted = generation !== false && context.info.subresource !== 'status';
+  if (!isCounted || sameSpecification(next, old, context.kind.hasStatus)) {
     return next;
   }
   return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
 }
 
-/** Where there is no subresource for it, a status is a field like others. */
+/** Without a status subresource, the status counts like any other field. */
 function sameSpecification(next: ApiObject, old: ApiObject, hasStatus: boolean): boolean {
-  const bare = (object: ApiObject): Json => {
+  const withoutMetadata = (object: ApiObject): Json => {
     const { metadata: _metadata, status, ...rest } = object as ApiObject & { status?: unknown };
     return (hasStatus || status === undefined ? rest : { ...rest, status }) as unknown as Json;
   };
-  return jsonEqual(bare(next), bare(old));
+  return jsonEqual(withoutMetadata(next), withoutMetadata(old));
 }
 
-/** A deleted object goes once its last finalizer and its grace period are gone. */
+/** A terminating object is removed once it has no finalizers and no grace period. */
 export function isFinished(object: ApiObject, resource: string): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata ?? {};
   if (deletionTimestamp === undefined || finalizers.length > 0 || deletionGracePeriodSeconds > 0) {

@@ -1,15 +1,16 @@
+// Upstream: k8s.io/apiserver/pkg/endpoints/handlers/watch.go.
 import { expired, internalError, type Status } from '@wherry/api';
 import { faultBook } from '@wherry/daemon';
 import type { Entry } from '../../cache/entry.ts';
 import type { ResourceCache } from '../../cache/resource-cache.ts';
-import type { WatchForm } from '../../cache/watch-encoder.ts';
+import type { WatchEncoder } from '../../cache/watch-encoder.ts';
 import { type WatchEnd, Watcher, type WatcherStart } from '../../cache/watcher.ts';
 import type { ApiResponse, StreamOutput } from '../../request/exchange.ts';
-import { prepared } from '../../resources/custom-conversion.ts';
+import { awaitConversion } from '../../resources/custom-conversion.ts';
 import type { Bookmarks } from '../bookmarks.ts';
-import type { StoredRequest } from '../context.ts';
+import type { StoredContext } from '../context.ts';
 import { type ListOptions, parseListOptions } from '../options.ts';
-import { watchForm } from '../responses/watch-encoders.ts';
+import { watchEncoder } from '../responses/watch-encoders.ts';
 import { type EntrySelection, selectionOf } from '../selection.ts';
 import { awaitRevision } from './read.ts';
 
@@ -18,20 +19,26 @@ const TIMEOUT_SECONDS_MIN = 1_800;
 
 type Start = WatcherStart | { readonly expired: Status };
 
-export async function watch(from: StoredRequest, bookmarks: Bookmarks): Promise<ApiResponse> {
-  const { kind, stored, info } = from;
-  const options = withName(parseListOptions(from.query, true), info.name);
-  const selection = selectionOf(kind, stored, stored.namespaced ? info.namespace : '', options.labels, options.fields);
+export async function watch(context: StoredContext, bookmarks: Bookmarks): Promise<ApiResponse> {
+  const { kind, storedKind, info } = context;
+  const options = withName(parseListOptions(context.query, true), info.name);
+  const selection = selectionOf(
+    kind,
+    storedKind,
+    storedKind.namespaced ? info.namespace : '',
+    options.labels,
+    options.fields,
+  );
   const needsState = options.resourceVersion === undefined || options.sendInitialEvents === true;
-  // A server that has just started waits until it knows the past that it can tell, or it would send everybody away.
-  await awaitRevision(from, needsState ? options.resourceVersion : 0);
-  const form = watchForm(from);
-  if (options.sendInitialEvents === true) await prepareInitial(from, selection);
+  // Even with any resourceVersion, a starting server waits for its history; otherwise every watch would get 410.
+  await awaitRevision(context, needsState ? options.resourceVersion : 0);
+  const encoder = watchEncoder(context);
+  if (options.sendInitialEvents === true) await prepareInitial(context, selection);
   return {
     kind: 'stream',
     status: 200,
-    headers: { 'content-type': form.contentType },
-    run: (output, signal) => run(from, options, selection, form, bookmarks, output, signal),
+    headers: { 'content-type': encoder.contentType },
+    run: (output, signal) => run(context, options, selection, encoder, bookmarks, output, signal),
   };
 }
 
@@ -43,43 +50,43 @@ function withName(options: ListOptions, name: string): ListOptions {
 }
 
 function run(
-  from: StoredRequest,
+  context: StoredContext,
   options: ListOptions,
   selection: EntrySelection,
-  form: WatchForm,
+  encoder: WatchEncoder,
   bookmarks: Bookmarks,
   output: StreamOutput,
   signal: AbortSignal,
 ): void {
   if (signal.aborted) {
-    // The client went away while this was prepared; nobody would ever end the watch.
+    // The client disconnected while the watch was being prepared, and the abort event will not fire again.
     return;
   }
-  const { clock, logger, random, watchCache, watchMetrics } = from.registry;
-  const { cache } = from.stored;
+  const { clock, logger, random, watchCache, watchMetrics } = context.registry;
+  const { cache } = context.storedKind;
   const start = startOf(cache, options, selection, watchCache.revision);
   if ('expired' in start) {
-    output.write(form.error(start.expired));
+    output.write(encoder.error(start.expired));
     output.end();
     return;
   }
   const seconds = options.timeoutSeconds || TIMEOUT_SECONDS_MIN * (1 + random.next());
   const end = (reason: WatchEnd | 'timeout' | 'gone' | 'fault', error?: unknown): void => {
     timer.cancel();
-    forgetFaults?.();
+    unsubscribeFaults?.();
     watcher.close();
     bookmarks.remove(watcher);
     if (reason === 'fellBehind' || reason === 'cutOff') {
-      output.write(form.error(expired('too old resource version: the watch fell behind the history').status));
+      output.write(encoder.error(expired('too old resource version: the watch fell behind the history').status));
     } else if (reason === 'failed') {
-      logger.error({ err: error, path: from.info.path }, 'watch met an object that cannot be encoded');
-      output.write(form.error(internalError((error as Error).message).status));
+      logger.error({ err: error, path: context.info.path }, 'cannot encode an object for a watch');
+      output.write(encoder.error(internalError((error as Error).message).status));
     }
     if (reason !== 'gone') {
       output.end();
     }
   };
-  const watcher = new Watcher(cache, selection, form, output, start, end, watchMetrics.of(from.kind.resource));
+  const watcher = new Watcher(cache, selection, encoder, output, start, end, watchMetrics.of(context.kind.resource));
   const timer = clock.setTimer(seconds * 1000, () => {
     if (options.allowWatchBookmarks) {
       watcher.bookmark(watchCache.revision);
@@ -90,7 +97,7 @@ function run(
     bookmarks.add(watcher);
   }
   const faults = faultBook();
-  const forgetFaults = faults?.onChange(() => faults.of('watch') !== undefined && end('fault'));
+  const unsubscribeFaults = faults?.onChange(() => faults.of('watch') !== undefined && end('fault'));
   signal.addEventListener('abort', () => end('gone'), { once: true });
   output.onDrain(() => watcher.resume());
   watcher.advance();
@@ -101,7 +108,7 @@ function startOf(cache: ResourceCache, options: ListOptions, selection: EntrySel
   const { resourceVersion, sendInitialEvents } = options;
   if (sendInitialEvents === true) {
     return {
-      // The snapshot is taken now, not when the generator first runs: what is sent later is still this moment's state.
+      // The snapshot is taken now, not when the generator first runs, so that it matches `position`.
       initial: flattened(cache.snapshot(selection.namespace)),
       position: cache.history.end,
       afterRevision: revision,
@@ -120,12 +127,12 @@ function startOf(cache: ResourceCache, options: ListOptions, selection: EntrySel
   return { position, afterRevision: resourceVersion };
 }
 
-/** Converts the present objects in batches; the watcher would ask the webhook for one at a time. */
-async function prepareInitial({ kind, stored }: StoredRequest, selection: EntrySelection): Promise<void> {
-  if (kind.custom?.recoding === undefined) return;
-  const entries = [...stored.cache.entries(selection.namespace)];
+/** Converts the initial objects in batches; the watcher would call the webhook once per object. */
+async function prepareInitial({ kind, storedKind }: StoredContext, selection: EntrySelection): Promise<void> {
+  if (kind.custom?.converter === undefined) return;
+  const entries = [...storedKind.cache.entries(selection.namespace)];
   await selection.prepare?.(entries);
-  await prepared(kind, entries.filter(selection.matches));
+  await awaitConversion(kind, entries.filter(selection.matches));
 }
 
 function* flattened(parts: readonly (readonly Entry[])[]): Generator<Entry> {

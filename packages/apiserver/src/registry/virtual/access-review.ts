@@ -1,4 +1,5 @@
-// What the reviews of the SubjectAccessReview family ask, and what may be wrong with the question.
+// Validates the SubjectAccessReview kinds and turns their specs into authorization attributes.
+// Upstream: pkg/apis/authorization/validation/validation.go and pkg/registry/authorization/util/helpers.go.
 import {
   type FieldError,
   type FieldRequirement,
@@ -15,7 +16,7 @@ import {
   type SubjectAccessReview,
   type SubjectAccessReviewSpec,
 } from '@wherry/api';
-import { type AuthorizationAttributes, pathQuestion, resourceQuestion } from '../../auth/authorizer.ts';
+import { type AuthorizationAttributes, forPath, forResource } from '../../auth/authorizer.ts';
 import type { UserInfo } from '../../auth/user.ts';
 
 type FieldSelector = NonNullable<ResourceAttributes['fieldSelector']>;
@@ -29,10 +30,10 @@ export function selfReviewErrors(review: SelfSubjectAccessReview): readonly Fiel
   return [...specErrors(review.spec), ...metadataErrors(review, 'must be empty')];
 }
 
-/** @param namespace of the URL, which is the object's too */
+/** @param namespace from the URL */
 export function localReviewErrors(review: LocalSubjectAccessReview, namespace: string): readonly FieldError[] {
   const { resourceAttributes, nonResourceAttributes } = review.spec;
-  const { namespace: _own, ...metadata } = review.metadata ?? {};
+  const { namespace: _namespace, ...metadata } = review.metadata ?? {};
   const errors = [
     ...specErrors(review.spec),
     ...subjectErrors(review.spec),
@@ -49,22 +50,22 @@ export function localReviewErrors(review: LocalSubjectAccessReview, namespace: s
   return errors;
 }
 
-export interface Question {
+export interface ReviewAttributes {
   readonly attributes: AuthorizationAttributes;
-  /** What of it could not be understood; '' when all was. */
+  /** Names the selectors that could not be parsed; '' if there are none. */
   readonly evaluationError: string;
 }
 
-export function questionOf(user: UserInfo, spec: SubjectAccessReviewSpec): Question {
-  const { resourceAttributes: about, nonResourceAttributes } = spec;
-  if (about === undefined) {
+export function reviewAttributes(user: UserInfo, spec: SubjectAccessReviewSpec): ReviewAttributes {
+  const { resourceAttributes: resourceSpec, nonResourceAttributes } = spec;
+  if (resourceSpec === undefined) {
     const { verb = '', path = '' } = nonResourceAttributes ?? {};
-    return { attributes: pathQuestion(user, verb, path), evaluationError: '' };
+    return { attributes: forPath(user, verb, path), evaluationError: '' };
   }
-  const fields = fieldRequirements(about.fieldSelector);
-  const { verb = '', version = '', fieldSelector: _fields, labelSelector, ...what } = about;
+  const fields = fieldRequirements(resourceSpec.fieldSelector);
+  const { verb = '', version = '', fieldSelector: _fields, labelSelector, ...target } = resourceSpec;
   return {
-    attributes: resourceQuestion(user, verb, { ...what, version: version || '*', fields: fields.understood }),
+    attributes: forResource(user, verb, { ...target, version: version || '*', fields: fields.usable }),
     evaluationError: [ignored('fieldSelector', fields), ignored('labelSelector', labelRequirements(labelSelector))]
       .filter((text) => text !== '')
       .join('; '),
@@ -89,7 +90,7 @@ function specErrors({ resourceAttributes, nonResourceAttributes }: SubjectAccess
   if (labelSelector !== undefined) {
     const path = 'spec.resourceAttributes.labelSelector';
     const found = labelSelectorErrors({ matchExpressions: labelSelector.requirements ?? [] }, path)
-      // Newer clients may know operators that we do not: they are passed over.
+      // Unknown operators from newer clients are ignored.
       .filter(({ field }) => !field.endsWith('.operator'))
       .map((error) => ({ ...error, field: error.field.replace('.matchExpressions[', '.requirements[') }));
     errors.push(...formErrors(labelSelector, path), ...found);
@@ -135,47 +136,50 @@ function fieldSelectorErrors({ requirements = [] }: FieldSelector, path: string)
   });
 }
 
-/** Requirements must all hold, so that passing one over asks for more than was meant, never for less. */
-interface Understood<T> {
-  readonly understood: readonly T[];
+/** Requirements are ANDed, so ignoring one checks a broader request, never a narrower one. */
+interface ParsedSelector<T> {
+  readonly usable: readonly T[];
   readonly isComplete: boolean;
 }
 
-function fieldRequirements({ rawSelector = '', requirements = [] }: FieldSelector = {}): Understood<FieldRequirement> {
+function fieldRequirements({
+  rawSelector = '',
+  requirements = [],
+}: FieldSelector = {}): ParsedSelector<FieldRequirement> {
   if (requirements.length === 0) {
     return parsed(() => parseFieldSelector(rawSelector));
   }
-  const understood = requirements.flatMap(({ key, operator, values = [] }) => {
+  const usable = requirements.flatMap(({ key, operator, values = [] }) => {
     const [value] = values;
     return (operator === 'In' || operator === 'NotIn') && values.length === 1 && value !== undefined
       ? [{ field: key, operator: operator === 'In' ? ('=' as const) : ('!=' as const), value }]
       : [];
   });
-  return { understood, isComplete: understood.length === requirements.length };
+  return { usable, isComplete: usable.length === requirements.length };
 }
 
-/** No authorizer of ours looks at labels; what cannot be understood is reported all the same. */
-function labelRequirements({ rawSelector = '', requirements = [] }: LabelSelector = {}): Understood<unknown> {
+/** No authorizer here uses label selectors, but parse errors are still reported. */
+function labelRequirements({ rawSelector = '', requirements = [] }: LabelSelector = {}): ParsedSelector<unknown> {
   if (requirements.length === 0) {
     return parsed(() => parseLabelSelector(rawSelector).requirements);
   }
   const known = new Set(['In', 'NotIn', 'Exists', 'DoesNotExist']);
-  const understood = requirements.filter(({ operator }) => known.has(operator));
-  return { understood, isComplete: understood.length === requirements.length };
+  const usable = requirements.filter(({ operator }) => known.has(operator));
+  return { usable, isComplete: usable.length === requirements.length };
 }
 
-function parsed<T>(parse: () => readonly T[]): Understood<T> {
+function parsed<T>(parse: () => readonly T[]): ParsedSelector<T> {
   try {
-    return { understood: parse(), isComplete: true };
+    return { usable: parse(), isComplete: true };
   } catch (error) {
     if (!(error instanceof SelectorError)) {
       throw error;
     }
-    return { understood: [], isComplete: false };
+    return { usable: [], isComplete: false };
   }
 }
 
-function ignored(selector: string, { understood, isComplete }: Understood<unknown>): string {
-  const how = understood.length > 0 ? 'partially ignored' : 'ignored';
-  return isComplete ? '' : `spec.resourceAttributes.${selector} ${how} due to parse error`;
+function ignored(selector: string, { usable, isComplete }: ParsedSelector<unknown>): string {
+  const extent = usable.length > 0 ? 'partially ignored' : 'ignored';
+  return isComplete ? '' : `spec.resourceAttributes.${selector} ${extent} due to parse error`;
 }

@@ -2,64 +2,64 @@ import { type ComponentStatus, notFound } from '@wherry/api';
 import { strategyFor } from '@wherry/kinds';
 import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
-import type { ResourceRequest } from '../context.ts';
+import type { RequestContext } from '../context.ts';
 import { includeObject } from '../responses/object-response.ts';
 import { metaApiVersion, partialOf } from '../responses/partial-metadata.ts';
 import { columnsOf, tableRow } from '../responses/table.ts';
 
-/** Asks a component how it is: the text of its answer, or why there is none. */
+/** Probes a component's health; the message is its response or the error. */
 export type ComponentProbe = () => Promise<{ readonly healthy: boolean; readonly message: string }>;
 export type ComponentProbes = ReadonlyMap<string, ComponentProbe>;
 
-/** get and list of componentstatuses: nothing is stored, the components are asked. */
-export async function componentStatuses(from: ResourceRequest, probes: ComponentProbes): Promise<ApiResponse> {
-  const { info, how } = from;
+/** Serves get and list of componentstatuses by probing the components; nothing is stored. */
+export async function componentStatuses(context: RequestContext, probes: ComponentProbes): Promise<ApiResponse> {
+  const { info, representation } = context;
   if (info.verb === 'get') {
     const probe = probes.get(info.name);
     if (probe === undefined) {
-      // The one resource that upstream calls by its singular.
+      // Upstream uses the singular in this error.
       throw notFound({ group: '', resource: 'componentstatus' }, info.name);
     }
-    return respond(from, [await ask(info.name, probe)], true);
+    return respond(context, [await probeStatus(info.name, probe)], true);
   }
-  const items = await Promise.all([...probes].map(([name, probe]) => ask(name, probe)));
-  return how.form === 'object'
-    ? valueResponse(200, { kind: 'ComponentStatusList', apiVersion: 'v1', metadata: {}, items }, how)
-    : respond(from, items, false);
+  const items = await Promise.all([...probes].map(([name, probe]) => probeStatus(name, probe)));
+  return representation.form === 'object'
+    ? valueResponse(200, { kind: 'ComponentStatusList', apiVersion: 'v1', metadata: {}, items }, representation)
+    : respond(context, items, false);
 }
 
-function respond(from: ResourceRequest, items: readonly ComponentStatus[], single: boolean): ApiResponse {
-  const { how } = from;
-  if (how.form === 'table') {
-    const strategy = strategyFor(from.kind.resource);
-    const nowMs = from.registry.clock.now();
-    const include = includeObject(from.query);
+function respond(context: RequestContext, items: readonly ComponentStatus[], single: boolean): ApiResponse {
+  const { representation } = context;
+  if (representation.form === 'table') {
+    const strategy = strategyFor(context.kind.resource);
+    const nowMs = context.registry.clock.now();
+    const include = includeObject(context.query);
     return valueResponse(
       200,
       {
         kind: 'Table',
-        apiVersion: metaApiVersion(how),
+        apiVersion: metaApiVersion(representation),
         metadata: {},
         columnDefinitions: columnsOf(strategy),
-        rows: items.map((item) => tableRow(strategy, item, item, include, nowMs, how)),
+        rows: items.map((item) => tableRow(strategy, item, item, include, nowMs, representation)),
       },
-      how,
+      representation,
     );
   }
-  const partial = how.form === 'partial';
-  const shown = partial ? items.map((item) => partialOf(item, how)) : items;
-  const [first] = shown;
+  const partial = representation.form === 'partial';
+  const objects = partial ? items.map((item) => partialOf(item, representation)) : items;
+  const [first] = objects;
   if (single && first !== undefined) {
-    return valueResponse(200, first, how);
+    return valueResponse(200, first, representation);
   }
   return valueResponse(
     200,
-    { kind: 'PartialObjectMetadataList', apiVersion: metaApiVersion(how), metadata: {}, items: shown },
-    how,
+    { kind: 'PartialObjectMetadataList', apiVersion: metaApiVersion(representation), metadata: {}, items: objects },
+    representation,
   );
 }
 
-async function ask(name: string, probe: ComponentProbe): Promise<ComponentStatus> {
+async function probeStatus(name: string, probe: ComponentProbe): Promise<ComponentStatus> {
   const { healthy, message } = await probe();
   return {
     kind: 'ComponentStatus',

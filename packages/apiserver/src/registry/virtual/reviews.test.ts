@@ -23,7 +23,7 @@ function ask(resource: string, spec: object, user?: TestUser, metadata?: object)
   return api.request('POST', `${authorization}/${resource}`, { body, ...(user === undefined ? {} : { user }) });
 }
 
-describe('a question about access', () => {
+describe('an access review', () => {
   const local = 'namespaces/default/localsubjectaccessreviews';
   const selectors = 'spec.resourceAttributes.fieldSelector';
   const refusals: readonly (readonly [string, string, object, string])[] = [
@@ -137,7 +137,7 @@ describe('a question about access', () => {
 });
 
 describe('the rules of a user', () => {
-  it('are told without the question', async () => {
+  it('are returned without the spec', async () => {
     const { json } = await ask('selfsubjectrulesreviews', { namespace: 'default' }, alice);
     expect(json).toMatchObject({ metadata: {}, spec: {}, status: { incomplete: false } });
     expect(json.spec).toEqual({});
@@ -159,7 +159,7 @@ describe('the rules of a user', () => {
   });
 });
 
-describe('acting as somebody else', () => {
+describe('impersonation', () => {
   const whoAmI = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
   const as = (headers: Readonly<Record<string, string | readonly string[]>>, user?: TestUser) =>
     api.request('POST', whoAmI, { body: {}, headers, ...(user === undefined ? {} : { user }) });
@@ -216,7 +216,7 @@ describe('acting as somebody else', () => {
       'serviceaccounts "b" is forbidden: User "alice" cannot impersonate resource "serviceaccounts" in API group "" in the namespace "a"',
     ],
   ];
-  it.each(refusals)('%j is for those who may', async (headers, message) => {
+  it.each(refusals)('%j needs the impersonate permission', async (headers, message) => {
     const { status, json } = await as(headers, alice);
     expect([status, json.message]).toEqual([403, message]);
   });

@@ -2,7 +2,6 @@ import {
   type ApiObject,
   badRequest,
   type FieldError,
-  facts,
   invalid,
   type LocalSubjectAccessReview,
   type SelfSubjectAccessReview,
@@ -19,16 +18,16 @@ import type { BearerTokens } from '../../auth/bearer-tokens.ts';
 import { groups, type UserInfo } from '../../auth/user.ts';
 import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
-import { readObject } from '../../resources/decode.ts';
-import type { ResourceRequest } from '../context.ts';
+import { builtInKind, readObject } from '../../resources/decode.ts';
+import type { RequestContext } from '../context.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
-import { localReviewErrors, questionOf, selfReviewErrors, subjectReviewErrors } from './access-review.ts';
+import { localReviewErrors, reviewAttributes, selfReviewErrors, subjectReviewErrors } from './access-review.ts';
 
-/** What every token is that nobody vouches for; a reason may follow. */
+/** The error of a rejected TokenReview; a reason may follow. */
 const INVALID = 'invalid bearer token';
 
-/** Answers the kinds that are questions about rights and identities. */
+/** Serves TokenReview, SelfSubjectReview and the access and rules reviews. None of them is stored. */
 export class Reviews {
   readonly #authorizer: AuthorizerChain;
   readonly #tokens: BearerTokens;
@@ -38,34 +37,30 @@ export class Reviews {
     this.#tokens = tokens;
   }
 
-  async create(from: ResourceRequest): Promise<ApiResponse> {
-    const { group, version, kind, resource } = from.kind.resource;
-    const node = facts.ofKind(group, version, kind);
-    if (node === undefined) {
-      throw new Error(`No facts about ${kind}`);
-    }
-    const options = parseWriteOptions(from.query, 'CreateOptions');
-    const { registry, info, user, warnings } = from;
-    const body = await readObject(from.request, { group, version, kind, node }, options.fieldValidation);
+  async create(context: RequestContext): Promise<ApiResponse> {
+    const { group, version, kind, resource } = context.kind.resource;
+    const options = parseWriteOptions(context.query, 'CreateOptions');
+    const { registry, info, user, warnings } = context;
+    const body = await readObject(context.request, builtInKind(group, version, kind), options.fieldValidation);
     const object = info.namespace === '' ? withoutNamespace(body.object) : body.object;
-    const about = { operation: 'CREATE', subresource: '', namespace: info.namespace, old: undefined } as const;
-    const attributes = { ...about, name: '', object, user, dryRun: options.dryRun, warnings, from };
+    const common = { operation: 'CREATE', subresource: '', namespace: info.namespace, old: undefined } as const;
+    const attributes = { ...common, name: '', object, user, dryRun: options.dryRun, warnings, context };
     const admitted = await registry.admission.admitUnstored(attributes, object);
-    const answer = await this.#answer(resource, withoutHistory(admitted), from);
-    return valueResponse(201, answer, from.how);
+    const result = await this.#review(resource, withoutSystemFields(admitted), context);
+    return valueResponse(201, result, context.representation);
   }
 
-  #answer(resource: string, object: ApiObject, from: ResourceRequest): ApiObject | Promise<ApiObject> {
+  #review(resource: string, object: ApiObject, context: RequestContext): ApiObject | Promise<ApiObject> {
     switch (resource) {
       case 'selfsubjectreviews':
         return {
           ...(object as SelfSubjectReview),
-          metadata: created(from),
-          status: { userInfo: userInfo(from.user) },
+          metadata: created(context),
+          status: { userInfo: userInfo(context.user) },
         } as ApiObject;
       case 'selfsubjectaccessreviews': {
         const review = object as SelfSubjectAccessReview;
-        return this.#decide(review, from.user, selfReviewErrors(review));
+        return this.#decide(review, context.user, selfReviewErrors(review));
       }
       case 'subjectaccessreviews': {
         const review = object as SubjectAccessReview;
@@ -73,12 +68,12 @@ export class Reviews {
       }
       case 'localsubjectaccessreviews': {
         const review = object as LocalSubjectAccessReview;
-        const { namespace } = from.info;
+        const { namespace } = context.info;
         const local = inNamespace(review, namespace) as LocalSubjectAccessReview;
         return this.#decide(local, subjectOf(review.spec), localReviewErrors(local, namespace));
       }
       case 'selfsubjectrulesreviews':
-        return this.#rules(object as SelfSubjectRulesReview, from.user);
+        return this.#rules(object as SelfSubjectRulesReview, context.user);
       case 'tokenreviews':
         return this.#token(object as TokenReview);
       default:
@@ -95,7 +90,7 @@ export class Reviews {
       // Upstream names no kind here.
       throw invalid({ group: 'authorization.k8s.io', kind: '' }, '', errors);
     }
-    const { attributes, evaluationError } = questionOf(user, review.spec);
+    const { attributes, evaluationError } = reviewAttributes(user, review.spec);
     const decision = this.#authorizer.authorize(attributes);
     const status = {
       allowed: decision.kind === 'allow',
@@ -103,8 +98,8 @@ export class Reviews {
       ...(decision.reason === '' ? {} : { reason: decision.reason }),
       ...(evaluationError === '' ? {} : { evaluationError }),
     };
-    const answer: SelfSubjectAccessReview = { metadata: {}, ...review, status };
-    return answer;
+    const result: SelfSubjectAccessReview = { metadata: {}, ...review, status };
+    return result;
   }
 
   #rules({ spec, metadata: _metadata, ...typeMeta }: SelfSubjectRulesReview, user: UserInfo): ApiObject {
@@ -125,8 +120,8 @@ export class Reviews {
       incomplete,
       ...(error === '' ? {} : { evaluationError: error }),
     };
-    const answer: SelfSubjectRulesReview = { ...typeMeta, metadata: {}, spec: {}, status };
-    return answer;
+    const result: SelfSubjectRulesReview = { ...typeMeta, metadata: {}, spec: {}, status };
+    return result;
   }
 
   async #token(review: TokenReview): Promise<ApiObject> {
@@ -135,11 +130,14 @@ export class Reviews {
       throw badRequest('token is required for TokenReview in authentication');
     }
     const audiences = review.spec.audiences ?? [];
-    const verdict = await this.#tokens.authenticate(token, audiences.length === 0 ? this.#tokens.audiences : audiences);
+    const authentication = await this.#tokens.authenticate(
+      token,
+      audiences.length === 0 ? this.#tokens.audiences : audiences,
+    );
     const status =
-      verdict.kind === 'user'
-        ? { authenticated: true, user: userInfo(verdict.user), audiences: verdict.audiences }
-        : { user: {}, error: verdict.kind === 'invalid' ? `[${INVALID}, ${verdict.reason}]` : INVALID };
+      authentication.kind === 'user'
+        ? { authenticated: true, user: userInfo(authentication.user), audiences: authentication.audiences }
+        : { user: {}, error: authentication.kind === 'invalid' ? `[${INVALID}, ${authentication.reason}]` : INVALID };
     return { metadata: {}, ...review, status } as ApiObject;
   }
 }
@@ -149,8 +147,8 @@ function withoutNamespace(object: ApiObject): ApiObject {
   return namespace === undefined ? object : { ...object, metadata };
 }
 
-/** What servers say of objects that exist; clients may send it along, and it means nothing. */
-function withoutHistory(object: ApiObject): ApiObject {
+/** Drops the server-set metadata, which clients may send but which means nothing in a review. */
+function withoutSystemFields(object: ApiObject): ApiObject {
   const {
     creationTimestamp: _creation,
     deletionGracePeriodSeconds: _grace,
@@ -163,8 +161,8 @@ function withoutHistory(object: ApiObject): ApiObject {
   return { ...object, metadata };
 }
 
-function created(from: ResourceRequest): { creationTimestamp: string } {
-  return { creationTimestamp: rfc3339(from.registry.clock.now()) };
+function created(context: RequestContext): { creationTimestamp: string } {
+  return { creationTimestamp: rfc3339(context.registry.clock.now()) };
 }
 
 function userInfo(user: UserInfo): {

@@ -1,4 +1,4 @@
-// What the expression of a mutation has made, laid over the object.
+// Evaluates one mutation of a policy and applies the result to the object.
 import type { ApiObject } from '@wherry/api';
 import { Misnamed, NotJson, OutOfBudget, run, toJson, type Value, type Variables } from '@wherry/cel';
 import { type Json, jsonEqual, parseJson } from '@wherry/formats';
@@ -6,23 +6,23 @@ import { atomicParts } from '../../../managedfields/atomic-parts.ts';
 import { mergeObjects } from '../../../managedfields/merge.ts';
 import { shapeOfKind } from '../../../managedfields/shape.ts';
 import { problemsOf } from '../../../managedfields/validate.ts';
-import type { Bag } from '../../../managedfields/values.ts';
+import type { Fields } from '../../../managedfields/values.ts';
 import { applyJsonPatch, FailedTest } from '../../../patch/json-patch.ts';
 import { PatchError } from '../../../patch/patch-error.ts';
-import type { Asked, Telling } from '../../matching/admission-request.ts';
-import { expectedIn, replaced } from '../../matching/decode-mutated.ts';
+import type { AdmissionRequest, TargetVersion } from '../../matching/admission-request.ts';
+import { decodeMutated, expectedKindOf } from '../../matching/decode-mutated.ts';
 import { withBudget } from '../evaluation.ts';
 import type { CompiledMutation, MutatingPolicy } from './compiled.ts';
 
-/** A mutation that cannot be done: the policy's failurePolicy decides what follows. */
+/** A mutation could not be evaluated or applied; the policy's failurePolicy decides what follows. */
 export class MutationFailure extends Error {
   override readonly name = 'MutationFailure';
 }
 
-/** An object on its way, as plugins and as the policy see it. */
-export interface Seen {
-  readonly asked: Asked;
-  readonly telling: Telling;
+/** The object to mutate: `object` as plugins see it, `text` as JSON in the target version. */
+export interface MutationInput {
+  readonly request: AdmissionRequest;
+  readonly target: TargetVersion;
   readonly object: ApiObject;
   readonly text: string;
 }
@@ -30,20 +30,20 @@ export interface Seen {
 /**
  * @returns the same object when nothing changes
  * @throws MutationFailure
- * @throws StatusError when no object of the kind comes out
+ * @throws StatusError when the result is not a valid object of the kind
  */
-export async function mutated(
+export async function applyMutation(
   policy: MutatingPolicy,
   mutation: CompiledMutation,
   variables: Variables,
-  { asked, telling, object, text }: Seen,
+  { request, target, object, text }: MutationInput,
 ): Promise<ApiObject> {
-  const made = evaluate(policy, mutation, variables);
+  const patchValue = evaluate(policy, mutation, variables);
   const before = parseJson(text) as Json;
-  const after = mutation.type === 'JSONPatch' ? patchedBy(made, before) : mergedWith(made, before, telling);
+  const after = mutation.type === 'JSONPatch' ? patchedBy(patchValue, before) : mergedWith(patchValue, before, target);
   if (jsonEqual(before, after)) return object;
-  // What a custom kind does not know is left out, as always.
-  return replaced(after, telling, asked, object, telling.served.custom === undefined ? 'Strict' : 'Ignore');
+  // Unknown fields of a custom resource are pruned, as in any write.
+  return decodeMutated(after, target, request, object, target.served.custom === undefined ? 'Strict' : 'Ignore');
 }
 
 /** @throws MutationFailure */
@@ -62,15 +62,15 @@ function json(value: Value): Json {
     return toJson(value) as Json;
   } catch (error) {
     if (!(error instanceof NotJson)) throw error;
-    const what =
+    const problem =
       error instanceof Misnamed
         ? 'type mismatch'
         : 'JSONPath valueExpression evaluated to a type that could not marshal to JSON';
-    throw new MutationFailure(`${what}: ${error.message}`, { cause: error });
+    throw new MutationFailure(`${problem}: ${error.message}`, { cause: error });
   }
 }
 
-/** An operation `test` that fails is no mistake: it says that there is nothing to do. */
+/** A failed `test` operation is not an error: it skips the mutation. */
 function patchedBy(operations: Json, document: Json): Json {
   const patch = (operations as readonly object[]).map((operation) => ({ op: '', path: '', ...operation }));
   try {
@@ -81,21 +81,21 @@ function patchedBy(operations: Json, document: Json): Json {
   }
 }
 
-/** Like server-side apply, but nobody comes to own the fields. */
-function mergedWith(made: Json, document: Json, telling: Telling): Json {
-  const expected = expectedIn(telling);
-  if (expected === undefined) throw new MutationFailure(`Resource kind ${telling.kind.kind} not found`);
+/** Merges like server-side apply, but without recording a field manager. */
+function mergedWith(patchValue: Json, document: Json, target: TargetVersion): Json {
+  const expected = expectedKindOf(target);
+  if (expected === undefined) throw new MutationFailure(`Resource kind ${target.kind.kind} not found`);
   const shape = shapeOfKind(expected.node);
-  const live = document as Bag;
-  const config: Bag = { ...(made as Bag), apiVersion: live['apiVersion'], kind: live['kind'] };
+  const live = document as Fields;
+  const config: Fields = { ...(patchValue as Fields), apiVersion: live['apiVersion'], kind: live['kind'] };
   const problems = problemsOf(shape, config);
-  if (problems !== undefined) throw refused(`failed to convert patch object to typed object: ${problems}`);
+  if (problems !== undefined) throw applyFailure(`failed to convert patch object to typed object: ${problems}`);
   const atomic = atomicParts(shape, config);
   if (atomic.length > 0) {
-    const what = 'may not mutate atomic arrays, maps or structs';
-    throw refused(`invalid ApplyConfiguration: ${what}: ${atomic.join(', ')}`);
+    const problem = 'may not mutate atomic arrays, maps or structs';
+    throw applyFailure(`invalid ApplyConfiguration: ${problem}: ${atomic.join(', ')}`);
   }
   return mergeObjects(shape, live, config) as Json;
 }
 
-const refused = (why: string): MutationFailure => new MutationFailure(`error applying patch: ${why}`);
+const applyFailure = (reason: string): MutationFailure => new MutationFailure(`error applying patch: ${reason}`);

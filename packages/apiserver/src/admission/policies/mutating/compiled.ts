@@ -8,13 +8,13 @@ export interface CompiledMutation extends Expression {
 
 export interface MutatingPolicy extends CompiledPolicy {
   readonly mutations: readonly CompiledMutation[];
-  /** Wants to see again what others change after it. */
+  /** reinvocationPolicy is IfNeeded. */
   readonly isReinvoked: boolean;
 }
 
 export function compileMutating(object: MutatingAdmissionPolicy): MutatingPolicy {
-  const { policy, known } = compilePolicy(object, { isMutation: true });
-  const environment = admissionEnvironment({ ...known, authorizer: true });
+  const { policy, environmentOptions } = compilePolicy(object, { isMutation: true });
+  const environment = admissionEnvironment({ ...environmentOptions, authorizer: true });
   const { mutations = [], reinvocationPolicy } = object.spec ?? {};
   const compiled = ({ patchType, applyConfiguration, jsonPatch }: Mutation): CompiledMutation =>
     patchType === 'JSONPatch'

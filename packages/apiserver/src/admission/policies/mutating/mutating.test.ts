@@ -1,7 +1,7 @@
 import type { MutatingAdmissionPolicySpec, Mutation } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { keepDefinitions } from '../../../controllers/crd-controller.ts';
+import { runCrdController } from '../../../controllers/crd-controller.ts';
 import { startTestServer, type TestResponse, type TestServer } from '../../../testing/test-server.ts';
 
 const ending = new AbortController();
@@ -10,7 +10,7 @@ const registration = '/apis/admissionregistration.k8s.io/v1beta1';
 
 beforeAll(async () => {
   api = await startTestServer();
-  void keepDefinitions(api.server, systemClock, silentLogger, ending.signal);
+  void runCrdController(api.server, systemClock, silentLogger, ending.signal);
 });
 afterAll(async () => {
   ending.abort();
@@ -21,7 +21,7 @@ afterEach(async () => {
   for (const kind of ['policies', 'policybindings']) {
     await api.request('DELETE', `${registration}/mutatingadmission${kind}`);
   }
-  await api.server.registry.store.fresh();
+  await api.server.registry.objects.fresh();
 });
 
 const apply = (expression: string): Mutation => ({
@@ -48,7 +48,7 @@ async function enforce(
     metadata: { name: `${name}-binding` },
     spec: { policyName: name },
   });
-  await api.server.registry.store.fresh();
+  await api.server.registry.objects.fresh();
 }
 
 const make = (): Promise<TestResponse> =>
@@ -69,7 +69,7 @@ const makeDeployment = (): Promise<TestResponse> => {
 };
 
 describe('an applied configuration', () => {
-  it('is laid over the object, whose lists are merged by their keys and get defaults', async () => {
+  it('is merged into the object by list keys, and defaulted', async () => {
     await enforce([
       within('name: "c", env: [Object.spec.template.spec.containers.env{name: "E"}]'),
       within('name: "new", image: "x"'),
@@ -87,7 +87,7 @@ describe('an applied configuration', () => {
     });
   });
 
-  it('cannot replace what is one piece', async () => {
+  it('cannot replace atomic values', async () => {
     await enforce([within('name: "c", args: ["a"]')]);
     expect((await makeDeployment()).json).toMatchObject({
       message:
@@ -135,7 +135,7 @@ describe('a mutation that fails', () => {
     expect((await make()).json.message).toContain(message);
   });
 
-  it('is left out if it may fail', async () => {
+  it('is skipped with failurePolicy Ignore', async () => {
     await enforce([apply('Object{foo: 1}'), apply('Object{data: {"a": "b"}}')], { failurePolicy: 'Ignore' });
     expect((await make()).json.data).toEqual({ a: 'b', x: 'n' });
   });
@@ -144,12 +144,12 @@ describe('a mutation that fails', () => {
 describe('a policy', () => {
   const count = patch('[JSONPatch{op: "add", path: "/data/n", value: (object.data[?"n"].orValue("")) + "i"}]');
 
-  it('is asked about what meets its conditions', async () => {
+  it('applies only where its match conditions hold', async () => {
     await enforce([count], { matchConditions: [{ name: 'never', expression: 'object.data.x == "y"' }] });
     expect((await make()).json.data).toEqual({ x: 'n' });
   });
 
-  it('sees again what others have changed after it, if it wants to', async () => {
+  it('is reinvoked after later changes with reinvocationPolicy IfNeeded', async () => {
     await enforce([count], { reinvocationPolicy: 'IfNeeded' }, 'a');
     await enforce([apply('Object{data: {"b": object.data.n}}')], {}, 'b');
     expect((await make()).json.data).toEqual({ b: 'i', n: 'ii', x: 'n' });

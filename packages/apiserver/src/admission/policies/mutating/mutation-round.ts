@@ -1,120 +1,121 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/policy/mutating/dispatcher.go.
 import { type ApiObject, forbidden, StatusError } from '@wherry/api';
 import type { Variables } from '@wherry/cel';
-import { calledName, type Look } from '../../chain.ts';
-import type { Asked } from '../../matching/admission-request.ts';
+import { displayName, type Round } from '../../chain.ts';
+import type { AdmissionRequest } from '../../matching/admission-request.ts';
 import { namespaceVariable, parameterVariable, RequestVariables } from '../../matching/expression-variables.ts';
 import type { Reinvocation } from '../../matching/reinvocation.ts';
-import { Shown, shownOld } from '../../matching/versioned-object.ts';
-import type { PolicyParts } from '../dependencies.ts';
-import type { Hearing, Invocation, Mistake, PolicySelection } from '../selection.ts';
-import { MutationFailure, mutated } from './apply-mutation.ts';
+import { VersionedObject, versionedOld } from '../../matching/versioned-object.ts';
+import type { PolicyDependencies } from '../dependencies.ts';
+import type { Invocation, MatchedPolicies, Misconfiguration, PolicySelection } from '../selection.ts';
+import { applyMutation, MutationFailure } from './apply-mutation.ts';
 import type { CompiledMutation, MutatingPolicy } from './compiled.ts';
 import type { MutationMetrics } from './metrics.ts';
 
 export interface MutationRoundOptions {
-  readonly parts: PolicyParts;
+  readonly dependencies: PolicyDependencies;
   readonly selection: Pick<PolicySelection<object, MutatingPolicy>, 'find' | 'namespaceOf'>;
   readonly metrics: MutationMetrics;
-  readonly look: Look;
+  readonly round: Round;
   readonly reinvocation: Reinvocation;
 }
 
-/** The object as it is now, and what is made of it. */
+/** The object's current state, with the views derived from it. */
 interface State {
   readonly object: ApiObject;
-  readonly shown: Shown;
-  readonly request: RequestVariables;
+  readonly versioned: VersionedObject;
+  readonly variables: RequestVariables;
 }
 
-type About = Pick<Mistake<MutatingPolicy>, 'policy' | 'binding'>;
+type PolicyAndBinding = Pick<Misconfiguration<MutatingPolicy>, 'policy' | 'binding'>;
 
-/** One passage of an object from policy to policy: each sees what those before it have made of it. */
+/** One round of mutating policies; each sees the result of those before it. */
 export class MutationRound {
   readonly #options: MutationRoundOptions;
-  readonly #asked: Asked;
-  readonly #old: Shown;
-  #now: State;
+  readonly #request: AdmissionRequest;
+  readonly #old: VersionedObject;
+  #state: State;
   #namespace: Variables = {};
-  readonly #refusals: { readonly message: string; readonly reason: string }[] = [];
+  readonly #denials: { readonly message: string; readonly reason: string }[] = [];
 
-  constructor(options: MutationRoundOptions, asked: Asked, object: ApiObject) {
+  constructor(options: MutationRoundOptions, request: AdmissionRequest, object: ApiObject) {
     this.#options = options;
-    this.#asked = asked;
-    this.#old = shownOld(asked);
-    this.#now = this.#stateOf(object);
+    this.#request = request;
+    this.#old = versionedOld(request);
+    this.#state = this.#stateOf(object);
   }
 
-  /** @returns the object to go on with: the same one if nobody changed it. @throws StatusError */
-  async run(hearing: Hearing<MutatingPolicy>): Promise<ApiObject> {
+  /** @returns the mutated object, or the same one if nothing changed. @throws StatusError */
+  async run(matches: MatchedPolicies<MutatingPolicy>): Promise<ApiObject> {
     const { selection } = this.#options;
-    const found = await selection.find(hearing, this.#now.object, this.#now.shown, this.#old);
-    if (found.length > 0) this.#namespace = namespaceVariable(await selection.namespaceOf(this.#asked));
-    for (const one of found) if ('mistake' in one) this.#refuse(one, one.mistake, 'Forbidden');
-    for (const one of found) if ('telling' in one) await this.#invoke(one);
-    this.#conclude();
-    return this.#now.object;
+    const found = await selection.find(matches, this.#state.object, this.#state.versioned, this.#old);
+    if (found.length > 0) this.#namespace = namespaceVariable(await selection.namespaceOf(this.#request));
+    for (const item of found) if ('problem' in item) this.#deny(item, item.problem, 'Forbidden');
+    for (const item of found) if ('target' in item) await this.#invoke(item);
+    this.#throwIfDenied();
+    return this.#state.object;
   }
 
   async #invoke(invocation: Invocation<MutatingPolicy>): Promise<void> {
-    const { parts, look, reinvocation } = this.#options;
+    const { dependencies, round, reinvocation } = this.#options;
     const { policy, binding, parameter } = invocation;
-    const { operation } = this.#asked.attributes;
+    const { operation } = this.#request.attributes;
     const owner = { name: policy.name, kind: 'policy', type: 'admit', operation } as const;
-    const match = parts.conditions.ask(owner, policy.conditions, await this.#variables(invocation));
-    if ('failure' in match) this.#refuse(invocation, match.failure);
+    const match = dependencies.conditions.evaluate(owner, policy.conditions, await this.#variables(invocation));
+    if ('failure' in match) this.#deny(invocation, match.failure);
     if ('failure' in match || !match.matches) return;
     const { namespace = '', name = '' } = parameter?.metadata ?? {};
     const id = [policy.name, binding.name, namespace, name].join('/');
-    if (look === 'second' && !reinvocation.isDue(id)) return;
-    const before = this.#now.object;
+    if (round === 'second' && !reinvocation.isDue(id)) return;
+    const before = this.#state.object;
     for (const mutation of policy.mutations) await this.#mutate(invocation, mutation);
-    reinvocation.asked(id, this.#now.object !== before, policy.isReinvoked);
+    reinvocation.invoked(id, this.#state.object !== before, policy.isReinvoked);
   }
 
   async #mutate(invocation: Invocation<MutatingPolicy>, mutation: CompiledMutation): Promise<void> {
-    const { parts, metrics } = this.#options;
-    const { policy, binding, telling } = invocation;
-    const startedMs = parts.clock.monotonicMs();
+    const { dependencies, metrics } = this.#options;
+    const { policy, binding, target } = invocation;
+    const startedMs = dependencies.clock.monotonicMs();
     let isError = true;
     try {
       const variables = { ...(await this.#variables(invocation)), ...this.#namespace };
-      const text = await this.#now.shown.text(telling);
-      const seen = { asked: this.#asked, telling, object: this.#now.object, text };
-      const next = await mutated(policy, mutation, variables, seen);
+      const text = await this.#state.versioned.text(target);
+      const input = { request: this.#request, target, object: this.#state.object, text };
+      const next = await applyMutation(policy, mutation, variables, input);
       isError = false;
-      if (next !== this.#now.object) this.#now = this.#stateOf(next);
+      if (next !== this.#state.object) this.#state = this.#stateOf(next);
     } catch (error) {
       if (!(error instanceof MutationFailure)) throw error;
-      this.#refuse(invocation, error.message);
+      this.#deny(invocation, error.message);
     } finally {
-      metrics.mutated(policy.name, binding.name, (parts.clock.monotonicMs() - startedMs) / 1000, isError);
+      metrics.mutated(policy.name, binding.name, (dependencies.clock.monotonicMs() - startedMs) / 1000, isError);
     }
   }
 
   #stateOf(object: ApiObject): State {
-    const shown = new Shown(this.#asked, object);
-    const request = new RequestVariables(this.#asked, shown, this.#old, this.#options.parts.authorizer);
-    return { object, shown, request };
+    const versioned = new VersionedObject(this.#request, object);
+    const variables = new RequestVariables(this.#request, versioned, this.#old, this.#options.dependencies.authorizer);
+    return { object, versioned, variables };
   }
 
-  async #variables({ policy, telling, parameter }: Invocation<MutatingPolicy>): Promise<Variables> {
-    const variables = await this.#now.request.in(telling);
+  async #variables({ policy, target, parameter }: Invocation<MutatingPolicy>): Promise<Variables> {
+    const variables = await this.#state.variables.in(target);
     return policy.paramKind === undefined ? variables : { ...variables, ...parameterVariable(parameter) };
   }
 
-  #refuse({ policy, binding }: About, why: string, reason = 'Invalid'): void {
-    if (policy.mayFail) return;
-    const who = binding === undefined ? `"${policy.name}"` : `'${policy.name}' with binding '${binding.name}'`;
-    this.#refusals.push({ message: `policy ${who} denied request: ${why}`, reason });
+  #deny({ policy, binding }: PolicyAndBinding, detail: string, reason = 'Invalid'): void {
+    if (policy.ignoresFailures) return;
+    const subject = binding === undefined ? `"${policy.name}"` : `'${policy.name}' with binding '${binding.name}'`;
+    this.#denials.push({ message: `policy ${subject} denied request: ${detail}`, reason });
   }
 
-  /** The client is told the first refusal, and all as causes. @throws StatusError */
-  #conclude(): void {
-    const [first] = this.#refusals;
+  /** The first denial becomes the error message, and all become causes. @throws StatusError */
+  #throwIfDenied(): void {
+    const [first] = this.#denials;
     if (first === undefined) return;
-    const { attributes, asPut } = this.#asked;
-    const { status } = forbidden(asPut.served.resource, calledName(attributes), first.message);
-    const causes = this.#refusals.map(({ message }) => ({ message }));
+    const { attributes, original } = this.#request;
+    const { status } = forbidden(original.served.resource, displayName(attributes), first.message);
+    const causes = this.#denials.map(({ message }) => ({ message }));
     throw new StatusError({ ...status, ...first, details: { ...status.details, causes } });
   }
 }

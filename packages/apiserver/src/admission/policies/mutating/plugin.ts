@@ -1,31 +1,33 @@
 import { type ApiObject, resources } from '@wherry/api';
 import type { UniversalPlugin } from '../../chain.ts';
-import { FirstLooks } from '../../matching/reinvocation.ts';
+import { FirstRounds } from '../../matching/reinvocation.ts';
 import { PolicyCatalog } from '../catalog.ts';
-import type { PolicyParts } from '../dependencies.ts';
+import type { PolicyDependencies } from '../dependencies.ts';
 import { PolicySelection } from '../selection.ts';
 import { compileMutating } from './compiled.ts';
 import type { MutationMetrics } from './metrics.ts';
 import { MutationRound } from './mutation-round.ts';
 
-/** Mutating admission policies: changes to what is written, made by expressions. */
-export function mutatingAdmissionPolicy(parts: PolicyParts, metrics: MutationMetrics): UniversalPlugin {
-  const catalog = new PolicyCatalog(parts.reader, {
+/** Mutates objects by the CEL expressions of MutatingAdmissionPolicies. */
+export function mutatingAdmissionPolicy(dependencies: PolicyDependencies, metrics: MutationMetrics): UniversalPlugin {
+  const catalog = new PolicyCatalog(dependencies.reader, {
     policies: resources.mutatingadmissionpolicies,
     bindings: resources.mutatingadmissionpolicybindings,
     compile: compileMutating,
   });
-  const selection = new PolicySelection(catalog, parts.parameters, parts.reader);
-  const firstLooks = new FirstLooks<ApiObject>();
+  const selection = new PolicySelection(catalog, dependencies.parameters, dependencies.reader);
+  const firstRounds = new FirstRounds<ApiObject>();
   return {
     name: 'MutatingAdmissionPolicy',
     isUniversal: true,
-    mayUpsetOthers: true,
-    admit(attributes, object, look) {
-      const hearing = selection.hearing(attributes);
-      if (hearing === undefined) return object;
-      return firstLooks.during(attributes, object, look, (reinvocation) =>
-        new MutationRound({ parts, selection, metrics, look, reinvocation }, hearing.asked, object).run(hearing),
+    triggersReinvocation: true,
+    admit(attributes, object, round) {
+      const matches = selection.match(attributes);
+      if (matches === undefined) return object;
+      return firstRounds.during(attributes, object, round, (reinvocation) =>
+        new MutationRound({ dependencies, selection, metrics, round, reinvocation }, matches.request, object).run(
+          matches,
+        ),
       );
     },
   };

@@ -5,7 +5,7 @@ import { type CompiledPolicy, compile, compilePolicy } from '../compiled-policy.
 export interface CompiledValidation {
   readonly rule: Expression;
   readonly message: Expression | undefined;
-  readonly stated: Validation;
+  readonly source: Validation;
 }
 
 export interface ValidatingPolicy extends CompiledPolicy {
@@ -14,15 +14,15 @@ export interface ValidatingPolicy extends CompiledPolicy {
 }
 
 export function compileValidating(object: ValidatingAdmissionPolicy): ValidatingPolicy {
-  const { policy, known } = compilePolicy(object);
-  const rules = admissionEnvironment({ ...known, authorizer: true });
-  const messages = admissionEnvironment(known);
+  const { policy, environmentOptions } = compilePolicy(object);
+  const rules = admissionEnvironment({ ...environmentOptions, authorizer: true });
+  const messages = admissionEnvironment(environmentOptions);
   return {
     ...policy,
-    validations: (object.spec?.validations ?? []).map((stated) => ({
-      stated,
-      rule: compile(rules, stated.expression, [BOOL]),
-      message: stated.messageExpression ? compile(messages, stated.messageExpression, [STRING]) : undefined,
+    validations: (object.spec?.validations ?? []).map((source) => ({
+      source,
+      rule: compile(rules, source.expression, [BOOL]),
+      message: source.messageExpression ? compile(messages, source.messageExpression, [STRING]) : undefined,
     })),
     annotations: (object.spec?.auditAnnotations ?? []).map(({ key, valueExpression }) => ({
       key,

@@ -1,12 +1,13 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/policy/validating/dispatcher.go.
 import { forbidden, type StatusCause, StatusError } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { calledName } from '../../chain.ts';
-import type { Asked } from '../../matching/admission-request.ts';
+import { displayName } from '../../chain.ts';
+import type { AdmissionRequest } from '../../matching/admission-request.ts';
 import type { Binding } from '../catalog.ts';
-import type { Mistake } from '../selection.ts';
+import type { Misconfiguration } from '../selection.ts';
 import type { ValidatingPolicy } from './compiled.ts';
 import type { PolicyMetrics } from './metrics.ts';
-import type { Judgement, Objection } from './validator.ts';
+import type { ValidationFailure, ValidationResult } from './validator.ts';
 
 const CODES: Readonly<Record<string, number>> = {
   Forbidden: 403,
@@ -15,53 +16,53 @@ const CODES: Readonly<Record<string, number>> = {
   Invalid: 422,
 };
 const ANNOTATION_LENGTH_MAX = 10 * 1024;
-/** So many failures are written into one audit event. */
+/** Limit on the failures in one audit annotation. */
 const FAILURES_MAX = 50;
 
-interface Refusal {
+interface Denial {
   readonly reason: string;
   readonly message: string;
 }
 
-/** What all policies have found out about a request, and what follows from it. */
-export class Findings {
-  readonly #asked: Asked;
+/** Collects the results of all policies for a request, and applies their bindings' validationActions. */
+export class PolicyDecisions {
+  readonly #request: AdmissionRequest;
   readonly #metrics: PolicyMetrics;
   readonly #failures: object[] = [];
-  /** By policy and key; bindings may have given different values. */
+  /** By policy and key; different bindings may produce different values. */
   readonly #annotations = new Map<string, Set<string>>();
-  #refusal: Refusal | undefined;
+  #denial: Denial | undefined;
 
-  constructor(asked: Asked, metrics: PolicyMetrics) {
-    this.#asked = asked;
+  constructor(request: AdmissionRequest, metrics: PolicyMetrics) {
+    this.#request = request;
     this.#metrics = metrics;
   }
 
-  add(policy: ValidatingPolicy, binding: Binding, { objections, annotations }: Judgement, seconds: number): void {
-    for (const objection of objections) this.#object(policy, binding, objection, seconds);
+  add(policy: ValidatingPolicy, binding: Binding, { failures, annotations }: ValidationResult, seconds: number): void {
+    for (const failed of failures) this.#applyActions(policy, binding, failed, seconds);
     for (const [name, value] of annotations) {
       const key = `${policy.name}/${name}`;
-      const known = this.#annotations.get(key) ?? new Set();
-      this.#annotations.set(key, known.add(value.slice(0, ANNOTATION_LENGTH_MAX)));
+      const values = this.#annotations.get(key) ?? new Set();
+      this.#annotations.set(key, values.add(value.slice(0, ANNOTATION_LENGTH_MAX)));
     }
   }
 
-  misconfigured({ policy, binding, mistake }: Mistake<ValidatingPolicy>): void {
-    if (!policy.mayFail) this.#refuse(policy, binding, mistake, '');
+  misconfigured({ policy, binding, problem }: Misconfiguration<ValidatingPolicy>): void {
+    if (!policy.ignoresFailures) this.#deny(policy, binding, problem, '');
   }
 
-  /** @throws StatusError */
+  /** Writes the audit annotations and rejects the request if a policy denied it. @throws StatusError */
   conclude(): void {
     for (const [key, values] of this.#annotations) this.#audit(key, [...values].join(', '));
     if (this.#failures.length > 0) {
       const failures = JSON.stringify(this.#failures.slice(0, FAILURES_MAX));
       this.#audit('validation.policy.admission.k8s.io/validation_failure', failures);
     }
-    if (this.#refusal === undefined) return;
-    const { message, reason } = this.#refusal;
-    const { asPut, name: asked, attributes } = this.#asked;
-    const name = calledName({ name: asked, object: attributes.object });
-    const { status } = forbidden(asPut.served.resource, name, message);
+    if (this.#denial === undefined) return;
+    const { message, reason } = this.#denial;
+    const { original, name: requestName, attributes } = this.#request;
+    const name = displayName({ name: requestName, object: attributes.object });
+    const { status } = forbidden(original.served.resource, name, message);
     const causes: readonly StatusCause[] = [{ message }];
     throw new StatusError({
       ...status,
@@ -71,22 +72,22 @@ export class Findings {
     });
   }
 
-  #object(policy: ValidatingPolicy, binding: Binding, objection: Objection, seconds: number): void {
-    const { message, reason, index, isError, isAnnotation } = objection;
+  #applyActions(policy: ValidatingPolicy, binding: Binding, failed: ValidationFailure, seconds: number): void {
+    const { message, reason, index, isError, isAnnotation } = failed;
     const observe = (action: 'allow' | 'audit' | 'deny' | 'warn'): void =>
       this.#metrics.checked({ policy: policy.name, binding: binding.name, seconds, isError, action });
-    if (isError && policy.mayFail) {
+    if (isError && policy.ignoresFailures) {
       observe('allow');
       return;
     }
     const { validationActions = [] } = isAnnotation === true ? { validationActions: ['Deny'] } : binding.spec;
     for (const action of validationActions) {
       if (action === 'Deny') {
-        this.#refuse(policy, binding, message, reason);
+        this.#deny(policy, binding, message, reason);
         observe('deny');
       } else if (action === 'Warn') {
-        const who = `ValidatingAdmissionPolicy '${policy.name}' with binding '${binding.name}'`;
-        this.#asked.attributes.warnings.push(`Validation failed for ${who}: ${message}`);
+        const subject = `ValidatingAdmissionPolicy '${policy.name}' with binding '${binding.name}'`;
+        this.#request.attributes.warnings.push(`Validation failed for ${subject}: ${message}`);
         observe('warn');
       } else {
         this.#failures.push({
@@ -101,14 +102,14 @@ export class Findings {
     }
   }
 
-  /** The client is told the first one. */
-  #refuse(policy: ValidatingPolicy, binding: Binding | undefined, why: string, reason: string): void {
+  /** Only the first denial is reported. */
+  #deny(policy: ValidatingPolicy, binding: Binding | undefined, detail: string, reason: string): void {
     const bound = binding === undefined ? '' : ` with binding '${binding.name}'`;
-    const message = `ValidatingAdmissionPolicy '${policy.name}'${bound} denied request: ${why}`;
-    this.#refusal ??= { message, reason: reason || 'Invalid' };
+    const message = `ValidatingAdmissionPolicy '${policy.name}'${bound} denied request: ${detail}`;
+    this.#denial ??= { message, reason: reason || 'Invalid' };
   }
 
   #audit(key: string, value: string): void {
-    this.#asked.from.trail?.annotate(key, value);
+    this.#request.context.trail?.annotate(key, value);
   }
 }

@@ -26,8 +26,8 @@ afterEach(async () => {
   await settled();
 });
 
-/** Writes are acknowledged before the watch cache, which tells admission, has seen them. */
-const settled = () => api.server.registry.store.fresh();
+/** Waits for the watch cache, which admission reads and which lags behind acknowledged writes. */
+const settled = () => api.server.registry.objects.fresh();
 
 const configMaps = { operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] };
 
@@ -73,8 +73,8 @@ const deployment = (name: string, replicas: number): object => ({
   },
 });
 
-describe('a policy in force', () => {
-  it('refuses what does not hold, and only the resources that it names', async () => {
+describe('a bound policy', () => {
+  it('denies invalid objects, only of the resources that it matches', async () => {
     const matchConstraints = { resourceRules: [{ ...configMaps, apiGroups: ['apps'], resources: ['deployments'] }] };
     await enforce({
       matchConstraints,
@@ -128,13 +128,13 @@ describe('a policy in force', () => {
     );
   });
 
-  it('says its own message and reason', async () => {
+  it('reports its own message and reason', async () => {
     await enforce({ validations: [{ expression: 'object.data.x == "y"', message: 'wants y', reason: 'Forbidden' }] });
     const refused = await make({ x: 'n' });
     expect([refused.status, messageOf(refused)]).toEqual([403, denied('wants y')]);
   });
 
-  it('takes a failed expression for a refusal, unless it may be ignored', async () => {
+  it('denies on an evaluation error unless failurePolicy is Ignore', async () => {
     const validations = [{ expression: 'object.data.x == "y"' }];
     await enforce({ validations });
     const why = `expression 'object.data.x == "y"' resulted in error: no such key: x`;
@@ -148,14 +148,14 @@ describe('a policy in force', () => {
     expect((await make({ x: 'n' })).status).toBe(422);
   });
 
-  it('does not know the name of what is deleted together', async () => {
+  it('sees no name in a deletecollection', async () => {
     await create(`${core}/configmaps`, { metadata: { name: 'm' } });
     await enforce({ validations: [{ expression: 'has(request.name)' }] });
     const refused = await api.request('DELETE', `${core}/configmaps`);
     expect(messageOf(refused)).toBe(denied('failed expression: has(request.name)', 'test', 'configmaps "Unknown"'));
   });
 
-  it('looks at updates and deletions with what was there before', async () => {
+  it('sees oldObject in updates and deletes', async () => {
     await enforce({
       validations: [
         { expression: 'request.operation != "UPDATE" || object.data.x == oldObject.data.x', message: 'x is fixed' },
@@ -172,7 +172,7 @@ describe('a policy in force', () => {
     await settled();
   });
 
-  it('knows the namespace, the user and what he may do', async () => {
+  it('sees the namespace, the user and the authorizer', async () => {
     await enforce({
       validations: [
         {
@@ -218,7 +218,7 @@ describe('which requests a policy sees', () => {
   });
 });
 
-describe('what follows from a refusal', () => {
+describe('validationActions', () => {
   const validations = [{ expression: 'object.data.x == "y"', message: 'wants y' }];
 
   it('a warning, and a line in the audit log', async () => {
@@ -252,7 +252,7 @@ describe('parameters', () => {
   const secret = (name: string) => api.request('POST', `${core}/secrets?dryRun=All`, { body: { metadata: { name } } });
   const refusal = (name: string, why: string) => denied(why, 'test', `secrets "${name}"`);
 
-  it('come by name, and are asked for anew each time', async () => {
+  it('are found by name and read on every request', async () => {
     await enforce(spec, { paramRef: { name: 'limits', namespace: 'default', parameterNotFoundAction: 'Deny' } });
     const missing =
       'failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction';
@@ -274,7 +274,7 @@ describe('parameters', () => {
     expect(messageOf(await secret('abcdef'))).toBe(refusal('abcdef', 'too long'));
   });
 
-  it('of a kind that nobody serves are a mistake of the policy', async () => {
+  it('of an unserved kind are a policy misconfiguration', async () => {
     const paramKind = { apiVersion: 'a.example/v1', kind: 'Limit' };
     await enforce({ ...spec, paramKind }, { paramRef: { name: 'limits', parameterNotFoundAction: 'Allow' } });
     expect(messageOf(await secret('a'))).toContain(

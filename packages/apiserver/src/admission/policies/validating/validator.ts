@@ -1,66 +1,66 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/policy/validating/validator.go.
 import { type Budget, type Match, OutOfBudget, run, type Variables } from '@wherry/cel';
 import { withBudget } from '../evaluation.ts';
 import type { CompiledValidation, ValidatingPolicy } from './compiled.ts';
 
 const MESSAGE_LENGTH_MAX = 5 * 1024;
 
-/** Something that a policy has against a request. */
-export interface Objection {
+/** A validation that returned false or could not be evaluated. */
+export interface ValidationFailure {
   readonly message: string;
-  /** '' unless the policy gives one. */
+  /** '' unless the validation sets one. */
   readonly reason: string;
-  /** Of the validation; upstream's audit log tells it. */
+  /** The index of the validation, for the audit annotation. */
   readonly index: number;
-  /** An expression failed: the policy's failurePolicy decides whether that counts. */
+  /** The expression could not be evaluated; the policy's failurePolicy decides whether that counts. */
   readonly isError: boolean;
-  /** It was that of an audit annotation: then the request is refused whatever the binding would do. */
+  /** The error was in an audit annotation, which denies the request regardless of validationActions. */
   readonly isAnnotation?: true;
 }
 
-export interface Judgement {
-  readonly objections: readonly Objection[];
+export interface ValidationResult {
+  readonly failures: readonly ValidationFailure[];
   readonly annotations: ReadonlyMap<string, string>;
 }
 
-const nothing: Judgement = { objections: [], annotations: new Map() };
+const passed: ValidationResult = { failures: [], annotations: new Map() };
 
 /**
- * What a policy says to a request, with one of its parameters.
- *
- * @param match what its conditions said
+ * Evaluates a policy for one request and parameter.
+ * @param match the result of its match conditions
  */
-export function judge(policy: ValidatingPolicy, match: Match, variables: Variables): Judgement {
-  if ('failure' in match) return { ...nothing, objections: [failure(match.failure, 0)] };
-  if (!match.matches) return nothing;
+export function evaluatePolicy(policy: ValidatingPolicy, match: Match, variables: Variables): ValidationResult {
+  if ('failure' in match) return { ...passed, failures: [failure(match.failure, 0)] };
+  if (!match.matches) return passed;
   try {
-    const objections = withBudget(policy, variables, (all, budget) =>
-      policy.validations.flatMap((validation, index) => object(validation, index, all, budget)),
+    const failures = withBudget(policy, variables, (all, budget) =>
+      policy.validations.flatMap((validation, index) => evaluateValidation(validation, index, all, budget)),
     );
-    return withBudget(policy, variables, (all, budget) => annotate(policy, objections, all, budget));
+    return withBudget(policy, variables, (all, budget) => annotate(policy, failures, all, budget));
   } catch (error) {
-    if (error instanceof OutOfBudget) return { ...nothing, objections: [failure(error.message, 0)] };
+    if (error instanceof OutOfBudget) return { ...passed, failures: [failure(error.message, 0)] };
     throw error;
   }
 }
 
-const failure = (message: string, index: number): Objection => ({ message, reason: '', index, isError: true });
+const failure = (message: string, index: number): ValidationFailure => ({ message, reason: '', index, isError: true });
 
-function object(
+function evaluateValidation(
   validation: CompiledValidation,
   index: number,
   variables: Variables,
   budget: Budget,
-): readonly Objection[] {
+): readonly ValidationFailure[] {
   const result = run(validation.rule, variables, budget);
   if ('failure' in result) return [failure(result.failure, index)];
   if (result.value === true) return [];
-  const { message = '', expression, reason = '' } = validation.stated;
+  const { message = '', expression, reason = '' } = validation.source;
   const text =
     evaluatedMessage(validation, variables, budget) || message.trim() || `failed expression: ${expression.trim()}`;
   return [{ message: text, reason, index, isError: false }];
 }
 
-/** '' where the expression is no help: fails, is too long or has more than one line. */
+/** '' when the messageExpression fails or its result is too long or has several lines. */
 function evaluatedMessage({ message }: CompiledValidation, variables: Variables, budget: Budget): string {
   const result = message === undefined ? undefined : run(message, variables, budget);
   const text = result !== undefined && 'value' in result && typeof result.value === 'string' ? result.value.trim() : '';
@@ -69,17 +69,17 @@ function evaluatedMessage({ message }: CompiledValidation, variables: Variables,
 
 function annotate(
   policy: ValidatingPolicy,
-  found: readonly Objection[],
+  found: readonly ValidationFailure[],
   variables: Variables,
   budget: Budget,
-): Judgement {
-  const objections = [...found];
+): ValidationResult {
+  const failures = [...found];
   const annotations = new Map<string, string>();
   for (const [index, expression] of policy.annotations.entries()) {
     const result = run(expression, variables, budget);
-    if ('failure' in result) objections.push({ ...failure(result.failure, index), isAnnotation: true });
+    if ('failure' in result) failures.push({ ...failure(result.failure, index), isAnnotation: true });
     else if (typeof result.value === 'string' && result.value.trim() !== '')
       annotations.set(expression.key, result.value.trim());
   }
-  return { objections, annotations };
+  return { failures, annotations };
 }
