@@ -60,7 +60,7 @@ export interface UniversalPlugin extends AdmissionPlugin {
 }
 
 type Phase = 'admit' | 'admitDeletion' | 'validate';
-const encodeElement: Readonly<Record<Phase, AdmissionStep>> = {
+const stepOf: Readonly<Record<Phase, AdmissionStep>> = {
   admit: 'admit',
   admitDeletion: 'admit',
   validate: 'validate',
@@ -86,7 +86,7 @@ export class AdmissionChain {
     const pluginsOf = (phase: Phase): readonly TimedPlugin[] =>
       plugins
         .filter((plugin) => plugin[phase] !== undefined)
-        .map((plugin) => ({ plugin, observe: metrics.ofPlugin(plugin.name, encodeElement[phase]) }));
+        .map((plugin) => ({ plugin, observe: metrics.ofPlugin(plugin.name, stepOf[phase]) }));
     this.#phases = {
       admit: pluginsOf('admit'),
       admitDeletion: pluginsOf('admitDeletion'),
@@ -156,7 +156,7 @@ export class AdmissionChain {
     call: (plugin: AdmissionPlugin) => void | Promise<void>,
   ): Promise<void> {
     const startedMs = this.#metrics.now();
-    const observeStep = this.#steps[encodeElement[phase]];
+    const observeStep = this.#steps[stepOf[phase]];
     let sinceMs = startedMs;
     for (const { plugin, observe } of phases[phase]) {
       try {
@@ -232,4 +232,8 @@ export interface SubresourceView {
   of(object: ApiObject): ApiObject;
   /** Writes the changes of a mutated view back into the object. */
   writeBack(view: ApiObject, object: ApiObject): ApiObject;
+}
+
+export function objectName({ object, name }: AdmissionAttributes): string {
+  return object?.metadata?.name ?? name;
 }

@@ -1,5 +1,6 @@
 // Fetches an extension API server's discovery document; a good response makes its APIService available.
 
+import { readBodyText } from '../proxying/send-request.ts';
 import type { IncomingMessage } from 'node:http';
 import { formatHostPort } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
@@ -64,14 +65,7 @@ export async function checkExtension(
 }
 
 async function read(response: IncomingMessage): Promise<{ readonly status: number; readonly body: string }> {
-  const chunks: Buffer[] = [];
-  let sizeBytes = 0;
-  for await (const chunk of response as AsyncIterable<Buffer>) {
-    sizeBytes += chunk.length;
-    if (sizeBytes > BODY_BYTES_MAX) throw new Error(`the response is longer than ${BODY_BYTES_MAX} bytes`);
-    chunks.push(chunk);
-  }
-  return { status: response.statusCode ?? 0, body: Buffer.concat(chunks).toString() };
+  return { status: response.statusCode ?? 0, body: await readBodyText(response, BODY_BYTES_MAX) };
 }
 
 /** Older servers have no OpenAPI v3 documents. */

@@ -47,7 +47,7 @@ function prioritiesOf({ group, version }: GroupVersion) {
 }
 
 /** As upstream, this group has no APIService. */
-export const aggregatorGroup = 'apiregistration.k8s.io';
+const aggregatorGroup = 'apiregistration.k8s.io';
 
 export function localServices(served: Iterable<GroupVersion>): readonly APIService[] {
   const names = new Map<string, GroupVersion>();

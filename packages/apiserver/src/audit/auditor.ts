@@ -1,8 +1,8 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/filters/audit.go.
+import { apiUserInfo, type UserInfo } from '../auth/user.ts';
 import { dns1123SubdomainProblems } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { parseJson, rfc3339Micro } from '@wherry/formats';
-import type { UserInfo } from '../auth/user.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import type { RequestInfo } from '../request/request-info.ts';
 import {
@@ -146,16 +146,6 @@ export class AuditTrail {
   }
 }
 
-function userOf(user: UserInfo | undefined): object {
-  if (user === undefined) return {};
-  const { name, uid, groups, extra } = user;
-  return {
-    username: name,
-    ...(uid === '' ? {} : { uid }),
-    groups,
-    ...(Object.keys(extra).length === 0 ? {} : { extra }),
-  };
-}
 
 function objectRef({ group, version, resource, subresource, namespace, name }: RequestInfo, written?: string): object {
   const objectName = name === '' ? written : name;
@@ -174,3 +164,5 @@ function responseJson(response: ApiResponse | undefined): unknown {
   if (response?.kind !== 'bytes' || response.headers['content-type'] !== 'application/json') return undefined;
   return parseJson(Buffer.from(response.body).toString('utf8'));
 }
+
+const userOf = (user: UserInfo | undefined): object => (user === undefined ? {} : apiUserInfo(user));

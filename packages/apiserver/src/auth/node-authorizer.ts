@@ -14,8 +14,8 @@ import {
 import { ruleAllows } from './rbac-rules.ts';
 import { nodeOf, type UserInfo } from './user.ts';
 
-const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
-const LEASE_NAMESPACE = 'kube-node-lease';
+export const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
+export const LEASE_NAMESPACE = 'kube-node-lease';
 const noOpinion = (reason: string): Decision => ({ kind: 'noOpinion', reason });
 const allowed: Decision = { kind: 'allow', reason: '' };
 const ownVerbs = ['get', 'create', 'update', 'patch', 'delete'];

@@ -1,12 +1,7 @@
 // Upstream: pkg/serviceaccount/legacy.go.
+import { invalidToken, audienceProblem, isTokenResult, type ServiceAccountTokens, type TokenResult } from './service-account-tokens.ts';
 import { notFound, resources } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import {
-  audienceProblem,
-  isTokenResult,
-  type ServiceAccountTokens,
-  type TokenResult,
-} from './service-account-tokens.ts';
 import { groups, serviceAccountGroups, serviceAccountUser } from './user.ts';
 
 const ISSUER = 'kubernetes/serviceaccount';
@@ -35,35 +30,35 @@ export class SecretTokens {
     }
     const matching = this.#tokens.audiences.filter((audience) => audiences.includes(audience));
     if (matching.length === 0) {
-      return invalid(audienceProblem(this.#tokens.audiences, audiences));
+      return invalidToken(audienceProblem(this.#tokens.audiences, audiences));
     }
     const claim = (name: string): string => String(claims[`${CLAIM}${name}`] ?? '');
     const [namespace, name, uid] = [claim('namespace'), claim('service-account.name'), claim('service-account.uid')];
     if (claims.sub !== serviceAccountUser(namespace, name)) {
-      return invalid('sub claim is invalid');
+      return invalidToken('sub claim is invalid');
     }
     const secret = await this.#reader.readFresh(resources.secrets, namespace, claim('secret.name'));
     if (secret === undefined || secret.metadata?.deletionTimestamp !== undefined) {
-      return invalid('Token has been invalidated');
+      return invalidToken('Token has been invalidated');
     }
     if (Buffer.from(secret.data?.['token'] ?? '', 'base64').toString() !== token) {
-      return invalid("Token does not match server's copy");
+      return invalidToken("Token does not match server's copy");
     }
     if (secret.metadata?.labels?.[INVALID_SINCE] !== undefined) {
       const subject = `${namespace}/${claim('secret.name')} for service account ${namespace}/${name}`;
-      return invalid(
+      return invalidToken(
         `the token in secret ${subject} has been marked invalid. Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${INVALID_SINCE}' label from the secret to temporarily allow use of this token`,
       );
     }
     const account = await this.#reader.readFresh(resources.serviceaccounts, namespace, name);
     if (account === undefined) {
-      return invalid(notFound(resources.serviceaccounts, name).message);
+      return invalidToken(notFound(resources.serviceaccounts, name).message);
     }
     if (account.metadata?.deletionTimestamp !== undefined) {
-      return invalid(`ServiceAccount ${namespace}/${name} has been deleted`);
+      return invalidToken(`ServiceAccount ${namespace}/${name} has been deleted`);
     }
     if (account.metadata?.uid !== uid) {
-      return invalid(`ServiceAccount UID (${account.metadata?.uid ?? ''}) does not match claim (${uid})`);
+      return invalidToken(`ServiceAccount UID (${account.metadata?.uid ?? ''}) does not match claim (${uid})`);
     }
     const user = {
       name: claims.sub,
@@ -75,6 +70,3 @@ export class SecretTokens {
   }
 }
 
-function invalid(reason: string): TokenResult {
-  return { kind: 'invalid', reason };
-}

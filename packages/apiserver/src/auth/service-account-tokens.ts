@@ -116,17 +116,17 @@ export class ServiceAccountTokens {
     }
     const matching = verified.audiences.filter((audience) => audiences.includes(audience));
     if (matching.length === 0) {
-      return invalid(audienceProblem(verified.audiences, audiences));
+      return invalidToken(audienceProblem(verified.audiences, audiences));
     }
     const now = this.#clock.now() / 1000;
     if (now - LEEWAY_SECONDS > verified.expiresAtSeconds) {
-      return invalid('service account token has expired');
+      return invalidToken('service account token has expired');
     }
     if (now + LEEWAY_SECONDS < verified.notBeforeSeconds) {
-      return invalid('service account token is not valid yet');
+      return invalidToken('service account token is not valid yet');
     }
     const problem = await this.#checkBinding(verified.bound);
-    return problem === undefined ? { kind: 'user', user: userOf(verified), audiences: matching } : invalid(problem);
+    return problem === undefined ? { kind: 'user', user: userOf(verified), audiences: matching } : invalidToken(problem);
   }
 
   /** The claims of a token that one of `issuers` issued and one of our keys signed. The caller checks the times. */
@@ -146,14 +146,14 @@ export class ServiceAccountTokens {
       return { kind: 'foreign' };
     }
     if (key === undefined) {
-      return invalid('invalid signature, no keys found');
+      return invalidToken('invalid signature, no keys found');
     }
     try {
       const { payload } = await jwtVerify(token, key, { algorithms: [tokenAlgorithm(key)], clockTolerance: Infinity });
       this.#remember(token, payload);
       return payload;
     } catch (error) {
-      return invalid((error as Error).message);
+      return invalidToken((error as Error).message);
     }
   }
 
@@ -229,7 +229,7 @@ function parseClaims(payload: JWTPayload | TokenResult): Verified | TokenResult 
   }
   const bound = payload['kubernetes.io'] as BoundClaims | undefined;
   if (bound?.serviceaccount === undefined || payload.exp === undefined) {
-    return invalid('the token lacks the kubernetes.io claims');
+    return invalidToken('the token lacks the kubernetes.io claims');
   }
   return {
     subject: payload.sub ?? '',
@@ -250,7 +250,7 @@ export function isTokenResult(found: JWTPayload | TokenResult): found is TokenRe
   return typeof found['kind'] === 'string';
 }
 
-function invalid(reason: string): TokenResult {
+export function invalidToken(reason: string): TokenResult {
   return { kind: 'invalid', reason };
 }
 

@@ -55,3 +55,8 @@ export function nodeOf(user: UserInfo): string | undefined {
     ? user.name.slice(NODE_PREFIX.length)
     : undefined;
 }
+
+/** The user as an authentication.k8s.io/v1 UserInfo. */
+export function apiUserInfo({ name, uid, groups: memberOf, extra }: UserInfo): object {
+  return { username: name, ...(uid !== '' && { uid }), groups: memberOf, ...(Object.keys(extra).length > 0 && { extra }) };
+}

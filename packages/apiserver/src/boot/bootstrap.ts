@@ -1,3 +1,4 @@
+import { forEachConcurrently } from '../registry/concurrently.ts';
 import {
   type ApiObject,
   type ClusterRole,
@@ -32,17 +33,16 @@ export interface BootstrapOptions {
   readonly authorizationModes: readonly string[];
 }
 
-/** Concurrent writes during bootstrap. */
-const WORKERS = 16;
 const RBAC = 'rbac.authorization.k8s.io';
 
-type EncodedElement = () => Promise<unknown>;
+type Step = () => Promise<unknown>;
+const runSteps = (steps: readonly Step[]): Promise<void> => forEachConcurrently(steps, (step) => step());
 
 /** Creates or reconciles the objects that every cluster needs. Safe on every start, and on several servers at once. */
 export async function bootstrap(server: Apiserver, options: BootstrapOptions): Promise<void> {
   const { registry, kinds } = server;
   const create =
-    (group: string, resource: string, object: ApiObject): EncodedElement =>
+    (group: string, resource: string, object: ApiObject): Step =>
     () =>
       createIfMissing(registry, kinds, group, resource, object);
   await runSteps(systemNamespaces.map((namespace) => create('', 'namespaces', namespace)));
@@ -57,7 +57,7 @@ export async function bootstrap(server: Apiserver, options: BootstrapOptions): P
   ]);
 }
 
-function rbacSteps(server: Apiserver, modes: readonly string[]): readonly EncodedElement[] {
+function rbacSteps(server: Apiserver, modes: readonly string[]): readonly Step[] {
   const extra = modes.includes('Node') ? [] : bootstrapPolicy.withoutNodeAuthorizer;
   return [
     ...bootstrapPolicy.clusterRoles.map((role) => () => reconcileRole(server, 'clusterroles', role)),
@@ -141,14 +141,3 @@ function ensureAuthenticationConfigMap(
   });
 }
 
-async function runSteps(steps: readonly EncodedElement[]): Promise<void> {
-  let next = 0;
-  const work = async (): Promise<void> => {
-    while (next < steps.length) {
-      const step = steps[next];
-      next += 1;
-      await step?.();
-    }
-  };
-  await Promise.all(Array.from({ length: WORKERS }, work));
-}

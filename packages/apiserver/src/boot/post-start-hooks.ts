@@ -38,11 +38,11 @@ const hooks = {
   ],
 } as const;
 
-type EncodedElement = keyof typeof hooks;
+type Step = keyof typeof hooks;
 
 /** Reports startup progress as health checks. */
 export class PostStartHooks {
-  readonly #done = new Set<EncodedElement>();
+  readonly #done = new Set<Step>();
 
   /** @param livezGraceMs how long `/livez` ignores unfinished hooks */
   constructor(health: Health, clock: Clock, livezGraceMs: number) {
@@ -57,7 +57,7 @@ export class PostStartHooks {
     }
   }
 
-  finish(step: EncodedElement): void {
+  finish(step: Step): void {
     this.#done.add(step);
   }
 }

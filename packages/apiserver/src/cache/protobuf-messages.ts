@@ -2,7 +2,7 @@ import { encodableMessage, encodeMessage } from '../codecs/protobuf/encode.ts';
 import type { Entry } from './entry.ts';
 
 /** Limit on all cached messages together, enough for about 40,000 Pods. */
-export const PROTOBUF_BYTES_MAX = 64 * 1024 * 1024;
+const PROTOBUF_BYTES_MAX = 64 * 1024 * 1024;
 
 /** An entry's protobuf encoding. The size stays known after the bytes are evicted. */
 export interface CachedMessage {

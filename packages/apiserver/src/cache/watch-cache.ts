@@ -1,6 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch per resource.
-import type { Clock, Logger, Scope } from '@wherry/daemon';
-import { faultBook, pause } from '@wherry/daemon';
+import { type Clock, type Logger, type Scope, faultBook, pause } from '@wherry/daemon';
 import {
   isStorageError,
   type Storage,
@@ -32,7 +31,7 @@ const CATCH_UP_MS = 5_000;
 /** Events buffered for a resource while its cache is being filled. Beyond this, the fill starts over. */
 const MISSED_MAX = 100_000;
 /** Limit on reads that wait for a revision. */
-export const WAITERS_MAX = 10_000;
+const WAITERS_MAX = 10_000;
 
 export const REGISTRY_PREFIX = '/registry/';
 
@@ -57,7 +56,6 @@ export class WatchCache {
   readonly #byPrefix = new Map<string, ResourceCache>();
   readonly #waiters = new Set<Waiter>();
   readonly #touched = new Set<ResourceCache>();
-  readonly #progressListeners: (() => void)[] = [];
   /** Events that arrived for caches that are being filled, by prefix. */
   readonly #missed = new Map<string, StorageEvent[]>();
   /** Counts the reloads of all caches. */
@@ -143,11 +141,6 @@ export class WatchCache {
 
   caches(): Iterable<ResourceCache> {
     return this.#byPrefix.values();
-  }
-
-  /** The listener is called after every batch from the store. */
-  onProgress(listener: () => void): void {
-    this.#progressListeners.push(listener);
   }
 
   /**
@@ -262,9 +255,6 @@ export class WatchCache {
       this.#fanOut(cache);
     }
     this.#touched.clear();
-    for (const listener of this.#progressListeners) {
-      listener();
-    }
   }
 
   #bufferMissed(event: StorageEvent): void {

@@ -2,6 +2,7 @@
 // Upstream: k8s.io/apiextensions-apiserver/pkg/controller/status/naming_controller.go and
 // k8s.io/apiextensions-apiserver/pkg/controller/finalizer/crd_finalizer.go.
 
+import { forEachConcurrently } from '../registry/concurrently.ts';
 import { type CustomResourceDefinition, isNotFound, resources, StatusError } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
@@ -27,8 +28,6 @@ const EVERY_MS = 60_000;
 /** The first retry delay while objects remain; it doubles up to the maximum. */
 const RETRY_MS = 50;
 const RETRY_MS_MAX = 1_000;
-/** Concurrent deletions. */
-const WORKERS = 16;
 
 export async function runCrdController(
   server: ControllerContext,
@@ -138,18 +137,14 @@ async function removeAll({ registry }: ControllerContext, storedKind: StoredKind
     (entry) => entry.object().metadata?.deletionTimestamp === undefined,
   );
   const problems = new Set<string>();
-  const target = { registry, storedKind };
-  const work = async (): Promise<void> => {
-    for (let entry = remaining.pop(); entry !== undefined; entry = remaining.pop()) {
+  await forEachConcurrently(remaining.toReversed(), async (entry) => {
       try {
-        await removeObject(target, entry.namespace, entry.name, defaultDeletion);
+        await removeObject({ registry, storedKind }, entry.namespace, entry.name, defaultDeletion);
       } catch (error) {
         if (!(error instanceof StatusError)) throw error;
         if (!isNotFound(error)) problems.add(error.message);
       }
-    }
-  };
-  await Promise.all(Array.from({ length: WORKERS }, work));
+  });
   if (problems.size === 0) return undefined;
 
   const message = `could not issue all deletes: ${aggregated([...problems])}`;

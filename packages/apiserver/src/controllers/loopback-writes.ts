@@ -8,7 +8,7 @@ import { createObject } from '../registry/verbs/create.ts';
 import type { KindTable } from '../resources/served-kind.ts';
 
 /** The user of the API server's own writes. */
-export const loopbackUser: UserInfo = { name: 'system:apiserver', uid: '', groups: [groups.masters], extra: {} };
+const loopbackUser: UserInfo = { name: 'system:apiserver', uid: '', groups: [groups.masters], extra: {} };
 
 /** Creates an object in the storage version, with admission and validation. Returns false if it already exists. */
 export async function createIfMissing(

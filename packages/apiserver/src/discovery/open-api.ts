@@ -11,8 +11,7 @@ import {
 import { negotiate } from '../codecs/negotiate.ts';
 import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
 import type { KindTable } from '../resources/served-kind.ts';
-import type { Document } from './discovery.ts';
-import { documentOf } from './discovery.ts';
+import { type Document, documentOf } from './discovery.ts';
 import { OpenApiV2 } from './open-api-v2.ts';
 
 /** The response's media type. Clients may also request it with an `@`, which is not valid in a Content-Type. */

@@ -1,3 +1,4 @@
+import { connectSubresources } from '../request/request-info.ts';
 import { methodNotSupported, notFound } from '@wherry/api';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import type { Bookmarks } from '../registry/bookmarks.ts';
@@ -31,7 +32,6 @@ export interface DispatchOptions {
   readonly probes: ComponentProbes;
 }
 
-const connectSubresources = new Set(['log', 'exec', 'attach', 'portforward', 'proxy']);
 
 /** Routes a resource request to its verb or subresource handler. */
 export class Dispatcher {

@@ -1,18 +1,11 @@
 // Upstream: k8s.io/apiserver/pkg/server/config.go, DefaultBuildHandlerChain.
-import {
-  badRequest,
-  type FieldRequirement,
-  forbidden,
-  internalError,
-  parseFieldSelector,
-  StatusError,
-} from '@wherry/api';
+import { selectedFields, type Authorizer, attributesOf, forbiddenText } from '../auth/authorizer.ts';
+import { badRequest, type FieldRequirement, forbidden, internalError, StatusError } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import type { ExtensionProxy } from '../aggregation/extension-proxy.ts';
 import type { Auditor, AuditTrail } from '../audit/auditor.ts';
 import type { AuthMetrics } from '../auth/auth-metrics.ts';
 import type { Authenticator } from '../auth/authenticate.ts';
-import { type Authorizer, attributesOf, forbiddenText } from '../auth/authorizer.ts';
 import { impersonated } from '../auth/impersonate.ts';
 import type { UserInfo } from '../auth/user.ts';
 import {
@@ -235,7 +228,8 @@ function authorize(
   info: RequestInfo,
   query: URLSearchParams,
 ): void {
-  const attributes = attributesOf(user, info, fieldRequirements(query));
+  const selector = query.get('fieldSelector');
+  const attributes = attributesOf(user, info, selector ? selectedFields(selector) : noFields);
   const decision = authorizer.authorize(attributes);
   authMetrics.decided(decision);
   if (decision.kind !== 'allow') {
@@ -246,18 +240,6 @@ function authorize(
 
 const noFields: readonly FieldRequirement[] = [];
 
-function fieldRequirements(query: URLSearchParams): readonly FieldRequirement[] {
-  const text = query === noQuery ? null : query.get('fieldSelector');
-  if (text === null || text === '') {
-    return noFields;
-  }
-  try {
-    return parseFieldSelector(text);
-  } catch {
-    // The verb reports the bad selector. Here it only means that no permission based on a selector applies.
-    return noFields;
-  }
-}
 
 async function serveResource(
   options: HandlerOptions,

@@ -1,8 +1,8 @@
 // The labels of the request metrics, with upstream's values, which recording rules and dashboards depend on.
 // Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go, CleanScope.
+import { connectSubresources, type RequestInfo } from '../request/request-info.ts';
 import { ownValue } from '@wherry/formats';
 import type { ApiRequest } from '../request/exchange.ts';
-import type { RequestInfo } from '../request/request-info.ts';
 
 export type RequestLabels = Readonly<
   Record<'verb' | 'group' | 'version' | 'resource' | 'subresource' | 'scope' | 'component', string>
@@ -24,7 +24,6 @@ export function labelsOf(info: RequestInfo, request: ApiRequest): RequestLabels 
 const methods = new Set(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS', 'CONNECT']);
 /** API verbs that upstream reports under an HTTP method. */
 const reportedVerbs: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', deletecollection: 'DELETE' };
-const connectSubresources = new Set(['attach', 'exec', 'log', 'portforward', 'proxy']);
 
 function verbOf({ isResourceRequest, verb, subresource }: RequestInfo, request: ApiRequest): string {
   if (!isResourceRequest) return methods.has(request.method) ? request.method : 'other';

@@ -1,15 +1,12 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go.
+import { DURATION_BUCKETS } from '../storage/metered-storage.ts';
 import { type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
-import type { RequestInfo } from '../request/request-info.ts';
-import { isLongRunning } from '../request/request-info.ts';
+import { type RequestInfo, isLongRunning } from '../request/request-info.ts';
 import { removedRelease } from '../resources/deprecation.ts';
 import { type CountedResponse, counted } from './counted-response.ts';
 import { labelsOf, type RequestLabels } from './request-labels.ts';
 
-const DURATION_BUCKETS = [
-  0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
-] as const;
 const SLI_BUCKETS = DURATION_BUCKETS.slice(2);
 const SIZE_BUCKETS = [1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9] as const;
 /** Response sizes are observed for reads only. */

@@ -37,7 +37,7 @@ export function compareObjects(
     : { added: change.added ?? leaf, modified: change.modified ?? leaf, removed: change.removed ?? leaf };
 }
 
-const noneSkipped: ReadonlySet<string> = new Set();
+export const noneSkipped: ReadonlySet<string> = new Set();
 
 export function isSame({ added, modified: changed, removed }: Comparison): boolean {
   return isEmpty(added) && isEmpty(changed) && isEmpty(removed);

@@ -1,5 +1,5 @@
 // Interoperation with client-side apply, through its last-applied-configuration annotation.
-import { parseJson } from '@wherry/formats';
+import { withSortedKeys, parseJson } from '@wherry/formats';
 import { compareObjects } from './compare.ts';
 import { fieldSetOf } from './extract.ts';
 import { difference, type FieldSet } from './field-set.ts';
@@ -9,7 +9,7 @@ import { type Fields, isFields } from './values.ts';
 
 const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
 /** Limit on the total size of an object's annotations. */
-const ANNOTATIONS_BYTES_MAX = 256 * 1024;
+export const ANNOTATIONS_BYTES_MAX = 256 * 1024;
 
 /** The fields that still have the value of the last client-side apply; undefined if the annotation is unusable. */
 export function lastAppliedOf({ apiVersion, shape }: TrackedKind, live: Fields): FieldSet | undefined {
@@ -37,7 +37,7 @@ export function updatedLastApplied(object: Fields, config: Fields): Fields {
   const annotations = annotationsOf(object);
   const present = annotations?.[annotation];
   if (typeof present !== 'string' || present === '') return object;
-  const text = `${JSON.stringify(sortedByName(withoutAnnotation(config)))}\n`;
+  const text = `${JSON.stringify(withSortedKeys(withoutAnnotation(config)))}\n`;
   const { [annotation]: _replaced, ...others } = annotations ?? {};
   const fits = sizeOf(others) + annotation.length + utf8Length(text) <= ANNOTATIONS_BYTES_MAX;
   const metadata = {
@@ -71,12 +71,3 @@ function utf8Length(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
-function sortedByName(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sortedByName);
-  if (!isFields(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value)
-      .sort(([left], [right]) => (left < right ? -1 : 1))
-      .map(([name, item]) => [name, sortedByName(item)]),
-  );
-}

@@ -1,12 +1,12 @@
 // A fast path for creates: writes a new object's fieldsV1 as JSON text in one pass, without building the set.
+import { any, fieldsIn, type ListShape, mapKeyElements, type SetShape, type Shape, type StructShape } from './shape.ts';
+import { noneSkipped } from './compare.ts';
 import { jsonEqual, ownValue } from '@wherry/formats';
 import type { EncodedElement } from './element-cache.ts';
 import { sortedItems } from './list-items.ts';
 import { compareText, fieldElement } from './path-element.ts';
-import { fieldsIn, type ListShape, mapKeyElements, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
-const anyValues: Shape = { kind: 'any' };
 const selfText = '".":{}';
 
 /**
@@ -22,7 +22,6 @@ export function newObjectFields(
   return `{${addedFields(shape, blank, object, skipped)}}`;
 }
 
-const noneSkipped: ReadonlySet<string> = new Set();
 
 /** The fields of a struct that `blank` already has, without the struct itself. */
 function addedFields(shape: StructShape, blank: Fields, value: Fields, skipped: ReadonlySet<string>): string {
@@ -68,7 +67,7 @@ function subtree(shape: Shape, value: unknown): string {
     case 'map':
       return hasNoFields(value) ? '' : `${selfText},${entries(shape.values, value as Fields)}`;
     case 'any':
-      return hasNoFields(value) ? '' : `${selfText},${entries(anyValues, value as Fields)}`;
+      return hasNoFields(value) ? '' : `${selfText},${entries(any, value as Fields)}`;
     case 'list':
     case 'set':
       return isEmptyList(value) ? '' : withSelf(items(shape, value));

@@ -1,7 +1,7 @@
 // Path elements in their fieldsV1 form: a field (`f:name`), or a list item by its keys (`k:{"name":"a"}`), its value
 // (`v:"a"`) or its index (`i:0`).
 // Upstream: sigs.k8s.io/structured-merge-diff/fieldpath/serialize-pe.go.
-import { byNumericValue, isJsonNumber, parseJson } from '@wherry/formats';
+import { goEscaped, byNumericValue, isJsonNumber, parseJson } from '@wherry/formats';
 
 /** The key that makes a node with children a member itself. */
 export const self = '.';
@@ -30,13 +30,6 @@ export function valueElement(value: unknown): string {
   return `v:${goJson(value)}`;
 }
 
-/** JSON with the HTML escaping of Go's encoder. */
-function goJson(value: unknown): string {
-  const text = JSON.stringify(value) ?? 'null';
-  return /[<>&\u2028\u2029]/.test(text)
-    ? text.replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
-    : text;
-}
 
 /** False for elements of an unknown type, which upstream drops. @throws for a malformed element */
 export function isKnownElement(element: string): boolean {
@@ -177,3 +170,5 @@ export function elementText(element: string): string {
       return `[${rest}]`;
   }
 }
+
+const goJson = (value: unknown): string => goEscaped(JSON.stringify(value) ?? 'null');

@@ -1,5 +1,6 @@
 // The fields that a write to a resource or subresource cannot change, and that its manager therefore does not come to
 // own. Upstream's strategies list them in GetResetFields.
+import { noneSkipped } from './compare.ts';
 import type { ManagedFieldsEntry } from '@wherry/api';
 import { type FieldSet, isEmpty, leaf, nodeOf, recursiveDifference, setOf } from './field-set.ts';
 import { fieldElement, self } from './path-element.ts';
@@ -43,7 +44,6 @@ const included: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-const noneSkipped: ReadonlySet<string> = new Set();
 export const everything: WriteFilter = { skipped: noneSkipped, skipsOnly: true, apply: (set) => set };
 
 const filters = new Map<string, WriteFilter>();

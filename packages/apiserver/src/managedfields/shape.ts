@@ -94,7 +94,7 @@ export interface AnyShape {
   readonly kind: 'any';
 }
 
-const any: AnyShape = { kind: 'any' };
+export const any: AnyShape = { kind: 'any' };
 const scalars = {
   string: { kind: 'scalar', scalar: 'string' },
   numeric: { kind: 'scalar', scalar: 'numeric' },

@@ -5,7 +5,7 @@ import { badRequest, type Container, type Pod } from '@wherry/api';
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
 /** The requested or default container. @throws StatusError BadRequest when it is unknown or ambiguous */
-export function containerOf(pod: Pod, requested: string): string {
+function containerOf(pod: Pod, requested: string): string {
   const { spec, metadata } = pod;
   const all = [...(spec?.initContainers ?? []), ...(spec?.containers ?? []), ...(spec?.ephemeralContainers ?? [])];
   if (requested !== '') {

@@ -70,3 +70,15 @@ export function unreachable({ host, port }: { readonly host: string; readonly po
   const reason = cause instanceof Error ? cause.message : String(cause);
   return serviceUnavailable(`error dialing backend ${formatHostPort(host, port)}: ${reason}`, { cause });
 }
+
+/** @throws Error when the body is longer than `bytesMax` */
+export async function readBodyText(response: IncomingMessage, bytesMax: number): Promise<string> {
+  const chunks: Buffer[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of response as AsyncIterable<Buffer>) {
+    sizeBytes += chunk.length;
+    if (sizeBytes > bytesMax) throw new Error(`the response is longer than ${bytesMax} bytes`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString('utf8');
+}

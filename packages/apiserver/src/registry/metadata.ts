@@ -1,4 +1,5 @@
 // Upstream: k8s.io/apimachinery/pkg/api/validation/objectmeta.go.
+import { ANNOTATIONS_BYTES_MAX } from '../managedfields/last-applied.ts';
 import {
   dns1123LabelProblems,
   dns1123SubdomainProblems,
@@ -14,8 +15,6 @@ import {
 import { isQualifiedFinalizer } from '@wherry/kinds';
 import type { StoredKind } from '../resources/served-kind.ts';
 
-/** Limit on the total size of an object's annotations. */
-const ANNOTATIONS_BYTES_MAX = 256 * 1024;
 /** Leaves room for the five-character suffix in a name of 63 characters. */
 const GENERATED_PREFIX_LENGTH_MAX = 58;
 

@@ -129,7 +129,7 @@ function decode(part: string): string {
 
 const mutatingVerbs = new Set(['create', 'update', 'patch', 'delete', 'deletecollection', 'post', 'put']);
 
-const longRunningSubresources = new Set(['attach', 'exec', 'proxy', 'log', 'portforward']);
+export const connectSubresources = new Set(['attach', 'exec', 'proxy', 'log', 'portforward']);
 
 export function isMutating(verb: string): boolean {
   return mutatingVerbs.has(verb);
@@ -137,5 +137,5 @@ export function isMutating(verb: string): boolean {
 
 /** Long-running requests have no deadline. */
 export function isLongRunning(verb: string, subresource: string): boolean {
-  return verb === 'watch' || verb === 'proxy' || longRunningSubresources.has(subresource);
+  return verb === 'watch' || verb === 'proxy' || connectSubresources.has(subresource);
 }

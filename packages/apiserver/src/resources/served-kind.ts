@@ -9,8 +9,7 @@ import {
   resourceTable,
   type ServedResource,
 } from '@wherry/api';
-import type { CustomResourceDecoder, ScaleFields, Strategy } from '@wherry/kinds';
-import { compareVersionPriority, strategyFor } from '@wherry/kinds';
+import { type CustomResourceDecoder, type ScaleFields, type Strategy, compareVersionPriority, strategyFor } from '@wherry/kinds';
 import { encodingOf } from '../cache/encoding.ts';
 import type { Attributes } from '../cache/entry.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';

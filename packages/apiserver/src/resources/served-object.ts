@@ -1,6 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import type { Json } from '@wherry/formats';
-import { parseJson, privateCopy } from '@wherry/formats';
+import { type Json, parseJson, privateCopy } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import { strategyObject } from './custom-conversion.ts';
 import type { ServedKind } from './served-kind.ts';

@@ -13,7 +13,7 @@ import type {
   WriteOutcome,
 } from './storage.ts';
 
-const DURATION_BUCKETS = [
+export const DURATION_BUCKETS = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
 ] as const;
 /** How long a scrape waits for the store's size. */

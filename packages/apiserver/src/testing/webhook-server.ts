@@ -6,8 +6,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { ApiObject } from '@wherry/api';
 import { systemClock } from '@wherry/daemon';
-import type { Json } from '@wherry/formats';
-import { parseJson } from '@wherry/formats';
+import { type Json, parseJson } from '@wherry/formats';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 
 export interface SeenReview {

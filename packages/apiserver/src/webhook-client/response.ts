@@ -1,4 +1,6 @@
 // Reads a webhook's HTTP response, with client-go's messages for errors.
+import { noObjectText } from './review-type.ts';
+import { readBodyText } from '../proxying/send-request.ts';
 import type { IncomingMessage } from 'node:http';
 import type { Status } from '@wherry/api';
 import { jsonSyntaxProblem, parseJson } from '@wherry/formats';
@@ -19,7 +21,7 @@ const SHOWN_CHARACTERS_MAX = 2_048;
 
 /** @throws ResponseError; Error when the connection fails or the body is too long */
 export async function readResponse(response: IncomingMessage, bytesMax: number): Promise<unknown> {
-  const text = await readText(response, bytesMax);
+  const text = await readBodyText(response, bytesMax);
   const status = response.statusCode ?? 0;
   const type = response.headers['content-type'] ?? '';
   if (status < 200 || status > 206) throw statusError(status, text, type);
@@ -39,16 +41,6 @@ function syntaxText(text: string, cause: unknown): string {
   return `couldn't get version/kind; json parse error: ${jsonSyntaxProblem(text) ?? String(cause)}`;
 }
 
-async function readText(response: IncomingMessage, bytesMax: number): Promise<string> {
-  const chunks: Buffer[] = [];
-  let sizeBytes = 0;
-  for await (const chunk of response as AsyncIterable<Buffer>) {
-    sizeBytes += chunk.length;
-    if (sizeBytes > bytesMax) throw new Error(`the response is longer than ${bytesMax} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString('utf8');
-}
 
 const statusMessages: Readonly<Record<number, string>> = {
   400: 'the server rejected our request for an unknown reason',

@@ -1,5 +1,6 @@
 // The CEL variables that policies and match conditions get for a request.
-import { type ApiObject, type FieldRequirement, type Namespace, parseFieldSelector, SelectorError } from '@wherry/api';
+import { selectedFields, type Authorizer, forPath, forResource } from '../../auth/authorizer.ts';
+import { type ApiObject, type Namespace } from '@wherry/api';
 import {
   type AuthorizationAnswer,
   type AuthorizationQuestion,
@@ -8,7 +9,6 @@ import {
   namespaceValue,
   type Variables,
 } from '@wherry/cel';
-import { type Authorizer, forPath, forResource } from '../../auth/authorizer.ts';
 import { serviceAccountGroups, serviceAccountUser, type UserInfo } from '../../auth/user.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
 import type { AdmissionRequest, TargetVersion } from './admission-request.ts';
@@ -67,7 +67,7 @@ function authorize(authorizer: Authorizer, user: UserInfo, check: AuthorizationQ
   const subject = serviceAccount === undefined ? user : accountOf(serviceAccount);
   const decision = authorizer.authorize(
     path === ''
-      ? forResource(subject, verb, { ...resourceAttributes, fields: fieldsOf(fieldSelector) })
+      ? forResource(subject, verb, { ...resourceAttributes, fields: selectedFields(fieldSelector) })
       : forPath(subject, verb, path),
   );
   return { allowed: decision.kind === 'allow', reason: decision.reason, error: '' };
@@ -80,12 +80,3 @@ const accountOf = ({ namespace, name }: NonNullable<AuthorizationQuestion['servi
   extra: {},
 });
 
-/** An invalid selector is ignored, which checks the broader request. */
-function fieldsOf(selector: string): readonly FieldRequirement[] {
-  try {
-    return parseFieldSelector(selector);
-  } catch (error) {
-    if (error instanceof SelectorError) return [];
-    throw error;
-  }
-}

@@ -1,5 +1,6 @@
 // Upstream: plugin/pkg/admission/limitranger/admission.go.
 
+import { objectName, type AdmissionPlugin } from '../chain.ts';
 import {
   type ApiObject,
   type Container,
@@ -21,7 +22,6 @@ import {
 import { ownValue } from '@wherry/formats';
 import { aggregated } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
 
 const ANNOTATION = 'kubernetes.io/limit-ranger';
 
@@ -58,16 +58,13 @@ export function limitRanger(reader: ObjectReader): AdmissionPlugin {
       for (const range of reader.all(resources.limitranges, attributes.namespace)) {
         const problems = limitProblems(object, range, storedKind.resource);
         if (problems.length > 0) {
-          throw forbidden(storedKind, nameOf(attributes), aggregated(problems));
+          throw forbidden(storedKind, objectName(attributes), aggregated(problems));
         }
       }
     },
   };
 }
 
-function nameOf({ object, name }: AdmissionAttributes): string {
-  return object?.metadata?.name ?? name;
-}
 
 export function withLimitDefaults(pod: Pod, range: LimitRange): Pod {
   const items = (range.spec?.limits ?? []).filter(({ type }) => type === 'Container');

@@ -1,4 +1,5 @@
 // Upstream: plugin/pkg/admission/noderestriction/admission.go.
+import { LEASE_NAMESPACE } from '../../auth/node-authorizer.ts';
 import {
   type ApiObject,
   type CertificateSigningRequest,
@@ -21,7 +22,6 @@ import { checkMirrorPod } from './mirror-pod.ts';
 import { changedLabels, isForbiddenNodeLabel } from './node-labels.ts';
 import { tokenProblem } from './node-tokens.ts';
 
-const LEASE_NAMESPACE = 'kube-node-lease';
 const KUBELET_SIGNERS = new Set(['kubernetes.io/kubelet-serving', 'kubernetes.io/kube-apiserver-client-kubelet']);
 
 type Check = (attributes: AdmissionAttributes, node: string, reader: ObjectReader, authorizer: Authorizer) => void;

@@ -1,11 +1,11 @@
 // Upstream: pkg/registry/rbac/escalation_check.go and pkg/registry/rbac/validation/rule.go, ConfirmNoEscalation.
+import { objectName, type AdmissionAttributes, type AdmissionPlugin } from '../chain.ts';
 import { type ClusterRole, forbidden, notFound, type PolicyRule, type RoleBinding, resources } from '@wherry/api';
 import { type Authorizer, forResource } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
 import { describeRules, quotedList, uncovered } from '../../auth/rbac-rules.ts';
 import { groups } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
 import { changesOnlyGcFields } from './gc-fields.ts';
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io';
@@ -50,7 +50,7 @@ function checkRole(attributes: AdmissionAttributes, rbac: RbacAuthorizer, author
   );
   // An aggregationRule can collect any permission, and removing one can take permissions from others.
   if (aggregates && uncovered(rbac.rulesFor(attributes.user, '').rules, clusterAdminRules).length > 0) {
-    throw forbidden(storedKind, nameOf(attributes), 'must have cluster-admin privileges to use the aggregationRule');
+    throw forbidden(storedKind, objectName(attributes), 'must have cluster-admin privileges to use the aggregationRule');
   }
 }
 
@@ -85,7 +85,7 @@ function confirmNoEscalation(
     const userText = `user ${JSON.stringify(user.name)} (groups=${quotedList(user.groups)})`;
     const resolutionErrors = held.error === '' ? '' : `; resolution errors: [${held.error}]`;
     const text = `${userText} is attempting to grant RBAC permissions not currently held:\n${describeRules(missing)}${resolutionErrors}`;
-    throw forbidden(storedKind, nameOf(attributes), text);
+    throw forbidden(storedKind, objectName(attributes), text);
   }
 }
 
@@ -101,6 +101,3 @@ function isAuthorized(
   return authorizer.authorize(check).kind === 'allow';
 }
 
-function nameOf({ object, name }: AdmissionAttributes): string {
-  return object?.metadata?.name ?? name;
-}

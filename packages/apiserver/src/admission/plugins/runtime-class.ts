@@ -102,7 +102,7 @@ function withScheduling(attributes: AdmissionAttributes, pod: Pod, { scheduling 
 }
 
 /** Both lists, without those that another one includes. */
-export function mergedTolerations(first: readonly Toleration[], second: readonly Toleration[]): readonly Toleration[] {
+function mergedTolerations(first: readonly Toleration[], second: readonly Toleration[]): readonly Toleration[] {
   const all = [...first, ...second];
   const merged: Toleration[] = [];
   for (const [index, toleration] of all.entries()) {

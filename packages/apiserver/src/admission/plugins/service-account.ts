@@ -1,4 +1,5 @@
 // Upstream: plugin/pkg/admission/serviceaccount/admission.go.
+import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
 import {
   forbidden,
   internalError,
@@ -16,7 +17,6 @@ import { type AdmissionPlugin, displayName, isResource } from '../chain.ts';
 import { mountProblem } from './mountable-secrets.ts';
 
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
-const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
 /** Upstream's lifetime of projected tokens. The token endpoint recognizes this value and may extend the token. */
 const TOKEN_EXPIRATION_SECONDS = 3607;
 

@@ -190,8 +190,8 @@ function seLinuxViolation(spec: PodSpec, allowed: readonly string[]) {
   };
 }
 
-const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod';
-const seccompContainer = 'container.seccomp.security.alpha.kubernetes.io/';
+export const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod';
+export const seccompContainer = 'container.seccomp.security.alpha.kubernetes.io/';
 
 /** For policy versions before 1.19, when seccomp profiles were annotations. */
 export const seccompAnnotations: PodCheck = (spec, { annotations = {} }) => {

@@ -1,7 +1,6 @@
+import { seccompPod, seccompContainer } from './baseline.ts';
 import type { Container, Pod } from '@wherry/api';
 
-const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod';
-const seccompContainer = 'container.seccomp.security.alpha.kubernetes.io/';
 
 /** Whether an update changes a field that the checks depend on. Most of a pod is immutable. */
 export function isSignificantUpdate(next: Pod, old: Pod): boolean {

@@ -1,5 +1,4 @@
-import type { Json, WireReader } from '@wherry/formats';
-import { parseJson } from '@wherry/formats';
+import { type Json, parseJson, type WireReader } from '@wherry/formats';
 import { ProtobufError } from './errors.ts';
 import type { SpecialCode, UnionCode } from './messages.ts';
 import { microTimeText, timeText } from './times.ts';

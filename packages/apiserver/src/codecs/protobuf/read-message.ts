@@ -1,5 +1,4 @@
-import type { Json, WireReader } from '@wherry/formats';
-import { setOwn } from '@wherry/formats';
+import { type Json, setOwn, type WireReader } from '@wherry/formats';
 import { ProtobufError } from './errors.ts';
 import { type FieldType, type Message, type MessageField, messageAt, type ScalarCode } from './messages.ts';
 import { readLeaf, wrongWire } from './read-leaf.ts';

@@ -1,7 +1,6 @@
 import type { ReverseWriter } from '@wherry/formats';
 import { isInt64, isJsonNumber } from '@wherry/formats';
-import type { Fields } from '../../managedfields/values.ts';
-import { isFields } from '../../managedfields/values.ts';
+import { type Fields, isFields } from '../../managedfields/values.ts';
 import { emptySlots, type Field, type Plan, planOf } from './encode-plan.ts';
 import type { SpecialCode } from './messages.ts';
 import { typeMismatch, writeLeaf } from './write-leaf.ts';

@@ -1,3 +1,4 @@
+import { CHUNK_BYTES, protobufList } from './protobuf-list.ts';
 import { type ListMeta, notAcceptable } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import { mediaTypes } from '../../codecs/negotiate.ts';
@@ -8,11 +9,9 @@ import { servedBytes, servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
 import { tableOf } from './object-response.ts';
 import { goType, metaApiVersion, partialOf } from './partial-metadata.ts';
-import { protobufList } from './protobuf-list.ts';
 
 /** Lists up to this size are sent in one piece. */
 const UNCHUNKED_BYTES_MAX = 64 * 1024;
-const CHUNK_BYTES = 64 * 1024;
 const COMMA = Buffer.from(',');
 const LIST_END = Buffer.from(']}\n');
 

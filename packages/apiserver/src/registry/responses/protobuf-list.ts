@@ -15,7 +15,7 @@ import { servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
 import { partialOf } from './partial-metadata.ts';
 
-const CHUNK_BYTES = 64 * 1024;
+export const CHUNK_BYTES = 64 * 1024;
 /** Objects encoded per event loop iteration: about two milliseconds of work. */
 const ENCODED_PER_TURN = 128;
 

@@ -1,8 +1,6 @@
 import { type ApiObject, badRequest, conflict, decodeObject, invalid, invalidValue, type Scale } from '@wherry/api';
-import type { Json } from '@wherry/formats';
-import { rfc3339 } from '@wherry/formats';
-import type { Strategy } from '@wherry/kinds';
-import { scaleStrategy } from '@wherry/kinds';
+import { type Json, rfc3339 } from '@wherry/formats';
+import { type Strategy, scaleStrategy } from '@wherry/kinds';
 import type { SubresourceView } from '../../admission/chain.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { valueResponse } from '../../codecs/respond.ts';

@@ -1,7 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/patch.go, applyPatcher.
 import { type ApiObject, applyConflict, badRequest, conflict, forbidden } from '@wherry/api';
-import type { Json } from '@wherry/formats';
-import { privateCopy } from '@wherry/formats';
+import { type Json, privateCopy } from '@wherry/formats';
 import { attributesOf, forbiddenText } from '../../auth/authorizer.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { mediaType } from '../../codecs/body.ts';

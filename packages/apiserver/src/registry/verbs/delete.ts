@@ -140,7 +140,7 @@ export async function removeObject(
       if (deletion.admissionInput !== undefined) {
         await admitDeletion(deletion.admissionInput, current, deletion.dryRun);
       }
-      const plan = planDeletion(current.object(), storedKind.strategy, deletion, registry.clock.now(), rfc3339);
+      const plan = planDeletion(current.object(), storedKind.strategy, deletion, registry.clock.now());
       return plan.kind === 'mark' ? { kind: 'write', object: plan.object } : plan;
     },
   );

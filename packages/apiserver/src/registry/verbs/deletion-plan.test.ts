@@ -1,7 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { rfc3339 } from '@wherry/formats';
-import type { Strategy } from '@wherry/kinds';
-import { strategyFor } from '@wherry/kinds';
+import { type Strategy, strategyFor } from '@wherry/kinds';
 import { describe, expect, it } from 'vitest';
 import { type DeletionRequest, planDeletion } from './deletion-plan.ts';
 
@@ -14,7 +12,7 @@ const object = (metadata: ApiObject['metadata']): ApiObject => ({
   metadata: { name: 'x', ...metadata },
 });
 const plan = (of: ApiObject, strategy: Strategy, request: Partial<DeletionRequest> = {}) =>
-  planDeletion(of, strategy, { gracePeriodSeconds: undefined, propagation: undefined, ...request }, now, rfc3339);
+  planDeletion(of, strategy, { gracePeriodSeconds: undefined, propagation: undefined, ...request }, now);
 
 describe('planDeletion', () => {
   it('removes an object without finalizers', () => {

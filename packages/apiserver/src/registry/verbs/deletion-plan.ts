@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/registry/rest/delete.go, BeforeDelete.
+import { rfc3339, nextInt64 } from '@wherry/formats';
 import type { ApiObject, ObjectMeta } from '@wherry/api';
-import { nextInt64 } from '@wherry/formats';
 import type { Strategy } from '@wherry/kinds';
 
 export type Propagation = 'Orphan' | 'Background' | 'Foreground';
@@ -27,7 +27,6 @@ export function planDeletion(
   strategy: Strategy,
   request: DeletionRequest,
   nowMs: number,
-  rfc3339: (ms: number) => string,
 ): DeletionPlan {
   const metadata = object.metadata ?? {};
   if (strategy.markForDeletion !== undefined && metadata.deletionTimestamp === undefined) {
@@ -39,7 +38,7 @@ export function planDeletion(
   const changed = !sameList(finalizers, metadata.finalizers ?? []);
   if (strategy.gracefulDeletion !== undefined) {
     const seconds = nextGracePeriod(object, strategy.gracefulDeletion, request.gracePeriodSeconds);
-    return seconds === undefined ? { kind: 'keep' } : planGraceful(object, seconds, finalizers, nowMs, rfc3339);
+    return seconds === undefined ? { kind: 'keep' } : planGraceful(object, seconds, finalizers, nowMs);
   }
   const blocked = finalizers.length > 0 || specFinalizers(object).length > 0;
   if (!blocked) {
@@ -77,7 +76,6 @@ function planGraceful(
   seconds: number | bigint,
   finalizers: readonly string[],
   nowMs: number,
-  rfc3339: (ms: number) => string,
 ): DeletionPlan {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = object.metadata ?? {};
   if (seconds === 0 && finalizers.length === 0) {

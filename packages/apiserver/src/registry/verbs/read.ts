@@ -1,5 +1,5 @@
 // The get and list verbs.
-// Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, GetList.
+// Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go.
 import { badRequest, expired, notFound, StatusError, timeout, tooManyRequests } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import type { Snapshot } from '../../cache/paged-lists.ts';
@@ -45,7 +45,7 @@ export async function awaitRevision(context: StoredContext, revision: number | u
   }
 }
 
-export function revisionTooLarge(revision: number, current: number): StatusError {
+function revisionTooLarge(revision: number, current: number): StatusError {
   const error = timeout(`Too large resource version: ${revision}, current: ${current}`, 1);
   const causes = [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }];
   return new StatusError({ ...error.status, details: { ...error.status.details, causes } });

@@ -1,3 +1,4 @@
+import { apiUserInfo, groups, type UserInfo } from '../../auth/user.ts';
 import {
   type ApiObject,
   badRequest,
@@ -15,7 +16,6 @@ import {
 import { rfc3339 } from '@wherry/formats';
 import type { AuthorizerChain } from '../../auth/authorizer.ts';
 import type { BearerTokens } from '../../auth/bearer-tokens.ts';
-import { groups, type UserInfo } from '../../auth/user.ts';
 import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
@@ -165,20 +165,11 @@ function created(context: RequestContext): { creationTimestamp: string } {
   return { creationTimestamp: rfc3339(context.registry.clock.now()) };
 }
 
-function userInfo(user: UserInfo): {
-  username: string;
-  uid?: string;
-  groups: readonly string[];
-  extra?: UserInfo['extra'];
-} {
-  return {
-    username: user.name,
-    ...(user.uid === '' ? {} : { uid: user.uid }),
-    groups: user.groups.length === 0 ? [groups.authenticated] : user.groups,
-    ...(Object.keys(user.extra).length === 0 ? {} : { extra: user.extra }),
-  };
-}
 
 function subjectOf({ user = '', uid = '', groups: names = [], extra = {} }: SubjectAccessReviewSpec): UserInfo {
   return { name: user, uid, groups: names, extra };
+}
+
+function userInfo(user: UserInfo): object {
+  return apiUserInfo(user.groups.length === 0 ? { ...user, groups: [groups.authenticated] } : user);
 }
