@@ -1,3 +1,4 @@
+import type { FaultRegistry } from '@wherry/daemon';
 import type { Clock, Health, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { AdmissionMetrics } from '../admission/admission-metrics.ts';
 import { AdmissionChain } from '../admission/chain.ts';
@@ -56,6 +57,8 @@ export interface ApiserverOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly health: Health;
+  /** Absent without --enable-fault-injection. */
+  readonly faults?: FaultRegistry | undefined;
   readonly defer: (fn: () => void) => void;
   readonly tokens: TokenOptions;
   /** Undefined: this server's /openid/v1/jwks. */
@@ -96,11 +99,11 @@ export interface Apiserver extends ControllerContext {
 
 /** Wires the components together. */
 export function assemble(options: ApiserverOptions): Apiserver {
-  const { storage, clock, random, logger, metrics } = options;
-  const watchCache = new WatchCache({ storage, clock, logger, defer: options.defer });
+  const { storage, clock, random, logger, metrics, faults } = options;
+  const watchCache = new WatchCache({ storage, clock, logger, faults, defer: options.defer });
   const reader = new ObjectReader(watchCache);
   const kinds = new KindTable({ watchCache, reader, eventTtlSeconds: options.eventTtlSeconds });
-  const objects = new ObjectStore(storage, watchCache);
+  const objects = new ObjectStore(storage, watchCache, faults);
   const tokens = new ServiceAccountTokens(options.tokens, reader, clock, random);
   const bearerTokens = new BearerTokens({
     file: options.tokenFile,
@@ -143,6 +146,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     clock,
     random,
     logger,
+    faults,
     watchMetrics: new WatchMetrics(metrics),
   };
   const bookmarks = new Bookmarks(watchCache, clock);

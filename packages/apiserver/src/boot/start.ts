@@ -189,6 +189,7 @@ function assembleFromFlags(
     random: host.random,
     logger: host.logger,
     metrics: host.metrics,
+    faults: host.faults?.registry,
     health,
     defer: options.defer,
     tokens: {

@@ -1,5 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch per resource.
-import { type Clock, type Logger, type Scope, faultBook, pause } from '@wherry/daemon';
+import type { FaultRegistry } from '@wherry/daemon';
+import { type Clock, type Logger, type Scope, pause } from '@wherry/daemon';
 import {
   isStorageError,
   type Storage,
@@ -39,6 +40,7 @@ export interface WatchCacheOptions {
   readonly storage: Storage;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly faults?: FaultRegistry | undefined;
   /** Runs a function in the next turn of the event loop (setImmediate). */
   readonly defer: (fn: () => void) => void;
 }
@@ -182,7 +184,7 @@ export class WatchCache {
         this.#watch = this.#options.storage.watch(REGISTRY_PREFIX, this.#revision + 1, signal);
         this.#live = true;
         for await (const batch of this.#watch) {
-          const lagMs = faultBook()?.of('cache')?.lagMs ?? 0;
+          const lagMs = this.#options.faults?.of('cache')?.lagMs ?? 0;
           if (lagMs > 0) await pause(this.#options.clock, lagMs, signal);
           this.#apply(batch);
         }

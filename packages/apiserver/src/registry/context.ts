@@ -1,3 +1,4 @@
+import type { FaultRegistry } from '@wherry/daemon';
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import type { StrategyContext } from '@wherry/kinds';
@@ -26,6 +27,7 @@ export interface Registry {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  readonly faults: FaultRegistry | undefined;
   readonly watchMetrics: WatchMetrics;
 }
 

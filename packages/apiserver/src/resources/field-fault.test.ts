@@ -1,22 +1,36 @@
+import { startTestServer } from '../testing/test-server.ts';
 import type { ApiObject } from '@wherry/api';
-import { FaultBook, seededRandom, VirtualClock } from '@wherry/daemon';
+import { FaultRegistry, seededRandom, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { withFieldFault } from './field-fault.ts';
 import type { StoredKind } from './served-kind.ts';
 
 it('corrupts one field of one object and nothing else', () => {
-  const book = new FaultBook(new VirtualClock(), seededRandom(1));
+  const faults = new FaultRegistry(new VirtualClock(), seededRandom(1));
   const pods = { resource: 'pods' } as StoredKind;
   const pod = { metadata: { name: 'b', namespace: 'a' }, spec: { containers: [{ image: 'x' }, { image: 'y' }] } };
-  const write = () => withFieldFault(pods, pod as ApiObject, book);
+  const write = () => withFieldFault(pods, pod as ApiObject, faults);
   expect(write()).toBe(pod);
   const damage = (path: string) =>
-    book.add({ kind: 'field', object: 'pods/a/b', path: path.split('.'), value: 'z' }, 'a test', 1000);
+    faults.add({ kind: 'field', object: 'pods/a/b', path: path.split('.'), value: 'z' }, 'a test', 1000);
   const id = damage('spec.containers.1.image');
   expect(write()).toEqual({ ...pod, spec: { containers: [{ image: 'x' }, { image: 'z' }] } });
   expect(write().metadata).toBe(pod.metadata);
-  expect(withFieldFault({ resource: 'services' } as StoredKind, pod as ApiObject, book)).toBe(pod);
-  book.clear(id);
+  expect(withFieldFault({ resource: 'services' } as StoredKind, pod as ApiObject, faults)).toBe(pod);
+  faults.clear(id);
   damage('spec.containers.5.image');
   expect(write()).toEqual(pod);
+});
+
+it('reaches the writes and watches of the server that was given the faults', async () => {
+  const faults = new FaultRegistry(new VirtualClock(), seededRandom(1));
+  await using api = await startTestServer({ faults });
+  const path = '/api/v1/namespaces/default/configmaps';
+  faults.add({ kind: 'field', object: 'configmaps/default/a', path: ['data', 'k'], value: 'z' }, 'a test', 1000);
+  const created = await api.request('POST', path, { body: { metadata: { name: 'a' }, data: { k: 'v' } } });
+  expect(created.json).toMatchObject({ data: { k: 'z' } });
+  const watch = await api.watch(`${path}?watch=1`);
+  expect((await watch.next())?.type).toBe('ADDED');
+  faults.add({ kind: 'watch' }, 'a test', 1000);
+  expect(await watch.next()).toBeUndefined();
 });

@@ -1,4 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/storage/etcd3/store.go, GuaranteedUpdate.
+import type { FaultRegistry } from '@wherry/daemon';
 import {
   type ApiObject,
   alreadyExists,
@@ -46,14 +47,16 @@ export interface UpdateOptions {
 export class ObjectStore {
   readonly #storage: Storage;
   readonly #watchCache: WatchCache;
+  readonly #faults: FaultRegistry | undefined;
 
-  constructor(storage: Storage, watchCache: WatchCache) {
+  constructor(storage: Storage, watchCache: WatchCache, faults: FaultRegistry | undefined) {
+    this.#faults = faults;
     this.#storage = storage;
     this.#watchCache = watchCache;
   }
 
   async create(storedKind: StoredKind, desired: ApiObject, dryRun: boolean): Promise<Entry> {
-    const object = withFieldFault(storedKind, desired);
+    const object = withFieldFault(storedKind, desired, this.#faults);
     const { namespace = '', name = '' } = object.metadata ?? {};
     const { cache } = storedKind;
     const key = cache.key(namespace, name);
@@ -175,7 +178,7 @@ export class ObjectStore {
       return this.#remove(storedKind, current, decision.last, options.dryRun);
     }
     const { cache } = storedKind;
-    const object = withFieldFault(storedKind, decision.object);
+    const object = withFieldFault(storedKind, decision.object, this.#faults);
     const bytes = cache.encode(object);
     if (options.dryRun) {
       const pending = { key: current.key, stored: bytes, object, entry: undefined };

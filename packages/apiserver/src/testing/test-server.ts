@@ -1,3 +1,4 @@
+import type { FaultRegistry } from '@wherry/daemon';
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
 import { createMetrics, Health, Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
@@ -78,6 +79,7 @@ export interface TestServerOptions {
   readonly admission?: Partial<AdmissionOptions>;
   readonly tokens?: Partial<TokenOptions>;
   readonly auditor?: Auditor;
+  readonly faults?: FaultRegistry;
   /** As --service-cluster-ip-range. @default '10.96.0.0/12' */
   readonly serviceRange?: string;
   /** Shared with another server, which has bootstrapped it and closes it. */
@@ -95,6 +97,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     logger: silentLogger,
     metrics: createMetrics(),
     health: new Health(),
+    faults: options.faults,
     defer: (fn) => void systemClock.setTimer(0, fn),
     tokens: {
       signingKey: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),

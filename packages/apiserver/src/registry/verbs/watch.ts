@@ -1,6 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/watch.go.
 import { expired, internalError, type Status } from '@wherry/api';
-import { faultBook } from '@wherry/daemon';
 import type { Entry } from '../../cache/entry.ts';
 import type { ResourceCache } from '../../cache/resource-cache.ts';
 import type { WatchEncoder } from '../../cache/watch-encoder.ts';
@@ -62,7 +61,7 @@ function run(
     // The client disconnected while the watch was being prepared, and the abort event will not fire again.
     return;
   }
-  const { clock, logger, random, watchCache, watchMetrics } = context.registry;
+  const { clock, faults, logger, random, watchCache, watchMetrics } = context.registry;
   const { cache } = context.storedKind;
   const start = startOf(cache, options, selection, watchCache.revision);
   if ('expired' in start) {
@@ -96,7 +95,6 @@ function run(
   if (options.allowWatchBookmarks) {
     bookmarks.add(watcher);
   }
-  const faults = faultBook();
   const unsubscribeFaults = faults?.onChange(() => faults.of('watch') !== undefined && end('fault'));
   signal.addEventListener('abort', () => end('gone'), { once: true });
   output.onDrain(() => watcher.resume());
