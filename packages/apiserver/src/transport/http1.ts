@@ -28,7 +28,8 @@ export class Http1Request implements ApiRequest {
   }
 
   headers(name: string): readonly string[] {
-    return this.#message.headersDistinct[name] ?? [];
+    const { rawHeaders } = this.#message;
+    return rawHeaders.filter((_, index) => index % 2 === 1 && rawHeaders[index - 1]?.toLowerCase() === name);
   }
 
   headerNames(): Iterable<string> {
@@ -60,19 +61,25 @@ export function serveHttp1(
   sender: ResponseSender,
   logger: Logger,
 ): void {
-  const closed = new AbortController();
-  output.on('close', () => closed.abort(connectionClosed));
-  output.on('error', (error) => logger.debug({ err: error }, 'HTTP/1.1 connection failed'));
+  const closed = closeSignal(output, logger);
   const request = new Http1Request(message);
-  handle(request, closed.signal)
-    .then((response) => respond(output, request, response, closed.signal, sender))
+  handle(request, closed)
+    .then((response) => respond(output, request, response, closed, sender))
     .catch((error: unknown) => {
       logger.error({ err: error }, 'cannot send response');
       output.destroy();
     });
 }
 
-function respond(
+/** Aborts when the response has been sent or its connection has closed. */
+export function closeSignal(output: ServerResponse, logger: Logger): AbortSignal {
+  const closed = new AbortController();
+  output.on('close', () => closed.abort(connectionClosed));
+  output.on('error', (error) => logger.debug({ err: error }, 'HTTP/1.1 connection failed'));
+  return closed.signal;
+}
+
+export function respond(
   output: ServerResponse,
   request: ApiRequest,
   response: ApiResponse,

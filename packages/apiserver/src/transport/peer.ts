@@ -16,7 +16,7 @@ export function peerOf(socket: TLSSocket): Peer {
 }
 
 function certificateOf(socket: TLSSocket): Peer['certificate'] {
-  const certificate = socket.getPeerCertificate();
+  const certificate = socket.encrypted ? socket.getPeerCertificate() : undefined;
   if (certificate === undefined || certificate === null || Object.keys(certificate).length === 0) {
     return { kind: 'none' };
   }

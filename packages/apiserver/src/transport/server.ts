@@ -1,4 +1,5 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import { createApp } from './app.ts';
+import type { IncomingMessage } from 'node:http';
 import {
   createSecureServer,
   type Http2SecureServer,
@@ -8,9 +9,7 @@ import {
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Clock, Logger } from '@wherry/daemon';
-import fastify from 'fastify';
 import type { Handle } from '../request/exchange.ts';
-import { serveHttp1 } from './http1.ts';
 import { serveHttp2 } from './http2.ts';
 import { listenOnAll, sharedPort, socketOptions } from './listeners.ts';
 import { ResponseSender } from './streams.ts';
@@ -56,44 +55,24 @@ export class HttpServer {
     const { handle, logger } = options;
     const drain = new AbortController();
     const sender = new ResponseSender(options.clock, drain.signal);
-    let server: Http2SecureServer | undefined;
-    const app = fastify({
-      // Only what is not HTTP/2 comes through fastify; its own parsing, limits and errors would repeat ours.
-      serverFactory: (listener: (request: IncomingMessage, response: ServerResponse) => void) => {
-        // The HTTP/2 server takes these as properties only, though they are options of Node's HTTP/1.
-        const http1 = {
-          shouldUpgradeCallback: isUpgrade,
-          maxHeaderSize: HTTP1_HEADER_BYTES_MAX,
-          keepAliveTimeout: IDLE_MS_MAX,
-        };
-        server = Object.assign(secureServer(options), http1);
-        server.on('request', listener as never);
-        server.on('tlsClientError', (error) => {
-          options.onHandshakeError();
-          logger.debug({ err: error }, 'TLS handshake failed');
-        });
-        useNativeStreams(server, options, sender, drain.signal);
-        server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-          serveUpgrade(handle, request, socket, head, drain.signal, logger);
-        });
-        return server as never;
-      },
-      exposeHeadRoutes: false,
-      bodyLimit: Number.MAX_SAFE_INTEGER,
+    // The HTTP/2 server takes these as properties only, though they are options of Node's HTTP/1.
+    const http1 = { shouldUpgradeCallback: isUpgrade, maxHeaderSize: HTTP1_HEADER_BYTES_MAX, keepAliveTimeout: IDLE_MS_MAX };
+    const server = Object.assign(secureServer(options), http1);
+    const app = createApp({ handle, sender, logger, serverFactory: (listener) => server.on('request', listener as never) as never });
+    // After the 'request' listener, whose addition makes Node install its compatibility layer.
+    useNativeStreams(server, options, sender, drain.signal);
+    server.on('tlsClientError', (error) => {
+      options.onHandshakeError();
+      logger.debug({ err: error }, 'TLS handshake failed');
     });
-    // Before it looks at anything: what it would refuse has an answer of ours. Nothing comes after.
-    app.addHook('onRequest', (request, reply) => {
-      reply.hijack();
-      serveHttp1(handle, request.raw, reply.raw, sender, logger);
+    server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+      serveUpgrade(handle, request, socket, head, drain.signal, logger);
     });
     const [host = '', ...others] = options.host.split(',');
-    const where = await sharedPort(host, options.port);
-    const elsewhere = await Promise.all(others.map((other) => sharedPort(other, where.port)));
-    await app.listen(where);
-    if (server === undefined) {
-      throw new Error('fastify made no server');
-    }
-    const closeOthers = await listenOnAll(server, [where, ...elsewhere], CONNECTIONS_MAX);
+    const address = await sharedPort(host, options.port);
+    const otherAddresses = await Promise.all(others.map((other) => sharedPort(other, address.port)));
+    await app.listen(address);
+    const closeOthers = await listenOnAll(server, [address, ...otherAddresses], CONNECTIONS_MAX);
     const close = () => Promise.all([app.close(), closeOthers()]);
     return new HttpServer({ close }, server, drain);
   }
@@ -132,7 +111,7 @@ function secureServer(options: ServerOptions): Http2SecureServer {
   });
 }
 
-/** Streams of HTTP/2 skip Node's HTTP/1 lookalike, which would cost 1.4 times as much. */
+/** HTTP/2 streams bypass fastify and Node's compatibility layer, which cost CPU on every request (see DESIGN.md). */
 function useNativeStreams(
   server: Http2SecureServer,
   { handle, clock, logger }: ServerOptions,
