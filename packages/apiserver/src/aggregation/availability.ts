@@ -2,7 +2,7 @@
 // Upstream: k8s.io/kube-aggregator/pkg/controllers/status, AvailableConditionController.
 
 import type { APIService } from '@wherry/api';
-import { type ServiceEndpoints, defaultServicePort, readyAddresses } from '../proxying/service-endpoints.ts';
+import { defaultServicePort, readyAddresses, type ServiceEndpoints } from '../proxying/service-endpoints.ts';
 
 export interface Availability {
   readonly status: 'True' | 'False';

@@ -1,9 +1,9 @@
 // Fetches an extension API server's discovery document; a good response makes its APIService available.
 
-import { readBodyText } from '../proxying/send-request.ts';
 import type { IncomingMessage } from 'node:http';
 import { formatHostPort } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
+import { readBodyText } from '../proxying/send-request.ts';
 import { serverAddresses } from '../proxying/service-endpoints.ts';
 import { type Availability, checkService, failedCheck, passed } from './availability.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';

@@ -2,7 +2,7 @@
 
 import { type APIService, resources } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { type ServiceEndpoints, defaultServicePort, serviceEndpoints } from '../proxying/service-endpoints.ts';
+import { defaultServicePort, type ServiceEndpoints, serviceEndpoints } from '../proxying/service-endpoints.ts';
 
 /** The OpenAPI v3 document of a group version is at this prefix plus the group version's path. */
 const OPEN_API = '/openapi/v3';

@@ -1,8 +1,9 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/filters/audit.go.
-import { apiUserInfo, type UserInfo } from '../auth/user.ts';
+
 import { dns1123SubdomainProblems } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { parseJson, rfc3339Micro } from '@wherry/formats';
+import { apiUserInfo, type UserInfo } from '../auth/user.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import type { RequestInfo } from '../request/request-info.ts';
 import {
@@ -145,7 +146,6 @@ export class AuditTrail {
     });
   }
 }
-
 
 function objectRef({ group, version, resource, subresource, namespace, name }: RequestInfo, written?: string): object {
   const objectName = name === '' ? written : name;

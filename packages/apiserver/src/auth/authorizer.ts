@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/authorization/authorizer/interfaces.go and
 // k8s.io/apiserver/pkg/authorization/union/union.go.
-import { parseFieldSelector, SelectorError, type FieldRequirement, type PolicyRule } from '@wherry/api';
+import { type FieldRequirement, type PolicyRule, parseFieldSelector, SelectorError } from '@wherry/api';
 import type { RequestInfo } from '../request/request-info.ts';
 import type { UserInfo } from './user.ts';
 

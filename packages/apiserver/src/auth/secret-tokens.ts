@@ -1,7 +1,14 @@
 // Upstream: pkg/serviceaccount/legacy.go.
-import { invalidToken, audienceProblem, isTokenResult, type ServiceAccountTokens, type TokenResult } from './service-account-tokens.ts';
+
 import { notFound, resources } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
+import {
+  audienceProblem,
+  invalidToken,
+  isTokenResult,
+  type ServiceAccountTokens,
+  type TokenResult,
+} from './service-account-tokens.ts';
 import { groups, serviceAccountGroups, serviceAccountUser } from './user.ts';
 
 const ISSUER = 'kubernetes/serviceaccount';
@@ -69,4 +76,3 @@ export class SecretTokens {
     return { kind: 'user', user, audiences: matching };
   }
 }
-

@@ -126,7 +126,9 @@ export class ServiceAccountTokens {
       return invalidToken('service account token is not valid yet');
     }
     const problem = await this.#checkBinding(verified.bound);
-    return problem === undefined ? { kind: 'user', user: userOf(verified), audiences: matching } : invalidToken(problem);
+    return problem === undefined
+      ? { kind: 'user', user: userOf(verified), audiences: matching }
+      : invalidToken(problem);
   }
 
   /** The claims of a token that one of `issuers` issued and one of our keys signed. The caller checks the times. */

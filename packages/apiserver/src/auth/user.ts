@@ -58,5 +58,10 @@ export function nodeOf(user: UserInfo): string | undefined {
 
 /** The user as an authentication.k8s.io/v1 UserInfo. */
 export function apiUserInfo({ name, uid, groups: memberOf, extra }: UserInfo): object {
-  return { username: name, ...(uid !== '' && { uid }), groups: memberOf, ...(Object.keys(extra).length > 0 && { extra }) };
+  return {
+    username: name,
+    ...(uid !== '' && { uid }),
+    groups: memberOf,
+    ...(Object.keys(extra).length > 0 && { extra }),
+  };
 }

@@ -1,5 +1,4 @@
-import type { FaultRegistry } from '@wherry/daemon';
-import type { Clock, Health, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { Clock, FaultRegistry, Health, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { AdmissionMetrics } from '../admission/admission-metrics.ts';
 import { AdmissionChain } from '../admission/chain.ts';
 import { type AdmissionOptions, admissionPlugins } from '../admission/plugins/enabled-plugins.ts';

@@ -1,4 +1,3 @@
-import { forEachConcurrently } from '../registry/concurrently.ts';
 import {
   type ApiObject,
   type ClusterRole,
@@ -13,6 +12,7 @@ import { bootstrapPolicy, systemPriorityClasses } from '@wherry/kinds';
 import { flowControlSteps } from '../controllers/flowcontrol-controller.ts';
 import { changeExisting, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
 import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.ts';
+import { forEachConcurrently } from '../registry/concurrently.ts';
 import type { Apiserver } from './assemble.ts';
 import {
   extensionAuthentication,
@@ -140,4 +140,3 @@ function ensureAuthenticationConfigMap(
     return isSame ? undefined : ({ ...existing, data } as ApiObject);
   });
 }
-

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch per resource.
 import type { FaultRegistry } from '@wherry/daemon';
-import { type Clock, type Logger, type Scope, pause } from '@wherry/daemon';
+import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import {
   isStorageError,
   type Storage,

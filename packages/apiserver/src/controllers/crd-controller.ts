@@ -2,7 +2,6 @@
 // Upstream: k8s.io/apiextensions-apiserver/pkg/controller/status/naming_controller.go and
 // k8s.io/apiextensions-apiserver/pkg/controller/finalizer/crd_finalizer.go.
 
-import { forEachConcurrently } from '../registry/concurrently.ts';
 import { type CustomResourceDefinition, isNotFound, resources, StatusError } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
@@ -14,6 +13,7 @@ import {
   withCrdCondition,
 } from '@wherry/kinds';
 import { aggregated } from '../auth/authorizer.ts';
+import { forEachConcurrently } from '../registry/concurrently.ts';
 import { removeObject } from '../registry/verbs/delete.ts';
 import { isFinished } from '../registry/verbs/update.ts';
 import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
@@ -138,12 +138,12 @@ async function removeAll({ registry }: ControllerContext, storedKind: StoredKind
   );
   const problems = new Set<string>();
   await forEachConcurrently(remaining.toReversed(), async (entry) => {
-      try {
-        await removeObject({ registry, storedKind }, entry.namespace, entry.name, defaultDeletion);
-      } catch (error) {
-        if (!(error instanceof StatusError)) throw error;
-        if (!isNotFound(error)) problems.add(error.message);
-      }
+    try {
+      await removeObject({ registry, storedKind }, entry.namespace, entry.name, defaultDeletion);
+    } catch (error) {
+      if (!(error instanceof StatusError)) throw error;
+      if (!isNotFound(error)) problems.add(error.message);
+    }
   });
   if (problems.size === 0) return undefined;
 

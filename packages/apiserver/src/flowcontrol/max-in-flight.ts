@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/server/filters/maxinflight.go.
 import { groups, type UserInfo } from '../auth/user.ts';
-import { type RequestInfo, isLongRunning, isMutating } from '../request/request-info.ts';
+import { isLongRunning, isMutating, type RequestInfo } from '../request/request-info.ts';
 
 /** The result of asking the limiter to run a request. */
 export interface Permit {

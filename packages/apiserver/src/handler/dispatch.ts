@@ -1,4 +1,3 @@
-import { connectSubresources } from '../request/request-info.ts';
 import { methodNotSupported, notFound } from '@wherry/api';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import type { Bookmarks } from '../registry/bookmarks.ts';
@@ -19,6 +18,7 @@ import { watch } from '../registry/verbs/watch.ts';
 import { type ComponentProbes, componentStatuses } from '../registry/virtual/component-status.ts';
 import type { Reviews } from '../registry/virtual/reviews.ts';
 import type { ApiResponse } from '../request/exchange.ts';
+import { connectSubresources } from '../request/request-info.ts';
 import { notAllowed, pageNotFound } from '../request/router-errors.ts';
 import { deprecationOf, removedRelease } from '../resources/deprecation.ts';
 import type { KindTable } from '../resources/served-kind.ts';
@@ -31,7 +31,6 @@ export interface DispatchOptions {
   readonly nodes: ConnectHandler;
   readonly probes: ComponentProbes;
 }
-
 
 /** Routes a resource request to its verb or subresource handler. */
 export class Dispatcher {

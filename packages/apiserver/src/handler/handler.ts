@@ -1,11 +1,12 @@
 // Upstream: k8s.io/apiserver/pkg/server/config.go, DefaultBuildHandlerChain.
-import { selectedFields, type Authorizer, attributesOf, forbiddenText } from '../auth/authorizer.ts';
+
 import { badRequest, type FieldRequirement, forbidden, internalError, StatusError } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import type { ExtensionProxy } from '../aggregation/extension-proxy.ts';
 import type { Auditor, AuditTrail } from '../audit/auditor.ts';
 import type { AuthMetrics } from '../auth/auth-metrics.ts';
 import type { Authenticator } from '../auth/authenticate.ts';
+import { type Authorizer, attributesOf, forbiddenText, selectedFields } from '../auth/authorizer.ts';
 import { impersonated } from '../auth/impersonate.ts';
 import type { UserInfo } from '../auth/user.ts';
 import {
@@ -239,7 +240,6 @@ function authorize(
 }
 
 const noFields: readonly FieldRequirement[] = [];
-
 
 async function serveResource(
   options: HandlerOptions,

@@ -1,8 +1,9 @@
 // The labels of the request metrics, with upstream's values, which recording rules and dashboards depend on.
 // Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go, CleanScope.
-import { connectSubresources, type RequestInfo } from '../request/request-info.ts';
+
 import { ownValue } from '@wherry/formats';
 import type { ApiRequest } from '../request/exchange.ts';
+import { connectSubresources, type RequestInfo } from '../request/request-info.ts';
 
 export type RequestLabels = Readonly<
   Record<'verb' | 'group' | 'version' | 'resource' | 'subresource' | 'scope' | 'component', string>

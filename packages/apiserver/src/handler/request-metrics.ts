@@ -1,9 +1,10 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go.
-import { DURATION_BUCKETS } from '../storage/metered-storage.ts';
+
 import { type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
-import { type RequestInfo, isLongRunning } from '../request/request-info.ts';
+import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
 import { removedRelease } from '../resources/deprecation.ts';
+import { DURATION_BUCKETS } from '../storage/metered-storage.ts';
 import { type CountedResponse, counted } from './counted-response.ts';
 import { labelsOf, type RequestLabels } from './request-labels.ts';
 

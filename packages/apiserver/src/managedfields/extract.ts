@@ -1,11 +1,11 @@
 // Computes the field set of a value.
 // Upstream: sigs.k8s.io/structured-merge-diff/typed/tofieldset.go.
-import { any, fieldsIn, type ListShape, type MapShape, type SetShape, type Shape, type StructShape } from './shape.ts';
+
 import { type FieldSet, isEmpty, leaf, nodeOf, withSelf } from './field-set.ts';
 import { itemsByElement } from './list-items.ts';
 import { compareText, fieldElement, self } from './path-element.ts';
+import { any, fieldsIn, type ListShape, type MapShape, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
-
 
 /** The fields that an applied configuration specifies: its scalars, list items and map entries. */
 export function fieldSetOf(shape: StructShape, value: unknown): FieldSet {

@@ -1,5 +1,5 @@
 // Interoperation with client-side apply, through its last-applied-configuration annotation.
-import { withSortedKeys, parseJson } from '@wherry/formats';
+import { parseJson, withSortedKeys } from '@wherry/formats';
 import { compareObjects } from './compare.ts';
 import { fieldSetOf } from './extract.ts';
 import { difference, type FieldSet } from './field-set.ts';
@@ -70,4 +70,3 @@ function sizeOf(annotations: Fields): number {
 function utf8Length(text: string): number {
   return new TextEncoder().encode(text).length;
 }
-

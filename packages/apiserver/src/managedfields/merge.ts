@@ -1,10 +1,10 @@
 // Merges an applied configuration into the live object.
 // Upstream: sigs.k8s.io/structured-merge-diff/typed/merge.go.
-import { any, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
+
 import { ownValue, setOwn } from '@wherry/formats';
 import { itemElement } from './list-items.ts';
+import { any, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
-
 
 /** The configuration wins where both have a value. Nothing is removed, and explicit nulls are kept. */
 export function mergeObjects(shape: StructShape, live: Fields, config: Fields): Fields {

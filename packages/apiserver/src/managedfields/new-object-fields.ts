@@ -1,10 +1,11 @@
 // A fast path for creates: writes a new object's fieldsV1 as JSON text in one pass, without building the set.
-import { any, fieldsIn, type ListShape, mapKeyElements, type SetShape, type Shape, type StructShape } from './shape.ts';
-import { noneSkipped } from './compare.ts';
+
 import { jsonEqual, ownValue } from '@wherry/formats';
+import { noneSkipped } from './compare.ts';
 import type { EncodedElement } from './element-cache.ts';
 import { sortedItems } from './list-items.ts';
 import { compareText, fieldElement } from './path-element.ts';
+import { any, fieldsIn, type ListShape, mapKeyElements, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
 const selfText = '".":{}';
@@ -21,7 +22,6 @@ export function newObjectFields(
 ): string {
   return `{${addedFields(shape, blank, object, skipped)}}`;
 }
-
 
 /** The fields of a struct that `blank` already has, without the struct itself. */
 function addedFields(shape: StructShape, blank: Fields, value: Fields, skipped: ReadonlySet<string>): string {

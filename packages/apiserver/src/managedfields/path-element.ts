@@ -1,7 +1,7 @@
 // Path elements in their fieldsV1 form: a field (`f:name`), or a list item by its keys (`k:{"name":"a"}`), its value
 // (`v:"a"`) or its index (`i:0`).
 // Upstream: sigs.k8s.io/structured-merge-diff/fieldpath/serialize-pe.go.
-import { goEscaped, byNumericValue, isJsonNumber, parseJson } from '@wherry/formats';
+import { byNumericValue, goEscaped, isJsonNumber, parseJson } from '@wherry/formats';
 
 /** The key that makes a node with children a member itself. */
 export const self = '.';
@@ -29,7 +29,6 @@ export function keyElement(pairs: readonly (readonly [string, unknown])[]): stri
 export function valueElement(value: unknown): string {
   return `v:${goJson(value)}`;
 }
-
 
 /** False for elements of an unknown type, which upstream drops. @throws for a malformed element */
 export function isKnownElement(element: string): boolean {

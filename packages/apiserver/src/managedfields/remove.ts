@@ -1,12 +1,12 @@
 // Removes the members of a field set from a value.
 // Upstream: sigs.k8s.io/structured-merge-diff/typed/remove.go.
-import { any, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
+
 import { setOwn } from '@wherry/formats';
 import { below, type FieldSet, has, hasChildren, isEmpty, leaf, union, withSelf } from './field-set.ts';
 import { itemElement } from './list-items.ts';
 import { fieldElement, self } from './path-element.ts';
+import { any, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, isFields } from './values.ts';
-
 
 /** The object without the members of the set. A container that becomes empty becomes null. */
 export function removeFields(shape: StructShape, object: Fields, set: FieldSet): Fields {

@@ -1,7 +1,8 @@
 // The fields that a write to a resource or subresource cannot change, and that its manager therefore does not come to
 // own. Upstream's strategies list them in GetResetFields.
-import { noneSkipped } from './compare.ts';
+
 import type { ManagedFieldsEntry } from '@wherry/api';
+import { noneSkipped } from './compare.ts';
 import { type FieldSet, isEmpty, leaf, nodeOf, recursiveDifference, setOf } from './field-set.ts';
 import { fieldElement, self } from './path-element.ts';
 

@@ -1,4 +1,4 @@
-import { type Service, type EndpointSlice, primarySlices, resources } from '@wherry/api';
+import { type EndpointSlice, primarySlices, resources, type Service } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Destination } from './dialer.ts';
 import { podOf } from './pod-tunnel.ts';

@@ -1,5 +1,4 @@
-import type { FaultRegistry } from '@wherry/daemon';
-import type { Clock, Logger, Random } from '@wherry/daemon';
+import type { Clock, FaultRegistry, Logger, Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import type { StrategyContext } from '@wherry/kinds';
 import type { AdmissionChain, AdmissionContext } from '../admission/chain.ts';

@@ -1,5 +1,5 @@
 // Upstream: k8s.io/apimachinery/pkg/api/validation/objectmeta.go.
-import { ANNOTATIONS_BYTES_MAX } from '../managedfields/last-applied.ts';
+
 import {
   dns1123LabelProblems,
   dns1123SubdomainProblems,
@@ -13,6 +13,7 @@ import {
   required,
 } from '@wherry/api';
 import { isQualifiedFinalizer } from '@wherry/kinds';
+import { ANNOTATIONS_BYTES_MAX } from '../managedfields/last-applied.ts';
 import type { StoredKind } from '../resources/served-kind.ts';
 
 /** Leaves room for the five-character suffix in a name of 63 characters. */

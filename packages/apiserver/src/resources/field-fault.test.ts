@@ -1,7 +1,7 @@
-import { startTestServer } from '../testing/test-server.ts';
 import type { ApiObject } from '@wherry/api';
 import { FaultRegistry, seededRandom, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
+import { startTestServer } from '../testing/test-server.ts';
 import { withFieldFault } from './field-fault.ts';
 import type { StoredKind } from './served-kind.ts';
 
@@ -31,6 +31,6 @@ it('reaches the writes and watches of the server that was given the faults', asy
   expect(created.json).toMatchObject({ data: { k: 'z' } });
   const watch = await api.watch(`${path}?watch=1`);
   expect((await watch.next())?.type).toBe('ADDED');
-  faults.add({ kind: 'watch' }, 'a test', 1000);
+  faults.add({ kind: 'watch', effect: 'drop' }, 'a test', 1000);
   expect(await watch.next()).toBeUndefined();
 });

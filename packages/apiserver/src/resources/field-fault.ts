@@ -1,9 +1,13 @@
-import type { FaultRegistry } from '@wherry/daemon';
 import type { ApiObject } from '@wherry/api';
+import type { FaultRegistry } from '@wherry/daemon';
 import type { StoredKind } from './served-kind.ts';
 
 /** The `field` fault of the failure lab: corrupts one field of an object on its way to the store. */
-export function withFieldFault({ resource }: StoredKind, object: ApiObject, faults: FaultRegistry | undefined): ApiObject {
+export function withFieldFault(
+  { resource }: StoredKind,
+  object: ApiObject,
+  faults: FaultRegistry | undefined,
+): ApiObject {
   if (faults === undefined) return object;
   const { namespace, name } = object.metadata ?? {};
   const objectPath = [resource, namespace, name].filter((part) => part !== undefined).join('/');

@@ -1,5 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/storage/etcd3/store.go, GuaranteedUpdate.
-import type { FaultRegistry } from '@wherry/daemon';
+
 import {
   type ApiObject,
   alreadyExists,
@@ -10,6 +10,7 @@ import {
   serviceUnavailable,
   timeout,
 } from '@wherry/api';
+import type { FaultRegistry } from '@wherry/daemon';
 import { type Json, jsonEqual } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import { UNSTORED } from '../cache/resource-cache.ts';

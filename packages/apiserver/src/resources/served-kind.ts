@@ -9,7 +9,13 @@ import {
   resourceTable,
   type ServedResource,
 } from '@wherry/api';
-import { type CustomResourceDecoder, type ScaleFields, type Strategy, compareVersionPriority, strategyFor } from '@wherry/kinds';
+import {
+  type CustomResourceDecoder,
+  compareVersionPriority,
+  type ScaleFields,
+  type Strategy,
+  strategyFor,
+} from '@wherry/kinds';
 import { encodingOf } from '../cache/encoding.ts';
 import type { Attributes } from '../cache/entry.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';

@@ -1,6 +1,6 @@
-import type { FaultRegistry } from '@wherry/daemon';
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
+import type { FaultRegistry } from '@wherry/daemon';
 import { createMetrics, Health, Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { createMemoryStore } from '@wherry/store/client';
 import { defaultConfiguration } from '../admission/plugins/configuration.ts';

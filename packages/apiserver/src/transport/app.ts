@@ -1,6 +1,11 @@
 import type { OutgoingHttpHeaders } from 'node:http';
 import type { Logger } from '@wherry/daemon';
-import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest, type FastifyServerFactory } from 'fastify';
+import fastify, {
+  type FastifyInstance,
+  type FastifyReply,
+  type FastifyRequest,
+  type FastifyServerFactory,
+} from 'fastify';
 import type { Handle } from '../request/exchange.ts';
 import { closeSignal, Http1Request, respond, serveHttp1 } from './http1.ts';
 import type { ResponseSender } from './streams.ts';
@@ -45,7 +50,10 @@ export function createApp({ handle, sender, logger, serverFactory }: AppOptions)
     const closed = closeSignal(reply.raw, logger);
     const response = await handle(request, closed);
     if (response.kind === 'bytes' && response.body.length < reply.raw.writableHighWaterMark) {
-      return reply.code(response.status).headers(response.headers as OutgoingHttpHeaders).send(response.body);
+      return reply
+        .code(response.status)
+        .headers(response.headers as OutgoingHttpHeaders)
+        .send(response.body);
     }
     // A large body needs the sender's timeout for clients that stop reading.
     respond(reply.hijack().raw, request, response, closed, sender);

@@ -1,4 +1,3 @@
-import { createApp } from './app.ts';
 import type { IncomingMessage } from 'node:http';
 import {
   createSecureServer,
@@ -10,6 +9,7 @@ import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Clock, Logger } from '@wherry/daemon';
 import type { Handle } from '../request/exchange.ts';
+import { createApp } from './app.ts';
 import { serveHttp2 } from './http2.ts';
 import { listenOnAll, sharedPort, socketOptions } from './listeners.ts';
 import { ResponseSender } from './streams.ts';
@@ -56,9 +56,18 @@ export class HttpServer {
     const drain = new AbortController();
     const sender = new ResponseSender(options.clock, drain.signal);
     // The HTTP/2 server takes these as properties only, though they are options of Node's HTTP/1.
-    const http1 = { shouldUpgradeCallback: isUpgrade, maxHeaderSize: HTTP1_HEADER_BYTES_MAX, keepAliveTimeout: IDLE_MS_MAX };
+    const http1 = {
+      shouldUpgradeCallback: isUpgrade,
+      maxHeaderSize: HTTP1_HEADER_BYTES_MAX,
+      keepAliveTimeout: IDLE_MS_MAX,
+    };
     const server = Object.assign(secureServer(options), http1);
-    const app = createApp({ handle, sender, logger, serverFactory: (listener) => server.on('request', listener as never) as never });
+    const app = createApp({
+      handle,
+      sender,
+      logger,
+      serverFactory: (listener) => server.on('request', listener as never) as never,
+    });
     // After the 'request' listener, whose addition makes Node install its compatibility layer.
     useNativeStreams(server, options, sender, drain.signal);
     server.on('tlsClientError', (error) => {

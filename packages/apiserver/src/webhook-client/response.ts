@@ -1,9 +1,10 @@
 // Reads a webhook's HTTP response, with client-go's messages for errors.
-import { noObjectText } from './review-type.ts';
-import { readBodyText } from '../proxying/send-request.ts';
+
 import type { IncomingMessage } from 'node:http';
 import type { Status } from '@wherry/api';
 import { jsonSyntaxProblem, parseJson } from '@wherry/formats';
+import { readBodyText } from '../proxying/send-request.ts';
+import { noObjectText } from './review-type.ts';
 
 /** The server returned an error status or an unusable body. */
 export class ResponseError extends Error {
@@ -40,7 +41,6 @@ function syntaxText(text: string, cause: unknown): string {
   if (!/^\s*[{["]/.test(text)) return noObjectText('string');
   return `couldn't get version/kind; json parse error: ${jsonSyntaxProblem(text) ?? String(cause)}`;
 }
-
 
 const statusMessages: Readonly<Record<number, string>> = {
   400: 'the server rejected our request for an unknown reason',

@@ -1,6 +1,6 @@
 // The CEL variables that policies and match conditions get for a request.
-import { selectedFields, type Authorizer, forPath, forResource } from '../../auth/authorizer.ts';
-import { type ApiObject, type Namespace } from '@wherry/api';
+
+import type { ApiObject, Namespace } from '@wherry/api';
 import {
   type AuthorizationAnswer,
   type AuthorizationQuestion,
@@ -9,6 +9,7 @@ import {
   namespaceValue,
   type Variables,
 } from '@wherry/cel';
+import { type Authorizer, forPath, forResource, selectedFields } from '../../auth/authorizer.ts';
 import { serviceAccountGroups, serviceAccountUser, type UserInfo } from '../../auth/user.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
 import type { AdmissionRequest, TargetVersion } from './admission-request.ts';
@@ -79,4 +80,3 @@ const accountOf = ({ namespace, name }: NonNullable<AuthorizationQuestion['servi
   groups: serviceAccountGroups(namespace),
   extra: {},
 });
-

@@ -47,7 +47,7 @@ describe('the configuration file', () => {
   });
 
   it.each([
-    ['no object', 7, 'the file is no object'],
+    ['no object', 7, 'the file is not an object'],
     ['a level', { plugins: [{ name: 'PodSecurity', configuration: { defaults: { warn: 'x' } } }] }, 'defaults.warn'],
     [
       'a file of webhooks that is anywhere',

@@ -1,6 +1,5 @@
 // Upstream: plugin/pkg/admission/limitranger/admission.go.
 
-import { objectName, type AdmissionPlugin } from '../chain.ts';
 import {
   type ApiObject,
   type Container,
@@ -22,6 +21,7 @@ import {
 import { ownValue } from '@wherry/formats';
 import { aggregated } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
+import { type AdmissionPlugin, objectName } from '../chain.ts';
 
 const ANNOTATION = 'kubernetes.io/limit-ranger';
 
@@ -64,7 +64,6 @@ export function limitRanger(reader: ObjectReader): AdmissionPlugin {
     },
   };
 }
-
 
 export function withLimitDefaults(pod: Pod, range: LimitRange): Pod {
   const items = (range.spec?.limits ?? []).filter(({ type }) => type === 'Container');

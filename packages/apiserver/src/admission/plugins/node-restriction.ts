@@ -1,5 +1,5 @@
 // Upstream: plugin/pkg/admission/noderestriction/admission.go.
-import { LEASE_NAMESPACE } from '../../auth/node-authorizer.ts';
+
 import {
   type ApiObject,
   type CertificateSigningRequest,
@@ -14,6 +14,7 @@ import {
 } from '@wherry/api';
 import { semanticEqual } from '@wherry/kinds';
 import type { Authorizer } from '../../auth/authorizer.ts';
+import { LEASE_NAMESPACE } from '../../auth/node-authorizer.ts';
 import { nodeOf } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';

@@ -1,11 +1,12 @@
 // Upstream: pkg/registry/rbac/escalation_check.go and pkg/registry/rbac/validation/rule.go, ConfirmNoEscalation.
-import { objectName, type AdmissionAttributes, type AdmissionPlugin } from '../chain.ts';
+
 import { type ClusterRole, forbidden, notFound, type PolicyRule, type RoleBinding, resources } from '@wherry/api';
 import { type Authorizer, forResource } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
 import { describeRules, quotedList, uncovered } from '../../auth/rbac-rules.ts';
 import { groups } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
+import { type AdmissionAttributes, type AdmissionPlugin, objectName } from '../chain.ts';
 import { changesOnlyGcFields } from './gc-fields.ts';
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io';
@@ -50,7 +51,11 @@ function checkRole(attributes: AdmissionAttributes, rbac: RbacAuthorizer, author
   );
   // An aggregationRule can collect any permission, and removing one can take permissions from others.
   if (aggregates && uncovered(rbac.rulesFor(attributes.user, '').rules, clusterAdminRules).length > 0) {
-    throw forbidden(storedKind, objectName(attributes), 'must have cluster-admin privileges to use the aggregationRule');
+    throw forbidden(
+      storedKind,
+      objectName(attributes),
+      'must have cluster-admin privileges to use the aggregationRule',
+    );
   }
 }
 
@@ -100,4 +105,3 @@ function isAuthorized(
   const check = forResource(user, verb, { group: RBAC_GROUP, resource, namespace, name });
   return authorizer.authorize(check).kind === 'allow';
 }
-

@@ -1,5 +1,5 @@
 // Upstream: plugin/pkg/admission/serviceaccount/admission.go.
-import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
+
 import {
   forbidden,
   internalError,
@@ -12,6 +12,7 @@ import {
   type VolumeMount,
 } from '@wherry/api';
 import { type Clock, type Random, randomSuffix } from '@wherry/daemon';
+import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionPlugin, displayName, isResource } from '../chain.ts';
 import { mountProblem } from './mountable-secrets.ts';

@@ -1,6 +1,5 @@
-import { seccompPod, seccompContainer } from './baseline.ts';
 import type { Container, Pod } from '@wherry/api';
-
+import { seccompContainer, seccompPod } from './baseline.ts';
 
 /** Whether an update changes a field that the checks depend on. Most of a pod is immutable. */
 export function isSignificantUpdate(next: Pod, old: Pod): boolean {

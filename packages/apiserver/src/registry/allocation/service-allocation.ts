@@ -13,7 +13,7 @@ import {
 } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import { canonicalIp, type IpFamily, isIpv6, rfc3339 } from '@wherry/formats';
-import { type ClusterIpNeed, type PortNeed, grantService, serviceNeeds } from '@wherry/kinds';
+import { type ClusterIpNeed, grantService, type PortNeed, serviceNeeds } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ObjectStore } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';

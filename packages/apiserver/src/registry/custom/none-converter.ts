@@ -1,7 +1,7 @@
 // Conversion strategy None: versions differ in apiVersion and in what their schemas prune.
 import { type ApiObject, type CustomResourceDefinitionVersion, parseGroupVersion } from '@wherry/api';
 import { type Json, jsonEqual, privateCopy } from '@wherry/formats';
-import { type StructuralSchema, type CoercionMode, SchemaCoercer } from '@wherry/kinds';
+import { type CoercionMode, SchemaCoercer, type StructuralSchema } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
 import type { CustomConverter } from '../../resources/custom-conversion.ts';
 

@@ -1,7 +1,7 @@
 // Conversion strategy Webhook. Each entry is converted once per version, and the result lives as long as the entry.
 import type { ApiObject } from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
-import { type StructuralSchema, type CoercionMode, SchemaCoercer } from '@wherry/kinds';
+import { type CoercionMode, SchemaCoercer, type StructuralSchema } from '@wherry/kinds';
 import type { Encoding } from '../../cache/encoding.ts';
 import type { Entry } from '../../cache/entry.ts';
 import type { CustomConverter } from '../../resources/custom-conversion.ts';

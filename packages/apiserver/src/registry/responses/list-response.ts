@@ -1,4 +1,3 @@
-import { CHUNK_BYTES, protobufList } from './protobuf-list.ts';
 import { type ListMeta, notAcceptable } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import { mediaTypes } from '../../codecs/negotiate.ts';
@@ -9,6 +8,7 @@ import { servedBytes, servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
 import { tableOf } from './object-response.ts';
 import { goType, metaApiVersion, partialOf } from './partial-metadata.ts';
+import { CHUNK_BYTES, protobufList } from './protobuf-list.ts';
 
 /** Lists up to this size are sent in one piece. */
 const UNCHUNKED_BYTES_MAX = 64 * 1024;

@@ -1,12 +1,11 @@
-import { forEachConcurrently } from '../concurrently.ts';
 import { isNotFound } from '@wherry/api';
 import type { ApiResponse } from '../../request/exchange.ts';
+import { forEachConcurrently } from '../concurrently.ts';
 import type { StoredContext } from '../context.ts';
 import { parseListOptions } from '../options.ts';
 import { listResponse } from '../responses/list-response.ts';
 import { readDeletion, removeObject, warnOfOrphans } from './delete.ts';
 import { findEntries } from './read.ts';
-
 
 export async function deleteCollection(context: StoredContext): Promise<ApiResponse> {
   const deletion = await readDeletion(context);

@@ -1,6 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/registry/rest/delete.go, BeforeDelete.
-import { rfc3339, nextInt64 } from '@wherry/formats';
+
 import type { ApiObject, ObjectMeta } from '@wherry/api';
+import { nextInt64, rfc3339 } from '@wherry/formats';
 import type { Strategy } from '@wherry/kinds';
 
 export type Propagation = 'Orphan' | 'Background' | 'Foreground';

@@ -1,4 +1,3 @@
-import { apiUserInfo, groups, type UserInfo } from '../../auth/user.ts';
 import {
   type ApiObject,
   badRequest,
@@ -16,6 +15,7 @@ import {
 import { rfc3339 } from '@wherry/formats';
 import type { AuthorizerChain } from '../../auth/authorizer.ts';
 import type { BearerTokens } from '../../auth/bearer-tokens.ts';
+import { apiUserInfo, groups, type UserInfo } from '../../auth/user.ts';
 import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
@@ -164,7 +164,6 @@ function withoutSystemFields(object: ApiObject): ApiObject {
 function created(context: RequestContext): { creationTimestamp: string } {
   return { creationTimestamp: rfc3339(context.registry.clock.now()) };
 }
-
 
 function subjectOf({ user = '', uid = '', groups: names = [], extra = {} }: SubjectAccessReviewSpec): UserInfo {
   return { name: user, uid, groups: names, extra };
