@@ -130,7 +130,7 @@ export class RbacAuthorizer implements Authorizer {
   #indexCluster(): GrantsBySubject {
     const index: GrantsBySubject = new Map();
     for (const binding of this.#reader.all(resources.clusterrolebindings)) {
-      addGrants(index, binding.subjects, binding.roleRef, `ClusterRoleBinding "${binding.metadata?.name ?? ''}"`, '');
+      addGrants(index, binding.subjects, binding.roleRef, `ClusterRoleBinding "${binding.metadata.name}"`, '');
     }
     return index;
   }
@@ -141,7 +141,7 @@ export class RbacAuthorizer implements Authorizer {
       const namespace = binding.metadata?.namespace ?? '';
       const inNamespace: GrantsBySubject = index.get(namespace) ?? new Map();
       index.set(namespace, inNamespace);
-      const name = `RoleBinding "${binding.metadata?.name ?? ''}"`;
+      const name = `RoleBinding "${binding.metadata.name}"`;
       addGrants(inNamespace, binding.subjects, binding.roleRef, name, namespace);
     }
     return index;

@@ -65,7 +65,7 @@ export class SecretTokens {
       return invalidToken(`ServiceAccount ${namespace}/${name} has been deleted`);
     }
     if (account.metadata?.uid !== uid) {
-      return invalidToken(`ServiceAccount UID (${account.metadata?.uid ?? ''}) does not match claim (${uid})`);
+      return invalidToken(`ServiceAccount UID (${account.metadata.uid}) does not match claim (${uid})`);
     }
     const user = {
       name: claims.sub,

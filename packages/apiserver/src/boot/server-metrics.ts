@@ -74,7 +74,7 @@ function registerApiServices(metrics: Metrics, reader: ObjectReader): void {
     collect: () => {
       unavailable.reset();
       for (const service of reader.all(resources.apiservices)) {
-        unavailable.set({ name: service.metadata?.name ?? '' }, availability(service)?.status === 'False' ? 1 : 0);
+        unavailable.set({ name: service.metadata.name }, availability(service)?.status === 'False' ? 1 : 0);
       }
     },
   });

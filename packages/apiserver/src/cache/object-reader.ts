@@ -1,4 +1,4 @@
-import type { ApiObject, GroupResource, Resource } from '@wherry/api';
+import type { ApiObject, GroupResource, Resource, Stored } from '@wherry/api';
 import type { ChangeEvent } from './event.ts';
 import type { ResourceCache } from './resource-cache.ts';
 import type { WatchCache } from './watch-cache.ts';
@@ -36,12 +36,16 @@ export class ObjectReader {
     return cache;
   }
 
-  read<T extends ApiObject>(resource: Resource<T>, namespace: string, name: string): T | undefined {
-    return this.cacheOf(resource).get(namespace, name)?.object() as T | undefined;
+  read<T extends ApiObject>(resource: Resource<T>, namespace: string, name: string): Stored<T> | undefined {
+    return this.cacheOf(resource).get(namespace, name)?.object() as Stored<T> | undefined;
   }
 
   /** Like `read`, but on a miss it waits for the cache to catch up with the store and reads again. */
-  async readFresh<T extends ApiObject>(resource: Resource<T>, namespace: string, name: string): Promise<T | undefined> {
+  async readFresh<T extends ApiObject>(
+    resource: Resource<T>,
+    namespace: string,
+    name: string,
+  ): Promise<Stored<T> | undefined> {
     const cached = this.read(resource, namespace, name);
     if (cached !== undefined) {
       return cached;
@@ -50,9 +54,9 @@ export class ObjectReader {
     return this.read(resource, namespace, name);
   }
 
-  *all<T extends ApiObject>(resource: Resource<T>, namespace?: string): Generator<T> {
+  *all<T extends ApiObject>(resource: Resource<T>, namespace?: string): Generator<Stored<T>> {
     for (const entry of this.cacheOf(resource).entries(namespace)) {
-      yield entry.object() as T;
+      yield entry.object() as Stored<T>;
     }
   }
 

@@ -62,7 +62,7 @@ export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
     );
     const cached = new Map<string, CachedPolicy<C>>();
     const bound = byName([...this.#reader.all(this.#kind.policies)]).flatMap((policy) => {
-      const name = policy.metadata?.name ?? '';
+      const name = policy.metadata.name;
       const policyBindings = bindings.get(name);
       if (policyBindings === undefined) return [];
       const compiled = this.#compiled(name, policy);

@@ -318,9 +318,9 @@ export class ServiceAllocation {
     }
     const orphans: string[] = [];
     for (const address of reader.all(resources.ipaddresses)) {
-      const name = address.metadata?.name ?? '';
+      const name = address.metadata.name;
       const ours = address.metadata?.labels?.['ipaddress.kubernetes.io/managed-by'] === MANAGED_BY;
-      const ageMs = this.#options.clock.now() - Date.parse(address.metadata?.creationTimestamp ?? '');
+      const ageMs = this.#options.clock.now() - Date.parse(address.metadata.creationTimestamp);
       // Recent addresses are spared: a Service that is being created has its IPAddress before it exists.
       if (ours && !held.has(name) && ageMs > 60_000) {
         orphans.push(name);

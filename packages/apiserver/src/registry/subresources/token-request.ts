@@ -52,7 +52,7 @@ export async function requestToken(context: StoredContext, tokens: ServiceAccoun
   const { token } = tokens.sign(
     {
       namespace: info.namespace,
-      serviceaccount: { name: info.name, uid: account.metadata?.uid ?? '' },
+      serviceaccount: { name: info.name, uid: account.metadata.uid },
       ...bound,
       ...(isExtended ? { warnafter: Math.floor(now / 1000) + expirationSeconds } : {}),
     },
