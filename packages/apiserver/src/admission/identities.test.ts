@@ -15,7 +15,7 @@ import {
 } from './plugins/certificates.ts';
 import { nodeRestriction } from './plugins/node-restriction.ts';
 
-type Given = Partial<Omit<AdmissionAttributes, 'stored'>> & { readonly of: string };
+type Given = Partial<Omit<AdmissionAttributes, 'storedKind'>> & { readonly of: string };
 
 /** The plugin's denial message; '' if it admits the write. */
 function against(plugin: AdmissionPlugin, { of, ...given }: Given): string {
@@ -30,7 +30,7 @@ function against(plugin: AdmissionPlugin, { of, ...given }: Given): string {
     user: { name: 'system:node:n1', uid: '', groups: ['system:nodes'], extra: {} },
     dryRun: false,
     warnings: [],
-    stored: { group, resource },
+    storedKind: { group, resource },
     ...given,
   } as unknown as AdmissionAttributes;
   try {

@@ -2,10 +2,15 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
-import type { ProxyTarget } from '../registry/subresources/proxy-target.ts';
 import type { ApiRequest } from '../request/exchange.ts';
-import type { Dialer } from './dialer.ts';
+import type { Destination, Dialer } from './dialer.ts';
 import { pump, unreachable } from './send-request.ts';
+
+export interface ProxyTarget extends Destination {
+  readonly secure: boolean;
+  /** A kubelet, which requires the API server's client certificate. */
+  readonly kubelet?: true;
+}
 
 const RESPONSE_TIMEOUT_MS = 30_000;
 

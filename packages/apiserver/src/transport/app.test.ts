@@ -23,7 +23,7 @@ afterAll(async () => {
 it.each([
   ['GET', '/healthz', '', 200, 'fastify'],
   ['GET', '/readyz?verbose', '', 200, 'fastify'],
-  ['GET', '/livez/no-such-check', '', 404, 'fastify'],
+  ['GET', '/livez/no-such-check', 'root', 404, 'fastify'],
   ['GET', '/version', '', 200, 'fastify'],
   ['GET', '/metrics', '', 401, 'fastify'],
   ['GET', '/metrics', 'guest', 403, 'fastify'],

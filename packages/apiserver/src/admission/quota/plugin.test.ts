@@ -17,7 +17,7 @@ it.each([
     return '';
   };
   const [old, object] = [before, after].map((activeDeadlineSeconds) => ({ spec: { activeDeadlineSeconds } }));
-  const attributes = { stored: resources.pods, namespace: 'ns', operation: 'UPDATE', subresource, old, object };
+  const attributes = { storedKind: resources.pods, namespace: 'ns', operation: 'UPDATE', subresource, old, object };
   const plugin = resourceQuota({ isNeeded: () => true, reserve } as unknown as QuotaReservations);
   await plugin.validate?.(attributes as unknown as AdmissionAttributes);
   expect(isCharged).toBe(expected);

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { upstreamChecksums } from '../../testing/generated/upstream-checksums.ts';
 import { sampleOf } from '../../testing/sample-messages.ts';
 import { decodeProtobuf } from './decode.ts';
 import { encodeBody, encodeMessage, encodeObject, envelopeStart, listMetadata, watchFrame } from './encode.ts';
-import { upstreamChecksums } from './generated/upstream-checksums.ts';
 import { type Message, messageOf } from './messages.ts';
 
 const message = (apiVersion: string, kind: string): Message => {

@@ -6,7 +6,12 @@ import type { SpecialCode, UnionCode } from './messages.ts';
 import { instantOf } from './times.ts';
 
 /** Writes a message whose JSON form is a single value, without its length. */
-export function writeLeaf(writer: ReverseWriter, field: Field, code: Exclude<SpecialCode, UnionCode>, value: unknown): void {
+export function writeLeaf(
+  writer: ReverseWriter,
+  field: Field,
+  code: Exclude<SpecialCode, UnionCode>,
+  value: unknown,
+): void {
   switch (code) {
     case 'q':
       writer.string(quantity(field, value));

@@ -1,10 +1,12 @@
 // Upstream: pkg/registry/core/pod/rest/subresources.go.
+
 import type { IncomingMessage } from 'node:http';
 import { badRequest, internalError, type KubeletAddress, notFound, type Pod, resources } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import type { Dialer } from '../../proxying/dialer.ts';
 import { forwardedHeaders, proxiedResponse } from '../../proxying/forwarding.ts';
+import type { ProxyTarget } from '../../proxying/http-proxy.ts';
 import { HttpProxy } from '../../proxying/http-proxy.ts';
 import type { KubeletClient } from '../../proxying/kubelet-client.ts';
 import { execPath, logPath, portForwardPath } from '../../proxying/kubelet-paths.ts';
@@ -14,7 +16,7 @@ import { upgradeTo } from '../../proxying/upgrade.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { notAllowed } from '../../request/router-errors.ts';
 import type { RequestContext } from '../context.ts';
-import { type ProxyTarget, proxyTarget, splitName } from './proxy-target.ts';
+import { proxyTarget, splitName } from './proxy-target.ts';
 
 /** Captures the path up to `/proxy`, and the rest. */
 const proxyPath = /^(\/api\/v1(?:\/namespaces\/[^/]+)?\/[^/]+\/[^/]+\/proxy)(\/.*)?$/s;

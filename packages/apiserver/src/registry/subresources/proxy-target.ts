@@ -7,16 +7,10 @@ import {
   type Service,
   serviceUnavailable,
 } from '@wherry/api';
-import type { Destination } from '../../proxying/dialer.ts';
+import type { ProxyTarget } from '../../proxying/http-proxy.ts';
 import { podOf } from '../../proxying/pod-tunnel.ts';
 import { serviceEndpoints } from '../../proxying/service-endpoints.ts';
 import type { RequestContext } from '../context.ts';
-
-export interface ProxyTarget extends Destination {
-  readonly secure: boolean;
-  /** A kubelet, which requires the API server's client certificate. */
-  readonly kubelet?: true;
-}
 
 /** Resolves the backend of `pods/<scheme:name:port>/proxy` or `services/<scheme:name:port>/proxy`. */
 export async function proxyTarget(context: RequestContext): Promise<ProxyTarget> {
