@@ -2,14 +2,14 @@
 // Upstream: pkg/apis/admissionregistration/validation/validation.go, validateMatchResources,
 // validateRuleWithOperations.
 import type { MatchCondition, MatchResources, NamedRuleWithOperations, RuleWithOperations } from '@wherry/api';
+import { duplicate, type ErrorList, invalid, notSupported, required, tooMany } from '../validation/errors.ts';
 import {
   validateLabelSelector,
   validateQualifiedName,
   validateRequired,
   validateSupported,
   validateWith,
-} from '../validation/common.ts';
-import { duplicate, type ErrorList, invalid, notSupported, required, tooMany } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { pathSegment } from '../validation/names.ts';
 import { validateConditionExpression } from './expressions.ts';
 

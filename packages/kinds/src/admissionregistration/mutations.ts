@@ -1,8 +1,8 @@
 // Upstream: pkg/apis/admissionregistration/validation/validation.go, validateMutation.
 import type { Mutation } from '@wherry/api';
 import { APPLY_CONFIGURATION, JSON_PATCHES } from '@wherry/cel';
-import { validateRequired, validateSupported } from '../validation/common.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
+import { validateRequired, validateSupported } from '../validation/fields.ts';
 import { type PolicyExpressions, validateMutationExpression } from './expressions.ts';
 
 /** For each patch type: the field that holds its expression, and the type of the expression's result. */

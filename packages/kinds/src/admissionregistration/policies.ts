@@ -12,6 +12,7 @@ import type {
   Variable,
 } from '@wherry/api';
 import { isIdentifier, type Type } from '@wherry/cel';
+import { duplicate, type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateLabelSelector,
@@ -20,8 +21,7 @@ import {
   validateRequired,
   validateSupported,
   validateWith,
-} from '../validation/common.ts';
-import { duplicate, type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { dns1035Label, dns1123Subdomain, pathSegment } from '../validation/names.ts';
 import {
   type PolicyExpressions,

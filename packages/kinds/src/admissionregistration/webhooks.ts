@@ -15,8 +15,8 @@ import type {
 import { ageColumn, count, nameColumn, selectorText, text, unset } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { Column, Strategy } from '../strategy/strategy.ts';
-import { validateLabelSelector, validateOneOf, validateRequired, validateSupported } from '../validation/common.ts';
 import { duplicate, type ErrorList, invalid, required } from '../validation/errors.ts';
+import { validateLabelSelector, validateOneOf, validateRequired, validateSupported } from '../validation/fields.ts';
 import { dns1123Subdomain } from '../validation/names.ts';
 import {
   hasKnownReviewVersion,

@@ -2,8 +2,8 @@
 import type { APIService } from '@wherry/api';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateDnsSubdomain, validateRequired, validateSupported, validateWith } from '../validation/common.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
+import { validateDnsSubdomain, validateRequired, validateSupported, validateWith } from '../validation/fields.ts';
 import { asPrefix, dns1035Label, pathSegment } from '../validation/names.ts';
 import { validatePort } from '../validation/webhook-client-config.ts';
 

@@ -4,6 +4,8 @@ import { controllerOf, parseGroupVersion } from '@wherry/api';
 import { templateWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, labelsText, nameColumn, none, podColumns, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { semanticEqual } from '../validation/equality.ts';
+import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   countOrPercentNumber,
   isEmptySelector,
@@ -13,9 +15,7 @@ import {
   validateLabelSelector,
   validateNonNegative,
   validateNotDecremented,
-} from '../validation/common.ts';
-import { semanticEqual } from '../validation/equality.ts';
-import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { validateSelectorImmutable, validateWorkloadTemplate } from './workload.ts';
 
 /** Counts changes of the template. Older tools compare it with a label on the pods. */

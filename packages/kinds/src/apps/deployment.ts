@@ -3,15 +3,15 @@ import type { Deployment, DeploymentSpec, DeploymentStrategy, ReplicaSet } from 
 import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { semanticEqual } from '../validation/equality.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   countOrPercentNumber,
   validateAtMostAllPercent,
   validateCountOrPercent,
   validateNonNegative,
   validateNotDecremented,
-} from '../validation/common.ts';
-import { semanticEqual } from '../validation/equality.ts';
-import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { validateReplicaCounts } from '../validation/replica-status.ts';
 import { validateSelectorImmutable, validateWorkloadSelector, validateWorkloadTemplate } from './workload.ts';
 

@@ -5,6 +5,8 @@ import { validateClaimSpec } from '../core/volume/claim-spec.ts';
 import { claimWarnings } from '../core/volume/warnings.ts';
 import { ageColumn, nameColumn, podColumns, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { semanticEqual } from '../validation/equality.ts';
+import { type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
 import {
   countOrPercentNumber,
   validateAtMostAllPercent,
@@ -13,9 +15,7 @@ import {
   validateNonNegative,
   validateNotDecremented,
   validateSupported,
-} from '../validation/common.ts';
-import { semanticEqual } from '../validation/equality.ts';
-import { type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { asPrefix, dns1123Label } from '../validation/names.ts';
 import { validateReplicaCounts } from '../validation/replica-status.ts';
 import { validateWorkloadSelector, validateWorkloadTemplate } from './workload.ts';

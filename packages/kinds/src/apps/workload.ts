@@ -9,8 +9,8 @@ import {
   type PodTemplateSpec,
 } from '@wherry/api';
 import { validatePodTemplate } from '../core/pod/validation.ts';
-import { isEmptySelector, validateImmutable, validateLabelSelector } from '../validation/common.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { isEmptySelector, validateImmutable, validateLabelSelector } from '../validation/fields.ts';
 
 /** `owner` is the kind in upstream's message, which says "deployment" for a ReplicaSet too. */
 export function validateWorkloadSelector(errors: ErrorList, selector: LabelSelector | undefined, owner: string): void {

@@ -3,8 +3,8 @@
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus } from '@wherry/api';
 import { ageColumn, nameColumn, none, shortList, text, unset } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateNonNegative } from '../validation/common.ts';
 import { required } from '../validation/errors.ts';
+import { validateNonNegative } from '../validation/fields.ts';
 import { validateAutoscaler } from './validation.ts';
 
 const unknown = '<unknown>';

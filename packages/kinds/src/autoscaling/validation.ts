@@ -9,14 +9,14 @@ import type {
   MetricTarget,
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   notNegative,
   validateDnsLabel,
   validateRequired,
   validateSupported,
   validateWith,
-} from '../validation/common.ts';
-import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { pathSegment } from '../validation/names.ts';
 import { isNegativeQuantity, isPositiveQuantity } from '../validation/quantities.ts';
 import { validateContainerResourceName } from '../validation/resource-names.ts';

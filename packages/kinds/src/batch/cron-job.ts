@@ -4,8 +4,8 @@ import { parseSchedule, ScheduleError, since, zoneOffset } from '@wherry/formats
 import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, nameColumn, none, podColumns, selectorText, text, trueFalse } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateNonNegative, validateOneOf, validateRequired } from '../validation/common.ts';
 import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
+import { validateNonNegative, validateOneOf, validateRequired } from '../validation/fields.ts';
 import { validateJobSpec } from './job-spec.ts';
 
 /** A Job's name is the CronJob's, a dash and the scheduled minute, and must fit into 63 characters. */

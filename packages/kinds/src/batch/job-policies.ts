@@ -6,7 +6,6 @@ import type {
   PodFailurePolicyRule,
   SuccessPolicyRule,
 } from '@wherry/api';
-import { validateNonNegative, validateQualifiedName } from '../validation/common.ts';
 import {
   duplicate,
   type ErrorList,
@@ -17,6 +16,7 @@ import {
   tooLong,
   tooMany,
 } from '../validation/errors.ts';
+import { validateNonNegative, validateQualifiedName } from '../validation/fields.ts';
 import { countIndexes } from './indexes.ts';
 
 const actions = ['Count', 'FailIndex', 'FailJob', 'Ignore'];

@@ -1,8 +1,8 @@
 // Upstream: pkg/apis/batch/validation/validation.go, validateJobSpec.
 import type { JobSpec } from '@wherry/api';
 import { validatePodTemplate } from '../core/pod/validation.ts';
-import { validateNonNegative, validateSupported } from '../validation/common.ts';
 import { type ErrorList, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
+import { validateNonNegative, validateSupported } from '../validation/fields.ts';
 import { validateDomainPath } from '../validation/signer-names.ts';
 import { validateFailurePolicy, validateSuccessPolicy } from './job-policies.ts';
 

@@ -1,9 +1,9 @@
 // Validation of a Job's status and its transitions. External controllers may write it (`managedBy`, KEP-4368).
 // Upstream: pkg/apis/batch/validation/validation.go, ValidateJobUpdateStatus.
 import { isConditionTrue, type Job, type JobSpec, type JobStatus } from '@wherry/api';
-import { validateNonNegative } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type ErrorList, invalid, invalidWithoutValue, required } from '../validation/errors.ts';
+import { validateNonNegative } from '../validation/fields.ts';
 import { countIndexes, firstSharedIndex } from './indexes.ts';
 
 /** Most rules apply only to fields that the update changes, so a Job that predates a rule can still finish. */

@@ -1,8 +1,8 @@
 // Upstream: pkg/apis/batch/validation/validation.go, ValidateJobSpecUpdate.
 import { isConditionTrue, type Job, type JobSpec, type PodTemplateSpec } from '@wherry/api';
-import { validateImmutable } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
+import { validateImmutable } from '../validation/fields.ts';
 
 const immutableFields = [
   'completionMode',

@@ -8,8 +8,8 @@ import { humanDuration } from '@wherry/formats';
 import { age, nameColumn, none, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
-import { validateRequired, validateSupported } from '../validation/common.ts';
 import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { validateRequired, validateSupported } from '../validation/fields.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
 import { validateSignerName } from '../validation/signer-names.ts';
 

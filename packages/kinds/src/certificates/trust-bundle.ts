@@ -2,8 +2,8 @@
 import type { ClusterTrustBundle } from '@wherry/api';
 import { nameColumn, none, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateImmutable } from '../validation/common.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
+import { validateImmutable } from '../validation/fields.ts';
 import { trustBundleName, validateSignerName } from '../validation/signer-names.ts';
 
 export const clusterTrustBundleStrategy = defineStrategy<ClusterTrustBundle>({

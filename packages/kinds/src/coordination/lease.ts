@@ -2,8 +2,8 @@
 import type { Lease, LeaseCandidate } from '@wherry/api';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { notNegative, validateQualifiedName, validateRequired } from '../validation/common.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { notNegative, validateQualifiedName, validateRequired } from '../validation/fields.ts';
 import { configMapKey } from '../validation/names.ts';
 import { compareSemantic, isSemanticVersion } from '../validation/semantic-version.ts';
 

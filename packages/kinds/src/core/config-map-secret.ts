@@ -3,9 +3,9 @@ import type { ConfigMap, Secret } from '@wherry/api';
 import { jsonSyntaxProblem } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { type StringMap, validateImmutable, validateWith } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
+import { type StringMap, validateImmutable, validateWith } from '../validation/fields.ts';
 import { configMapKey } from '../validation/names.ts';
 
 const dataSizeBytesMax = 1024 * 1024;

@@ -3,14 +3,14 @@ import type { EndpointAddress, Endpoints } from '@wherry/api';
 import { formatHostPort } from '@wherry/formats';
 import { ageColumn, nameColumn, none, shortList, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { type ErrorList, required } from '../validation/errors.ts';
 import {
   validateDnsLabel,
   validateDnsSubdomain,
   validateOneOf,
   validatePortNumber,
   validateQualifiedName,
-} from '../validation/common.ts';
-import { type ErrorList, required } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { validateIp, validateNonSpecialIp } from '../validation/ip.ts';
 import { ipWarnings } from '../validation/ip-format.ts';
 

@@ -1,8 +1,8 @@
 // Upstream: pkg/apis/core/validation/events.go.
 import type { Event } from '@wherry/api';
-import { validateImmutable, validateQualifiedName, validateRequired, validateWith } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
+import { validateImmutable, validateQualifiedName, validateRequired, validateWith } from '../validation/fields.ts';
 import { dns1123Subdomain } from '../validation/names.ts';
 
 const lengthsMax = { reportingInstance: 128, action: 128, reason: 128, message: 1024 } as const;

@@ -2,8 +2,8 @@
 import type { LimitRange, LimitRangeItem } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateWith } from '../validation/common.ts';
 import { duplicate, type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
+import { validateWith } from '../validation/fields.ts';
 import { qualifiedName } from '../validation/names.ts';
 import { compareQuantities, quantityNumber } from '../validation/quantities.ts';
 import {

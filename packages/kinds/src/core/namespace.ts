@@ -2,8 +2,8 @@
 import type { Namespace } from '@wherry/api';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateWith } from '../validation/common.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
+import { validateWith } from '../validation/fields.ts';
 import { asPrefix, dns1123Label, qualifiedName } from '../validation/names.ts';
 
 /** Keeps a namespace until its contents are deleted. */

@@ -3,8 +3,8 @@ import type { PodTemplate, ReplicationController, ReplicationControllerSpec } fr
 import { labelSelectorMatches } from '@wherry/api';
 import { ageColumn, count, labelsText, nameColumn, podColumns, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateNonNegative } from '../validation/common.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { validateNonNegative } from '../validation/fields.ts';
 import { validateReplicaCounts } from '../validation/replica-status.ts';
 import { validatePodTemplate } from './pod/validation.ts';
 import { templateWarnings, workloadWarnings } from './pod/warnings.ts';

@@ -3,8 +3,8 @@ import type { ResourceQuota, ResourceQuotaSpec } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { fieldIsImmutable, type StringMap } from '../validation/common.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
+import { fieldIsImmutable, type StringMap } from '../validation/fields.ts';
 import {
   isStandardQuotaResource,
   validateQuotaResourceName,

@@ -3,6 +3,8 @@ import type { EndpointSlice } from '@wherry/api';
 import { isIpv6 } from '@wherry/formats';
 import { ageColumn, nameColumn, shortList, text, unset } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { semanticEqual } from '../validation/equality.ts';
+import { duplicate, type ErrorList, invalid, required, tooMany } from '../validation/errors.ts';
 import {
   validateDnsLabel,
   validateDnsSubdomain,
@@ -12,9 +14,7 @@ import {
   validateRequired,
   validateSupported,
   validateWith,
-} from '../validation/common.ts';
-import { semanticEqual } from '../validation/equality.ts';
-import { duplicate, type ErrorList, invalid, required, tooMany } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { validateIp, validateNonSpecialIp } from '../validation/ip.ts';
 import { ipWarnings, nonCanonicalIpMessage } from '../validation/ip-format.ts';
 import { dns1123Subdomain, labelValue, type NameRule } from '../validation/names.ts';

@@ -10,15 +10,15 @@ import type {
   QueuingConfiguration,
   ResourcePolicyRule,
 } from '@wherry/api';
+import { semanticEqual } from '../validation/equality.ts';
+import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateRange,
   validateRequired,
   validateSupported,
   validateWith,
-} from '../validation/common.ts';
-import { semanticEqual } from '../validation/equality.ts';
-import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { dns1123Label } from '../validation/names.ts';
 import { mandatoryLevels, mandatorySchemas } from './bootstrap-objects.ts';
 

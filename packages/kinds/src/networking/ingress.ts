@@ -4,6 +4,7 @@ import { parseIp } from '@wherry/formats';
 import { ingressPointsText, ingressPointWarnings, validateIngressPoints } from '../core/service/load-balancer.ts';
 import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateImmutable,
@@ -11,8 +12,7 @@ import {
   validateRequired,
   validateSupported,
   validateWith,
-} from '../validation/common.ts';
-import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import {
   dns1035Label,
   dns1123Label,

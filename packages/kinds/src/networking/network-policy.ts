@@ -3,8 +3,8 @@ import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Netw
 import { parseCidr } from '@wherry/formats';
 import { ageColumn, nameColumn, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateLabelSelector, validatePortNumber, validateSupported, validateWith } from '../validation/common.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { validateLabelSelector, validatePortNumber, validateSupported, validateWith } from '../validation/fields.ts';
 import { isStrictSubset, validateCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
 import { portName } from '../validation/names.ts';

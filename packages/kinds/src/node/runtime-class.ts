@@ -5,8 +5,8 @@ import { validateTolerations } from '../core/scheduling/constraints.ts';
 import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateImmutable, validateLabels, validateWith } from '../validation/common.ts';
 import { duplicate } from '../validation/errors.ts';
+import { validateImmutable, validateLabels, validateWith } from '../validation/fields.ts';
 import { dns1123Label } from '../validation/names.ts';
 
 export const runtimeClassStrategy = defineStrategy<RuntimeClass>({

@@ -2,15 +2,15 @@
 import type { PodDisruptionBudget } from '@wherry/api';
 import { ageColumn, count, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { validateConditions } from '../validation/conditions.ts';
+import { invalid } from '../validation/errors.ts';
 import {
   validateAtMostAllPercent,
   validateCountOrPercent,
   validateLabelSelector,
   validateNonNegative,
   validateSupported,
-} from '../validation/common.ts';
-import { validateConditions } from '../validation/conditions.ts';
-import { invalid } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
 
 const counters = ['disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods'] as const;

@@ -1,15 +1,15 @@
 // Upstream: pkg/apis/rbac/validation/validation.go.
 import type { ClusterRole, PolicyRule, RoleBinding, RoleRef, Subject } from '@wherry/api';
 import { readSelector } from '../apps/workload.ts';
+import { semanticEqual } from '../validation/equality.ts';
+import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateLabelSelector,
   validateRequired,
   validateSupported,
   validateWith,
-} from '../validation/common.ts';
-import { semanticEqual } from '../validation/equality.ts';
-import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { pathSegment } from '../validation/names.ts';
 
 const rbacGroup = 'rbac.authorization.k8s.io';

@@ -1,6 +1,7 @@
 // Upstream: pkg/apis/resource/validation/validation.go, validateDeviceBindingParameters.
-import { validateQualifiedName } from '../validation/common.ts';
+
 import { duplicate, type ErrorList, invalid } from '../validation/errors.ts';
+import { validateQualifiedName } from '../validation/fields.ts';
 import { validateList } from './lists.ts';
 
 const conditionsMax = 4;

@@ -11,6 +11,7 @@ import type {
 } from '@wherry/api';
 import { compileDeviceSelector } from '@wherry/cel';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
 import {
   validateDnsLabel,
   validateDnsSubdomain,
@@ -18,8 +19,7 @@ import {
   validateRequired,
   validateSupported,
   validateWith,
-} from '../validation/common.ts';
-import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { labelValue } from '../validation/names.ts';
 import { validateList, validateSet } from './lists.ts';
 import { validateFullAttributeName } from './names.ts';

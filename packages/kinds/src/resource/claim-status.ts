@@ -10,9 +10,9 @@ import type {
 import { parseCidr } from '@wherry/formats';
 import { validateNodeSelector } from '../core/scheduling/affinity.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
-import { validateDnsLabel, validateImmutable, validateOneOf, validateRequired } from '../validation/common.ts';
 import { validateConditions } from '../validation/conditions.ts';
 import { type ErrorList, forbidden, invalid, tooLong, tooMany } from '../validation/errors.ts';
+import { validateDnsLabel, validateImmutable, validateOneOf, validateRequired } from '../validation/fields.ts';
 import { validateBindingConditions } from './binding-conditions.ts';
 import {
   collectRequestNames,

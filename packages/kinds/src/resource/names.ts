@@ -2,8 +2,8 @@
 // Upstream: pkg/apis/resource/validation/validation.go, validatePoolName, validateQualifiedName.
 
 import { validateCsiDriverName } from '../core/volume/sources.ts';
-import { validateDnsSubdomain, validateRequired } from '../validation/common.ts';
 import { type ErrorList, invalid, tooLong } from '../validation/errors.ts';
+import { validateDnsSubdomain, validateRequired } from '../validation/fields.ts';
 
 const poolNameLengthMax = 253;
 const identifierLengthMax = 32;

@@ -11,8 +11,8 @@ import type {
 } from '@wherry/api';
 import { validateNodeSelector } from '../core/scheduling/affinity.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
-import { validateDnsLabel, validateDnsSubdomain, validateImmutable, validateRequired } from '../validation/common.ts';
 import { type ErrorList, invalid, required, tooLong } from '../validation/errors.ts';
+import { validateDnsLabel, validateDnsSubdomain, validateImmutable, validateRequired } from '../validation/fields.ts';
 import { isSemanticVersion } from '../validation/semantic-version.ts';
 import { validateBindingConditions } from './binding-conditions.ts';
 import { validateCapacity } from './capacity.ts';

@@ -1,14 +1,14 @@
 // Upstream: pkg/apis/resource/validation/validation.go, validateDeviceTaint.
 import type { DeviceTaint, DeviceTaintSelector } from '@wherry/api';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
+import type { ErrorList } from '../validation/errors.ts';
 import {
   validateDnsLabel,
   validateDnsSubdomain,
   validateOneOf,
   validateQualifiedName,
   validateWith,
-} from '../validation/common.ts';
-import type { ErrorList } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { labelValue } from '../validation/names.ts';
 import { taintEffects, validateSelectors } from './claim-spec.ts';
 import { validatePoolName } from './names.ts';

@@ -2,8 +2,8 @@
 import type { PriorityClass } from '@wherry/api';
 import { ageColumn, count, flag, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateImmutable, validateSupported } from '../validation/common.ts';
 import { type ErrorList, forbidden, required } from '../validation/errors.ts';
+import { validateImmutable, validateSupported } from '../validation/fields.ts';
 
 const systemPrefix = 'system-';
 const userPriorityMax = 1_000_000_000;

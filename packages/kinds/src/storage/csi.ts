@@ -3,6 +3,8 @@ import type { CSIDriver, CSINode, CSIStorageCapacity } from '@wherry/api';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { ageColumn, count, flag, nameColumn, none, text, unset } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { semanticEqual } from '../validation/equality.ts';
+import { duplicate, invalid, required } from '../validation/errors.ts';
 import {
   notNegative,
   validateImmutable,
@@ -11,9 +13,7 @@ import {
   validateRequired,
   validateSupported,
   validateWith,
-} from '../validation/common.ts';
-import { semanticEqual } from '../validation/equality.ts';
-import { duplicate, invalid, required } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { dns1123Subdomain } from '../validation/names.ts';
 import { isNegativeQuantity } from '../validation/quantities.ts';
 

@@ -10,15 +10,15 @@ import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { ageColumn, flag, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { semanticEqual } from '../validation/equality.ts';
+import { duplicate, type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateImmutable,
   validateQualifiedName,
   validateRequired,
   validateSupported,
-} from '../validation/common.ts';
-import { semanticEqual } from '../validation/equality.ts';
-import { duplicate, type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
+} from '../validation/fields.ts';
 import { qualifiedName } from '../validation/names.ts';
 
 const parametersMax = 512;

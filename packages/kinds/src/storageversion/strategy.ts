@@ -3,7 +3,7 @@
 import type { StorageVersion, StorageVersionMigration } from '@wherry/api';
 import { ageColumn, nameColumn, shortList, text, unset } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { validateImmutable, validateRequired } from '../validation/common.ts';
+import { validateImmutable, validateRequired } from '../validation/fields.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
 
 const shownMax = 3;

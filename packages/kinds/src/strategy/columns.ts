@@ -10,7 +10,7 @@ import {
   SelectorError,
 } from '@wherry/api';
 import { since } from '@wherry/formats';
-import type { StringMap } from '../validation/common.ts';
+import type { StringMap } from '../validation/fields.ts';
 import type { CellValue, Column } from './strategy.ts';
 
 export const none = '<none>';

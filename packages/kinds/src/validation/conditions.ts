@@ -1,8 +1,8 @@
 // Validation of metav1.Condition.
 // Upstream: k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go, ValidateConditions.
 import type { Condition } from '@wherry/api';
-import { validateQualifiedName, validateRequired, validateSupported } from './common.ts';
 import { duplicate, type ErrorList, invalid, required, tooLong } from './errors.ts';
+import { validateQualifiedName, validateRequired, validateSupported } from './fields.ts';
 
 const statuses = ['False', 'True', 'Unknown'];
 const reasonLengthMax = 1024;

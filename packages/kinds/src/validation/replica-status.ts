@@ -1,8 +1,9 @@
 // Replica counts in a workload's status: none is negative, and no subset exceeds `replicas`.
 // Upstream: pkg/apis/apps/validation/validation.go, ValidateDeploymentStatus, ValidateReplicaSetStatus,
 // ValidateStatefulSetStatus.
-import { validateNonNegative } from './common.ts';
+
 import { type ErrorList, invalid } from './errors.ts';
+import { validateNonNegative } from './fields.ts';
 
 export interface ReplicaCounts {
   readonly replicas?: number;

@@ -1,7 +1,8 @@
 // The valid names of compute and quota resources, and their valid quantities.
 // Upstream: pkg/apis/core/helper/helpers.go; pkg/apis/core/validation/validation.go, validateResourceName.
-import { notNegative, validateWith } from './common.ts';
+
 import { type ErrorList, invalid } from './errors.ts';
+import { notNegative, validateWith } from './fields.ts';
 import { qualifiedName } from './names.ts';
 import { isNegativeQuantity, isWholeQuantity } from './quantities.ts';
 

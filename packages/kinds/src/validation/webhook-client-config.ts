@@ -2,8 +2,8 @@
 // Upstream: k8s.io/apiserver/pkg/util/webhook/validation.go.
 
 import { urlProblem } from '@wherry/formats';
-import { validateRequired } from './common.ts';
 import { type ErrorList, invalid, required } from './errors.ts';
+import { validateRequired } from './fields.ts';
 import { dns1035Label, dns1123Subdomain, portNumber } from './names.ts';
 
 export interface WebhookService {

@@ -1,8 +1,8 @@
 // Pod annotations that have a meaning to Kubernetes.
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodSpecificAnnotations.
 import type { AppArmorProfile, ObjectMeta, PodSpec, SeccompProfile } from '@wherry/api';
-import type { StringMap } from '../../validation/common.ts';
 import { type ErrorList, forbidden, invalid } from '../../validation/errors.ts';
+import type { StringMap } from '../../validation/fields.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';
 import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 

@@ -1,14 +1,14 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateContainers, validateInitContainers,
 // validateEphemeralContainers.
 import type { Container, ContainerPort, EphemeralContainer, PodSpec } from '@wherry/api';
+import { duplicate, type ErrorList, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
 import {
   validateDnsLabel,
   validateOneOf,
   validatePortNumber,
   validateSupported,
   validateWith,
-} from '../../validation/common.ts';
-import { duplicate, type ErrorList, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
+} from '../../validation/fields.ts';
 import { portName } from '../../validation/names.ts';
 import { validateEnvironment, validateEnvironmentFrom } from './environment.ts';
 import { type VolumesByName, validateVolumeDevices, validateVolumeMounts } from './mounts.ts';

@@ -1,7 +1,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateEnv, ValidateEnvFrom.
 import type { EnvFromSource, EnvVar, EnvVarSource, FileKeySelector, PodSpec } from '@wherry/api';
-import { validateDnsLabel, validateDnsSubdomain, validateRequired, validateWith } from '../../validation/common.ts';
 import { type ErrorList, invalid, notFound } from '../../validation/errors.ts';
+import { validateDnsLabel, validateDnsSubdomain, validateRequired, validateWith } from '../../validation/fields.ts';
 import { envVarName } from '../../validation/names.ts';
 import { validateNonReservedPath } from '../../validation/paths.ts';
 import { validateKeySelector, validateObjectField, validateResourceField } from './value-selectors.ts';

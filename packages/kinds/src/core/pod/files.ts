@@ -1,8 +1,8 @@
 // The files of ConfigMap, Secret, downward API and projected volumes: key or field, path and mode.
 // Upstream: pkg/apis/core/validation/validation.go, validateKeyToPath, validateDownwardAPIVolumeFile.
 import type { DownwardAPIVolumeFile, KeyToPath } from '@wherry/api';
-import { validateRequired } from '../../validation/common.ts';
 import { type ErrorList, invalid, required } from '../../validation/errors.ts';
+import { validateRequired } from '../../validation/fields.ts';
 import { validateNonReservedPath } from '../../validation/paths.ts';
 import { validateObjectField, validateResourceField } from './value-selectors.ts';
 

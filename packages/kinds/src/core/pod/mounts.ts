@@ -1,7 +1,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateVolumeMounts, ValidateVolumeDevices.
 import type { Volume, VolumeDevice, VolumeMount } from '@wherry/api';
-import { validateRequired, validateSupported } from '../../validation/common.ts';
 import { type ErrorList, forbidden, invalid, notFound } from '../../validation/errors.ts';
+import { validateRequired, validateSupported } from '../../validation/fields.ts';
 import { hasBackstep, validateDescendingPath } from '../../validation/paths.ts';
 import type { AnyContainer } from './visit-containers.ts';
 

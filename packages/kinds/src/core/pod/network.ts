@@ -1,8 +1,8 @@
 // Upstream: pkg/apis/core/validation/validation.go, validatePodDNSConfig, ValidateHostAliases,
 // validatePodHostNetworkDeps.
 import type { HostAlias, PodSpec } from '@wherry/api';
-import { validateDnsLabel, validateDnsSubdomain, validateWith } from '../../validation/common.ts';
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { validateDnsLabel, validateDnsSubdomain, validateWith } from '../../validation/fields.ts';
 import { validateIp } from '../../validation/ip.ts';
 import { searchDomain } from '../../validation/names.ts';
 

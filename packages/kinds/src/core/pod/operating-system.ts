@@ -2,8 +2,8 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateOS, validateWindowsHostProcessPod,
 // validateWindowsSecurityContextOptions.
 import type { PodSpec, SecurityContext } from '@wherry/api';
-import { validateDnsSubdomain, validateRequired } from '../../validation/common.ts';
 import { type ErrorList, forbidden, invalid, notSupported } from '../../validation/errors.ts';
+import { validateDnsSubdomain, validateRequired } from '../../validation/fields.ts';
 import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 
 type WindowsOptions = NonNullable<SecurityContext['windowsOptions']>;

@@ -1,13 +1,13 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateProbe, validateLifecycle.
 import type { HTTPGetAction, Lifecycle, LifecycleHandler, PodSpec, Probe, SleepAction } from '@wherry/api';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import {
   validateNonNegative,
   validatePortNumberOrName,
   validateRequired,
   validateSupported,
   validateWith,
-} from '../../validation/common.ts';
-import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
+} from '../../validation/fields.ts';
 import { httpHeaderName } from '../../validation/names.ts';
 
 export interface Probes {

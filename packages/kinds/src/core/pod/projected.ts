@@ -6,8 +6,8 @@ import type {
   ServiceAccountTokenProjection,
   VolumeProjection,
 } from '@wherry/api';
-import { validateLabelSelector, validateRequired, validateSupported } from '../../validation/common.ts';
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { validateLabelSelector, validateRequired, validateSupported } from '../../validation/fields.ts';
 import { validateNonReservedPath } from '../../validation/paths.ts';
 import { trustBundleName, validateSignerName } from '../../validation/signer-names.ts';
 import { validateDownwardFile, validateKeysToPaths, validateMode } from './files.ts';

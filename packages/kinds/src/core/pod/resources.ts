@@ -1,8 +1,8 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateResourceRequirements, validatePodResourceClaims.
 import type { ContainerResizePolicy, PodResourceClaim, ResourceRequirements } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { type StringMap, validateDnsLabel, validateDnsSubdomain, validateSupported } from '../../validation/common.ts';
 import { duplicate, type ErrorList, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
+import { type StringMap, validateDnsLabel, validateDnsSubdomain, validateSupported } from '../../validation/fields.ts';
 import { compareQuantities, isMultipleOf } from '../../validation/quantities.ts';
 import {
   isHugePages,

@@ -1,7 +1,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateContainerRestartPolicy.
 import type { Container, ContainerRestartRule } from '@wherry/api';
-import { validateSupported } from '../../validation/common.ts';
 import { type ErrorList, forbidden, required, tooMany } from '../../validation/errors.ts';
+import { validateSupported } from '../../validation/fields.ts';
 
 const policies = ['Always', 'Never', 'OnFailure'];
 const rulesMax = 20;

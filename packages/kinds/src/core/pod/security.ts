@@ -1,7 +1,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, validatePodSpecSecurityContext, ValidateSecurityContext.
 import type { AppArmorProfile, PodSpec, SeccompProfile, SecurityContext, Sysctl } from '@wherry/api';
-import { validateRange, validateRequired, validateSupported } from '../../validation/common.ts';
 import { duplicate, type ErrorList, forbidden, invalid, required, tooLong } from '../../validation/errors.ts';
+import { validateRange, validateRequired, validateSupported } from '../../validation/fields.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';
 import { validateWindowsOptions } from './operating-system.ts';
 

@@ -1,14 +1,14 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodStatusUpdate.
 import type { ContainerStatus, Pod, PodCondition, PodSpec, PodStatus, ResourceRequirements } from '@wherry/api';
 import { isIpv6, ownValue, parseIp } from '@wherry/formats';
+import { duplicate, type ErrorList, forbidden, internal, invalid } from '../../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateImmutable,
   validateQualifiedName,
   validateRange,
   validateSupported,
-} from '../../validation/common.ts';
-import { duplicate, type ErrorList, forbidden, internal, invalid } from '../../validation/errors.ts';
+} from '../../validation/fields.ts';
 import { validateIp } from '../../validation/ip.ts';
 import { ipWarnings } from '../../validation/ip-format.ts';
 import { validateAnnotationUpdates } from './update.ts';

@@ -13,8 +13,8 @@ import type {
 import { ownValue } from '@wherry/formats';
 import { defineStrategy } from '../../strategy/define.ts';
 import type { StrategyContext } from '../../strategy/strategy.ts';
-import type { StringMap } from '../../validation/common.ts';
 import { semanticEqual } from '../../validation/equality.ts';
+import type { StringMap } from '../../validation/fields.ts';
 import { appArmorAnnotationPrefix, appArmorOfAnnotation } from './annotations.ts';
 import { podColumnList, podRowConditions } from './columns.ts';
 import { podQosClass } from './qos.ts';

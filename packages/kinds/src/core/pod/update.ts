@@ -1,8 +1,8 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodUpdate.
 import type { Container, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '@wherry/api';
-import { inclusiveRange, type StringMap } from '../../validation/common.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { inclusiveRange, type StringMap } from '../../validation/fields.ts';
 import { validateTolerations } from '../scheduling/constraints.ts';
 import { appArmorAnnotationPrefix, mirrorPodAnnotation, validatePodAnnotations } from './annotations.ts';
 import { validatePod } from './validation.ts';

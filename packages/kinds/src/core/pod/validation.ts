@@ -1,13 +1,13 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodCreate, ValidatePodSpec, ValidatePodTemplateSpec.
 import type { Container, Pod, PodSpec, PodTemplateSpec } from '@wherry/api';
+import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
 import {
   validateAnnotations,
   validateDnsSubdomain,
   validateLabels,
   validateOneOf,
   validateRange,
-} from '../../validation/common.ts';
-import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+} from '../../validation/fields.ts';
 import { validateAffinity } from '../scheduling/affinity.ts';
 import { validateGates, validateTolerations, validateTopologySpread } from '../scheduling/constraints.ts';
 import { validatePodAnnotations, validateProfilesAgree } from './annotations.ts';

@@ -2,8 +2,8 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateObjectFieldSelector,
 // validateContainerResourceFieldSelector.
 import type { ObjectFieldSelector, ResourceFieldSelector } from '@wherry/api';
-import { validateRequired, validateWith } from '../../validation/common.ts';
 import { type ErrorList, invalid, notSupported, required } from '../../validation/errors.ts';
+import { validateRequired, validateWith } from '../../validation/fields.ts';
 import { configMapKey, dns1123Subdomain, qualifiedName } from '../../validation/names.ts';
 import { isZeroQuantity } from '../../validation/quantities.ts';
 

@@ -7,8 +7,8 @@ import type {
   SecretVolumeSource,
   Volume,
 } from '@wherry/api';
-import { validateDnsLabel, validateRequired, validateSupported } from '../../validation/common.ts';
 import { duplicate, type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { validateDnsLabel, validateRequired, validateSupported } from '../../validation/fields.ts';
 import { dns1123Subdomain } from '../../validation/names.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';
 import { isNegativeQuantity } from '../../validation/quantities.ts';

@@ -1,7 +1,7 @@
 // Warning headers for pods and pod templates: deprecated fields, and valid settings that are probably mistakes.
 // Upstream: pkg/api/pod/warnings.go.
 import type { EnvVar, ObjectMeta, Pod, PodAffinity, PodSpec, PodTemplateSpec } from '@wherry/api';
-import type { StringMap } from '../../validation/common.ts';
+import type { StringMap } from '../../validation/fields.ts';
 import { ipWarnings } from '../../validation/ip-format.ts';
 import { dns1123Label, labelValue } from '../../validation/names.ts';
 import { isWholeQuantity } from '../../validation/quantities.ts';

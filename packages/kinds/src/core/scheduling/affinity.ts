@@ -9,8 +9,8 @@ import type {
   PodAffinity,
   PodAffinityTerm,
 } from '@wherry/api';
-import { validateLabelSelector, validateQualifiedName, validateWith } from '../../validation/common.ts';
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { validateLabelSelector, validateQualifiedName, validateWith } from '../../validation/fields.ts';
 import { dns1123Label, dns1123Subdomain, labelValue } from '../../validation/names.ts';
 
 export function validateAffinity(errors: ErrorList, affinity: Affinity | undefined, path: string): void {

@@ -3,12 +3,6 @@
 // validateTopologySpreadConstraints.
 import type { PodSchedulingGate, PodSpec, Taint, Toleration, TopologySpreadConstraint } from '@wherry/api';
 import {
-  notPositive,
-  validateLabelSelector,
-  validateQualifiedName,
-  validateSupported,
-} from '../../validation/common.ts';
-import {
   duplicate,
   duplicateBecause,
   type ErrorList,
@@ -16,6 +10,12 @@ import {
   notSupported,
   required,
 } from '../../validation/errors.ts';
+import {
+  notPositive,
+  validateLabelSelector,
+  validateQualifiedName,
+  validateSupported,
+} from '../../validation/fields.ts';
 import { labelValue } from '../../validation/names.ts';
 import { validateLabelKeys } from './affinity.ts';
 

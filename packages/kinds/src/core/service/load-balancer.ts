@@ -2,8 +2,8 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateLoadBalancerStatus.
 
 import { parseIp } from '@wherry/formats';
-import { validateDnsSubdomain, validateSupported } from '../../validation/common.ts';
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { validateDnsSubdomain, validateSupported } from '../../validation/fields.ts';
 import { validateIp } from '../../validation/ip.ts';
 import { ipWarnings } from '../../validation/ip-format.ts';
 

@@ -1,5 +1,6 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateServiceCreate.
 import type { Service, ServicePort, ServiceSpec } from '@wherry/api';
+import { duplicate, type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
 import {
   type StringMap,
   validateDnsLabel,
@@ -11,8 +12,7 @@ import {
   validateQualifiedName,
   validateRequired,
   validateSupported,
-} from '../../validation/common.ts';
-import { duplicate, type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+} from '../../validation/fields.ts';
 import { validateCidr, validateIp, validateNonSpecialIp } from '../../validation/ip.ts';
 import { isExternallyAccessible, isHeadless, needsHealthCheckPort, specOf } from './types.ts';
 

@@ -6,6 +6,7 @@ import type {
   PersistentVolumeClaimTemplate,
   TypedObjectReference,
 } from '@wherry/api';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import {
   notPositive,
   validateAnnotations,
@@ -15,8 +16,7 @@ import {
   validateRequired,
   validateSupported,
   validateWith,
-} from '../../validation/common.ts';
-import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
+} from '../../validation/fields.ts';
 import { dns1123Label } from '../../validation/names.ts';
 import { isPositiveQuantity } from '../../validation/quantities.ts';
 

@@ -8,9 +8,9 @@ import {
 } from '@wherry/api';
 import { ageColumn, nameColumn, text, unset, wide } from '../../strategy/columns.ts';
 import { defineStrategy } from '../../strategy/define.ts';
-import { fieldIsImmutable, type StringMap, validateImmutable, validateWith } from '../../validation/common.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
+import { fieldIsImmutable, type StringMap, validateImmutable, validateWith } from '../../validation/fields.ts';
 import { qualifiedName } from '../../validation/names.ts';
 import { compareQuantities, isNegativeQuantity } from '../../validation/quantities.ts';
 import { isNativeResource } from '../../validation/resource-names.ts';

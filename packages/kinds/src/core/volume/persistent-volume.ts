@@ -10,6 +10,8 @@ import {
 } from '@wherry/api';
 import { ageColumn, nameColumn, text, unset, wide } from '../../strategy/columns.ts';
 import { defineStrategy } from '../../strategy/define.ts';
+import { describeDifference, semanticEqual } from '../../validation/equality.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import {
   fieldIsImmutable,
   notPositive,
@@ -18,9 +20,7 @@ import {
   validateImmutable,
   validateRequired,
   validateSupported,
-} from '../../validation/common.ts';
-import { describeDifference, semanticEqual } from '../../validation/equality.ts';
-import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
+} from '../../validation/fields.ts';
 import { validateNoBacksteps } from '../../validation/paths.ts';
 import { isNegativeQuantity, isPositiveQuantity } from '../../validation/quantities.ts';
 import { validateNodeSelector } from '../scheduling/affinity.ts';

@@ -1,14 +1,14 @@
 // Validation of the volume sources that pods and PersistentVolumes share.
 // Upstream: pkg/apis/core/validation/validation.go, validateVolumeSource.
 import type { CSIVolumeSource, HostPathVolumeSource, ISCSIVolumeSource, NFSVolumeSource } from '@wherry/api';
+import { type ErrorList, invalid, notSupported, required, tooLong } from '../../validation/errors.ts';
 import {
   validateDnsLabel,
   validateRange,
   validateRequired,
   validateSupported,
   validateWith,
-} from '../../validation/common.ts';
-import { type ErrorList, invalid, notSupported, required, tooLong } from '../../validation/errors.ts';
+} from '../../validation/fields.ts';
 import { dns1123Subdomain } from '../../validation/names.ts';
 import { validateNoBacksteps } from '../../validation/paths.ts';
 

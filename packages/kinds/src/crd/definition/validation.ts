@@ -7,8 +7,8 @@ import type {
   CustomResourceDefinitionVersion,
   JSONSchemaProps,
 } from '@wherry/api';
-import { validateImmutable, validateOneOf, validateRequired } from '../../validation/common.ts';
 import { type ErrorList, forbidden, invalid, invalidWithoutValue, required } from '../../validation/errors.ts';
+import { validateImmutable, validateOneOf, validateRequired } from '../../validation/fields.ts';
 import { dns1035Label, dns1123Subdomain, type NameRule } from '../../validation/names.ts';
 import { validateReviewVersions, validateWebhookClientConfig } from '../../validation/webhook-client-config.ts';
 import { APPROVAL_ANNOTATION, approvalCondition } from './conditions.ts';

@@ -10,9 +10,9 @@ import type {
   SelectableField,
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { validateRequired } from '../../validation/common.ts';
 import { semanticEqual } from '../../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { validateRequired } from '../../validation/fields.ts';
 import { isList } from '../schema/structural.ts';
 import { schemaSizeProblem } from './schema-size.ts';
 import { validateSchema } from './structural-schema.ts';
