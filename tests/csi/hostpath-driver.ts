@@ -119,7 +119,8 @@ const servers = [
   await serve(endpoint, { 'csi.v1.Node': node }),
   await serve(registrationSocket, { 'pluginregistration.Registration': registration }),
 ];
-process.on('SIGTERM', () => {
+process.on('SIGTERM', async () => {
   for (const server of servers) server.forceShutdown();
-  Promise.all([endpoint, registrationSocket].map((socket) => rm(socket, { force: true }))).then(() => process.exit(0));
+  await Promise.all([endpoint, registrationSocket].map((socket) => rm(socket, { force: true })));
+  process.exit(0);
 });

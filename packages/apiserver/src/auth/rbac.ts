@@ -98,17 +98,17 @@ export class RbacAuthorizer implements Authorizer {
 
   /** Resolves an aggregationRule directly, so that it takes effect without waiting for the aggregation controller. */
   #aggregate(role: ClusterRole): readonly PolicyRule[] {
-    const selectors = role.aggregationRule?.clusterRoleSelectors ?? [];
-    const rules = [...(role.rules ?? [])];
-    for (const other of this.#reader.all(resources.clusterroles)) {
-      const selected = selectors.some((selector) => labelSelectorMatches(selector, other.metadata?.labels));
-      if (!selected || other.metadata?.name === role.metadata?.name) {
-        continue;
+    // Roles may select each other, so each is visited once. Iterating a Map also visits the entries added meanwhile.
+    const reached = new Map([[role.metadata?.name, role]]);
+    for (const { aggregationRule } of reached.values()) {
+      const selectors = aggregationRule?.clusterRoleSelectors ?? [];
+      if (selectors.length === 0) continue;
+      for (const other of this.#reader.all(resources.clusterroles)) {
+        const { name, labels } = other.metadata;
+        if (selectors.some((selector) => labelSelectorMatches(selector, labels))) reached.set(name, other);
       }
-      const nested = other.aggregationRule === undefined ? (other.rules ?? []) : this.#aggregate(other);
-      rules.push(...nested);
     }
-    return rules;
+    return [...reached.values()].flatMap(({ rules }) => rules ?? []);
   }
 
   #rulesOf(grant: Grant): readonly PolicyRule[] | undefined {

@@ -127,12 +127,12 @@ function finalizersAfter(
   strategy: Strategy,
   propagation: Propagation | undefined,
 ): readonly string[] {
-  if (propagation === undefined) {
-    const decided = present.includes(ORPHAN) || present.includes(FOREGROUND);
-    return !decided && strategy.defaultDeletion === 'orphan' ? [...present, ORPHAN] : present;
-  }
   const others = present.filter((finalizer) => finalizer !== ORPHAN && finalizer !== FOREGROUND);
   switch (propagation) {
+    case undefined: {
+      const decided = others.length < present.length;
+      return !decided && strategy.defaultDeletion === 'orphan' ? [...present, ORPHAN] : present;
+    }
     case 'Orphan':
       return [...others, ORPHAN];
     case 'Foreground':

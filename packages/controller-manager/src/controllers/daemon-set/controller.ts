@@ -152,6 +152,9 @@ class DaemonSetReconciler {
     if (known !== undefined && known.untilMs > nowMs) return known.untilMs - nowMs;
     const isReset = known === undefined || nowMs - known.untilMs > 2 * TERMINATED_BACKOFF.maxMs;
     const waitMs = isReset ? TERMINATED_BACKOFF.baseMs : Math.min(known.waitMs * 2, TERMINATED_BACKOFF.maxMs);
+    // Expired entries are dropped here, or those of deleted nodes and DaemonSets would stay.
+    for (const [other, { untilMs }] of this.#backoffs)
+      if (nowMs - untilMs > 2 * TERMINATED_BACKOFF.maxMs) this.#backoffs.delete(other);
     this.#backoffs.set(backoffKey, { untilMs: nowMs + waitMs, waitMs });
     return 0;
   }

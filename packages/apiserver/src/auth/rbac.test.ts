@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { RbacAuthorizer } from './rbac.ts';
+
+it('resolves aggregated ClusterRoles that select each other', () => {
+  const role = (name, selects) => ({
+    metadata: { name, labels: { name } },
+    rules: [{ verbs: [name] }],
+    aggregationRule: { clusterRoleSelectors: selects.map((other) => ({ matchLabels: { name: other } })) },
+  });
+  const roles = [role('a', ['b']), role('b', ['a', 'c']), role('c', ['c']), role('d', ['a'])];
+  const authorizer = new RbacAuthorizer({
+    onChange: () => undefined,
+    all: () => roles,
+    read: (_resource, _namespace, name) => roles.find(({ metadata }) => metadata.name === name),
+  });
+  const rules = authorizer.rulesOfRole({ kind: 'ClusterRole', name: 'a' }, '');
+  expect(rules.flatMap(({ verbs }) => verbs)).toEqual(['a', 'b', 'c']);
+});
