@@ -21,13 +21,16 @@ export interface OutgoingRequest {
 
 /** Sends a request and resolves with its response, whatever its status. @throws StatusError ServiceUnavailable */
 export function sendRequest(
-  { responseTimeoutMs = RESPONSE_TIMEOUT_MS, headers, ...target }: OutgoingRequest,
+  request: OutgoingRequest,
   body: AsyncIterable<Uint8Array> | undefined,
   clock: Clock,
 ): Promise<IncomingMessage> {
+  const { responseTimeoutMs = RESPONSE_TIMEOUT_MS, headers, ...target } = request;
   return new Promise((resolve, reject) => {
     const options = { ...target, headers: headers as Record<string, string | string[]> };
+    let canRetry = target.method === 'GET' && body === undefined;
     const outgoing = httpsRequest(options, (response) => {
+      canRetry = false;
       timer.cancel();
       resolve(response);
     });
@@ -36,9 +39,11 @@ export function sendRequest(
         new Error(`no answer from ${formatHostPort(target.host, target.port)} in ${responseTimeoutMs} ms`),
       ),
     );
-    outgoing.on('error', (cause) => {
+    outgoing.on('error', (cause: NodeJS.ErrnoException) => {
       timer.cancel();
-      reject(unreachable(target, cause));
+      // The server may close an idle connection just as it is reused. Each retry uses up one pooled connection.
+      if (canRetry && outgoing.reusedSocket && cause.code === 'ECONNRESET') resolve(sendRequest(request, body, clock));
+      else reject(unreachable(target, cause));
     });
     void pump(body, outgoing);
   });

@@ -1,0 +1,28 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { Agent } from 'node:https';
+import { type AddressInfo, connect } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { systemClock } from '@wherry/daemon';
+import { expect, it, onTestFinished } from 'vitest';
+import { sendRequest } from './send-request.ts';
+
+it.each([
+  ['GET', 'ok'],
+  ['POST', expect.stringContaining('error dialing backend')],
+])('only a GET is retried when its reused connection is reset: %s', async (method, outcome) => {
+  const used = new Set();
+  const server = createServer(({ socket }, response) => {
+    if (used.has(socket)) socket.resetAndDestroy();
+    else response.end('ok');
+    used.add(socket);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  const { address: host, port } = server.address() as AddressInfo;
+  const agent = Object.assign(new Agent({ keepAlive: true }), { createConnection: () => connect(port, host) });
+  const request = { agent, host, port, method, path: '/', headers: {}, signal: new AbortController().signal };
+  const send = () => sendRequest(request, undefined, systemClock).then(text, (error) => error.message);
+  await Promise.all([once(agent, 'free'), send()]);
+  expect(await send()).toEqual(outcome);
+});
