@@ -237,7 +237,8 @@ export const autoscaling: Record<string, Scenario> = {
         autoscaler('queue', 'ReplicaSet', metrics(external('load', average('7')))),
         autoscaler('web', 'Deployment', { maxReplicas: 2 }),
       );
-      await p.settle(hasSize('db', 3), hasSize('queue', 4), hasSize('web', 2));
+      const isAtMax = 'HorizontalPodAutoscaler web:status.conditions.ScalingLimited.reason=TooManyReplicas';
+      await p.settle(hasSize('db', 3), hasSize('queue', 4), isAtMax);
       await p.patch(`ConfigMap/${METRICS}`, load('6'));
       await p.settle(hasSize('db', 1), hasSize('queue', 1));
     },
