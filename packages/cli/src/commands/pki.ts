@@ -56,7 +56,11 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .action(async (flags: PkiFolderOptions) => (await import('../pki/renew.ts')).showExpiration(context, flags));
   withPkiFolder(group.command('renew [certificates...]'))
     .description('renew the named certificates (see "pki expiration"), or all of them')
-    .option('--validity <duration>', 'validity period of the new certificates', parseValidity, 365 * 86_400_000)
+    .addOption(
+      new Option('--validity <duration>', 'validity period of the new certificates')
+        .argParser(parseValidity)
+        .default(365 * 86_400_000, '8760h'),
+    )
     .action(async (names: readonly string[], flags: RenewOptions) =>
       (await import('../pki/renew.ts')).renewCertificates(context, names, flags),
     );

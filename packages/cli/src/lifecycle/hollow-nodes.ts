@@ -32,7 +32,7 @@ export async function removeSurplusNodes(
   try {
     const { items } = await client.list(resources.nodes, { labelSelector: 'type=hollow', signal });
     const pending = surplusNodes(
-      items.map(({ metadata }) => metadata?.name ?? ''),
+      items.map(({ metadata }) => metadata.name),
       config,
     );
     let removed = 0;

@@ -63,9 +63,9 @@ export async function waitForNodes(
       client.list(resources.nodes, { signal }),
       client.list(resources.leases, { namespace: 'kube-node-lease', signal }),
     ]);
-    nodes = found.items.filter(({ metadata }) => names.includes(metadata?.name ?? ''));
+    nodes = found.items.filter(({ metadata }) => names.includes(metadata.name));
     const ready = new Set(nodes.filter(isReady).map(({ metadata }) => metadata?.name));
-    const alive = new Set(leases.items.filter((lease) => isFresh(layout, lease)).map(({ metadata }) => metadata?.name));
+    const alive = new Set(leases.items.filter((lease) => isFresh(layout, lease)).map(({ metadata }) => metadata.name));
     const waiting = names.filter((name) => !ready.has(name) || !alive.has(name));
     report(`${names.length - waiting.length} of ${names.length} nodes are Ready`);
     const reason = nodes.map(notReadyReason).find((text) => text !== undefined);

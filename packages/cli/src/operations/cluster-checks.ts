@@ -64,7 +64,7 @@ async function checkNodes(client: ApiClient, signal: AbortSignal): Promise<Check
   const { items } = await client.list(resources.nodes, { signal });
   const problems = items.flatMap((node) => {
     const reason = notReadyReason(node);
-    return reason === undefined ? [] : [`${node.metadata?.name} is not Ready: ${reason}`];
+    return reason === undefined ? [] : [`${node.metadata.name} is not Ready: ${reason}`];
   });
   if (problems.length > 0)
     return fail('nodes', summarize(problems), 'see "wherry daemon logs kubelet-<node>", or "wherry node start <node>"');
@@ -112,7 +112,7 @@ async function checkService(
 ): Promise<Check> {
   const deadlineMs = clock.monotonicMs() + msMax;
   let pod = await client.create(resources.pods, probePod(root), { namespace: NAMESPACE, signal });
-  const name = pod.metadata?.name ?? '';
+  const name = pod.metadata.name;
   try {
     while (!['Succeeded', 'Failed'].includes(pod.status?.phase ?? '') && clock.monotonicMs() < deadlineMs) {
       await clock.sleep(POLL_MS, signal);

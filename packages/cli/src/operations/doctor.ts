@@ -128,9 +128,12 @@ function chosenPorts(config: ClusterConfig | undefined, record: ContainerRecord 
 }
 
 async function checkPorts(ports: readonly number[], isRunning: boolean): Promise<Check> {
-  const usual = defaultPorts.apiserver;
+  const defaultPort = defaultPorts.apiserver;
   if (ports.length === 0)
-    return ok('ports', (await isFree(usual)) ? `${usual} is free` : `${usual} is in use; "wherry up" takes another`);
+    return ok(
+      'ports',
+      (await isFree(defaultPort)) ? `${defaultPort} is free` : `${defaultPort} is in use; "wherry up" takes another`,
+    );
   const areGood = await Promise.all(ports.map((port) => (isRunning ? accepts(port) : port < 1024 || isFree(port))));
   const bad = ports.filter((_, index) => !areGood[index]).join(', ');
   if (bad === '') return ok('ports', `${isRunning ? 'listening on' : 'free'}: ${ports.join(', ')}`);

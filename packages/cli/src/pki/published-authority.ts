@@ -39,8 +39,8 @@ async function findStaleNamespace(
     client.list(resources.namespaces, { fieldSelector: 'status.phase=Active', signal }),
     client.list(resources.configmaps, { fieldSelector: `metadata.name=${NAME}`, signal }),
   ]);
-  const published = new Map(maps.items.map(({ metadata, data }) => [metadata?.namespace, data?.['ca.crt']]));
-  return namespaces.items.map(({ metadata }) => metadata?.name).find((name) => published.get(name) !== authority);
+  const published = new Map(maps.items.map(({ metadata, data }) => [metadata.namespace, data?.['ca.crt']]));
+  return namespaces.items.map(({ metadata }) => metadata.name).find((name) => published.get(name) !== authority);
 }
 
 /**

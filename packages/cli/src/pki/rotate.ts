@@ -73,7 +73,7 @@ async function rejectJoinedNodes({ signal }: Context, layout: ClusterLayout, con
   const client = adminClient(layout);
   const { items } = await client.list(resources.nodes, { signal }).finally(() => client.close());
   const own = new Set([...nodeNames(config), ...hollowNodeNames(config)]);
-  const joined = items.map(({ metadata }) => metadata?.name ?? '').filter((name) => !own.has(name));
+  const joined = items.map(({ metadata }) => metadata.name).filter((name) => !own.has(name));
   if (joined.length === 0) return;
   throw new Failure(
     `Cannot continue without locking out nodes that have joined (${joined.join(', ')}): use --force, and let them join again afterwards`,

@@ -105,7 +105,7 @@ export class NumberedWriter {
   async problems(forgotten?: LostWriteWindow): Promise<readonly string[]> {
     const { client, namespace } = this.#options;
     const { items } = await client.list(resources.configmaps, { namespace });
-    const present = new Map(items.map((item) => [item.metadata?.name ?? '', item]));
+    const present = new Map(items.map((item) => [item.metadata.name, item]));
     const found = [...this.#objects].flatMap(([name, { acknowledged, asked }]) => {
       const item = present.get(name);
       if (item === undefined)
