@@ -6,7 +6,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { Authorizer } from '../auth/authorizer.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './chain.ts';
-import { requestedSubject } from './plugins/certificate-request.ts';
 import {
   certificateApproval,
   certificateSigning,
@@ -17,10 +16,9 @@ import { nodeRestriction } from './plugins/node-restriction.ts';
 
 type Given = Partial<Omit<AdmissionAttributes, 'storedKind'>> & { readonly of: string };
 
-/** The plugin's denial message; '' if it admits the write. */
-function against(plugin: AdmissionPlugin, { of, ...given }: Given): string {
+function attributesFor({ of, ...given }: Given): AdmissionAttributes {
   const [group = '', resource = ''] = of.split('/');
-  const attributes = {
+  return {
     operation: 'CREATE',
     subresource: '',
     namespace: 'ns',
@@ -33,12 +31,31 @@ function against(plugin: AdmissionPlugin, { of, ...given }: Given): string {
     storedKind: { group, resource },
     ...given,
   } as unknown as AdmissionAttributes;
+}
+
+const denial = (error: unknown) => (error as Error).message.replace(/^\S+ "[^"]*" is forbidden: /, '');
+
+/** The plugin's denial message; '' if it admits the write. */
+function against(plugin: AdmissionPlugin, given: Given): string {
+  const attributes = attributesFor(given);
   try {
     if (attributes.object !== undefined) void plugin.admit?.(attributes, attributes.object, 'first');
     void plugin.validate?.(attributes);
     return '';
   } catch (error) {
-    return (error as Error).message.replace(/^\S+ "[^"]*" is forbidden: /, '');
+    return denial(error);
+  }
+}
+
+/** Like `against`, for plugins that are asynchronous. */
+async function againstAsync(plugin: AdmissionPlugin, given: Given): Promise<string> {
+  const attributes = attributesFor(given);
+  try {
+    if (attributes.object !== undefined) await plugin.admit?.(attributes, attributes.object, 'first');
+    await plugin.validate?.(attributes);
+    return '';
+  } catch (error) {
+    return denial(error);
   }
 }
 
@@ -335,7 +352,7 @@ describe('certificates', () => {
   let master = '';
   let kubelet = '';
 
-  async function made(name: string): Promise<string> {
+  async function made(name: string | x509.Name): Promise<string> {
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
     const importKey = (key: typeof privateKey, usage: 'sign' | 'verify') =>
@@ -349,30 +366,27 @@ describe('certificates', () => {
     kubelet = await made('O=system:nodes, CN=system:node:n2');
   });
 
-  it('have a subject that can be read', () => {
-    expect(requestedSubject(master)).toEqual({ commonName: 'me', organizations: ['dev', 'system:masters'] });
-    expect(() => requestedSubject('bm8=')).toThrow('PEM block type must be CERTIFICATE REQUEST');
-  });
-
   const csr = (request: string, signerName = CLIENT, more: object = {}): ApiObject =>
     object({ spec: { request, signerName }, ...more });
-  it('cannot be requested for system:masters', () => {
+  it('cannot be requested for system:masters', async () => {
     const plugin = certificateSubjectRestriction;
-    expect(against(plugin, { of, object: csr(master) })).toBe(
+    expect(await againstAsync(plugin, { of, object: csr(master) })).toBe(
       `use of ${CLIENT} signer with system:masters group is not allowed`,
     );
-    expect(against(plugin, { of, object: csr(master, 'example.com/own') })).toBe('');
-    expect(against(plugin, { of, object: csr(kubelet) })).toBe('');
-    expect(against(plugin, { of, object: csr('bm8=') })).toContain('failed to parse CSR');
+    expect(await againstAsync(plugin, { of, object: csr(master, 'example.com/own') })).toBe('');
+    const asBmpString = await made(new x509.Name([{ O: [{ bmpString: 'system:masters' }] }]));
+    expect(await againstAsync(plugin, { of, object: csr(asBmpString) })).toContain('is not allowed');
+    expect(await againstAsync(plugin, { of, object: csr(kubelet) })).toBe('');
+    expect(await againstAsync(plugin, { of, object: csr('bm8=') })).toContain('failed to parse CSR');
   });
 
-  it('can be requested by a node only for itself', () => {
+  it('can be requested by a node only for itself', async () => {
     const plugin = nodeRestriction(reader, audiences);
-    expect(against(plugin, { of, object: csr(kubelet, 'kubernetes.io/kubelet-serving') })).toBe(
+    expect(await againstAsync(plugin, { of, object: csr(kubelet, 'kubernetes.io/kubelet-serving') })).toBe(
       'can only create a node CSR with CN=system:node:n1',
     );
     const user = { name: 'system:node:n2', uid: '', groups: ['system:nodes'], extra: {} };
-    expect(against(plugin, { of, object: csr(kubelet, 'kubernetes.io/kubelet-serving'), user })).toBe('');
+    expect(await againstAsync(plugin, { of, object: csr(kubelet, 'kubernetes.io/kubelet-serving'), user })).toBe('');
   });
 
   const allowing = (right: string): Authorizer => ({

@@ -1,9 +1,9 @@
 // Upstream: plugin/pkg/admission/certificates.
 import { type CertificateSigningRequest, type ClusterTrustBundle, forbidden, type StatusError } from '@wherry/api';
 import { semanticEqual } from '@wherry/kinds';
+import { parseCertificateRequest } from '@wherry/pki';
 import { type Authorizer, forResource } from '../../auth/authorizer.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
-import { requestedSubject } from './certificate-request.ts';
 import { changesOnlyGcFields } from './gc-fields.ts';
 
 const GROUP = 'certificates.k8s.io';
@@ -56,20 +56,20 @@ export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
 export const certificateSubjectRestriction: AdmissionPlugin = {
   name: 'CertificateSubjectRestriction',
   resources: requests,
-  validate(attributes) {
+  async validate(attributes) {
     const { spec } = (attributes.object ?? {}) as CertificateSigningRequest;
     if (attributes.operation !== 'CREATE' || attributes.subresource !== '' || spec.signerName !== CLIENT_SIGNER) {
       return;
     }
-    if (organizationsOf(attributes, spec.request).includes('system:masters')) {
+    if ((await organizationsOf(attributes, spec.request)).includes('system:masters')) {
       throw deny(attributes, `use of ${CLIENT_SIGNER} signer with system:masters group is not allowed`);
     }
   },
 };
 
-function organizationsOf(attributes: AdmissionAttributes, request: string): readonly string[] {
+async function organizationsOf(attributes: AdmissionAttributes, request: string): Promise<readonly string[]> {
   try {
-    return requestedSubject(request).organizations;
+    return (await parseCertificateRequest(Buffer.from(request, 'base64').toString())).organizations;
   } catch (error) {
     throw deny(attributes, `failed to parse CSR: ${error instanceof Error ? error.message : String(error)}`);
   }

@@ -13,19 +13,24 @@ import {
   type StatusError,
 } from '@wherry/api';
 import { semanticEqual } from '@wherry/kinds';
+import { parseCertificateRequest } from '@wherry/pki';
 import type { Authorizer } from '../../auth/authorizer.ts';
 import { LEASE_NAMESPACE } from '../../auth/node-authorizer.ts';
 import { nodeOf } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
-import { requestedSubject } from './certificate-request.ts';
 import { checkMirrorPod } from './mirror-pod.ts';
 import { changedLabels, isForbiddenNodeLabel } from './node-labels.ts';
 import { tokenProblem } from './node-tokens.ts';
 
 const KUBELET_SIGNERS = new Set(['kubernetes.io/kubelet-serving', 'kubernetes.io/kube-apiserver-client-kubelet']);
 
-type Check = (attributes: AdmissionAttributes, node: string, reader: ObjectReader, authorizer: Authorizer) => void;
+type Check = (
+  attributes: AdmissionAttributes,
+  node: string,
+  reader: ObjectReader,
+  authorizer: Authorizer,
+) => void | Promise<void>;
 
 const checks: Readonly<Record<string, Check>> = {
   '/pods': checkPod,
@@ -45,13 +50,13 @@ const checks: Readonly<Record<string, Check>> = {
 
 /** Limits a kubelet's writes to its own node's objects. It complements the Node authorizer, which cannot see bodies. */
 export function nodeRestriction(reader: ObjectReader, authorizer: Authorizer): AdmissionPlugin {
-  const check = (attributes: AdmissionAttributes): void => {
+  const check = (attributes: AdmissionAttributes): void | Promise<void> => {
     const node = nodeOf(attributes.user);
     if (node === '') {
       throw deny(attributes, `could not determine node from user ${quote(attributes.user.name)}`);
     }
     if (node !== undefined) {
-      checks[`${attributes.storedKind.group}/${attributes.storedKind.resource}`]?.(
+      return checks[`${attributes.storedKind.group}/${attributes.storedKind.resource}`]?.(
         attributes,
         node,
         reader,
@@ -63,12 +68,12 @@ export function nodeRestriction(reader: ObjectReader, authorizer: Authorizer): A
     name: 'NodeRestriction',
     resources: Object.keys(checks),
     admit(attributes, object) {
-      check(attributes);
-      return object;
+      const pending = check(attributes);
+      return pending instanceof Promise ? pending.then(() => object) : object;
     },
     validate(attributes) {
       if (attributes.operation === 'DELETE') {
-        check(attributes);
+        return check(attributes);
       }
     },
   };
@@ -234,7 +239,7 @@ function checkSlice(attributes: AdmissionAttributes, node: string): void {
   }
 }
 
-function checkCsr(attributes: AdmissionAttributes): void {
+async function checkCsr(attributes: AdmissionAttributes): Promise<void> {
   const { spec } = (attributes.object ?? {}) as CertificateSigningRequest;
   if (attributes.operation !== 'CREATE' || attributes.subresource !== '' || !KUBELET_SIGNERS.has(spec.signerName)) {
     return;
@@ -242,7 +247,7 @@ function checkCsr(attributes: AdmissionAttributes): void {
   const userName = attributes.user.name;
   let commonName: string;
   try {
-    ({ commonName } = requestedSubject(spec.request));
+    ({ commonName } = await parseCertificateRequest(Buffer.from(spec.request, 'base64').toString()));
   } catch (error) {
     throw deny(attributes, `unable to parse csr: ${error instanceof Error ? error.message : String(error)}`);
   }
