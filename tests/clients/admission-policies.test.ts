@@ -16,7 +16,7 @@ describe('admission policies', () => {
     await cluster.kubectl(['delete', 'deployment', 'small']);
   });
 
-  it('do what the page about admission says', async () => {
+  it('behave as docs/admission.md describes', async () => {
     const page = readFileSync(join(repository, 'docs/admission.md'), 'utf8');
     const [, manifest = ''] = /```yaml\n(.*?)```/s.exec(page) ?? [];
     await cluster.apply(manifest);
@@ -33,7 +33,7 @@ describe('admission policies', () => {
     expect(stderr).toContain('at most 5 replicas, not 9');
   });
 
-  it('are told which expressions do not fit the types that they are about', async () => {
+  it('report type-checking warnings for their expressions', async () => {
     const resourceRules = [
       { apiGroups: ['apps'], apiVersions: ['v1'], operations: ['CREATE'], resources: ['deployments'] },
     ];

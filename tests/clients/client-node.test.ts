@@ -65,7 +65,7 @@ describe('the official JavaScript client', () => {
     ]);
   });
 
-  it('gets a Status for what is missing', async () => {
+  it('gets a Status for a missing object', async () => {
     const missing = core.readNamespacedPod({ namespace, name: 'nobody' });
     await expect(missing).rejects.toBeInstanceOf(ApiException);
     await expect(missing).rejects.toMatchObject({
@@ -74,7 +74,7 @@ describe('the official JavaScript client', () => {
     });
   });
 
-  it('watches objects come, change and go', async () => {
+  it('watches additions, updates and deletions', async () => {
     const seen: string[] = [];
     const stop = await new Watch(config).watch(
       `/api/v1/namespaces/${namespace}/secrets`,

@@ -137,7 +137,7 @@ describe.skipIf(programs === undefined)('programs written in Go', { timeout: 120
     });
   });
 
-  it('Traefik serves an Ingress, and says so in its status', async () => {
+  it('Traefik serves an Ingress and updates its status', async () => {
     const [web, admin] = await freePorts(2);
     start('traefik', [
       `--entrypoints.web.address=127.0.0.1:${web}`,

@@ -50,7 +50,7 @@ const steps: readonly (readonly [string, RegExp, string?])[] = [
 export function testKubectl(version: string, program: () => Promise<string> | string): void {
   const namespace = `kubectl-${version.replace('.', '-')}`;
 
-  it(`kubectl ${version} does what sig-cli’s conformance tests ask of it`, { timeout: 300_000 }, async () => {
+  it(`kubectl ${version} passes the steps of sig-cli’s conformance tests`, { timeout: 300_000 }, async () => {
     const home = join(cluster.home, namespace);
     mkdirSync(home, { recursive: true });
     const path = await program();

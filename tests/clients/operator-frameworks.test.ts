@@ -18,7 +18,7 @@ it('kubernetes-fluent-client applies, patches and watches', { timeout: 1_000_000
   expect(await runScript('fluent-client', 'mjs')).toBe('DELETED\n');
 });
 
-it('an operator of @dot-i/k8s-operator hears of new objects', { timeout: 1_000_000 }, async () => {
+it('an operator of @dot-i/k8s-operator is notified of new objects', { timeout: 1_000_000 }, async () => {
   const heard = runScript('operator-framework', 'cjs');
   await cluster.kubectlOk(['create', 'configmap', 'last']);
   expect(await heard).toBe('following\nADDED\n');

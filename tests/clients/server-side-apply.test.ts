@@ -49,7 +49,7 @@ describe('server-side apply by the official kubectl', () => {
     rmSync(cluster.home, { recursive: true, force: true });
   });
 
-  it('creates, changes, and says who owns what', async () => {
+  it('creates, updates and records field managers', async () => {
     const created = await serverSide(deployment('web'));
     expect([created.code, created.stdout]).toEqual([0, 'deployment.apps/web serverside-applied\n']);
     await serverSide(deployment('web', { replicas: 2 }));
@@ -86,7 +86,7 @@ describe('server-side apply by the official kubectl', () => {
     expect((await fetched('web')).spec).toEqual(before.spec);
   });
 
-  it('meets conflicts with who scaled, and takes the field by force', async () => {
+  it('conflicts with the manager that scaled, and takes the field by force', async () => {
     await cluster.kubectlOk(['scale', 'deployment', 'web', '--replicas=5']);
     const refused = await serverSide(deployment('web', { replicas: 3 }));
     expect(refused.code).toBe(1);
@@ -99,7 +99,7 @@ describe('server-side apply by the official kubectl', () => {
     expect(owners({ spec, ...object })).not.toContain('kubectl Update scale');
   });
 
-  it('shares an object with another manager, and gives up what it states no more', async () => {
+  it('shares an object with another manager, and releases fields that it omits', async () => {
     const other = JSON.stringify({
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -133,7 +133,7 @@ describe('server-side apply by the official kubectl', () => {
     expect(owners(migrated)).not.toContain('kubectl-client-side-apply Update');
   });
 
-  it('is what wherry’s own apply does too, and takes over from its client-side one', async () => {
+  it('works through wherry apply too, and migrates from its client-side apply', async () => {
     const own = (manifest: string, ...args: readonly string[]) =>
       cluster.wherry(['apply', '-f', '-', ...args], { input: manifest });
     await own(deployment('own'));
@@ -150,7 +150,7 @@ describe('server-side apply by the official kubectl', () => {
     expect((await fetched('own')).spec.replicas).toBe(3);
   });
 
-  it('explains what does not fit', async () => {
+  it('explains invalid configurations', async () => {
     const wrong = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c' }, data: { a: 1 } });
     expect((await serverSide(wrong)).stderr).toContain(
       'failed to create typed patch object (default/c; /v1, Kind=ConfigMap): .data.a: expected string, got &value.valueUnstructured{Value:1}',

@@ -180,7 +180,7 @@ describe('wherry beside kubectl', () => {
     expect(own.code).toBe(1);
   });
 
-  it('takes turns with kubectl at applying', async () => {
+  it('alternates with kubectl in applying one object', async () => {
     const file = join(folder, 'workloads.yaml');
     const lines = (text: string) =>
       text

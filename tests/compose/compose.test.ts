@@ -103,7 +103,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     await serves(5);
   });
 
-  it('says what nodes use', () =>
+  it('reports node metrics', () =>
     eventually('every node has figures', async () => {
       const lines = (await cluster.kubectlOk(['top', 'nodes', '--no-headers'])).trim().split('\n');
       expect(lines.map((line) => line.split(' ')[0]).sort()).toEqual(workers);
@@ -149,7 +149,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     }
     afterEach(endAll);
 
-    it('cuts the store’s leader off: another leads, and the old one follows afterwards', async () => {
+    it('partitions the store leader: another is elected, and the old one rejoins as a follower', async () => {
       const stores = ['store-1', 'store-2', 'store-3'];
       const whose = async (metric: string) => {
         const all = await Promise.all(
@@ -166,7 +166,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
       await eventually('all have one', async () => expect(await whose('has_leader')).toEqual(stores));
     });
 
-    it('cuts one way', async () => {
+    it('partitions in one direction', async () => {
       await begin('cut', 'worker-2', 'worker-3', '--one-way');
       expect(await arriving('worker-2', 'worker-3')).toBe(0);
       expect(await arriving('worker-3', 'worker-2')).toBe(PINGS);
@@ -195,7 +195,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
       await eventually('it goes on', () => cluster.inside(leader, 'true'));
     });
 
-    it('kills a node, which is back by itself when the time is over', async () => {
+    it('kills a node, which restarts when the fault expires', async () => {
       await cluster.inside('worker-3', 'busybox touch /run/before');
       await cluster.fault('add', 'kill-node', 'worker-3', '--for', '1s');
       await eventually('it is over', async () => expect(await cluster.fault('list')).toContain('No faults'));

@@ -69,7 +69,7 @@ describe('a member of group docker', () => {
     await answers('version 1');
   });
 
-  test('doctor has a line for each check, and why knows the scheduler and the logs', async () => {
+  test('doctor prints a line for each check, and why shows scheduler decisions and logs', async () => {
     const lines = (await wherry('doctor')).trim().split('\n');
     const names = 'engine kernel nft cgroups firewall resolver ports disk daemons nodes service'.split(' ');
     expect(lines.map((line) => line.split(/ +/)[1])).toEqual(names);
@@ -80,7 +80,7 @@ describe('a member of group docker', () => {
     expect(JSON.stringify(history)).toContain('replicaset');
   });
 
-  test('daemons, faults and nodes can be broken, and status tells by its exit code', async () => {
+  test('faults can be injected into daemons and nodes, and the exit code of status reports them', async () => {
     await wherry('daemon kill apiserver');
     const status = await member.wherry(['status'], own);
     expect(status).toMatchObject({ code: 2, stdout: expect.stringMatching(/apiserver-1 +apiserver +- +gone/) });
@@ -198,7 +198,7 @@ test('DOCKER_HOST may name an engine by TCP', async () => {
   expect(stdout).toContain(`at ${host}; clusters run inside a container`);
 });
 
-test('a user who may not use the engine gets simulated nodes, and is told so last', async () => {
+test('a user without access to the engine gets simulated nodes and a final notice', async () => {
   const { code, stdout } = await member.wherry(['up', '--name', 'simulated', '--nodes', '1'], {}, false);
   expect(code).toBe(0);
   expect(stdout.trim().split('\n').slice(-3).join('\n')).toMatch(/simulated.*\n.*usermod -aG docker.*\nFor real nodes/);

@@ -7,7 +7,7 @@ const MISTAKES = 8;
 
 testSeeds(16);
 
-it('the checkers find every planted mistake', async () => {
+it('the checkers find every injected bug', async () => {
   const hunts = await resultsOf<Hunt>(Array.from({ length: MISTAKES }, (_, mistake) => ({ mistake })));
   expect(hunts.filter(({ failure }) => failure === undefined)).toEqual([]);
 });

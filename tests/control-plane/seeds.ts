@@ -13,7 +13,7 @@ export async function resultsOf<Result>(orders: readonly Order[]): Promise<reado
 
 /** Seeds from 1 on; 16 are most of an hour of a cluster's life. */
 export function testSeeds(count: number): void {
-  it(`controllers, scheduler, API servers and nodes keep their promises in ${count} runs, and repeat a run event by event`, async () => {
+  it(`the control plane and nodes keep their invariants in ${count} runs, and a run replays deterministically`, async () => {
     const seeds = Array.from({ length: count }, (_, index) => index + 1);
     const outcomes = await resultsOf<Outcome>([1, ...seeds]);
     for (const { seed, failure } of outcomes) {

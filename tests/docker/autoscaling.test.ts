@@ -50,7 +50,7 @@ const autoscaler = {
   },
 };
 
-describe('what is used, and what follows from it', () => {
+describe('resource metrics and horizontal autoscaling', () => {
   const replicas = async () => (await cluster.get<Deployment>(['deployment', 'busy', '-n', namespace])).spec?.replicas;
 
   beforeAll(async () => {
@@ -60,7 +60,7 @@ describe('what is used, and what follows from it', () => {
   });
   afterAll(() => cluster.kubectlOk(['delete', 'namespace', namespace]));
 
-  it('kubectl top tells of every node and of pods', async () => {
+  it('kubectl top reports every node and pods', async () => {
     await eventually('all nodes are told of', async () => {
       const lines = (await cluster.kubectlOk(['top', 'nodes', '--no-headers'])).trim().split('\n');
       expect(lines.map((line) => line.split(/\s+/)[0])).toEqual(['node-1', 'node-2', 'node-3']);
@@ -73,7 +73,7 @@ describe('what is used, and what follows from it', () => {
     );
   });
 
-  it('a busy deployment grows, and shrinks once it rests', async () => {
+  it('a busy Deployment scales up, and scales down once idle', async () => {
     await cluster.apply(JSON.stringify(autoscaler));
     await eventually('it has grown', async () => expect(await replicas()).toBe(2));
     await eventually('it says why', async () => {

@@ -8,7 +8,7 @@ import { cluster } from './shared-cluster.ts';
 const namespace = 'doors';
 
 /** What leads into the cluster and what keeps others out, as a user meets it. */
-describe('doors', () => {
+describe('load balancers, Ingress and NetworkPolicy', () => {
   let pods: readonly string[];
 
   beforeAll(async () => {
@@ -40,7 +40,7 @@ describe('doors', () => {
     await eventually('nobody answers there', () => expect(fetchText(`http://${address}/`, 1_000)).rejects.toThrow());
   });
 
-  it('an Ingress leads to the Service by host and path', async () => {
+  it('an Ingress routes to the Service by host and path', async () => {
     const create = ['create', 'ingress', 'web', '-n', namespace, '--class=wherry', '--rule=doors.test/echo*=echo:http'];
     await cluster.kubectlOk(create);
     const address = await eventually('an address', async () => {

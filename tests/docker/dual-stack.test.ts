@@ -94,7 +94,7 @@ describe('dual stack', () => {
     for (const door of doors) await everyPodAnswers(() => fetchText(door), pods.map(nameOf));
   });
 
-  it('a NetworkPolicy lets in an IPv6 address and nobody else', async () => {
+  it('a NetworkPolicy admits one IPv6 address and no other', async () => {
     const [from, to] = pods;
     if (from === undefined || to === undefined) return expect.unreachable();
     const [own4 = '', own6 = ''] = addressesOf(to);

@@ -43,7 +43,7 @@ describe('healing', () => {
     });
   });
 
-  it('backs off a crashing container with upstream’s times and words', async () => {
+  it('backs off a crashing container with upstream’s delays and messages', async () => {
     const manifest = {
       apiVersion: 'v1',
       kind: 'Pod',

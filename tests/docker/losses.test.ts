@@ -12,7 +12,7 @@ const readiness = (node: Node): string | undefined =>
 const restartsOf = (pods: readonly Pod[]): number =>
   pods.reduce((sum, pod) => sum + (pod.status?.containerStatuses?.[0]?.restartCount ?? 0), 0);
 
-describe('losing parts of the cluster', () => {
+describe('component outages', () => {
   let nodePort: number | undefined;
   let addresses: ReadonlyMap<string, string>;
   beforeAll(async () => {
@@ -31,7 +31,7 @@ describe('losing parts of the cluster', () => {
   const ask = (node: string) => fetchText(`http://${addresses.get(node)}:${nodePort}/`);
   const nodeNamed = (name: string) => cluster.get<Node>(['node', name]);
 
-  it('keeps containers, traffic and names through 30 s without API server and store, and then does what was asked before', async () => {
+  it('keeps containers, traffic and DNS through 30 s without API server and store, then reconciles earlier changes', async () => {
     const before = await echoPods(cluster, namespace);
     await cluster.kubectlOk(['scale', 'deployment/echo', '--replicas=5', '-n', namespace]);
     await cluster.wherryOk(['daemon', 'kill', 'apiserver']);
@@ -53,7 +53,7 @@ describe('losing parts of the cluster', () => {
     expect(nodes.items.map(readiness)).toEqual(['True', 'True', 'True']);
   });
 
-  it('replaces the pods of a dead node, and the Service goes on', async () => {
+  it('replaces the pods of a dead node, and the Service stays available', async () => {
     await eventually('pods on node-2', async () => {
       expect((await echoPods(cluster, namespace)).some(({ spec }) => spec?.nodeName === 'node-2')).toBe(true);
     });

@@ -57,7 +57,7 @@ const resize = (resources: object) => {
   return cluster.kubectlOk(['patch', 'pod', 'resized', '-n', namespace, '--subresource=resize', '-p', patch]);
 };
 
-describe('the life of a pod', () => {
+describe('pod lifecycle', () => {
   beforeAll(async () => {
     await cluster.kubectlOk(['create', 'namespace', namespace]);
     await eventually('its service account is there', () =>
@@ -106,7 +106,7 @@ describe('the life of a pod', () => {
     });
   });
 
-  it('ends a sidecar after the containers that it helps', async () => {
+  it('stops a sidecar after the main containers', async () => {
     await eventually('the pod has succeeded', async () =>
       expect((await get('helped')).status?.phase).toBe('Succeeded'),
     );
@@ -117,21 +117,21 @@ describe('the life of a pod', () => {
     expect(Date.parse(sidecar?.finishedAt ?? '')).toBeGreaterThanOrEqual(Date.parse(mainEnd));
   });
 
-  it('restarts by the exit codes that a container names, in a pod that never restarts', async () => {
+  it('applies a container’s restart rules by exit code in a pod with restartPolicy Never', async () => {
     await eventually('it was restarted', async () => {
       expect((await statusOf('ruled'))?.restartCount).toBeGreaterThanOrEqual(1);
     });
     expect((await get('ruled')).status?.phase).toBe('Running');
   });
 
-  it('refuses pods that the node cannot have', async () => {
+  it('rejects pods that do not fit the node', async () => {
     await eventually('both are refused', async () => {
       expect((await get('forbidden')).status).toMatchObject({ phase: 'Failed', reason: 'SysctlForbidden' });
       expect((await get('too-large')).status).toMatchObject({ phase: 'Failed', reason: 'OutOfcpu' });
     });
   });
 
-  it('runs a pod from a manifest of its node, whatever is done to it in the API', async () => {
+  it('runs a static pod regardless of changes to its mirror pod', async () => {
     const folder = join(cluster.home, cluster.name, 'data', 'node-1', 'manifests');
     const file = join(folder, 'static.json');
     await mkdir(folder, { recursive: true });

@@ -18,14 +18,14 @@ describe('the sample image', () => {
     return { url: `http://${container.getHost()}:${container.getMappedPort(8080)}`, started: container };
   };
 
-  it('says who answers', async () => {
+  it('names the pod that answers', async () => {
     const { url } = await start();
     expect(await (await fetch(url)).text()).toMatch(
       /^Hello from \S+ \(\d+\.\d+\.\d+\.\d+\) on test-node, version 1\n$/,
     );
   });
 
-  it('answers on while it is being stopped, and sends its clients away', async () => {
+  it('keeps serving during shutdown, and closes keep-alive connections', async () => {
     const { url, started } = await start();
     const stopping = started.stop({ timeout: 20_000 });
     await new Promise((resolve) => setTimeout(resolve, 1_000));

@@ -49,7 +49,7 @@ afterAll(async () => {
   await advertise(null);
 });
 
-it('an important pod takes the place of a lesser one, and can tell why', async () => {
+it('a high-priority pod preempts a lower one, and the reason is reported', async () => {
   await cluster.apply(sitting('first', 'guest'));
   const none = ['--for=jsonpath={.status.conditions[0].reason}=Unschedulable', '--timeout=60s'];
   await cluster.kubectlOk(['wait', 'pod/first', '-n', namespace, ...none]);

@@ -80,7 +80,7 @@ describe('volumes', () => {
   );
   afterAll(() => cluster.kubectlOk(['delete', 'namespace', namespace, '--timeout=120s']));
 
-  it('of a StatefulSet outlive its pod and the kubelet, and end with their claim', async () => {
+  it('of a StatefulSet outlive its pod and the kubelet, and are deleted with their claim', async () => {
     await startLog();
     const first = await cluster.get<Pod>(['pod', 'log-0', ...inNamespace]);
     const node = first.spec?.nodeName ?? '';
@@ -134,7 +134,7 @@ describe('volumes', () => {
     expect(await nodeNow()).not.toBe(first);
   });
 
-  it('that are made for one pod go with it', async () => {
+  it('that are ephemeral are deleted with their pod', async () => {
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Mi' } } };
     const scratch = { name: 'scratch', ephemeral: { volumeClaimTemplate: { spec } } };
     await cluster.apply(pod('busy', "fs.writeFileSync('/scratch/file', 'mine')", [scratch]));
@@ -148,7 +148,7 @@ describe('volumes', () => {
     );
   });
 
-  it('are mounted in parts, but no part may lead out of them', async () => {
+  it('are mounted by subPath, which may not escape the volume', async () => {
     const empty = { name: 'v', emptyDir: {} };
     const mount = { subPath: 'part/of/it' };
     await cluster.apply(pod('part', "fs.writeFileSync('/v/file', 'x')", [empty], {}, mount));
@@ -194,7 +194,7 @@ describe('a CSI driver', () => {
     driver.kill('SIGTERM');
   });
 
-  it('gives volumes to pods on its node, and gets them back', async () => {
+  it('publishes volumes to pods on its node, and unpublishes them', async () => {
     const spec = {
       attachRequired: false,
       podInfoOnMount: true,

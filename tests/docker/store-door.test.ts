@@ -32,8 +32,8 @@ function openSockets(pid: number): readonly string[] {
   });
 }
 
-describe('the door into the store', () => {
-  it('is known to the API server only', async () => {
+describe('access to the store', () => {
+  it('is limited to the API server', async () => {
     const { daemons } = JSON.parse(await cluster.wherryOk(['status', '-o', 'json'])) as Status;
     const stores = daemons.filter(({ kind }) => kind === 'store');
     const ports = stores.flatMap(({ addresses }) => addresses).map((address) => address.split(':').at(-1) ?? '');
@@ -58,7 +58,7 @@ describe('the door into the store', () => {
     expect(openSockets(apiserver?.pid ?? 0).some((inode) => connected.has(inode))).toBe(true);
   });
 
-  it('is locked by a certificate authority of its own', () => {
+  it('requires a certificate from the store’s own CA', () => {
     const read = (...parts: string[]) => readFileSync(join(cluster.home, cluster.name, 'pki', ...parts), 'utf8');
     expect(read('etcd', 'ca.crt')).not.toBe(read('ca.crt'));
   });

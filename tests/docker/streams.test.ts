@@ -64,7 +64,7 @@ describe.each(ways)('streams of the official kubectl over %s', (way, environment
     expect(forward.complaints()).toBe('');
   });
 
-  it('says when nobody listens on the port', async () => {
+  it('reports a port without a listener', async () => {
     await using forward = await portForward(pod, 9, environment);
     await expect(fetchText(forward.url)).rejects.toThrow();
     await eventually('kubectl tells why', () => expect(forward.complaints()).toContain('ECONNREFUSED'));

@@ -24,7 +24,7 @@ const grownPods = async () => {
   return items.filter(({ spec }) => milliValue(spec?.containers[0]?.resources?.requests?.['cpu'] ?? '0') > 25);
 };
 
-it('busy pods are replaced by others that ask for what they use', async () => {
+it('busy pods are replaced by pods with the recommended requests', async () => {
   await cluster.apply(example, ['-n', namespace]);
   await eventually('both are replaced', async () => expect(await grownPods()).toHaveLength(2));
   const row = await cluster.kubectlOk(['get', 'vpa', 'hamster', '-n', namespace, '--no-headers']);
@@ -33,7 +33,7 @@ it('busy pods are replaced by others that ask for what they use', async () => {
   expect(events).toContain('Pod was evicted by VPA Updater to apply resource recommendation.');
 });
 
-it('or resized where they are, if they may', async () => {
+it('busy pods are resized in place if the update mode allows it', async () => {
   const inPlace = example
     .replaceAll('hamster', 'gerbil')
     .replace('  targetRef:', '  updatePolicy:\n    updateMode: InPlaceOrRecreate\n  targetRef:');

@@ -26,7 +26,7 @@ async function during(check: () => Promise<void>, action: () => Promise<void>): 
   await Promise.all([done, watched]);
 }
 
-describe('applications outlive what is below them', () => {
+describe('workloads survive infrastructure failures', () => {
   let url: string;
   beforeAll(async () => {
     await deployEcho(cluster, { namespace, replicas: 3 });
@@ -104,7 +104,7 @@ describe('applications outlive what is below them', () => {
     expect(status?.uncountedTerminatedPods ?? {}).toEqual({});
   });
 
-  it('goes on in the other zone when one is lost as a whole', async () => {
+  it('keeps serving from the other zone when a whole zone is lost', async () => {
     await cluster.kubectlOk(['label', 'node', 'node-1', 'node-2', `${ZONE}=a`, '--overwrite']);
     await cluster.kubectlOk(['label', 'node', 'node-3', `${ZONE}=b`, '--overwrite']);
     const constraint = {

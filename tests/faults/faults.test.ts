@@ -28,7 +28,7 @@ async function placement(): Promise<Readonly<Record<string, string>>> {
   );
 }
 
-describe('a cluster in use: three stores, two of each server, three nodes with real containers', () => {
+describe('a cluster under load: three stores, two of each server, three nodes with real containers', () => {
   beforeAll(() => experiment.setUp());
   afterAll(() => experiment.tearDown());
 
@@ -40,7 +40,7 @@ describe('a cluster in use: three stores, two of each server, three nodes with r
     expect(convergedMs).toBeLessThan(60_000);
   });
 
-  it('without a quorum writes and reads fail and say why, and everything else goes on', async () => {
+  it('without a quorum, writes and reads fail with a reason, and everything else keeps running', async () => {
     const { daemons, supervisor, admin } = experiment;
     const before = await placement();
     const [leader] = await daemons.leaders('store');

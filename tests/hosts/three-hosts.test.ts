@@ -61,7 +61,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     );
   });
 
-  it('leads from pod to pod across hosts, both ways and in both IP families', async () => {
+  it('routes from pod to pod across hosts, both ways and in both IP families', async () => {
     const [one, other] = await readyPods();
     for (const [from, to] of [
       [one, other],
@@ -129,7 +129,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     expect(answer).toContain(`Hello from ${nameOf(pod)}`);
   });
 
-  it('refuses hosts with a token that has expired or that nobody made, and with another authority', async () => {
+  it('refuses hosts with an expired or unknown token, or with another CA', async () => {
     const refusal = async (node: string, args: readonly string[]): Promise<string> => {
       const elsewhere = ['--name', 'refused', '--discovery-timeout', '2s'];
       const { code, stderr } = await cluster.tryToJoin(cluster.joining, node, [...args, ...elsewhere]);
@@ -156,7 +156,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     expect(Object.keys(await readiness())).not.toContain('host-4');
   });
 
-  it('writes on when the cable of the store’s leader is cut, loses no acknowledged write, and takes it back', async () => {
+  it('keeps writing when the store leader is disconnected, loses no acknowledged write, and lets it rejoin', async () => {
     const client = clientOf(cluster.kubeconfig);
     try {
       await cluster.store(['move-leader', 'host-2']);
@@ -185,7 +185,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     });
   });
 
-  it('goes on when a host loses power: store, kubelet, proxy, engine and containers at once', async () => {
+  it('survives when a host loses power: store, kubelet, proxy, engine and containers at once', async () => {
     const lost = cluster.host(1);
     await cluster.cutPower(lost);
     await eventually('host-2 is not Ready', async () => expect((await readiness())['host-2']).toBe('Unknown'));
@@ -234,14 +234,14 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     beforeAll(() => ensureProgram('busybox', 'busybox-static'));
     afterEach(endAll);
 
-    it.each(['pause', 'kill'])('%s: the store of this host, and of no other, is away until the end', async (kind) => {
+    it.each(['pause', 'kill'])('%s: affects only this host’s store member, until the fault ends', async (kind) => {
       await begin(kind, 'store');
       await storesAnswer(true, false, true);
       await endAll();
       await storesAnswer(true, true, true);
     });
 
-    it('cuts one way, and drops some of what comes the other way', async () => {
+    it('partitions one direction, and drops some packets in the other', async () => {
       const [here, other] = [cluster.host(1), cluster.host(2)];
       await begin('cut', 'host', other.place.address, '--one-way');
       expect([await arriving(here, other), await arriving(other, here)]).toEqual([0, PINGS]);
@@ -251,7 +251,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
       expect([await arriving(here, other), await arriving(other, here)]).toEqual([PINGS, PINGS]);
     });
 
-    it('ends a cut in time even without its keeper, which tidies up afterwards', async () => {
+    it('ends a partition on time even without its keeper process, which cleans up afterwards', async () => {
       const [here, { ipv6 }] = [cluster.host(1), cluster.host(2).place];
       const ping = () => here.run('busybox', 'ping', '-c1', '-W1', ipv6);
       await begin('cut', 'host', '192.0.2.1');
@@ -273,7 +273,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     });
   });
 
-  it('renews the certificate of the host that joined, and kubelet and proxy go on with the new one', async () => {
+  it('rotates the certificate of the joined host, and kubelet and proxy use the new one', async () => {
     const host = cluster.joining;
     const renewals = () => [...host.joinedLog('kubelet').matchAll(/"certificate":"client".*got a certificate/g)].length;
     await eventually('it has been renewed', () => expect(renewals()).toBeGreaterThan(1), { timeoutMs: 110_000 });
@@ -292,7 +292,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     await everyPodAnswers(() => fetchText(`http://${host.place.address}:${nodePort}/`), names);
   }, 240_000);
 
-  it('lets a host go, without traces, and takes it back', async () => {
+  it('removes a host without leftovers, and lets it join again', async () => {
     const host = cluster.joining;
     const { name } = host.place;
     const { code, stderr } = await host.wherry(['reset', '--force']);

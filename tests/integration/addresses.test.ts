@@ -62,7 +62,7 @@ describe.runIf(process.platform === 'linux')('a cluster that is bound to loopbac
     await eventually('metrics', () => cluster.wherryOk(['top', 'nodes']));
   });
 
-  test('with a daemon that cannot run, up, status and doctor all fail and the rest stays', async () => {
+  test('with a daemon that cannot start, up, status and doctor fail and the other daemons keep running', async () => {
     const file = join(cluster.home, cluster.name, 'cluster.json');
     const config = JSON.parse(readFileSync(file, 'utf8'));
     writeFileSync(file, JSON.stringify({ ...config, extraFlags: { scheduler: { config: '/no/such/file' } } }));

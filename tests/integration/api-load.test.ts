@@ -56,7 +56,7 @@ afterAll(async () => {
 });
 
 describe('an API server with 10,000 pods', () => {
-  it('tells a thousand watchers of a change, each once, in bounded memory', async () => {
+  it('delivers a change once to each of a thousand watchers, in bounded memory', async () => {
     const pids = daemonPids(cluster, ['apiserver']);
     const beforeMb = memoryOf(pids).rssMb;
     const heard: string[] = [];
@@ -82,7 +82,7 @@ describe('an API server with 10,000 pods', () => {
     expect(memoryOf(pids).rssMb - beforeMb).toBeLessThan(MEMORY_MB_MAX);
   });
 
-  it('goes on renewing leases while it is flooded with lists, in bounded memory', async () => {
+  it('keeps renewing leases while flooded with lists, in bounded memory', async () => {
     const pids = daemonPids(cluster, ['apiserver']);
     const beforeMb = memoryOf(pids).rssMb;
     let flooding = true;

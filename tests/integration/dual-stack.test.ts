@@ -53,7 +53,7 @@ test('each node gets a range of each family', async () => {
   });
 });
 
-test('endpoints are told by family, and follow what the Service has', async () => {
+test('endpoints are published for each IP family of the Service', async () => {
   const pod = { containers: [{ name: 'main', image: 'any:1' }], nodeName: 'n1' };
   await apply(service('web', { ipFamilyPolicy: 'PreferDualStack' }), {
     apiVersion: 'v1',
@@ -86,7 +86,7 @@ test('a load balancer has an address of each family', async () => {
   });
 });
 
-test('the name server knows both families, and is reached over both', async () => {
+test('cluster DNS resolves both families, and is reachable over both', async () => {
   const [port = 0, health] = await freePorts(2);
   plane.run('dns', 'admin', [
     '--bind-address=127.0.0.1,::1',
@@ -112,7 +112,7 @@ test('the name server knows both families, and is reached over both', async () =
   });
 });
 
-test('the ingress controller is reached over both, and says so', async () => {
+test('the ingress controller is reachable over both families, and publishes both addresses', async () => {
   const [http, https, health] = await freePorts(3);
   const published = ['192.0.2.80', '2001:db8::80'];
   plane.run('ingress', 'admin', [
@@ -139,7 +139,7 @@ const ownIpv6 = Object.values(networkInterfaces())
   .flat()
   .find((one) => one?.family === 'IPv6' && !one.internal && !one.address.startsWith('fe80'))?.address;
 
-test.skipIf(ownIpv6 === undefined)('API servers call what is behind a Service over IPv6', async () => {
+test.skipIf(ownIpv6 === undefined)('API servers call the backends of a Service over IPv6', async () => {
   await using hooks = await startWebhookServer(['hook.default.svc']);
   hooks.answers.set('/', () => ({ allowed: false, status: { message: 'asked over IPv6' } }));
   const clientConfig = { service: { namespace: 'default', name: 'hook' }, caBundle: hooks.caBundle };

@@ -309,7 +309,7 @@ const steps: readonly (readonly [string, Method, readonly Message[]])[] = [
   ['everything in the end', 'KV/Range', [all, { ...all, sortOrder: 2, sortTarget: 2, limit: 4 }]],
 ];
 
-describe('real etcd and a member of ours answer alike', () => {
+describe('etcd and Wherry’s store return the same responses', () => {
   it.each(steps)('%s', (_, method, requests) => same(method, requests));
 
   it.each<Method>([
@@ -416,7 +416,7 @@ describe.each([
   const optimistic = (modRevision: number, then: Message, otherwise: readonly Message[] = [get(key)]) =>
     answer('KV/Txn', { compare: [{ key, target: 2, modRevision }], success: [then], failure: otherwise });
 
-  it('finds out what it can ask for, and whether the store is well', async () => {
+  it('reports its version and health', async () => {
     expect((await answer('Maintenance/Status', {})).version).toMatch(version);
     expect(await answer('KV/Range', { key: '/registry/health' })).not.toHaveProperty('kvs');
   });
@@ -478,7 +478,7 @@ describe.each([
     ]);
   });
 
-  it('compacts, one API server of several, and hears what is gone', async () => {
+  it('compacts as one of several API servers, and gets errors for compacted revisions', async () => {
     const compactor = (version: number, revision: number) =>
       answer('KV/Txn', {
         compare: [{ key: 'compact_rev_key', target: 0, version }],

@@ -44,7 +44,7 @@ const restart = async (index: number): Promise<void> => {
   etcd.start(index);
 };
 
-test('objects lie in etcd where upstream has them, and no store of ours runs', async () => {
+test('objects are stored under upstream’s etcd keys, and Wherry’s store does not run', async () => {
   await cluster.kubectlOk(['create', 'configmap', 'first', '--from-literal=a=b']);
   await cluster.kubectlOk(['create', 'deployment', 'web', '--image=any']);
   await eventually('its pod is there', async () => {
@@ -61,7 +61,7 @@ test('objects lie in etcd where upstream has them, and no store of ours runs', a
   expect(seen.map(({ leader }: { leader: boolean }) => leader).sort()).toEqual([false, false, true]);
 });
 
-test('the leader of etcd dies, then all members: no acknowledged write is lost, and watches go on', async () => {
+test('the etcd leader dies, then all members: no acknowledged write is lost, and watches continue', async () => {
   const { metadata } = await client.list(resources.configmaps, { namespace: 'default' });
   const stop = new AbortController();
   const seen: string[] = [];
@@ -97,7 +97,7 @@ test('the leader of etcd dies, then all members: no acknowledged write is lost, 
   await watching.catch((error: unknown) => expect(stop.signal.aborted, String(error)).toBe(true));
 });
 
-test('what the API server missed is compacted: its watchers get 410 and find everything by listing again', async () => {
+test('after revisions that the API server missed are compacted, its watchers get 410 and relist', async () => {
   const { metadata } = await client.list(resources.configmaps, { namespace: 'default' });
   const watch = client.watch(resources.configmaps, {
     namespace: 'default',

@@ -134,7 +134,7 @@ describe('etcdctl with one member', () => {
     expect(await run('create("/t/b") > "0"\n\nput /t/b 1\n\ndel /t/a\n\n')).toEqual(['FAILURE', '', '1']);
   });
 
-  it('watches: from a revision, by prefix, with what was before', async () => {
+  it('watches from a revision, by prefix and with previous values', async () => {
     const { header } = await ctl.json<Range>('get', '/w/');
     await ctl.lines('put', '/w/a', '1');
     const watch = ctl.start('watch', '/w/', '--prefix', '--prev-kv', `--rev=${header.revision + 1}`);
@@ -162,7 +162,7 @@ describe('etcdctl with one member', () => {
     await program.stop();
   });
 
-  it('compacts, and says what is compacted or to come', async () => {
+  it('compacts, and reports compacted and future revisions', async () => {
     await ctl.lines('put', '/c/a', '1');
     const { header } = await ctl.json<Range>('get', '/c/a');
     await ctl.lines('put', '/c/a', '2');
@@ -199,7 +199,7 @@ describe('etcdctl with one member', () => {
     expect(await ctl.failure('put', '/l/c', 'x', `--lease=${second}`)).toContain('requested lease not found');
   });
 
-  it('looks after the member', async () => {
+  it('runs maintenance commands', async () => {
     const [status] = await ctl.json<EndpointStatus[]>('endpoint', 'status');
     expect(status?.Status.leader).toBe(status?.Status.header.member_id);
     expect((await ctl.run(['endpoint', 'health', '--cluster'])).stderr).toContain('is healthy');
@@ -216,7 +216,7 @@ describe('etcdctl with one member', () => {
     );
   });
 
-  it('is told that there are no users', async () => {
+  it('reports that there are no users', async () => {
     expect(await ctl.lines('user', 'list')).toEqual(['']);
     expect(await ctl.failure('role', 'get', 'r')).toBe('Error: etcdserver: role name not found');
     expect(await ctl.failure('role', 'add', 'r')).toBe('Error: etcdserver: authentication is not enabled');
@@ -241,7 +241,7 @@ describe('etcdctl with one member', () => {
     await leader.stop();
   });
 
-  it('comes only with a certificate of the store', async () => {
+  it('connects only with a certificate from the store’s CA', async () => {
     const stranger = { ...ctl.environment, ETCDCTL_CERT: '', ETCDCTL_KEY: '' };
     const { ETCDCTL_CERT: _, ETCDCTL_KEY: __, ...environment } = stranger;
     await expect(succeed('etcdctl', ['get', 'a', '--command-timeout=2s'], { environment })).rejects.toThrow();
@@ -249,7 +249,7 @@ describe('etcdctl with one member', () => {
 });
 
 describe('a store that is full', () => {
-  it('refuses to grow until an operator has made room and lifted the alarm', async () => {
+  it('refuses to grow until an operator frees space and disarms the alarm', async () => {
     const { store, ctl } = await members(1, ['--quota-backend-bytes=3000000']);
     const value = 'x'.repeat(100_000);
     let refused = '';
@@ -271,7 +271,7 @@ describe('a store that is full', () => {
 });
 
 describe('a store and a real etcd', () => {
-  it('move to each other by their backups, with the same revisions, leases and hash', async () => {
+  it('restore each other’s backups with the same revisions, leases and hash', async () => {
     const { ctl } = await members(1);
     await fill(ctl);
     const file = join(folder, 'ours.db');
@@ -306,7 +306,7 @@ describe('a store and a real etcd', () => {
     );
   });
 
-  it('bumps revisions when it is told to, and has all before compacted', async () => {
+  it('bumps the revision on request, and marks earlier ones compacted', async () => {
     const { ctl } = await members(1);
     await ctl.lines('put', 'a', '1');
     const file = join(folder, 'bumped.db');
@@ -423,7 +423,7 @@ describe('etcdctl with three members', () => {
     expect(await ctl.failure('move-leader', 'abc')).toContain('etcdserver: bad leader transferee');
   });
 
-  it('goes on watching and keeping a lease while the leader dies and comes back', async () => {
+  it('keeps a watch and a lease while the leader dies and restarts', async () => {
     const id = leaseOf((await ctl.lines('lease', 'grant', '5'))[0]);
     await ctl.lines('put', '/d/leased', 'x', `--lease=${id}`);
     const keeping = ctl.start('lease', 'keep-alive', id);

@@ -140,7 +140,7 @@ interface Told {
   };
 }
 
-test.skipIf(ownAddress === undefined)('Gateways are served once their definitions are installed', async () => {
+test.skipIf(ownAddress === undefined)('Gateways are served once their CRDs are installed', async () => {
   await apply(...definitions);
   await plane.kubectlOk(['wait', '--for=condition=Established', 'crd', ...definitions.map((one) => one.metadata.name)]);
   const { cert, key } = plane.credentials();
@@ -214,7 +214,7 @@ test.skipIf(ownAddress === undefined)('Gateways are served once their definition
   await expect(ask('web.test', '/x', {}, true)).rejects.toThrow();
 });
 
-test.skipIf(ownAddress === undefined)('everything is told in the status', async () => {
+test.skipIf(ownAddress === undefined)('the status reports every condition', async () => {
   await eventually('the Gateway', async () => {
     const { status } = await plane.get<Told>(['gateway', 'web']);
     expect(said(status?.conditions)).toEqual(['Accepted=True/ListenersNotValid', 'Programmed=True/Programmed']);
@@ -250,7 +250,7 @@ test.skipIf(ownAddress === undefined)('everything is told in the status', async 
   expect((await version()).resourceVersion).toBe(before.resourceVersion);
 });
 
-test.skipIf(ownAddress === undefined)('without their definitions Gateways are gone, and Ingresses stay', async () => {
+test.skipIf(ownAddress === undefined)('without their CRDs Gateways are gone, and Ingresses stay', async () => {
   await apply({
     apiVersion: 'networking.k8s.io/v1',
     kind: 'Ingress',

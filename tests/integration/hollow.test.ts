@@ -122,7 +122,7 @@ describe('fifty hollow nodes in one process', () => {
     await cluster.kubectlOk(['delete', 'pod', 'crashes']);
   });
 
-  test('logs say what they are of; what needs a process is refused with a reason', async () => {
+  test('logs name their container; requests that need a process are refused with a reason', async () => {
     const [pod] = await podsOf('steady');
     const name = pod?.metadata?.name ?? '';
     expect(await cluster.kubectlOk(['logs', name])).toContain(
@@ -146,7 +146,7 @@ describe('fifty hollow nodes in one process', () => {
     });
   });
 
-  test('killed, its nodes are NotReady; back, they are Ready, and no pod was restarted', async () => {
+  test('when it is killed its nodes are NotReady; after a restart they are Ready, and no pod restarted', async () => {
     const before = await identities('steady');
     await cluster.wherryOk(['daemon', 'kill', 'hollow-nodes']);
     await readyNodes(0);
@@ -156,7 +156,7 @@ describe('fifty hollow nodes in one process', () => {
     expect([...(await identities('steady'))].sort()).toEqual([...before].sort());
   });
 
-  test('paused, its nodes are NotReady; resumed, they are Ready', async () => {
+  test('when it is paused its nodes are NotReady; after it resumes they are Ready', async () => {
     await cluster.wherryOk(['daemon', 'pause', 'hollow-nodes']);
     await readyNodes(0);
     await cluster.wherryOk(['daemon', 'resume', 'hollow-nodes']);
@@ -175,7 +175,7 @@ describe('fifty hollow nodes in one process', () => {
     await allReady('steady', 100);
   });
 
-  test('fewer nodes: their objects go, their pods run elsewhere; more again', async () => {
+  test('scaling down deletes Nodes and moves their pods; scaling up adds Nodes', async () => {
     await cluster.wherryOk(['up', '--hollow-nodes', '20']);
     await readyNodes(20);
     expect(await nodes()).toHaveLength(20);
@@ -195,7 +195,7 @@ describe('fifty hollow nodes in one process', () => {
     expect(config).toMatchObject({ hollowNodes: 60 });
   }, 240_000);
 
-  test('nodes beyond those of one certificate answer with another', async () => {
+  test('nodes that do not fit one serving certificate use another', async () => {
     await cluster.wherryOk(['up', '--hollow-nodes', '251']);
     for (const index of [1, 251, 250]) {
       const summary = await cluster.kubectlOk([
@@ -207,7 +207,7 @@ describe('fifty hollow nodes in one process', () => {
     }
   }, 240_000);
 
-  test('none any more: the process ends and all its nodes go', async () => {
+  test('scaling to zero ends the process and deletes all its Nodes', async () => {
     await cluster.wherryOk(['up', '--hollow-nodes', '0']);
     expect(await nodes()).toEqual([]);
     expect(await cluster.wherryOk(['status'])).not.toContain('hollow-nodes');

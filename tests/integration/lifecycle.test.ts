@@ -49,7 +49,7 @@ describe('a control plane without nodes', () => {
     rmSync(cluster.home, { recursive: true });
   });
 
-  test('status tells of every daemon, in people’s form and in JSON', async () => {
+  test('status lists every daemon, as text and as JSON', async () => {
     await allHealthy(cluster);
     const daemons = await statusOf(cluster);
     expect(daemons.map(({ kind }) => kind)).toEqual([...store, 'apiserver', 'scheduler', 'controller-manager']);
@@ -85,7 +85,7 @@ describe('a control plane without nodes', () => {
     expect({ ...after, 'scheduler-1': 0 }).toEqual({ ...before, 'scheduler-1': 0 });
   });
 
-  test.skipIf(onEtcd)('up starts what is gone and resumes what was paused, and leaves the rest alone', async () => {
+  test.skipIf(onEtcd)('up starts dead daemons, resumes paused ones and leaves the rest alone', async () => {
     const before = await pidsOf(cluster);
     await cluster.wherryOk(['daemon', 'kill', 'store-1']);
     await cluster.wherryOk(['daemon', 'pause', 'controller-manager']);
@@ -121,7 +121,7 @@ describe('a control plane without nodes', () => {
     expect(await cluster.kubectlOk(['get', 'namespace', 'kept', '-o', 'name'])).toBe('namespace/kept\n');
   });
 
-  test.skipIf(onEtcd)('a name that is wrong is answered with the right ones', async () => {
+  test.skipIf(onEtcd)('an unknown name is answered with the valid names', async () => {
     const { code, stderr } = await cluster.wherry(['daemon', 'kill', 'nonsense']);
     expect(code).toBe(1);
     expect(stderr).toContain(

@@ -43,7 +43,7 @@ afterAll(async () => {
 
 const locks = () => call(manager, 'ListInhibitors');
 
-test('a kubelet holds the machine, hears that it goes off, and lets go', async () => {
+test('a kubelet takes an inhibitor lock, is notified of the shutdown and releases the lock', async () => {
   const logind = new Logind(runCommand, join(folder, 'logind.conf'));
   const release = await logind.hold(5_000);
   expect(await locks()).toContain('"shutdown" "kubelet"');
@@ -62,7 +62,7 @@ test('a kubelet holds the machine, hears that it goes off, and lets go', async (
   await eventually('the lock is gone', async () => expect(await locks()).not.toContain('kubelet'));
 });
 
-test('logind is told to wait longer where its own limit is too short', async () => {
+test('logind’s inhibit delay is raised where it is too short', async () => {
   const settings = join(folder, 'more', 'logind.conf');
   // Nobody is there who could tell it to read its settings again.
   await expect(new Logind(runCommand, settings).hold(30_000)).rejects.toThrow('org.freedesktop.systemd1');

@@ -34,7 +34,7 @@ describe.skipIf(program === undefined)('the official kube-apiserver on our store
     await store?.close();
   });
 
-  test('writes go on when a leader dies, and none that it acknowledged is lost', async () => {
+  test('writes continue when a leader dies, and no acknowledged write is lost', async () => {
     const writer = new AcknowledgedWriter(client, 'leader');
     await writer.progress(50);
     const leader = await store.leader();
@@ -45,7 +45,7 @@ describe.skipIf(program === undefined)('the official kube-apiserver on our store
     expect(await writer.lost()).toEqual([]);
   });
 
-  test('pages hold together, and end with 410 once their revision is compacted', async () => {
+  test('pages are consistent, and fail with 410 once their revision is compacted', async () => {
     const first = await client.list(resources.configmaps, { namespace: NAMESPACE, limit: 30 });
     const token = first.metadata?.continue ?? '';
     await client.create(resources.configmaps, { metadata: { name: 'later' } }, { namespace: NAMESPACE });
@@ -61,7 +61,7 @@ describe.skipIf(program === undefined)('the official kube-apiserver on our store
     });
   });
 
-  test('events go when their lease ends', async () => {
+  test('Events are deleted when their lease expires', async () => {
     const event = {
       metadata: { name: 'short' },
       involvedObject: { kind: 'ConfigMap', name: 'later', namespace: NAMESPACE },
@@ -75,7 +75,7 @@ describe.skipIf(program === undefined)('the official kube-apiserver on our store
     });
   });
 
-  test('a control plane of ours takes its objects over, and it reads ours', async () => {
+  test('Wherry’s control plane reads its objects, and it reads Wherry’s', async () => {
     await official.kubectlOk(['create', 'deployment', 'moved', '--image=any', '--replicas=2']);
     const cluster = new Cluster({ name: 'taken-over', nodes: 0, port: 17_491, flags: etcdFlags(store) });
     try {

@@ -19,10 +19,10 @@ afterAll(async () => {
   rmSync(cluster.home, { recursive: true });
 });
 
-describe('further flags for daemons', () => {
+describe('extra flags for daemons', () => {
   const scheduler = () => read('run/scheduler-1.json');
 
-  test('override generated ones, stay, and can be taken back', async () => {
+  test('override generated ones, persist and can be removed', async () => {
     await cluster.wherryOk(['up', '--kube-scheduler-arg', 'leader-elect=false']);
     await cluster.wherryOk(['up']);
     expect(scheduler()).toContain('--leader-elect=false');
@@ -30,14 +30,14 @@ describe('further flags for daemons', () => {
     expect(scheduler()).toContain('--leader-elect=true');
   });
 
-  test('one that is mistyped stops nothing', async () => {
+  test('a mistyped flag stops no daemon', async () => {
     const before = scheduler();
     const { code, stderr } = await cluster.wherry(['up', '--kube-scheduler-arg', 'nonsense=1']);
     expect([code, stderr]).toEqual([1, expect.stringContaining('Unknown flag --nonsense')]);
     expect(scheduler()).toBe(before);
   });
 
-  test.each(['apiserver', 'scheduler'])('one with which the %s cannot start is taken back', async (kind) => {
+  test.each(['apiserver', 'scheduler'])('a flag with which the %s cannot start is rolled back', async (kind) => {
     const { code, stderr } = await cluster.wherry(['up', `--kube-${kind}-arg`, 'tls-cert-file=/nowhere']);
     expect([code, stderr]).toEqual([1, expect.stringContaining('/nowhere')]);
     expect(read('cluster.json')).not.toContain('/nowhere');
@@ -61,7 +61,7 @@ async function requestCertificate(): Promise<X509Certificate> {
   });
 }
 
-test('authorities are replaced phase by phase, and what was published follows', async () => {
+test('CAs are rotated phase by phase, and the published bundles follow', async () => {
   const rotate = (...flags: readonly string[]) =>
     cluster.wherryOk(['pki', 'rotate-ca', '--name', cluster.name, ...flags], { timeoutMs: 120_000 });
   const old = join(cluster.home, 'old.kubeconfig');

@@ -89,7 +89,7 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     expect(status?.containerStatuses?.map(({ restartCount }) => restartCount)).toEqual([0]);
   };
 
-  test('status shows who leads, and who is meant has to be said', async () => {
+  test('status shows the leaders, and an ambiguous daemon name is refused', async () => {
     await allHealthy(cluster);
     for (const kind of [...(onEtcd ? [] : ['store']), 'scheduler', 'controller-manager']) await leader(cluster, kind);
     const servers = (await statusOf(cluster)).filter(({ kind }) => kind === 'apiserver' || kind === 'balancer');
@@ -146,7 +146,7 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     },
   );
 
-  test.skipIf(onEtcd)('the store leader falls silent: the others take over within a few seconds', async () => {
+  test.skipIf(onEtcd)('the store leader stops responding: another is elected within a few seconds', async () => {
     const writer = new AcknowledgedWriter(client, 'silent');
     await writer.progress(20);
     const name = await leader(cluster, 'store');
@@ -160,7 +160,7 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     await allHealthy(cluster);
   });
 
-  test('an API server dies: clients go on through the balancer, and the endpoints lose it', async () => {
+  test('an API server dies: clients continue through the balancer, and it leaves the endpoints', async () => {
     const [dead] = (await statusOf(cluster)).filter(({ name }) => name === 'apiserver-1');
     const address = hostOf(dead?.addresses[0]);
     const writer = new AcknowledgedWriter(client, 'server');
@@ -231,7 +231,7 @@ describe('three stores, two API servers, two schedulers, two controller-managers
   });
 });
 
-test.skipIf(onEtcd)('a cluster of one each grows and shrinks, except for its store', async () => {
+test.skipIf(onEtcd)('a cluster with one of each daemon scales up and down, except for its store', async () => {
   const cluster = new Cluster({ name: 'growing', nodes: 0, port: 17473 });
   try {
     await cluster.up();

@@ -37,7 +37,7 @@ async function leader(): Promise<string | undefined> {
   return members.find((member) => member.leader)?.member;
 }
 
-test('env lets etcdctl in', async () => {
+test('env prints the settings for etcdctl', async () => {
   await ensureProgram('etcdctl', 'etcd-client');
   const exports = await store('env');
   const script = `${exports}\netcdctl get /registry/namespaces/ --prefix --keys-only && etcdctl endpoint health`;
@@ -98,7 +98,7 @@ class Follower {
   }
 }
 
-test('two of three members are lost for good: the last one goes on under a running API server, and grows again', async () => {
+test('two of three members are lost: the last one recovers under a running API server, and members are added', async () => {
   const client = clientOf(cluster.kubeconfig);
   const create = (name: string) =>
     client.create(resources.configmaps, { metadata: { name } }, { namespace: 'default' });

@@ -59,7 +59,7 @@ async function sent(socket: ReturnType<typeof connectPlain>, bytes: Uint8Array |
 }
 
 describe('the client port', () => {
-  it('tells health, version and metrics to those who speak HTTP only', async () => {
+  it('serves health, version and metrics to HTTP-only clients', async () => {
     expect(await page('/health')).toEqual({ status: 200, body: '{"health":"true","reason":""}' });
     expect(JSON.parse((await page('/version')).body)).toMatchObject({ etcdcluster: '3.5.0' });
     expect(await residentMiB()).toBeGreaterThan(10);
@@ -85,13 +85,13 @@ describe('the client port', () => {
     expect((await etcd.call('KV/Put', { key: 'after', value: 'nonsense' })).code).toBe(0);
   });
 
-  it('is checked by etcdctl for the data it can hold', async () => {
+  it('passes etcdctl’s data scale check', async () => {
     const ctl = await Etcdctl.of(store);
     const { stdout } = await ctl.run(['check', 'datascale', '--insecure-skip-tls-verify']);
     expect(stdout).toContain('PASS: Approximate system memory used');
   });
 
-  it('keeps little for readers that do not read, and nothing from the others', async () => {
+  it('buffers little for stalled readers, and does not block other clients', async () => {
     const slow = Array.from({ length: 6 }, () => {
       const client = new EtcdClient(url.href, tls);
       const call = client.open('Watch/Watch');

@@ -49,7 +49,7 @@ async function alarms(store: StoreProcesses, kind: 'alarmList' | 'alarmDisarm'):
 }
 
 describe.runIf(isRoot)('a member whose disk is full', () => {
-  it('keeps what it acknowledged, reads and deletes, and writes again once there is room', async () => {
+  it('keeps acknowledged writes, serves reads and deletes, and writes again once space is freed', async () => {
     const store = await StoreProcesses.make(1);
     opened.push(() => store.close());
     const disk = join(store.folder, 'store-1');

@@ -55,8 +55,8 @@ async function value(processes: StoreProcesses, key: string): Promise<string | u
   return (await afterStart(() => client.range({ key }))).kvs[0]?.value.toString();
 }
 
-describe('members with other addresses', () => {
-  it('come back with everything when all have moved', async () => {
+describe('members with changed addresses', () => {
+  it('restart with all data when all have moved', async () => {
     const processes = await three();
     await stopAll(processes);
     await processes.move(...all);
@@ -70,7 +70,7 @@ describe('members with other addresses', () => {
     expect(await value(processes, 'b')).toBe('2');
   });
 
-  it('are found by one that runs on and was told nothing', async () => {
+  it('are found by a running member that was not reconfigured', async () => {
     const processes = await three();
     const stays = 2;
     await Promise.all([0, 1].map((index) => processes.stop(index, 'SIGKILL')));
@@ -103,7 +103,7 @@ describe('a member refuses to start', () => {
     expect(processes.output).toMatch(/made with the token \\"etcd-cluster\\", but --initial-cluster-token says/);
   });
 
-  it('as a copy of one that runs', async () => {
+  it('as a copy of a running member', async () => {
     const processes = await three();
     const [original] = processes.members;
     await processes.stop(0, 'SIGTERM');
@@ -135,7 +135,7 @@ describe('a member refuses to start', () => {
     expect(await value(processes, 'd')).toBe('4');
   });
 
-  it('with nothing of what it had promised', async () => {
+  it('after losing its data', async () => {
     const processes = await three();
     // Its name is known to the others only once it has told them.
     await sleep(500);

@@ -71,7 +71,7 @@ async function idOf(ctl: Etcdctl, name: string): Promise<string> {
 }
 
 describe('members', () => {
-  it('are replaced through a learner while writes go on', async () => {
+  it('are replaced through a learner while writes continue', async () => {
     const { store, ctl, initial } = await cluster(4);
     const client = await store.client();
     const writing = write(client);
@@ -101,7 +101,7 @@ describe('members', () => {
     expect(store.output).toContain('permanently removed from the cluster');
   });
 
-  it('remember who they are after all have been restarted', async () => {
+  it('keep the membership after all have been restarted', async () => {
     const { store, ctl, initial } = await cluster(4);
     // Only members that have started count, and each says so itself.
     await eventually('all have started', () =>
@@ -118,7 +118,7 @@ describe('members', () => {
     expect((await again.json<Listed>('member', 'list')).members.length).toBe(4);
   });
 
-  it('may not go below what decides, and are asked for by those who were added', async () => {
+  it('cannot be removed below a quorum, and are discovered by added members', async () => {
     const { store, ctl } = await cluster(4);
     const third = await idOf(ctl, 'store-3');
     await store.stop(1, 'SIGKILL');
@@ -133,7 +133,7 @@ describe('members', () => {
     await rm(join(store.folder, 'store-4'), { recursive: true });
   });
 
-  it('hand leadership over on request', async () => {
+  it('transfer leadership on request', async () => {
     const { store, ctl } = await cluster(3);
     const status = await ctl.json<readonly { readonly Status: { readonly leader: number } }[]>('endpoint', 'status');
     const leader = status[0]?.Status.leader;
@@ -145,7 +145,7 @@ describe('members', () => {
     expect(store.members.length).toBe(3);
   });
 
-  it('hand leadership over before the leader is removed, down to the last', async () => {
+  it('transfer leadership before the leader is removed, down to one member', async () => {
     const { store } = await cluster(3);
     const client = await store.client();
     const writing = write(client);

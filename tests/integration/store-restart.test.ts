@@ -78,7 +78,7 @@ describe('one member', () => {
     expect(seen.every(([, at], i) => i === 0 || at > (seen[i - 1]?.[1] ?? 0))).toBe(true);
   });
 
-  it('ends cleanly on SIGTERM and is back with everything', async () => {
+  it('exits cleanly on SIGTERM and restarts with all data', async () => {
     store = await StoreProcesses.make(1);
     store.start(0);
     const client = await store.client();
@@ -118,7 +118,7 @@ describe('one member', () => {
     await other.close();
   });
 
-  it('serves nobody without a certificate of its own CA', async () => {
+  it('refuses clients without a certificate from its own CA', async () => {
     store = await StoreProcesses.make(1);
     store.start(0);
     await (await store.client()).status();
@@ -129,7 +129,7 @@ describe('one member', () => {
 });
 
 describe('three members', () => {
-  it('go on without their leader, and lose nothing', async () => {
+  it('continue without their leader, and lose nothing', async () => {
     store = await StoreProcesses.make(3);
     store.startAll();
     const client = await store.client();

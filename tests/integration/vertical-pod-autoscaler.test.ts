@@ -80,7 +80,7 @@ const podsOf = async (name: string) => {
   return items.map(({ metadata }) => metadata?.name);
 };
 
-test('an autoscaler gets the usual mode, and is refused if it makes no sense', async () => {
+test('an autoscaler gets the default mode, and an invalid one is rejected', async () => {
   await plane.apply(autoscaler('plain'));
   expect(await plane.kubectlOk(['get', 'vpa', 'plain', '--no-headers'])).toMatch(/^plain\s+Recreate\s/);
   const { stderr } = await plane.kubectl(['apply', '-f', '-'], {

@@ -81,7 +81,7 @@ describe('webhooks behind a Service', () => {
     rmSync(cluster.home, { recursive: true });
   });
 
-  test('what a webhook adds stays, and is no change when the same is applied again', async () => {
+  test('a webhook’s mutation persists, and applying again changes nothing', async () => {
     hooks.answers.set('/mutating', () => patching({ op: 'add', path: '/data/added', value: 'yes' }));
     await cluster.apply(configuration('Mutating', 'Fail'));
     await eventually('both API servers ask the webhook', async () => {
@@ -95,7 +95,7 @@ describe('webhooks behind a Service', () => {
     expect(await cluster.apply(configMap('twice'))).toContain('configmap/twice unchanged');
   });
 
-  test('a refusal reaches the user in the words of the webhook', async () => {
+  test('a denial reaches the user with the webhook’s message', async () => {
     hooks.answers.set('/validating', ({ request }) => ({
       allowed: (request.object as ConfigMap | null)?.data?.['a'] !== 'bad',
       status: { message: 'bad is bad', reason: 'Forbidden', code: 403 },

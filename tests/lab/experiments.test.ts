@@ -36,7 +36,7 @@ test.each([
   results.set(name, JSON.parse(readFileSync(join(page, '../run.json'), 'utf8')));
 });
 
-test("the record leads from a new pod's start back to the node that fell silent", () => {
+test("the record traces the start of a new pod back to the node that stopped responding", () => {
   const events = results.get('node-dies')?.events ?? [];
   const starts = events.filter(({ lane, kind }) => lane === 'kubelet-node-1' && kind === 'plan');
   const actors = starts.map((start) =>
@@ -56,7 +56,7 @@ function runOwn(name: string, experiment: object, ...flags: readonly string[]) {
   return wherry('lab', 'run', file, '--profile', 'fast', ...flags);
 }
 
-test('one seed is one plan', async () => {
+test('a seed determines the plan', async () => {
   const wait = { wait: ['1ms', '500ms'] };
   const steps = [wait, { fault: 'pause', target: 'scheduler', for: '1m', as: 'paused' }, wait, { mend: 'paused' }];
   const planOf = async (seed: string) =>
@@ -67,7 +67,7 @@ test('one seed is one plan', async () => {
   expect(await planOf('2')).not.toEqual(plan);
 });
 
-test("a pod deleted by force behind its kubelet's back is caught running twice, and serving after its end", async () => {
+test("a force-deleted pod that its kubelet still runs is detected running twice and serving after deletion", async () => {
   const pod = (name: string, nodeName: string) => ({
     apiVersion: 'v1',
     kind: 'Pod',

@@ -80,7 +80,7 @@ test.each([
   await eventually('writes go on', async () => expect((await write()).metadata?.uid).toBeDefined());
 });
 
-test('cut one way: the store takes a write, and its answer waits', async () => {
+test('one-way cut: the store accepts a write, and its response is delayed', async () => {
   const log = join(cluster.home, cluster.name, 'data');
   const id = await begin('cut', 'store', 'apiserver', '--one-way');
   const answered = vi.fn();
@@ -101,14 +101,14 @@ test('clock: at five times the rate an API server gains time, and is set right a
   expect(await aheadMs()).toBeLessThan(1000);
 });
 
-test('clock: an API server an hour ahead dates objects so', async () => {
+test('clock: an API server an hour ahead writes timestamps an hour ahead', async () => {
   const id = await begin('clock', 'apiserver', '--skew', '1h');
   expect(await aheadMs()).toBeGreaterThan(3_500_000);
   await end(id);
   expect(await aheadMs()).toBeLessThan(1000);
 });
 
-test('stale-cache: what an API server tells from memory is old', async () => {
+test('stale-cache: an API server serves stale data from its cache', async () => {
   const id = await begin('stale-cache', 'apiserver', '--delay', '10s');
   // The first change that it hears of opens the gap.
   await write();
@@ -142,7 +142,7 @@ test('drop-watches: streams end, and begin again afterwards', async () => {
   expect.fail('a watch ended after the fault');
 });
 
-test('corrupt-field: the store has what nobody wrote, until it is written again', async () => {
+test('corrupt-field: the stored value is corrupt until it is written again', async () => {
   const { metadata } = await write();
   const name = metadata?.name ?? '';
   const id = await begin('corrupt-field', 'apiserver', '--field', `configmaps/${namespace}/${name}:data.a=damaged`);
@@ -171,7 +171,7 @@ test.each([
   });
 });
 
-test('full-disk: the store raises its alarm, and takes as much as before when there is room again', async () => {
+test('full-disk: the store raises its alarm, and accepts as much as before once space is freed', async () => {
   const fill = async (times: number) => {
     const large = { metadata: { generateName: 'large-', namespace }, data: { text: 'x'.repeat(900_000) } };
     for (let i = 0; i < times; i++) await client.create(resources.configmaps, large);
@@ -187,7 +187,7 @@ test('full-disk: the store raises its alarm, and takes as much as before when th
   });
 });
 
-test('kill: daemons stay dead until the end, which several may ask for at once', async () => {
+test('kill: daemons stay dead until the fault ends, which several callers may request at once', async () => {
   const states = async () => [await stateOf('scheduler-1'), await stateOf('scheduler-2')];
   const ids = [await begin('kill', 'scheduler-1'), await begin('kill', 'scheduler-2')];
   expect(await states()).toEqual(['gone', 'gone']);
@@ -230,7 +230,7 @@ test('a lab that is killed leaves no fault behind', async () => {
   await eventually('nobody is frozen any more', async () => expect(await states()).not.toContain('paused'));
 });
 
-test('what a daemon cannot be told is refused with the way out', async () => {
+test('a fault that a daemon does not support is refused with a remedy', async () => {
   const other = await cluster.wherry(['fault', 'add', 'slow-disk', 'apiserver', '--delay', '1s', ...named]);
   expect(other.stderr).toContain('kube-apiserver has no disk to break: it has link, clock, cache, watch');
   expect(other.code).toBe(1);
@@ -242,7 +242,7 @@ test('an engine that wherry did not start is not killed', async () => {
   expect(code).toBe(1);
 });
 
-test('a fault can be ended inside a daemon that stands still', async () => {
+test('a fault can be ended inside a paused daemon', async () => {
   const id = await begin('clock', 'apiserver', '--skew', '1h', '--for', '10m');
   const paused = await begin('pause', 'apiserver');
   await end(id);
@@ -251,7 +251,7 @@ test('a fault can be ended inside a daemon that stands still', async () => {
 });
 
 // The last one: what it did to the only store stays.
-test('corrupt-disk: a store works on, and finds the damage at its next start', async () => {
+test('corrupt-disk: a store keeps working, and detects the damage at its next start', async () => {
   await write();
   await end(await begin('corrupt-disk', 'store'));
   // Damage at the very end would pass for a torn write.

@@ -33,7 +33,7 @@ test('engine-dies goes as expected, and the engine has no container twice', asyn
   expect(await containers()).toBe(before);
 });
 
-test('kill-node: nothing runs until the power is back; a cable that was pulled before is no obstacle', async () => {
+test('kill-node: nothing runs until the fault ends, also on a node that was unplugged before', async () => {
   const [cable = ''] = (await begin('unplug', 'node-1')).split(':');
   await begin('kill-node', 'node-1');
   expect(await containers()).toBe('');

@@ -54,13 +54,13 @@ function hasOrder(operations: readonly StoreOperation[], state = storeModel.init
 }
 
 describe('checkStore', () => {
-  it.each(shapes)('accepts what a real store answers: %s', (_, shape) => {
+  it.each(shapes)('accepts the history of a correct store: %s', (_, shape) => {
     for (let seed = 1; seed <= 8; seed++) {
       expect(checkStore(randomHistory(seed, shape), limits), `seed ${seed}`).toEqual({ kind: 'linearizable' });
     }
   });
 
-  it.each(shapes)('refuses most histories with one wrong answer: %s', (_, shape) => {
+  it.each(shapes)('rejects most histories with one wrong response: %s', (_, shape) => {
     let refused = 0;
     for (let seed = 1; seed <= 20; seed++) {
       const { kind } = checkStore(spoil(randomHistory(seed, { ...shape, operations: 100 }), seed), limits);

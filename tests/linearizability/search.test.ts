@@ -159,7 +159,7 @@ describe('checkLinearizable', () => {
     expect(checkLinearizable(queue, history(steps), within(5_000)).kind).toBe(kind);
   });
 
-  it('tells which answer is wrong, and what there was instead', () => {
+  it('reports the wrong response and the expected one', () => {
     const steps: readonly Step[] = [
       ['A', 'write 1', 0, 1],
       ['B', 'write 2', 2, 3],
@@ -181,7 +181,7 @@ describe('checkLinearizable', () => {
     });
   });
 
-  it('says that it does not know when it has to give up', () => {
+  it('returns unknown when it reaches its limits', () => {
     const writes = Array.from({ length: 400 }, (_, i): Step => ['A', `write ${i}`, 0, 10]);
     const limits: Limits = { isOver: () => false, statesMax: 10 };
     const { kind } = checkLinearizable(register, history([...writes, ['B', 'read nothing', 11, 12]]), limits);

@@ -6,7 +6,7 @@ import { type Servers, startServers, stopServers } from './servers.ts';
 
 const program = await officialApiServerProgram();
 
-describe.skipIf(program === undefined)('the official kube-apiserver answers as Wherry does', () => {
+describe.skipIf(program === undefined)('the official kube-apiserver responds as Wherry does', () => {
   let servers: Servers;
   beforeAll(async () => {
     servers = await startServers(program ?? '');

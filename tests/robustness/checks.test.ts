@@ -32,7 +32,7 @@ describe('checkWatch', () => {
 describe('checkSerializable', () => {
   const seen = (revision: number) => ({ key: 'k', value: `${revision}`, modRevision: revision });
 
-  it('lets a read be old, but not wrong', () => {
+  it('allows a stale read, but not an inconsistent one', () => {
     const reads = [2, 3].map((revision) => ({ client: 'c', revision, seen: [seen(revision)] }));
     expect(checkSerializable(reads, history)).toEqual([]);
     expect(checkSerializable([{ client: 'c', revision: 3, seen: [seen(2)] }], history)).toHaveLength(1);

@@ -72,7 +72,7 @@ async function problems(revision: number, watches: readonly GrpcWatch[]): Promis
 }
 
 describe('watches', () => {
-  it('of a member that was cut off for long go on where they were (#15271)', async () => {
+  it('on a member that was partitioned for long resume where they were (#15271)', async () => {
     const leader = await cluster.leader();
     const away = (leader + 1) % 3;
     const watches = [await watchAt(away, 2), await watchAt(away, await revisionNow())];
@@ -96,7 +96,7 @@ describe('watches', () => {
     expect(await problems(revision, watches)).toEqual([]);
   });
 
-  it('are told of progress only behind the events it covers (#15220)', async () => {
+  it('get progress notifications only after the events that these cover (#15220)', async () => {
     const watches = await Promise.all([0, 1, 2].map((member) => watchAt(member, 2)));
     const writing = putMany(1_000, 'x', 10);
     let isWritten = false;
@@ -114,7 +114,7 @@ describe('watches', () => {
     }
   });
 
-  it('from a revision to come tell nothing older, nor any progress before it (#20221)', async () => {
+  it('from a future revision get no older event and no earlier progress notification (#20221)', async () => {
     const from = (await revisionNow()) + 50;
     const watches = await Promise.all([0, 1, 2].map((member) => watchAt(member, from)));
     for (const watch of watches) watch.askProgress();
@@ -125,7 +125,7 @@ describe('watches', () => {
     }
   });
 
-  it('see a delete that history was compacted at (#18089, #19179)', async () => {
+  it('see a delete at the compaction revision (#18089, #19179)', async () => {
     await client.put({ key: 'gone', value: '' });
     const { revision } = await client.deleteRange({ key: 'gone' });
     await client.put({ key: 'other', value: '' });
@@ -138,7 +138,7 @@ describe('watches', () => {
 });
 
 describe('a leader that was paused while another was elected', () => {
-  it('answers no read from its past', async () => {
+  it('serves no stale read', async () => {
     for (let round = 0; round < 3; round++) {
       const former = await cluster.leader();
       await client.put({ key: 'fresh', value: `${round} before` });
@@ -180,7 +180,7 @@ describe('a leader that was paused while another was elected', () => {
 });
 
 describe('compaction', () => {
-  it('refuses a transaction that reads what is gone, on all members alike (#18667)', async () => {
+  it('fails a transaction that reads a compacted revision, on all members alike (#18667)', async () => {
     const revision = await putMany(10, 'x', 10);
     await compact(revision);
     const request = {

@@ -13,7 +13,7 @@ afterEach(async () => {
 /** Requests answered while a fault lasts, and after it. */
 const ANSWERS = 100;
 
-describe('clients see one store that does one thing after the other, while', () => {
+describe('the store is linearizable while', () => {
   it.each([
     [3, faults.slice(0, 3)],
     [5, faults.slice(3)],

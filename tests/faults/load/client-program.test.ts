@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
-it('the clients count what is answered, and tell what is refused, broken off or answered badly', async () => {
+it('the clients count responses, and report refused, aborted and failed requests', async () => {
   let asked = 0;
   const server = createServer((request, response) => {
     asked += 1;

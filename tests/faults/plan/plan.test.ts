@@ -5,12 +5,12 @@ import { collisions, randomPlan, sequentialPlan } from './plan.ts';
 const options = { seed: 7, durationMs: 600_000, pauseMs: 20_000, targets: faultTargets };
 
 describe('randomPlan', () => {
-  it('is the same for the same seed, and another for another', () => {
+  it('is deterministic for a seed, and differs between seeds', () => {
     expect(randomPlan(options)).toEqual(randomPlan(options));
     expect(randomPlan({ ...options, seed: 8 })).not.toEqual(randomPlan(options));
   });
 
-  it.each([1, 2, 3, 4, 5])('keeps a majority and two nodes with seed %i, and hits everything both ways', (seed) => {
+  it.each([1, 2, 3, 4, 5])('keeps a majority and two nodes with seed %i, and kills and pauses every target', (seed) => {
     const plan = randomPlan({ ...options, seed });
     expect(collisions(plan)).toEqual([]);
     expect(plan.map(({ number }) => number)).toEqual(plan.map((_, index) => index + 1));
@@ -38,7 +38,7 @@ it('sequentialPlan kills and pauses each target once, in order', () => {
   ]);
 });
 
-it('collisions finds two faults of one redundancy at a time', () => {
+it('collisions finds overlapping faults of one group', () => {
   const fault = { number: 1, action: 'pause', forMs: 10, pick: 0 } as const;
   const one = { ...fault, target: 'store-leader', atMs: 0 } as const;
   const other = { ...fault, target: 'store-follower', atMs: 9 } as const;

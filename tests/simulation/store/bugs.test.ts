@@ -28,13 +28,13 @@ async function failureOf(scenario: NonNullable<Bug['scenario']>, seed: number): 
   );
 }
 
-describe('the simulation finds out that', () => {
+describe('the simulation detects that', () => {
   it.each(bugs)('$name', async (bug) => {
     undo = bug.plant();
     expect(await firstFailure(bug)).toBeDefined();
   });
 
-  it('mistakes are many enough to tell', () => {
+  it('has enough injected bugs', () => {
     expect(bugs.length).toBeGreaterThanOrEqual(20);
   });
 });

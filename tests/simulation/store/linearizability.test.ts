@@ -11,8 +11,8 @@ const limits: Limits = { isOver: () => false, statesMax: 50_000 };
 /** Keys that leave with a lease are nobody's work. */
 const requests = { ...requestWeights, grant: 0, keepAlive: 0, revoke: 0 };
 
-describe('what clients saw, without a look inside,', () => {
-  it(`could be one store in ${RUNS} runs`, async () => {
+describe('the history that clients observed', () => {
+  it(`is linearizable in ${RUNS} runs`, async () => {
     let orders = 0;
     for (let seed = 1; seed <= RUNS; seed++) {
       const simulation = new StoreSimulation(seed, { profile: { requests, seconds: 8, valueBytes: 0 } });

@@ -14,7 +14,7 @@ export function describePart(part: number): void {
 export function describeSeeds(first: number, count: number): void {
   const batches = Array.from({ length: count / SEEDS_PER_TEST }, (_, i) => first + i * SEEDS_PER_TEST);
   describe('a store under faults', () => {
-    it.each(batches)(`keeps its promises in ${SEEDS_PER_TEST} runs from seed %i on`, async (from) => {
+    it.each(batches)(`keeps its invariants in ${SEEDS_PER_TEST} runs from seed %i on`, async (from) => {
       let answered = 0;
       let faults = 0;
       for (let seed = from; seed < from + SEEDS_PER_TEST; seed++) {
