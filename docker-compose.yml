@@ -1,12 +1,12 @@
 # A whole cluster in containers: `docker compose up -d`, then `export KUBECONFIG=deploy/compose/kubeconfig`.
-# Every service runs the image of deploy/Dockerfile; what each may do and know is said here. See deploy/README.md.
+# Every service runs the image of deploy/Dockerfile; this file sets its privileges and mounts. See deploy/README.md.
 
 x-image: &image
   image: ${WHERRY_IMAGE:-wherry:compose}
   # Built for service pki, never fetched.
   pull_policy: never
 
-# The control plane asks nothing of the machine but to listen and to write its data.
+# The control plane needs no privileges: it only listens and writes its data.
 x-control-plane: &control-plane
   <<: *image
   user: "65532:65532"
@@ -23,7 +23,7 @@ x-worker: &worker
   command: [worker]
   # An engine inside makes namespaces, mounts and cgroups, and a pod may ask to be privileged itself.
   privileged: true
-  # The node forwards for its pods, whose answers may take another way than the questions came.
+  # The node forwards for its pods, and replies may take another route than requests.
   sysctls:
     - net.ipv4.ip_forward=1
     - net.ipv4.conf.all.rp_filter=0
@@ -36,7 +36,7 @@ x-worker: &worker
   depends_on: *after-pki
 
 services:
-  # Once, before all others: makes the keys and certificates that are missing and gives each service its own.
+  # Runs once, first: creates missing keys and certificates and gives each service its own.
   pki:
     <<: *image
     build:
@@ -50,7 +50,7 @@ services:
     network_mode: none
     read_only: true
     cap_drop: [ALL]
-    # To give files to others, and to write where their owner may.
+    # To chown files, and to write into folders of other users.
     cap_add: [CHOWN, DAC_OVERRIDE, FOWNER]
     security_opt: ["no-new-privileges:true"]
     environment:
@@ -137,7 +137,7 @@ services:
     hostname: metrics-server
     volumes: ["credentials-metrics-server:/credentials:ro"]
 
-  # Once: what every cluster has beyond the API server's own objects.
+  # Runs once: creates the add-on objects.
   addons:
     <<: *control-plane
     command: [addons]

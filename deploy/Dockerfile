@@ -1,4 +1,4 @@
-# One image for every process of a cluster; deploy/entrypoint.sh finds out which one to be. docker-compose builds all of
+# One image for every process of a cluster; deploy/entrypoint.sh selects the process. docker-compose builds all of
 # it. `wherry up` builds stage `base` for a cluster inside a container, and copies its own release into that container.
 
 # Any Debian or Ubuntu. What it already has is not installed again, so a base that has everything needs no mirror.

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Becomes the process that a service's command names. Further words of the command are flags for it: they come last and win.
+# Runs the process that a service's command names. Further arguments are its flags, and override the defaults here.
 set -eu
 
 # The services of docker-compose.yml. Certificates and flags use names: addresses change with every `up`.
@@ -22,7 +22,7 @@ program() {
   exec "$home/bin/node" "$home/lib/programs/$name/main.mjs" "$@"
 }
 
-# Of this container in the compose network.
+# This container's address in the compose network.
 address() {
   hostname -i | cut -d' ' -f1
 }
@@ -148,7 +148,7 @@ addons() {
   until KUBECONFIG=$credentials/kubeconfig wherry addons apply --metrics; do sleep 1; done
 }
 
-# give NAME OWNER FILE…: what one service may know, into its own volume
+# give NAME OWNER FILE…: copies one service's credentials into its own volume
 give() {
   folder=$credentials/$1 owner=$2
   shift 2
@@ -160,7 +160,7 @@ kubeconfig_for() {
   wherry pki kubeconfig "$1" --name compose --out "$data" --server "$2" --file "$3"
 }
 
-# Makes what is missing of keys and certificates, and hands out to each service its own.
+# Creates missing keys and certificates, and gives each service its own.
 pki() {
   umask 077
   pki=$data/pki
@@ -192,7 +192,7 @@ pki() {
     "$pki/apiserver-kubelet-client.crt" "$pki/apiserver-kubelet-client.key" \
     "$pki/front-proxy-client.crt" "$pki/front-proxy-client.key" "$pki/front-proxy-ca.crt" \
     "$pki/ca.crt" "$pki/sa.key" "$pki/sa.pub"
-  # The administrator's own, for the host: it belongs to whom the folder belongs.
+  # The administrator's kubeconfig for the host, owned by the folder's owner.
   kubeconfig_for admin "https://${WHERRY_ADDRESS:-127.0.0.1}:${WHERRY_PORT:-6443}" /host/kubeconfig
   chown --reference=/host /host/kubeconfig
 }
@@ -209,12 +209,12 @@ delegate_cgroups() {
 }
 
 prepare_for_engine() {
-  # Volumes of pods that ask for it see what others mount.
+  # Shared mounts, for volumes with mountPropagation.
   mount --make-rshared /
   delegate_cgroups
 }
 
-# A machine for a whole cluster, where the user is not root on the engine's host: `wherry up` runs in it as on any other.
+# Hosts a whole cluster, for a user who is not root on the engine's host: `wherry up` runs in this container.
 cluster() {
   prepare_for_engine
   # Docker switches IPv6 off in a container whose network has none; a dual-stack cluster makes its own.
@@ -230,7 +230,7 @@ cluster() {
   done
 }
 
-# run FOLDER WORD…: a wherry command in that machine. The end of standard input interrupts it: an exec gets no signals.
+# run FOLDER WORD…: runs a wherry command in that container. EOF on stdin interrupts it: an exec gets no signals.
 run() {
   until [ -e /run/ready ]; do sleep 0.05; done
   if mkdir -p "$1" 2>/dev/null; then cd "$1"; fi

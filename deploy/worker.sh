@@ -1,5 +1,5 @@
-# Read by entrypoint.sh: a node. This container's network namespace is the node's; a Docker engine of its own, a kubelet,
-# a proxy and a provisioner of volumes run in it. This shell is their systemd: one that ends is started again, and orphans are reaped by `wait`.
+# Sourced by entrypoint.sh: a node. A Docker engine, a kubelet, a proxy and a volume provisioner share this container's
+# network namespace. This shell supervises them: it restarts one that exits, and `wait` reaps orphans.
 
 # keep NAME COMMAND… &: in a shell of its own, runs the command again whenever it ends, until told to stop
 keep() {
@@ -19,7 +19,7 @@ keep() {
   wait "$child" || :
 }
 
-# The kubelet and the proxy first, so that nobody works on containers of an engine that goes.
+# Stops the kubelet and the proxy first, so that neither uses the engine while it shuts down.
 stop() {
   trap '' TERM INT
   for process in $kubelet $proxy $volumes $engine; do
@@ -43,7 +43,7 @@ keep engine dockerd \
   $(wherry engine runtime) &
 engine=$!
 until docker version >/dev/null 2>&1; do sleep 0.3; done
-# Before the node says that it is ready: a pod of the tour would look for its image in a registry.
+# Before the node becomes Ready, or a pod of the tour would try to pull its image from a registry.
 wherry image samples || echo 'worker: no sample images' >&2
 
 keep kubelet program kubelet \

@@ -1,4 +1,4 @@
-# Three pods that say who they are, and a Service in front of them.
+# Three pods that reply with their name, and a Service in front of them.
 #   wherry apply -f examples/echo.yaml
 #   curl http://<address of any node>:30080
 apiVersion: apps/v1

@@ -1,4 +1,4 @@
-# Two counters that remember: each has a volume of its own, which outlives its pod.
+# Two persistent counters: each has its own volume, which outlives its pod.
 #   wherry apply -f examples/visits.yaml
 #   wherry exec visits-0 -- /bin/node -e "fetch('http://localhost:8080').then(async (a) => console.log(await a.text()))"
 apiVersion: apps/v1

@@ -58,7 +58,7 @@ const forRoot: readonly Omit<Suite, 'group'>[] = [
       'etcd-contract',
       'etcdctl',
       'store-command',
-      'store-doors',
+      'store-client-port',
       'store-full-disk',
       'store-members',
     ]),

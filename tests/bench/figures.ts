@@ -57,19 +57,19 @@ export function printRows(rows: readonly Row[]): void {
 }
 
 /** Runs both sides in turns, so that what else the machine does meets both. */
-export async function inTurns(
+export async function interleave(
   repeats: number,
   what: string,
   ours: () => Promise<number>,
   theirs?: () => Promise<number>,
 ): Promise<{ readonly ours: Series; readonly theirs: Series }> {
   const sides = theirs === undefined ? { ours } : { ours, theirs };
-  const { ours: mine, theirs: peer = [] } = await allInTurns(repeats, what, sides);
+  const { ours: mine, theirs: peer = [] } = await interleaveAll(repeats, what, sides);
   return { ours: mine, theirs: peer };
 }
 
 /** The same for any number of sides. */
-export async function allInTurns<K extends string>(
+export async function interleaveAll<K extends string>(
   repeats: number,
   what: string,
   sides: Readonly<Partial<Record<K, () => Promise<number>>>>,

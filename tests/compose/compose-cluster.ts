@@ -132,7 +132,7 @@ export class ComposeCluster extends KubectlUser {
   }
 
   /** What each service said last, for a test that failed. */
-  async lastWords(): Promise<string> {
+  async logTails(): Promise<string> {
     return `${await this.compose(['ps'])}\n${await this.compose(['logs', '--no-color', '--tail', '15'])}`;
   }
 

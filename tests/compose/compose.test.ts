@@ -38,12 +38,12 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
       await cluster.up();
       await nodesReady();
     } catch (error) {
-      console.error(await cluster.lastWords());
+      console.error(await cluster.logTails());
       throw error;
     }
   });
   afterEach(async ({ task }) => {
-    if (task.result?.state === 'fail') console.error(await cluster.lastWords());
+    if (task.result?.state === 'fail') console.error(await cluster.logTails());
   });
   afterAll(async () => {
     await cluster.reportLogs();

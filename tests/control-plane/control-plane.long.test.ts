@@ -3,11 +3,11 @@ import type { Hunt } from './bugs.ts';
 import { resultsOf, testSeeds } from './seeds.ts';
 
 /** In `bugs.ts`. */
-const MISTAKES = 8;
+const BUG_COUNT = 8;
 
 testSeeds(16);
 
 it('the checkers find every injected bug', async () => {
-  const hunts = await resultsOf<Hunt>(Array.from({ length: MISTAKES }, (_, mistake) => ({ mistake })));
+  const hunts = await resultsOf<Hunt>(Array.from({ length: BUG_COUNT }, (_, mistake) => ({ mistake })));
   expect(hunts.filter(({ failure }) => failure === undefined)).toEqual([]);
 });

@@ -1,8 +1,8 @@
 import type { Random } from '@wherry/daemon';
 import type { FaultKind } from './faults.ts';
 import { GUARDED, type WorkloadName, workloads } from './load/workloads.ts';
-import type { NetworkWeather } from './world/network.ts';
-import type { StoreWeather } from './world/slow-store.ts';
+import type { NetworkConditions } from './world/network.ts';
+import type { StoreConditions } from './world/slow-store.ts';
 
 /** What a seed means. */
 export interface Profile {
@@ -15,11 +15,11 @@ export interface Profile {
   readonly changeEveryMs: number;
   readonly faultEveryMs: number;
   readonly faults: Readonly<Record<FaultKind, number>>;
-  readonly network: NetworkWeather;
-  readonly store: StoreWeather;
+  readonly network: NetworkConditions;
+  readonly store: StoreConditions;
 }
 
-const fine: NetworkWeather = {
+const fine: NetworkConditions = {
   delayMsMax: 5,
   lostBefore: 0,
   lostAfter: 0,
@@ -27,8 +27,8 @@ const fine: NetworkWeather = {
   watchLagMsMax: 5,
   expired: 0,
 };
-export const fineNetwork = (): NetworkWeather => ({ ...fine });
-export const fineStore = (): StoreWeather => ({ delayMsMax: 2, unknown: 0, watchLagMsMax: 0 });
+export const fineNetwork = (): NetworkConditions => ({ ...fine });
+export const fineStore = (): StoreConditions => ({ delayMsMax: 2, unknown: 0, watchLagMsMax: 0 });
 
 const LOAD = 4;
 

@@ -3,8 +3,8 @@ import { type Random, seededRandom } from '@wherry/daemon';
 import { Timeline } from '../simulation/store/world/timeline.ts';
 import { Trace } from '../simulation/store/world/trace.ts';
 import { checkIdle } from './checkers/idle.ts';
-import { watchOver } from './checkers/promises.ts';
-import { complaints } from './checkers/settled.ts';
+import { watchInvariants } from './checkers/invariants.ts';
+import { unmetSpecs } from './checkers/settled.ts';
 import { Faults } from './faults.ts';
 import { AT_ONCE, storageClass, volume, WITH_POD } from './load/objects.ts';
 import { User } from './load/user.ts';
@@ -43,12 +43,12 @@ export class ControlPlaneSimulation {
     const { trace, random } = this;
     this.profile = { ...drawProfile(random), ...options.profile };
     const { apiServers, nodes } = this.profile;
-    const weather = { network: fineNetwork(), store: fineStore() };
-    this.cluster = new Cluster({ timeline, random, trace, apiServers, nodes, ...weather });
+    const conditions = { network: fineNetwork(), store: fineStore() };
+    this.cluster = new Cluster({ timeline, random, trace, apiServers, nodes, ...conditions });
     const { cluster } = this;
     this.#user = new User({ client: cluster.users, random, timeline, trace });
     this.faults = new Faults({ timeline, random, trace, cluster, user: this.#user, weights: this.profile.faults });
-    watchOver(cluster, timeline, this.profile.faults.deletePod > 0);
+    watchInvariants(cluster, timeline, this.profile.faults.deletePod > 0);
   }
 
   /** Runs under faults, then ends them all and checks that everything becomes as the specs say, and then quiet. */
@@ -57,8 +57,8 @@ export class ControlPlaneSimulation {
     cluster.start();
     await timeline.advance(START_MS);
     const load = this.#load();
-    Object.assign(cluster.network.weather, profile.network);
-    Object.assign(cluster.storeWeather, profile.store);
+    Object.assign(cluster.network.conditions, profile.network);
+    Object.assign(cluster.storeConditions, profile.store);
     const endMs = timeline.nowMs + profile.seconds * 1000;
     while (timeline.nowMs < endMs) {
       await timeline.advance(-Math.log(1 - random.next()) * profile.faultEveryMs);
@@ -66,8 +66,8 @@ export class ControlPlaneSimulation {
     }
     this.#isLoaded = false;
     this.faults.end();
-    Object.assign(cluster.network.weather, fineNetwork());
-    Object.assign(cluster.storeWeather, fineStore());
+    Object.assign(cluster.network.conditions, fineNetwork());
+    Object.assign(cluster.storeConditions, fineStore());
     this.trace.note([9], () => '      no more faults');
     await this.#settle(load);
     await checkIdle(cluster, timeline);
@@ -105,7 +105,7 @@ export class ControlPlaneSimulation {
     const endMs = timeline.nowMs + SETTLE_MS_MAX;
     for (;;) {
       await timeline.advance(LOOK_MS);
-      const left = isLoadOver ? complaints(cluster.truth, this.#user.wanted) : ['users are not done'];
+      const left = isLoadOver ? unmetSpecs(cluster.truth, this.#user.wanted) : ['users are not done'];
       if (left.length === 0) return;
       if (timeline.nowMs >= endMs) throw new Error(`Not settled: ${left.slice(0, 5).join('; ')}`);
     }

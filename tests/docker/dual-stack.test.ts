@@ -86,12 +86,12 @@ describe('dual stack', () => {
     const nodeAddresses = nodes.flatMap(({ status }) =>
       (status?.addresses ?? []).filter(({ type }) => type === 'InternalIP').map(({ address }) => address),
     );
-    const doors = [
+    const urls = [
       ...balancers.map((address) => url(address)),
       ...nodeAddresses.map((address) => url(address, service.spec?.ports?.[0]?.nodePort)),
     ];
-    expect(doors).toHaveLength(2 + 2 * nodes.length);
-    for (const door of doors) await everyPodAnswers(() => fetchText(door), pods.map(nameOf));
+    expect(urls).toHaveLength(2 + 2 * nodes.length);
+    for (const target of urls) await everyPodAnswers(() => fetchText(target), pods.map(nameOf));
   });
 
   it('a NetworkPolicy admits one IPv6 address and no other', async () => {

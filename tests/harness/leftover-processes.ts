@@ -17,7 +17,7 @@ export interface ProcessPlace {
 
 /** Ends every process of a place at once, containers and engine included, as a power cut does. */
 export async function endEverythingOf(place: ProcessPlace): Promise<void> {
-  const sockets = await guardSocketsOf(place);
+  const sockets = await shimSocketsOf(place);
   const deadlineMs = Date.now() + 20_000;
   for (;;) {
     // A process may have started another meanwhile.
@@ -31,7 +31,7 @@ export async function endEverythingOf(place: ProcessPlace): Promise<void> {
 }
 
 /** Of its containers' guardians, in a folder that all engines of this machine share; killed, they leave them there. */
-async function guardSocketsOf({ namespace }: ProcessPlace): Promise<readonly string[]> {
+async function shimSocketsOf({ namespace }: ProcessPlace): Promise<readonly string[]> {
   if (!existsSync(`/run/netns/${namespace}`)) return [];
   const table = await succeed('nsenter', [`--net=/run/netns/${namespace}`, '--', 'cat', '/proc/net/unix']);
   return [...new Set(table.match(/\/run\/containerd\/s\/[0-9a-f]+/g))];

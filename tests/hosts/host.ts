@@ -165,7 +165,7 @@ export class Host {
   }
 
   /** The end of each daemon's log, for a failed test's reader. */
-  lastWords(lines: number): string {
+  logTails(lines: number): string {
     return [this.folder, join(this.#joined, 'logs')]
       .filter((folder) => existsSync(folder))
       .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))

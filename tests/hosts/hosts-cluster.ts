@@ -140,8 +140,8 @@ export class HostsCluster extends KubectlUser {
     await cutPower(host.place);
   }
 
-  lastWords(lines = 5): string {
-    return this.hosts.map((host) => host.lastWords(lines)).join('\n');
+  logTails(lines = 5): string {
+    return this.hosts.map((host) => host.logTails(lines)).join('\n');
   }
 
   async remove(): Promise<void> {

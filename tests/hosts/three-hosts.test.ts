@@ -39,12 +39,12 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
       await deployEcho(cluster, { namespace, replicas: 3 });
       service = await cluster.get<Service>(['service', 'echo', '-n', namespace]);
     } catch (error) {
-      console.error(cluster.lastWords());
+      console.error(cluster.logTails());
       throw error;
     }
   });
   afterEach(({ task }) => {
-    if (task.result?.state === 'fail') console.error(cluster.lastWords());
+    if (task.result?.state === 'fail') console.error(cluster.logTails());
   });
   afterAll(() => {
     for (const host of cluster.hosts) host.reportLogs([]);

@@ -2,7 +2,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isStoreError, prefixEnd, type StoreClient } from '@wherry/store/client';
 import { afterEach, describe, expect, it } from 'vitest';
-import { forgetLog } from '../harness/forgotten-log.ts';
+import { writeUntilTruncated } from '../harness/log-truncation.ts';
 import { StoreProcesses } from '../harness/store-processes.ts';
 
 let store: StoreProcesses | undefined;
@@ -158,7 +158,7 @@ describe('three members', () => {
     await store.stop(away, 'SIGKILL');
     const others = [0, 1, 2].filter((index) => index !== away);
     let round = 0;
-    await forgetLog(members, others, 0, () => {
+    await writeUntilTruncated(members, others, 0, () => {
       const value = `${round++} ${'x'.repeat(200)}`;
       return Promise.all(Array.from({ length: 100 }, (_, i) => client.put({ key: `/w/${i}`, value })));
     });

@@ -36,7 +36,7 @@ test.each([
   results.set(name, JSON.parse(readFileSync(join(page, '../run.json'), 'utf8')));
 });
 
-test("the record traces the start of a new pod back to the node that stopped responding", () => {
+test('the record traces the start of a new pod back to the node that stopped responding', () => {
   const events = results.get('node-dies')?.events ?? [];
   const starts = events.filter(({ lane, kind }) => lane === 'kubelet-node-1' && kind === 'plan');
   const actors = starts.map((start) =>
@@ -67,7 +67,7 @@ test('a seed determines the plan', async () => {
   expect(await planOf('2')).not.toEqual(plan);
 });
 
-test("a force-deleted pod that its kubelet still runs is detected running twice and serving after deletion", async () => {
+test('a force-deleted pod that its kubelet still runs is detected running twice and serving after deletion', async () => {
   const pod = (name: string, nodeName: string) => ({
     apiVersion: 'v1',
     kind: 'Pod',

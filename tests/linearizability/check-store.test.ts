@@ -20,7 +20,7 @@ const shapes: readonly (readonly [string, HistoryShape])[] = [
 const limits: Limits = { isOver: () => false, statesMax: 5_000 };
 
 /** Changes one answer into one that another moment or another key would have given. */
-function spoil(history: readonly StoreOperation[], seed: number): StoreOperation[] {
+function corrupt(history: readonly StoreOperation[], seed: number): StoreOperation[] {
   const random = seededRandom(seed);
   const readings = history.flatMap(
     ({ output }) => output?.results.filter((result) => typeof result === 'object') ?? [],
@@ -63,7 +63,7 @@ describe('checkStore', () => {
   it.each(shapes)('rejects most histories with one wrong response: %s', (_, shape) => {
     let refused = 0;
     for (let seed = 1; seed <= 20; seed++) {
-      const { kind } = checkStore(spoil(randomHistory(seed, { ...shape, operations: 100 }), seed), limits);
+      const { kind } = checkStore(corrupt(randomHistory(seed, { ...shape, operations: 100 }), seed), limits);
       if (kind === 'violation') refused += 1;
     }
     expect(refused).toBeGreaterThanOrEqual(16);
@@ -74,7 +74,7 @@ describe('checkStore', () => {
     const verdicts = { linearizable: 0, violation: 0, unknown: 0 };
     for (let seed = 1; seed <= 300; seed++) {
       const good = randomHistory(seed, small);
-      const history = seed % 3 === 0 || good.every(({ output }) => output === undefined) ? good : spoil(good, seed);
+      const history = seed % 3 === 0 || good.every(({ output }) => output === undefined) ? good : corrupt(good, seed);
       const { kind } = checkLinearizable(storeModel, history, limits);
       expect(kind, `seed ${seed}`).toBe(hasOrder(history) ? 'linearizable' : 'violation');
       verdicts[kind] += 1;
@@ -107,7 +107,7 @@ describe('checkStore', () => {
       const events: SeenEvent[] = [];
       const history = randomHistory(seed, { ...usual, loss: 0.5, wide: 0.3 }, events);
       expect(checkStore(history, limits, events), `seed ${seed}`).toEqual({ kind: 'linearizable' });
-      expect(checkStore(spoil(history, seed), limits, events).kind, `seed ${seed}`).toBe('violation');
+      expect(checkStore(corrupt(history, seed), limits, events).kind, `seed ${seed}`).toBe('violation');
     }
   });
 

@@ -2,12 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { StoreClient } from '@wherry/store/client';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { eventually } from '../harness/eventually.ts';
-import { forgetLog } from '../harness/forgotten-log.ts';
+import { writeUntilTruncated } from '../harness/log-truncation.ts';
 import { checkWatch } from './checks.ts';
 import { Cluster } from './cluster.ts';
-import { type Door, doorsOf } from './door.ts';
 import { differingMembers } from './experiment.ts';
 import { GrpcWatch } from './grpc-watch.ts';
+import { connectToMembers, type MemberConnection } from './member-connection.ts';
 import { Watching } from './watching.ts';
 
 // Mistakes that etcd had, each with its number at github.com/etcd-io/etcd/issues.
@@ -16,7 +16,7 @@ const everything = { key: '\0', rangeEnd: '\0' };
 
 let cluster: Cluster;
 let client: StoreClient;
-let doors: readonly Door[];
+let connections: readonly MemberConnection[];
 /** Sees all there ever was: others are held against it. */
 let witness: Watching;
 const open: { close(): void }[] = [];
@@ -26,7 +26,7 @@ beforeAll(async () => {
   client = await cluster.store.client();
   await eventually('the cluster serves', () => client.put({ key: 'first', value: '' }));
   witness = new Watching('witness', 2, client.watch({ ...everything, startRevision: 2 }));
-  doors = await doorsOf(cluster.store);
+  connections = await connectToMembers(cluster.store);
 }, 120_000);
 
 afterEach(async () => {
@@ -35,7 +35,7 @@ afterEach(async () => {
 });
 
 afterAll(async () => {
-  for (const door of doors ?? []) door.close();
+  for (const connection of connections ?? []) connection.close();
   await witness?.stop();
   await cluster?.close();
 });
@@ -79,7 +79,7 @@ describe('watches', () => {
     cluster.network.isolate(away, 3);
     const others = [0, 1, 2].filter((member) => member !== away);
     // A revision is about an entry.
-    await forgetLog(cluster.store, others, await revisionNow(), () => putMany(500));
+    await writeUntilTruncated(cluster.store, others, await revisionNow(), () => putMany(500));
     cluster.network.breakConnections();
     cluster.network.heal();
     await eventually('a snapshot comes', () => expect(cluster.store.output).toContain('snapshot installed'));
@@ -146,9 +146,9 @@ describe('a leader that was paused while another was elected', () => {
       await cluster.leader();
       await eventually('the others write', () => client.put({ key: 'fresh', value: `${round} after` }));
       const { name } = cluster.store.members[former] ?? { name: '' };
-      const old = doors.filter((door) => door.name.startsWith(name));
+      const old = connections.filter((connection) => connection.name.startsWith(name));
       // Asked before it can have heard of anything.
-      const reads = old.map((door) => door.range({ key: 'fresh' }).catch(() => undefined));
+      const reads = old.map((connection) => connection.range({ key: 'fresh' }).catch(() => undefined));
       cluster.resume(former);
       for (const answer of await Promise.all(reads)) {
         if (answer !== undefined) expect(answer.kvs[0]?.value.toString()).toBe(`${round} after`);

@@ -5,8 +5,8 @@ import { hashRequest, hashResponse } from '../../packages/store/src/etcd/protoco
 import { eventually } from '../harness/eventually.ts';
 import { checkSerializable, checkTraffic, checkWatch, stateAt } from './checks.ts';
 import type { Cluster } from './cluster.ts';
-import { doorsOf } from './door.ts';
 import { LeaseHolders } from './lease-holders.ts';
+import { connectToMembers } from './member-connection.ts';
 import { Traffic } from './traffic.ts';
 import { Watching } from './watching.ts';
 
@@ -25,7 +25,7 @@ export class Experiment {
   static async start(cluster: Cluster, seed: number): Promise<Experiment> {
     const client = await cluster.store.client();
     await eventually('the cluster serves', () => client.put({ key: 'first', value: '' }));
-    return new Experiment(cluster, client, new Traffic(await doorsOf(cluster.store), seed));
+    return new Experiment(cluster, client, new Traffic(await connectToMembers(cluster.store), seed));
   }
 
   private constructor(cluster: Cluster, client: StoreClient, traffic: Traffic) {

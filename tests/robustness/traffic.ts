@@ -4,7 +4,7 @@ import type { Operation } from '../linearizability/model.ts';
 import { randomInput } from '../linearizability/random-history.ts';
 import { fromResponse, toRequest } from '../linearizability/store-messages.ts';
 import type { SeenKey, StoreInput, StoreOutput } from '../linearizability/store-model.ts';
-import type { Door } from './door.ts';
+import type { MemberConnection } from './member-connection.ts';
 
 /** All keys of the traffic are in this range. */
 export const traffic = { key: 'k', rangeEnd: 'l' };
@@ -27,14 +27,14 @@ export class Traffic {
   /** What certainly did not happen. */
   readonly refused: StoreInput[] = [];
   readonly #revisions = new Map<string, number>();
-  readonly #doors: readonly Door[];
+  readonly #connections: readonly MemberConnection[];
   readonly #done: Promise<unknown>;
   #stopped = false;
   #answered = 0;
 
-  constructor(doors: readonly Door[], seed: number) {
-    this.#doors = doors;
-    this.#done = Promise.all(doors.map((door, i) => this.#use(door, seededRandom(seed * 100 + i))));
+  constructor(connections: readonly MemberConnection[], seed: number) {
+    this.#connections = connections;
+    this.#done = Promise.all(connections.map((connection, i) => this.#use(connection, seededRandom(seed * 100 + i))));
   }
 
   /** Waits until `more` further requests are answered: faults then meet clients at work, on any machine. */
@@ -45,39 +45,39 @@ export class Traffic {
   async stop(): Promise<void> {
     this.#stopped = true;
     await this.#done;
-    for (const door of this.#doors) door.close();
+    for (const connection of this.#connections) connection.close();
   }
 
-  async #use(door: Door, random: Random): Promise<void> {
+  async #use(connection: MemberConnection, random: Random): Promise<void> {
     for (let count = 0; !this.#stopped; count++) {
-      if (random.next() < SERIALIZABLE) await this.#readOwnState(door);
-      else await this.#ask(door, randomInput(random, SHAPE, `${door.name}-${count}`, this.#revisions));
+      if (random.next() < SERIALIZABLE) await this.#readOwnState(connection);
+      else await this.#ask(connection, randomInput(random, SHAPE, `${connection.name}-${count}`, this.#revisions));
       await sleep(PAUSE_MS);
     }
   }
 
-  async #ask(door: Door, input: StoreInput): Promise<void> {
+  async #ask(connection: MemberConnection, input: StoreInput): Promise<void> {
     const startedMs = performance.now();
     const note = (output: StoreOutput | undefined) =>
-      this.operations.push({ client: door.name, input, output, startedMs, endedMs: performance.now() });
+      this.operations.push({ client: connection.name, input, output, startedMs, endedMs: performance.now() });
     try {
-      const output = fromResponse(await door.txn(toRequest(input)));
+      const output = fromResponse(await connection.txn(toRequest(input)));
       note(output);
       this.#answered += 1;
       for (const seen of output.results.flatMap((result) => (typeof result === 'object' ? result : []))) {
         this.#revisions.set(seen.key, seen.modRevision);
       }
     } catch (error) {
-      if (door.isRefusal(error)) this.refused.push(input);
+      if (connection.isRefusal(error)) this.refused.push(input);
       else note(undefined);
     }
   }
 
-  async #readOwnState(door: Door): Promise<void> {
+  async #readOwnState(connection: MemberConnection): Promise<void> {
     try {
-      const { revision, kvs } = await door.range({ ...traffic, serializable: true });
+      const { revision, kvs } = await connection.range({ ...traffic, serializable: true });
       const seen = kvs.map(({ key, value, modRevision }) => ({ key: `${key}`, value: `${value}`, modRevision }));
-      this.serializableReads.push({ client: door.name, revision, seen });
+      this.serializableReads.push({ client: connection.name, revision, seen });
     } catch {
       // The member is away: it has said nothing that could be wrong.
     }

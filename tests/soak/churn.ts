@@ -5,7 +5,7 @@ import { eventually } from '../harness/eventually.ts';
 
 const ASK_MS = 50;
 /** Each of these dies in turn, one a round, and is started again. */
-export const MORTALS = [
+export const KILLED_DAEMONS = [
   'kubelet-node-1',
   'proxy-node-1',
   'scheduler-1',
@@ -75,9 +75,9 @@ export async function churn(cluster: Cluster, round: number): Promise<Round> {
   await inside('scale', 'deployment/echo', '--replicas=1');
   await inside('wait', 'job/once', '--for=condition=Complete', '--timeout=180s');
   // Each once, in the first rounds: a later start would wipe out what it has leaked.
-  const mortal = MORTALS[round];
-  if (mortal !== undefined) {
-    await cluster.wherryOk(['daemon', 'kill', mortal]);
+  const victim = KILLED_DAEMONS[round];
+  if (victim !== undefined) {
+    await cluster.wherryOk(['daemon', 'kill', victim]);
     await cluster.wherryOk(['up']);
   }
   await eventually('the API answers', () => inside('rollout', 'status', 'deployment/echo', '--timeout=30s'));

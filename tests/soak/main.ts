@@ -3,11 +3,11 @@ import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Cluster } from '../harness/cluster.ts';
-import { churn, MORTALS } from './churn.ts';
-import { holdingsOf, leaks } from './holdings.ts';
+import { churn, KILLED_DAEMONS } from './churn.ts';
+import { leaks, measureUsage } from './resource-usage.ts';
 
 /** Daemons are killed in the first ones; then their code is compiled, and caches fill: the API server's history takes five minutes. */
-const WARM_ROUNDS = MORTALS.length + 16;
+const WARM_ROUNDS = KILLED_DAEMONS.length + 16;
 /** What is deleted last is still being cleaned up, and garbage is collected after a whole minute with nothing else to do. */
 const SETTLE_MS = 130_000;
 /** By default the store keeps up to 15,000 entries of its log in memory: more than a whole run writes, so it would never be full. */
@@ -20,11 +20,11 @@ const say = (text: string) => process.stdout.write(`${new Date().toISOString().s
 try {
   await cluster.up();
   const endMs = Date.now() + Number(values.minutes) * 60_000 + SETTLE_MS;
-  let before = await holdingsOf(cluster);
+  let before = await measureUsage(cluster);
   for (let round = 0; round <= WARM_ROUNDS || Date.now() < endMs; round++) {
     if (round === WARM_ROUNDS) {
       await sleep(SETTLE_MS);
-      before = await holdingsOf(cluster);
+      before = await measureUsage(cluster);
     }
     const { requests, failures } = await churn(cluster, round);
     say(
@@ -33,7 +33,7 @@ try {
     if (failures.length > 0) process.exitCode = 1;
   }
   await sleep(SETTLE_MS);
-  const after = await holdingsOf(cluster);
+  const after = await measureUsage(cluster);
   for (const [what, now] of after) say(`${what}: ${before.get(what) ?? 0} → ${now}`);
   const found = leaks(before, after);
   say(found.length === 0 ? 'Nothing leaked' : `Leaked: ${found.join('; ')}`);

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { resources } from '@wherry/api';
-import { inTurns, type Row } from '../figures.ts';
+import { interleave, type Row } from '../figures.ts';
 import { cpuSeconds, daemonPids, memoryOf } from './processes.ts';
 import { benchCluster, soon, timedStart, withCluster } from './session.ts';
 
@@ -14,7 +14,7 @@ const threeOfEach = ['--stores', '3', '--apiservers', '3', '--schedulers', '3', 
 
 /** Row 17c: empty folder to the first thing that a controller makes. */
 export async function emptyToServiceAccount(): Promise<readonly Row[]> {
-  const series = await inTurns(REPEATS, 'empty → default ServiceAccount, ms', () =>
+  const series = await interleave(REPEATS, 'empty → default ServiceAccount, ms', () =>
     timedStart(benchCluster('start'), ['--nodes', '0'], (client) =>
       soon(() => client.get(resources.serviceaccounts, 'default', { namespace: 'default' })),
     ),

@@ -4,7 +4,7 @@ import { resources, type Service } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { repository } from '../../harness/repository.ts';
 import { succeed } from '../../harness/run.ts';
-import { inTurns, type Row } from '../figures.ts';
+import { interleave, type Row } from '../figures.ts';
 import { failed, LoadProcess } from './load-process.ts';
 import { benchCluster, withCluster } from './session.ts';
 import type { Swarm } from './swarm.ts';
@@ -47,7 +47,7 @@ export async function rollingUpdate(swarm: Swarm): Promise<readonly Row[]> {
           await setTheirs(swarm, version, 0);
           return lost;
         };
-        const series = await inTurns(REPEATS, `requests failed of ${PER_SECOND}/s`, ours, theirs);
+        const series = await interleave(REPEATS, `requests failed of ${PER_SECOND}/s`, ours, theirs);
         const peer = { name: 'Swarm', series: series.theirs };
         const what = `rolling update of ${REPLICAS} at ${PER_SECOND} requests/s, requests failed`;
         return [{ number: '22', what, unit: '', ours: series.ours, peer, goal: '0' }];

@@ -1,7 +1,7 @@
 import { resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import Docker from 'dockerode';
-import { inTurns, type Row } from '../figures.ts';
+import { interleave, type Row } from '../figures.ts';
 import { bareContainers } from './bare.ts';
 import { loadSleeper, sleeper } from './images.ts';
 import { benchCluster, soon, timedStart, withCluster } from './session.ts';
@@ -35,7 +35,7 @@ export async function coldStart(swarm: Swarm): Promise<readonly Row[]> {
     await swarm.leave();
     return tookMs;
   };
-  const series = await inTurns(REPEATS, 'empty → first pod Running, ms', ours, theirs);
+  const series = await interleave(REPEATS, 'empty → first pod Running, ms', ours, theirs);
   const peer = { name: 'Swarm', series: series.theirs };
   return [{ number: '1', what: 'empty → first pod Running', unit: 'ms', ours: series.ours, peer, goal: '≤ 0.75 ×' }];
 }
@@ -62,11 +62,11 @@ export async function deployments(swarm: Swarm): Promise<readonly Row[]> {
           if (replicas === MANY) gone.theirs.push(goneMs);
           return tookMs;
         };
-        return inTurns(REPEATS, `Deployment of ${replicas}, ms`, ours, theirs);
+        return interleave(REPEATS, `Deployment of ${replicas}, ms`, ours, theirs);
       };
       const one = await both(1);
       const many = await both(MANY);
-      const bare = await inTurns(
+      const bare = await interleave(
         REPEATS,
         'bare containers 1 and 30, ms',
         () => bareContainers(swarm.docker, 1),

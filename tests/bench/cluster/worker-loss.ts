@@ -2,7 +2,7 @@ import { request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Pod, resources, type Service } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { inTurns, type Row } from '../figures.ts';
+import { interleave, type Row } from '../figures.ts';
 import { benchCluster, type Session, soon, withCluster } from './session.ts';
 import { deployment } from './workload.ts';
 
@@ -33,7 +33,7 @@ function measure(timings: string, flags: readonly string[]): Promise<readonly Ro
   return withCluster(cluster, async (session) => {
     const askedNode = await start(session.client);
     const trafficMs: number[] = [];
-    const series = await inTurns(REPEATS, 'worker killed → its pods Running elsewhere, ms', async () => {
+    const series = await interleave(REPEATS, 'worker killed → its pods Running elsewhere, ms', async () => {
       const { elsewhereMs, lastFailureMs } = await lose(session, askedNode);
       trafficMs.push(lastFailureMs);
       return elsewhereMs;

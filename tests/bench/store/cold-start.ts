@@ -3,7 +3,7 @@ import { nothing } from '../../../packages/store/src/etcd/protocol/codecs.ts';
 import { putRequest } from '../../../packages/store/src/schema/kv-codecs.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { StoreProcesses } from '../../harness/store-processes.ts';
-import { inTurns, type Row } from '../figures.ts';
+import { interleave, type Row } from '../figures.ts';
 import { VALUE } from './h2load.ts';
 import { Members, PRIORITY } from './members.ts';
 import { tlsOf } from './own-client.ts';
@@ -19,7 +19,7 @@ export async function coldStart(): Promise<readonly Row[]> {
   // The first run compiles the program.
   await ours();
   const what = '3 stores from empty → first write';
-  const series = await inTurns(REPEATS, what, ours, theirs);
+  const series = await interleave(REPEATS, what, ours, theirs);
   const peer = { name: 'etcd', series: series.theirs };
   return [{ number: '2', what, unit: 'ms', ours: series.ours, peer, goal: '≤ 0.35 ×' }];
 }

@@ -1,4 +1,4 @@
-import { inTurns, type Row } from '../figures.ts';
+import { interleave, type Row } from '../figures.ts';
 import { h2load, type Shape } from './h2load.ts';
 import { Members } from './members.ts';
 
@@ -18,7 +18,7 @@ export function loopDelay(): Promise<readonly Row[]> {
     const before = await changes(members);
     for (const shape of shapes) {
       const what = `event-loop delay p99.9, 3 stores, ${shape.clients * shape.streams} puts in flight`;
-      const { ours } = await inTurns(REPEATS, what, () => delayUnder(members, shape, SECONDS));
+      const { ours } = await interleave(REPEATS, what, () => delayUnder(members, shape, SECONDS));
       rows.push({ number: '26', what, unit: 'ms', ours, goal: '≤ 10' });
     }
     const spurious = (await changes(members)) - before;

@@ -1,4 +1,4 @@
-import { allInTurns, type Row } from '../figures.ts';
+import { interleaveAll, type Row } from '../figures.ts';
 import { bareSyncs } from './disk.ts';
 import { h2load, type Shape } from './h2load.ts';
 import { type Members, withBoth } from './members.ts';
@@ -56,7 +56,7 @@ async function measure(ours: Members, theirs: Members, load: Load): Promise<read
   const stores = ours.places.length === 1 ? '1 store' : `${ours.places.length} stores`;
   const what = `${method === 'Put' ? 'durable put 256 B' : 'linearizable read'}, ${stores}, ${inFlight} in flight`;
   const bare = method === 'Put' && inFlight === 1;
-  const series = await allInTurns(REPEATS, what, {
+  const series = await interleaveAll(REPEATS, what, {
     own: () => ownLoad(ours, method, inFlight, SECONDS),
     grpc: () => h2load(ours, method, shape, SECONDS),
     etcd: () => h2load(theirs, method, shape, SECONDS),

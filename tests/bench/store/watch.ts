@@ -6,7 +6,7 @@ import { encode, list, message, nested } from '../../../packages/store/src/schem
 import { putRequest } from '../../../packages/store/src/schema/kv-codecs.ts';
 import { watchEvent } from '../../../packages/store/src/schema/lease-watch-codecs.ts';
 import type { WatchEvent } from '../../../packages/store/src/schema/messages.ts';
-import { allInTurns, median, type Row } from '../figures.ts';
+import { interleaveAll, median, type Row } from '../figures.ts';
 import { VALUE } from './h2load.ts';
 import { type Members, withBoth } from './members.ts';
 import { ownClient, tlsOf } from './own-client.ts';
@@ -35,7 +35,7 @@ export async function putToEvent(): Promise<readonly Row[]> {
     rows.push(
       ...(await withBoth(count, async (ours, theirs) => {
         const what = `put → watch event, ${count === 1 ? '1 store' : `${count} stores`}`;
-        const series = await allInTurns(REPEATS, what, {
+        const series = await interleaveAll(REPEATS, what, {
           own: async () => delays(await ownPair(ours)),
           grpc: async () => delays(await grpcPair(ours)),
           etcd: async () => delays(await grpcPair(theirs)),

@@ -1,6 +1,6 @@
 import { controllerOf, type Deployment, getCondition, isPodReady, objectKey, type Pod, scaledValue } from '@wherry/api';
 import { GUARDED } from '../load/workloads.ts';
-import type { Check, Scene } from './promises.ts';
+import type { Check, Scene } from './invariants.ts';
 
 /**
  * A rollout leaves as many pods available as its strategy promises: from when all have been there, and until it is scaled

@@ -1,6 +1,6 @@
 import { getCondition, isPodReady, type Pod, type PodDisruptionBudget } from '@wherry/api';
 import { GUARDED } from '../load/workloads.ts';
-import type { Check, Scene } from './promises.ts';
+import type { Check, Scene } from './invariants.ts';
 import { MEMORY_MS } from './recent.ts';
 
 /** Evictions leave as many healthy pods as the budget asks for, unless something else has just taken some. */

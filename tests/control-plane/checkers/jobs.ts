@@ -1,5 +1,5 @@
 import { controllerOf, isPodActive, type Job, type Pod } from '@wherry/api';
-import type { Check, Scene } from './promises.ts';
+import type { Check, Scene } from './invariants.ts';
 
 const INDEX = 'batch.kubernetes.io/job-completion-index';
 

@@ -1,5 +1,5 @@
 import { type Namespace, objectKey, type PersistentVolume, type PersistentVolumeClaim } from '@wherry/api';
-import type { Check, Scene } from './promises.ts';
+import type { Check, Scene } from './invariants.ts';
 
 /** Nothing outlives its namespace, and a volume stays with the claim that got it. */
 export function checkLifetimes({ truth }: Scene): Check {

@@ -7,7 +7,7 @@ import {
   type Pod,
   podRequests,
 } from '@wherry/api';
-import type { Check, Scene } from './promises.ts';
+import type { Check, Scene } from './invariants.ts';
 
 /** A pod gets one node, once, with room for it, and no claim is used by more pods than it allows. */
 export function checkPlacement({ truth }: Scene): Check {

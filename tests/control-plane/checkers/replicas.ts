@@ -9,7 +9,7 @@ import {
   type StatefulSet,
   scaledValue,
 } from '@wherry/api';
-import type { Check, Scene } from './promises.ts';
+import type { Check, Scene } from './invariants.ts';
 import { Recent } from './recent.ts';
 
 /** Nobody ever has more pods than its spec asks for, whatever the controllers have missed. */

@@ -23,7 +23,7 @@ import type { Truth } from '../world/truth.ts';
 type Say = (what: string) => void;
 
 /** All that is not yet, or not any more, as the specs ask for. */
-export function complaints(truth: Truth, wanted: Iterable<string>): readonly string[] {
+export function unmetSpecs(truth: Truth, wanted: Iterable<string>): readonly string[] {
   const found: string[] = [];
   for (const object of wanted) {
     const [kind = '', key = ''] = object.split(' ');

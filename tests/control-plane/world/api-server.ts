@@ -8,7 +8,7 @@ import type { Handle } from '../../../packages/apiserver/src/request/exchange.ts
 import { ClientStorage } from '../../../packages/apiserver/src/storage/client-storage.ts';
 import { privateKey, publicKey } from '../../../packages/apiserver/src/testing/test-server.ts';
 import type { SimulatedHost } from './process.ts';
-import { type StoreWeather, slowStore } from './slow-store.ts';
+import { type StoreConditions, slowStore } from './slow-store.ts';
 
 const SERVICE_RANGE = '10.96.0.0/12';
 const AUTHORIZATION_MODES = ['Node', 'RBAC'];
@@ -22,7 +22,7 @@ const TOLERATION_SECONDS = 20;
 
 export interface ApiServerOptions {
   readonly store: StoreClient;
-  readonly weather: StoreWeather;
+  readonly conditions: StoreConditions;
   readonly random: Random;
   readonly address: string;
   /** It answers from now on. */
@@ -32,7 +32,7 @@ export interface ApiServerOptions {
 /** The whole API server but for its sockets, as `startApiserver` puts it together. */
 export function runApiServer(host: SimulatedHost, options: ApiServerOptions): void {
   const { clock, scope, logger, life } = host;
-  const storage = new ClientStorage(slowStore(options.store, life, options.random, options.weather), clock);
+  const storage = new ClientStorage(slowStore(options.store, life, options.random, options.conditions), clock);
   const server = assembleOn(storage, host, options.address);
   scope.run('start', async (signal) => {
     await untilDone(host, signal, async () => {

@@ -6,16 +6,16 @@ import type { Runtime } from '../../../packages/kubelet/src/runtime/runtime.ts';
 import { Life } from '../../simulation/store/world/life.ts';
 import { runApiServer } from './api-server.ts';
 import { runControllerManager, runNode, runScheduler } from './daemons.ts';
-import { Network, type NetworkWeather } from './network.ts';
+import { Network, type NetworkConditions } from './network.ts';
 import { type ProcessParts, SimulatedProcess } from './process.ts';
-import type { StoreWeather } from './slow-store.ts';
+import type { StoreConditions } from './slow-store.ts';
 import { Truth } from './truth.ts';
 
 export interface ClusterOptions extends ProcessParts {
   readonly apiServers: number;
   readonly nodes: number;
-  readonly network: NetworkWeather;
-  readonly store: StoreWeather;
+  readonly network: NetworkConditions;
+  readonly store: StoreConditions;
 }
 
 export interface RunningPod extends RuntimePod {
@@ -37,14 +37,14 @@ export class Cluster {
   /** What users do arrives, and is answered. */
   readonly users: ApiClient;
   /** Of all API servers. */
-  readonly storeWeather: StoreWeather;
+  readonly storeConditions: StoreConditions;
   readonly #store: StoreClient;
 
   constructor(options: ClusterOptions) {
     const { timeline, random, trace } = options;
     const outside = new Life(timeline, 1);
     this.#store = createMemoryStore({ clock: outside });
-    this.storeWeather = options.store;
+    this.storeConditions = options.store;
     this.network = new Network(timeline, random, trace, options.network);
     const { network } = this;
     const make = (name: string, program: ConstructorParameters<typeof SimulatedProcess>[2]) => {
@@ -56,7 +56,7 @@ export class Cluster {
       make(`apiserver-${index + 1}`, (host) =>
         runApiServer(host, {
           store: this.#store,
-          weather: options.store,
+          conditions: options.store,
           random,
           address: `10.0.0.${index + 1}`,
           onReady: (handle) => network.serve(host.life, handle),

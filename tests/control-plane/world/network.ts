@@ -7,7 +7,7 @@ import type { Trace } from '../../simulation/store/world/trace.ts';
 import { bytesOf, type Identity, serverRequest } from './server-request.ts';
 import { WatchBody } from './watch-body.ts';
 
-export interface NetworkWeather {
+export interface NetworkConditions {
   /** One way. */
   delayMsMax: number;
   /** Parts of the requests that never arrive, and whose answers never do. */
@@ -49,7 +49,7 @@ const REQUESTS_MAX = 15_000;
 
 /** Between clients and API servers. A request may come late or never, and so may its answer. */
 export class Network {
-  readonly weather: NetworkWeather;
+  readonly conditions: NetworkConditions;
   readonly lost: Lost[] = [];
   requests = 0;
   /** By client: after so many more of its writes it dies. */
@@ -62,11 +62,11 @@ export class Network {
   readonly #wires = new Map<Life, Set<AbortController>>();
   readonly #cutOff = new Set<string>();
 
-  constructor(timeline: Timeline, random: Random, trace: Trace, weather: NetworkWeather) {
+  constructor(timeline: Timeline, random: Random, trace: Trace, conditions: NetworkConditions) {
     this.#timeline = timeline;
     this.#random = random;
     this.#trace = trace;
-    this.weather = weather;
+    this.conditions = conditions;
   }
 
   get hasServer(): boolean {
@@ -108,15 +108,15 @@ export class Network {
   }
 
   async #exchange(client: Client, request: ApiRequest, wire: AbortController): Promise<ApiResponse> {
-    const { weather, requests } = this;
+    const { conditions, requests } = this;
     const what = `${client.name}  ${request.method} ${request.path}`;
     this.requests++;
     if (this.requests === REQUESTS_MAX) this.#timeline.fail(new Error(`Somebody goes in circles: ${what}`));
     await this.#travel();
     const server = this.#servers[this.#random.integer(this.#servers.length)];
     if (server === undefined || this.#cutOff.has(client.name)) throw new Error('connection refused');
-    if (this.#random.next() < weather.lostBefore) throw new Error('connection reset');
-    if (request.path.includes('watch=true') && this.#random.next() < weather.expired) return json(410, EXPIRED);
+    if (this.#random.next() < conditions.lostBefore) throw new Error('connection reset');
+    if (request.path.includes('watch=true') && this.#random.next() < conditions.expired) return json(410, EXPIRED);
     // What was on its way when its sender died, or gave up, may arrive all the same.
     const isLate = wire.signal.aborted && this.#random.next() < 0.5;
     this.#hold(server.life, wire);
@@ -124,12 +124,12 @@ export class Network {
     const doubt = () => void this.lost.push({ atMs: this.#timeline.nowMs, method: request.method, path: request.path });
     wire.signal.addEventListener('abort', doubt, { once: true });
     const response = await server.handle(serverRequest(client.identity, request), signal);
-    const isLost = this.#random.next() < weather.lostAfter || response.status >= 500;
+    const isLost = this.#random.next() < conditions.lostAfter || response.status >= 500;
     if (request.method !== 'GET' && !request.path.includes('/events')) this.#wrote(client.name);
     this.#trace.note([requests, response.status], () => `${what} → ${response.status}${isLost ? ' (lost)' : ''}`);
     if (isLost) doubt();
     if (response.kind === 'stream') {
-      const body = new WatchBody(client.life, this.#random, weather, () => this.#release(wire));
+      const body = new WatchBody(client.life, this.#random, conditions, () => this.#release(wire));
       response.run(body, wire.signal);
       wire.signal.addEventListener('abort', () => body.break(wire.signal.reason), { once: true });
       return { status: response.status, headers: lower(response.headers), body };
@@ -150,7 +150,7 @@ export class Network {
   }
 
   #delayMs(): number {
-    return this.#random.next() ** 3 * this.weather.delayMsMax;
+    return this.#random.next() ** 3 * this.conditions.delayMsMax;
   }
 
   #travel(): Promise<void> {

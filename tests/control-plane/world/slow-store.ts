@@ -2,7 +2,7 @@ import type { Random } from '@wherry/daemon';
 import { type StoreClient, StoreError, type StoreWatch, type WatchBatch } from '@wherry/store/client';
 import type { Life } from '../../simulation/store/world/life.ts';
 
-export interface StoreWeather {
+export interface StoreConditions {
   /** Requests take up to so long, half of it before they take effect. */
   delayMsMax: number;
   /** Part of the writes whose outcome the server does not learn. */
@@ -12,17 +12,17 @@ export interface StoreWeather {
 }
 
 /** The way from one API server to the store: slow, and now and then the store changes its leader in the middle. */
-export function slowStore(store: StoreClient, life: Life, random: Random, weather: StoreWeather): StoreClient {
-  const wait = (): Promise<void> => life.sleep((random.next() * weather.delayMsMax) / 2);
+export function slowStore(store: StoreClient, life: Life, random: Random, conditions: StoreConditions): StoreClient {
+  const wait = (): Promise<void> => life.sleep((random.next() * conditions.delayMsMax) / 2);
   const slow =
     <A extends unknown[], R>(call: (...args: A) => Promise<R>, writes = false) =>
     async (...args: A): Promise<R> => {
       await wait();
       const dice = writes ? random.next() : 1;
-      if (dice < weather.unknown / 2) throw new StoreError('leaderChanged');
+      if (dice < conditions.unknown / 2) throw new StoreError('leaderChanged');
       const answer = await call.apply(store, args);
       await wait();
-      if (dice < weather.unknown) throw new StoreError('leaderChanged');
+      if (dice < conditions.unknown) throw new StoreError('leaderChanged');
       return answer;
     };
   return {
@@ -36,7 +36,7 @@ export function slowStore(store: StoreClient, life: Life, random: Random, weathe
     leaseKeepAlive: slow(store.leaseKeepAlive),
     leaseTimeToLive: slow(store.leaseTimeToLive),
     status: slow(store.status),
-    watch: (request, options) => lagging(store.watch(request, options), life, random, weather, options?.signal),
+    watch: (request, options) => lagging(store.watch(request, options), life, random, conditions, options?.signal),
     // Others use it as well.
     close: () => Promise.resolve(),
     [Symbol.asyncDispose]: () => Promise.resolve(),
@@ -47,7 +47,7 @@ function lagging(
   watch: StoreWatch,
   life: Life,
   random: Random,
-  weather: StoreWeather,
+  conditions: StoreConditions,
   signal = new AbortController().signal,
 ): StoreWatch {
   return {
@@ -66,7 +66,7 @@ function lagging(
       // Late, but not slower than it comes.
       const read = async () => {
         for await (const batch of watch) {
-          lastMs = Math.max(lastMs, life.monotonicMs() + random.next() * weather.watchLagMsMax);
+          lastMs = Math.max(lastMs, life.monotonicMs() + random.next() * conditions.watchLagMsMax);
           tell(life.sleep(lastMs - life.monotonicMs(), signal).then(() => batch));
         }
         tell(Promise.resolve(undefined));

@@ -1,7 +1,7 @@
 import type { Random } from '@wherry/daemon';
 import type { StreamOutput } from '../../../packages/apiserver/src/request/exchange.ts';
 import type { Life } from '../../simulation/store/world/life.ts';
-import type { NetworkWeather } from './network.ts';
+import type { NetworkConditions } from './network.ts';
 
 type Item = { readonly chunk: Uint8Array } | { readonly end: Error | undefined };
 
@@ -9,7 +9,7 @@ type Item = { readonly chunk: Uint8Array } | { readonly end: Error | undefined }
 export class WatchBody implements StreamOutput, AsyncIterable<Uint8Array> {
   readonly #life: Life;
   readonly #random: Random;
-  readonly #weather: NetworkWeather;
+  readonly #conditions: NetworkConditions;
   readonly #onEnd: () => void;
   readonly #sent: Item[] = [];
   readonly #arrived: Item[] = [];
@@ -17,12 +17,12 @@ export class WatchBody implements StreamOutput, AsyncIterable<Uint8Array> {
   #isOver = false;
   #wake = (): void => undefined;
 
-  constructor(life: Life, random: Random, weather: NetworkWeather, onEnd: () => void) {
+  constructor(life: Life, random: Random, conditions: NetworkConditions, onEnd: () => void) {
     this.#life = life;
     this.#random = random;
-    this.#weather = weather;
+    this.#conditions = conditions;
     this.#onEnd = onEnd;
-    life.setTimer(-Math.log(1 - random.next()) * weather.watchMs, () => this.end());
+    life.setTimer(-Math.log(1 - random.next()) * conditions.watchMs, () => this.end());
   }
 
   write(chunk: Uint8Array): boolean {
@@ -42,7 +42,7 @@ export class WatchBody implements StreamOutput, AsyncIterable<Uint8Array> {
   }
 
   #send(item: Item): void {
-    const atMs = this.#life.monotonicMs() + this.#random.next() ** 3 * this.#weather.watchLagMsMax;
+    const atMs = this.#life.monotonicMs() + this.#random.next() ** 3 * this.#conditions.watchLagMsMax;
     this.#lastMs = Math.max(this.#lastMs, atMs);
     this.#sent.push(item);
     // Sums of fractions may fall out of order by a hair; what was sent may not.

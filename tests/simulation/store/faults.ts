@@ -234,8 +234,8 @@ export class Faults {
   /** Spoils what a member has on disk, and lets it find out. One at a time, and only where the others have it all. */
   #flip(member: Member): void {
     if (!this.#parts.cluster.canSpare) return;
-    void member.spoil().then((isSpoilt) => {
-      if (isSpoilt) member.kill();
+    void member.corrupt().then((isCorrupted) => {
+      if (isCorrupted) member.kill();
     });
   }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkStore } from '../../linearizability/check-store.ts';
 import type { Limits } from '../../linearizability/model.ts';
-import { asSeen } from './checkers/as-seen.ts';
+import { clientHistory } from './checkers/client-history.ts';
 import { requestWeights } from './profile.ts';
 import { StoreSimulation } from './simulation.ts';
 
@@ -21,7 +21,7 @@ describe('the history that clients observed', () => {
         const kind = value === undefined ? ('delete' as const) : ('put' as const);
         return { kind, key, value: value ?? '', revision, atMs: Number.POSITIVE_INFINITY };
       });
-      const verdict = checkStore(asSeen(simulation.clients.operations), limits, events);
+      const verdict = checkStore(clientHistory(simulation.clients.operations), limits, events);
       if (verdict.kind === 'violation') throw new Error(`Seed ${seed}: ${verdict.why}`);
       orders += Number(verdict.kind === 'linearizable');
     }

@@ -128,7 +128,7 @@ export class StoreSimulation {
 
   #oversee(member: Member): void {
     member.onStart = (running) => {
-      if (member.isSpoilt) throw new Error(`${member.name} started from a disk that has lost what was durable`);
+      if (member.isCorrupted) throw new Error(`${member.name} started from a disk that has lost what was durable`);
       this.raft.started(member.id, running.replica);
       this.#watch(member, running);
     };

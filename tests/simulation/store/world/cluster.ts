@@ -37,7 +37,7 @@ export class Cluster {
 
   /** A disk was lost and its member is not replaced yet: nobody else may be taken away. */
   get isDamaged(): boolean {
-    return this.#lost.size > 0 || this.members.some(({ isSpoilt, isGone }) => isSpoilt && !isGone);
+    return this.#lost.size > 0 || this.members.some(({ isCorrupted, isGone }) => isCorrupted && !isGone);
   }
 
   member(id: NodeId): Member | undefined {
@@ -95,7 +95,7 @@ export class Cluster {
 
   /** What a process may end of; anything else is a defect. */
   #fatal(member: Member, error: unknown): void {
-    if (error instanceof CorruptFile && member.isSpoilt) {
+    if (error instanceof CorruptFile && member.isCorrupted) {
       this.#lost.add(member);
       member.isGone = true;
       this.#replace(member);

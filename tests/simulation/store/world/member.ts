@@ -42,7 +42,7 @@ export class Member {
   /** Undefined while it is dead, or starting. */
   running: Running | undefined;
   /** Its disk was made to lose what was durable: it must notice. */
-  isSpoilt = false;
+  isCorrupted = false;
   /** For good: nobody starts it again. */
   isGone = false;
   onStart: (running: Running) => void = () => undefined;
@@ -121,7 +121,7 @@ export class Member {
   }
 
   /** Flips a bit of what is durable and cannot be the end of the last write. False if there is nothing yet. */
-  async spoil(): Promise<boolean> {
+  async corrupt(): Promise<boolean> {
     const { random, trace } = this.#world;
     const names = (await this.disk.list()).filter((name) => /\.(wal|snap)$/.test(name)).sort();
     const last = {
@@ -135,7 +135,7 @@ export class Member {
     const offset = random.integer(sizeBytes);
     trace.note([6, offset], () => `${this.name}  loses a bit of ${name} at ${offset}`);
     this.disk.corrupt(name, offset);
-    this.isSpoilt = true;
+    this.isCorrupted = true;
     return true;
   }
 

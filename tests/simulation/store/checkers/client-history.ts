@@ -10,7 +10,7 @@ import type { Action, Result, StoreInput, StoreOutput } from '../../../lineariza
 import type { Operation } from './operations.ts';
 
 /** What clients asked and were told, and nothing else: for the checker that knows no more of the store than they do. */
-export function asSeen(operations: readonly Operation[]): Seen<StoreInput, StoreOutput>[] {
+export function clientHistory(operations: readonly Operation[]): Seen<StoreInput, StoreOutput>[] {
   return operations.flatMap((operation) => {
     const input = operation.refused === undefined ? inputOf(operation.asked) : undefined;
     if (input === undefined) return [];

@@ -16,7 +16,7 @@ import type { StoreProcesses } from '../harness/store-processes.ts';
 const TIMEOUT_MS = 3_000;
 
 /** One client's way to one member. */
-export interface Door {
+export interface MemberConnection {
   readonly name: string;
   txn(request: TxnRequest): Promise<TxnResponse>;
   range(request: RangeRequest): Promise<RangeResponse>;
@@ -26,17 +26,17 @@ export interface Door {
 }
 
 /** Two clients for each member: our own protocol and etcd's. */
-export async function doorsOf(store: StoreProcesses): Promise<Door[]> {
+export async function connectToMembers(store: StoreProcesses): Promise<MemberConnection[]> {
   const tls = await store.tls();
   return store.members.flatMap(({ name, clientUrl }) => [
-    ownDoor(`${name}/framed`, clientUrl, tls),
-    new GrpcDoor(`${name}/gRPC`, clientUrl, tls),
+    framedConnection(`${name}/framed`, clientUrl, tls),
+    new GrpcConnection(`${name}/gRPC`, clientUrl, tls),
   ]);
 }
 
 type Tls = Awaited<ReturnType<StoreProcesses['tls']>>;
 
-function ownDoor(name: string, endpoint: string, tls: Tls): Door {
+function framedConnection(name: string, endpoint: string, tls: Tls): MemberConnection {
   const client = createStoreClient({
     endpoints: [endpoint],
     connector: networkConnector(tls),
@@ -54,7 +54,7 @@ function ownDoor(name: string, endpoint: string, tls: Tls): Door {
   };
 }
 
-class GrpcDoor implements Door {
+class GrpcConnection implements MemberConnection {
   readonly name: string;
   readonly #open: () => GrpcChannel;
   #channel: GrpcChannel;

@@ -23,7 +23,7 @@ export interface Scene {
 }
 
 /** What must hold at every moment; the first broken promise ends the run. */
-export function watchOver(cluster: Cluster, timeline: Timeline, deletesPods: boolean): void {
+export function watchInvariants(cluster: Cluster, timeline: Timeline, deletesPods: boolean): void {
   const { truth, network } = cluster;
   const scene: Scene = {
     deletesPods,

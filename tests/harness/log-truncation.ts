@@ -10,7 +10,7 @@ const KEPT_ENTRIES = 5_000;
  * Writes until none of these members' logs reaches back to `index`: whoever has no more than that needs a snapshot then.
  * @param write some entries
  */
-export async function forgetLog(
+export async function writeUntilTruncated(
   store: StoreProcesses,
   members: readonly number[],
   index: number,

@@ -4,7 +4,7 @@ import type { Cluster } from '../harness/cluster.ts';
 import { run, succeed } from '../harness/run.ts';
 
 /** What a cluster has of this machine at one time, by name. */
-export type Holdings = ReadonlyMap<string, number>;
+export type ResourceUsage = ReadonlyMap<string, number>;
 
 /**
  * Amounts that may grow by this part and this much: memory is kept for a while, connections come and go, and what the
@@ -21,7 +21,7 @@ const lines = (text: string): number => text.split('\n').filter((line) => line !
 /** Chains that services share by their number of endpoints stay for the next one with as many (packages/proxy/DESIGN.md). */
 const sharedChain = /chain (service|node-port)[a-z-]*-(tcp|udp|sctp)-\d+ \{[^}]*\}/g;
 
-export async function holdingsOf(cluster: Cluster): Promise<Holdings> {
+export async function measureUsage(cluster: Cluster): Promise<ResourceUsage> {
   // What the store remembers of the last minutes is no leak.
   await cluster.wherryOk(['store', 'compact', '--name', cluster.name]);
   const folder = join(cluster.home, cluster.name);
@@ -58,7 +58,7 @@ export async function holdingsOf(cluster: Cluster): Promise<Holdings> {
 }
 
 /** What there is more of than before, beyond what may be. */
-export function leaks(before: Holdings, after: Holdings): readonly string[] {
+export function leaks(before: ResourceUsage, after: ResourceUsage): readonly string[] {
   return [...after].flatMap(([what, now]) => {
     const then = before.get(what) ?? 0;
     const { part = 0, more = 0 } = tolerances.find(({ of }) => of.test(what)) ?? {};
