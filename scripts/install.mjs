@@ -51,7 +51,7 @@ function isWritable(path) {
   }
 }
 
-/** Whether what npm noted down about node_modules is what the lock asks for: then `npm install` was run by hand. */
+/** Whether npm's record of node_modules matches the lock file, as it does after a manual `npm install`. */
 function isInstalled() {
   const noted = join(root, 'node_modules', '.package-lock.json');
   if (!existsSync(noted)) return false;

@@ -19,7 +19,7 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** What a command line asks for. */
+/** Parses the command line into the suites to run. */
 export function choose(args: readonly string[], all: readonly Suite[]): Choice {
   const refused = (why: string): Choice => ({ kind: 'refused', text: `${why}\n\n${usage(all)}` });
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true, strict: false });

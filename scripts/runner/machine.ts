@@ -1,4 +1,4 @@
-// What suites need of the machine, provided once and before any of them starts.
+// Provides the prerequisites of the suites, once and before any of them starts.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { canInstall, install, missingPackages } from '../../tests/harness/debian.ts';

@@ -2,20 +2,20 @@ import { relative } from 'node:path';
 import type { JsonTestResult, JsonTestResults } from 'vitest/reporters';
 import { repository } from '../../tests/harness/repository.ts';
 
-/** What became of a suite. */
+/** The result of a suite. */
 export interface Outcome {
   readonly name: string;
   readonly seconds: number;
   readonly passed: number;
   /** One text for each failure. */
   readonly failures: readonly string[];
-  /** What did not run, and why. */
+  /** Skipped tests, with the reasons. */
   readonly leftOut: readonly string[];
 }
 
 export type Counts = Omit<Outcome, 'name' | 'seconds'>;
 
-/** What is shown of a failure a second time, in characters. */
+/** Characters of a failure that the summary repeats. */
 const FAILURE_MAX = 2_000;
 
 /**

@@ -11,9 +11,9 @@ import { suites } from './suites.ts';
 /** Each suite's latest output and report, and each command's summary. */
 export const resultsFolder = join(repository, '.cache', 'test-results');
 
-/** A suite hangs when it takes so many times its usual duration, and at least so long. */
+/** A suite counts as hung after `factor` times its usual duration, but not before `secondsMin`. */
 const LIMIT = { factor: 6, secondsMin: 1_200 } as const;
-/** For a suite that is told to end, until it is killed. */
+/** How long a suite has to exit before it is killed. */
 const GRACE_MS = 30_000;
 
 export interface RunSettings {

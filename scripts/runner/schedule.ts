@@ -8,8 +8,8 @@ const locksOf = ({ cores, locks = [] }: Demand): readonly string[] => (cores ===
 const ROUNDING = 1e-6;
 
 /**
- * The suite to start now, if any, of those that fit. The longest queue for a lock goes first, or it would be left over at
- * the end; then the suite that needs most, so that small ones fill the gaps.
+ * The suite to start now, if any fits. The longest queue for a lock goes first, or it would still run at the end; then
+ * the most demanding suite, so that small ones fill the gaps.
  */
 export function nextSuite<T extends Demand>(
   waiting: readonly T[],

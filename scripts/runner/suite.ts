@@ -25,9 +25,9 @@ export interface Suite {
    * that no clock can fail: such suites run one after another, at a low priority, beside the others.
    */
   readonly cores: number | 'spare';
-  /** Two suites that name the same thing here never run at the same time. */
+  /** Suites that share a lock never run at the same time. */
   readonly locks?: readonly string[];
-  /** Left out where no kubectl can be had. */
+  /** The suite is skipped where kubectl is unavailable. */
   readonly needsKubectl?: boolean;
   /** Debian packages that `test:system` installs for it. With `docker.io` among them it starts the engine, too. */
   readonly packages?: readonly string[];

@@ -8,8 +8,9 @@ import { Comparison, comparisonFlags } from './plane/comparison.ts';
 const parts = { creates, changes, gets, lists, 'fan-out': fanOut, starts };
 
 /**
- * Rows 12–16 and 17c: `npm run bench -- api [creates changes gets lists fan-out starts] [--profile apiserver]`. Our API server
- * on our store and on etcd, beside the official one on etcd: durable writes, TLS everywhere, client certificates.
+ * Rows 12–16 and 17c: `npm run bench -- api [creates changes gets lists fan-out starts] [--profile apiserver]`.
+ * Compares Wherry's API server, on its store and on etcd, with the official one on etcd. All use durable writes, TLS
+ * and client certificates.
  */
 export async function run(args: readonly string[]): Promise<void> {
   const { values, positionals } = parseArgs({ args: [...args], options: comparisonFlags, allowPositionals: true });

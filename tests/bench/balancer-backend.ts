@@ -6,7 +6,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 export interface BenchBackend {
   readonly cert: string;
   readonly key: string;
-  /** What a client gets that asks for a download. */
+  /** Size of a download. */
   readonly downloadBytes: number;
 }
 

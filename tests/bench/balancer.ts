@@ -17,7 +17,7 @@ const STREAM_BYTES = 128 * 2 ** 20;
 const DIALS = 2000;
 const DIALS_AT_ONCE = 32;
 const IDLE_MS = 10_000;
-/** Of `/proc/<pid>/stat`, on every Linux we know. */
+/** The unit of CPU times in `/proc/<pid>/stat` (USER_HZ). */
 const TICKS_PER_SECOND = 100;
 
 interface Figure {
@@ -26,8 +26,8 @@ interface Figure {
 }
 
 /**
- * What the balancer costs: bytes and connections through it, beside the same without it. Client, backend and balancer
- * share this machine's cores, so the ratio says what a laptop notices, not what the balancer could do alone.
+ * The balancer's overhead: throughput and connection rate with and without it. Client, backend and balancer share this
+ * machine's cores, so the ratio shows the effect on a laptop, not the balancer's limit.
  */
 export async function run(): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-balancer-'));

@@ -23,8 +23,9 @@ const parts: readonly Part[] = [
 ];
 
 /**
- * Rows 1, 3–5, 17c, 18 and 22–24 of the scoreboard, on real processes and containers: `npm run bench -- cluster`, or with
- * some rows, `npm run bench -- cluster 3 22`. Peers that can be had run beside, in turns; figures of others are quoted.
+ * Rows 1, 3–5, 17c, 18 and 22–24 of the scoreboard, on real processes and containers: `npm run bench -- cluster`, or
+ * for some rows, `npm run bench -- cluster 3 22`. Available peers are measured in interleaved runs; figures of others
+ * are quoted.
  */
 export async function run(wanted: readonly string[]): Promise<void> {
   const chosen = parts.filter(({ rows }) => wanted.length === 0 || rows.some((row) => wanted.includes(row)));

@@ -9,7 +9,9 @@ import { podOf } from './scheduler/shapes.ts';
 const REPLICAS = 500;
 const namespace = 'bench';
 
-/** Row 17b: `npm run bench -- controllers`. Store, API server and controller-manager, ours beside the official ones. */
+/**
+ * Row 17b: `npm run bench -- controllers`. Compares store, API server and controller-manager with the official ones.
+ */
 export async function run(args: readonly string[]): Promise<void> {
   const { values } = parseArgs({ args: [...args], options: comparisonFlags });
   await using comparison = await Comparison.of(['wherry'], 'official', values);

@@ -20,8 +20,8 @@ interface Daemon {
 }
 
 /**
- * How long nobody gets a write through balancer and API server after `kill -9` of the store's leader, and after
- * SIGSTOP, which nobody can notice but by waiting. The store alone, beside etcd: `npm run bench -- store failover`.
+ * The write outage through balancer and API server after SIGKILL of the store's leader, and after SIGSTOP, which only a
+ * timeout detects. For the store alone, compared with etcd: `npm run bench -- store failover`.
  */
 export async function run(): Promise<void> {
   const flags = ['--stores', '3', '--apiservers', '2'];
@@ -60,7 +60,7 @@ export async function run(): Promise<void> {
   }
 }
 
-/** Once all daemons are well. */
+/** Waits until all daemons are healthy, and returns the store's leader. */
 async function storeLeader(cluster: Cluster): Promise<Daemon> {
   for (;;) {
     const { daemons }: { readonly daemons: readonly Daemon[] } = JSON.parse(

@@ -7,7 +7,7 @@ export interface Row {
   readonly unit: string;
   readonly ours: Series;
   readonly peer?: { readonly name: string; readonly series: Series };
-  /** What the scoreboard asks for, in its words: `≥ 2 ×` the peer, `≤ 1,500` in the row's unit, or prose. */
+  /** The scoreboard's goal: `≥ 2 ×` the peer, `≤ 1,500` in the row's unit, or prose. */
   readonly goal: string;
 }
 
@@ -29,7 +29,7 @@ function isMet({ goal, ours, peer }: Row): boolean | undefined {
   return relation === '≤' ? median(ours) <= limit : median(ours) >= limit;
 }
 
-/** A Markdown table: medians with least and greatest, the peer's beside ours, and ours as a part of the peer's. */
+/** Prints a Markdown table: median, minimum and maximum for Wherry and the peer, and their ratio. */
 export function printRows(rows: readonly Row[]): void {
   const cells = rows.map((row) => {
     const { number, what, unit, ours, peer, goal } = row;
@@ -56,7 +56,7 @@ export function printRows(rows: readonly Row[]): void {
   }
 }
 
-/** Runs both sides in turns, so that what else the machine does meets both. */
+/** Alternates the two sides, so that background load affects both alike. */
 export async function interleave(
   repeats: number,
   what: string,
@@ -68,7 +68,7 @@ export async function interleave(
   return { ours: mine, theirs: peer };
 }
 
-/** The same for any number of sides. */
+/** Like `interleave`, for any number of sides. */
 export async function interleaveAll<K extends string>(
   repeats: number,
   what: string,

@@ -11,7 +11,10 @@ const BATCHES = 5;
 const now = '2026-01-01T00:00:00Z';
 type Fields = Readonly<Record<string, unknown>>;
 
-/** What field tracking costs a write, without the rest of the server: microseconds of one thread, best of five. */
+/**
+ * The cost of managedFields tracking per write, without the rest of the server: microseconds of one thread, best of
+ * five.
+ */
 export async function run(): Promise<void> {
   const node = facts.ofKind('', 'v1', 'Pod');
   if (node === undefined) throw new Error('No facts about Pod');
@@ -60,7 +63,7 @@ export async function run(): Promise<void> {
   process.stdout.write(`stored bytes ${bare.length}, of managedFields ${fullText.length - bare.length}\n`);
 }
 
-/** Of this thread's processor time: other work of the machine does not count. */
+/** Measures CPU time, so that other load on the machine does not count. */
 function bestMicros(work: () => unknown): number {
   let best = Number.POSITIVE_INFINITY;
   for (let batch = 0; batch < BATCHES; batch += 1) {

@@ -5,7 +5,7 @@ import { samplePod } from './sample-pod.ts';
 const REPEATS = 7;
 const ROUNDS = 20_000;
 
-/** What one Pod costs in protobuf, beside V8's own JSON functions on the same Pod, in the same run. */
+/** The cost of encoding and decoding one Pod in protobuf, compared with V8's JSON functions in the same run. */
 export async function run(): Promise<void> {
   const pod = samplePod(7);
   const json = Buffer.from(JSON.stringify(pod));

@@ -3,11 +3,11 @@ import { creation } from './api/requests.ts';
 import { Comparison } from './plane/comparison.ts';
 
 /**
- * `npm run bench -- recording`: what the failure lab's record costs. It is made of what daemons log, nearly all of it by the API
- * server, of each change; here beside one that logs none.
+ * `npm run bench -- recording`: the cost of the failure lab's record. The record consists of daemon logs, nearly all of
+ * it the API server's log of each write, so this compares with an API server that logs none.
  */
 export async function run(): Promise<void> {
-  // Many: what the disk and the collector do at times then meets both sides alike.
+  // Many repeats, so that occasional disk and GC pauses affect both sides alike.
   await using comparison = await Comparison.of(['recorded'], 'wherry', { repeats: '21', alone: false });
   for (const plane of comparison.planes) {
     await plane.serveAnew();

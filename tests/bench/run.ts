@@ -1,5 +1,5 @@
 interface Bench {
-  /** @param parts which of its parts to run, where it has some; all when there are none */
+  /** @param parts the parts to run; all if empty */
   readonly run: (parts: readonly string[]) => Promise<void>;
 }
 

@@ -10,12 +10,12 @@ import { callsOf, serviceLevels } from './scale/service-levels.ts';
 
 const PORT = 36_551;
 const PODS_PER_DEPLOYMENT = 500;
-/** A whole round of the metrics server. */
+/** One full scrape interval of the metrics server. */
 const IDLE_MS = 60_000;
 const CHANGES_MS = 60_000;
 const CHANGES_PER_SECOND = 20;
 const FILL_MS_MAX = 3_000_000;
-/** Of `/proc/<pid>/stat`, on every Linux we know. */
+/** The unit of CPU times in `/proc/<pid>/stat` (USER_HZ). */
 const TICKS_PER_SECOND = 100;
 
 /**
@@ -49,7 +49,7 @@ export async function run(): Promise<void> {
 }
 
 async function idle(cluster: Cluster, what: string): Promise<void> {
-  // What came before settles: garbage, retries, caches that catch up.
+  // Lets garbage collection, retries and caches settle.
   await sleep(IDLE_MS / 6);
   const before = daemonsOf(cluster);
   await sleep(IDLE_MS);

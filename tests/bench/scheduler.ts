@@ -12,8 +12,9 @@ const SHAPE_MS_MAX = 300_000;
 const namespace = 'default';
 
 /**
- * Row 17: pods bound a second, through the API server and to disk, in the shapes of upstream's scheduler_perf; our three daemons
- * beside the official three. `npm run bench -- scheduler [--nodes 5000] [basic spread …] [--profile scheduler]`
+ * Row 17: pods bound per second, durably through the API server, for the workloads of upstream's scheduler_perf.
+ * Compares Wherry's three daemons with the official ones.
+ * `npm run bench -- scheduler [--nodes 5000] [basic spread …] [--profile scheduler]`
  */
 export async function run(args: readonly string[]): Promise<void> {
   const options = { ...comparisonFlags, nodes: { type: 'string', default: '1000' } } as const;
@@ -56,7 +57,7 @@ async function arrange(plane: ControlPlane, shape: Shape, nodes: number): Promis
   await each(shape.count(nodes), (index) => create(shape.pod(`pod-${index}`)));
 }
 
-/** Lets a scheduler loose on the pods that wait. Time counts from its first change of a pod: its start is not what is measured. */
+/** Starts a scheduler for the pending pods. Timing begins at its first pod update, to exclude its startup. */
 async function schedule(comparison: Comparison, plane: ControlPlane, count: number) {
   const { client } = plane;
   const { resourceVersion = '' } = (await client.list(resources.pods, { namespace, limit: 1 })).metadata;
@@ -79,7 +80,7 @@ async function schedule(comparison: Comparison, plane: ControlPlane, count: numb
   return { rate, scheduler: cost('scheduler'), apiserver: cost('apiserver') };
 }
 
-/** Nodes come and go. */
+/** Creates and deletes nodes continuously. */
 async function churn(client: ApiClient, signal: AbortSignal): Promise<void> {
   for (let round = 0; !signal.aborted; round++) {
     await createNode(client, `guest-${round}`, round);

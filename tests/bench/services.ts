@@ -13,8 +13,8 @@ const DATA_PORT = 9000;
 const CHANGES = 50;
 
 /**
- * What a Service costs a packet and a change when there are many of them: row 21. A node with pods in network namespaces of
- * this machine, downloads from one pod to another, by its address and by a Service's, in turns.
+ * Row 21: the cost per packet and per update with many Services. Pods are network namespaces of this machine; downloads
+ * between two of them alternate between the pod's address and a Service's.
  */
 export async function run(): Promise<void> {
   const rows: Row[] = [];
@@ -72,7 +72,7 @@ function serviceRule(index: number, ip: string): ServiceRule {
   return ruleTo(target, { key: `bench/s${index}:80/tcp`, clusterIp });
 }
 
-/** Arguments: port, bytes to send to everybody who connects. */
+/** Arguments: port, bytes to send on each connection. */
 const SERVER = `const [port, bytes] = process.argv.slice(1).map(Number); const piece = Buffer.alloc(1 << 20);
   require('net').createServer((s) => { let left = bytes; s.on('error', () => 0);
     const send = () => { while (left > 0) { left -= piece.length; if (!s.write(piece)) return s.once('drain', send); } s.end(); }; send();

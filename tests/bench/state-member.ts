@@ -19,7 +19,7 @@ import { SnapshotReader } from '../../packages/store/src/wal/snapshot-reader.ts'
 /** Usage: node state-member.ts make <folder> <keys> <bytes per value>, then node state-member.ts run <folder>. */
 const [, , what, folder = '', keys = '', valueBytes = ''] = process.argv;
 const dataDir = join(folder, 'data');
-/** How often a client writes while something is measured. */
+/** Interval between writes during a measurement. */
 const WRITE_MS = 5;
 const WORTH_KEEPING_MS = 1;
 const LOG_CHUNK = Buffer.alloc(1 << 20, 0x62);
@@ -41,7 +41,7 @@ async function make(): Promise<void> {
 }
 
 async function measure(): Promise<void> {
-  // As the store itself does: what others on this machine are about should not count.
+  // As the store does, so that other load on this machine does not count.
   await raisePriority();
   let onSnapshot = () => {};
   const logger: Logger = {
@@ -81,7 +81,7 @@ async function measure(): Promise<void> {
   const taken = new Promise<void>((resolve) => {
     onSnapshot = resolve;
   });
-  // Requests of a MiB each have a price of their own: the collector looks for memory that it does not manage.
+  // Requests of 1 MiB have an extra cost: they trigger garbage collections for external memory.
   await watched(replica, 'a log long enough for a snapshot', async () => {
     for (let i = 0; i < 130; i++) await propose({ kind: 'put', request: { key: 'log', value: LOG_CHUNK } });
   });
@@ -101,7 +101,7 @@ async function measure(): Promise<void> {
   });
 }
 
-/** Writes go on meanwhile, and wait no longer than the loop stands still. */
+/** Runs `work` while writes continue; they wait only as long as the event loop is blocked. */
 async function watched(replica: Replica, name: string, work: () => Promise<unknown>): Promise<void> {
   const pauses: PerformanceEntry[] = [];
   const observer = new PerformanceObserver((list) => void pauses.push(...list.getEntries()));
@@ -138,7 +138,9 @@ interface Turn {
   readonly cpuMs: number;
 }
 
-/** CPU time of turns of the event loop: on a busy machine the delay tells more about the others than about us. */
+/**
+ * Measures the CPU time of event loop iterations. On a busy machine their delay would mostly measure other processes.
+ */
 function watchTurns(): () => readonly Turn[] {
   const turns: Turn[] = [];
   let stopped = false;

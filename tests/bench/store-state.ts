@@ -12,8 +12,8 @@ const shapes = [
 const MINUTES_MAX = 20;
 
 /**
- * A GiB of state: how long a member takes to start with it, and how long its event loop stands still in whatever is
- * done to all of it. In processes of their own, for the garbage of making it is not what is measured.
+ * With 1 GiB of state: how long a member takes to start, and how long operations on the whole state block its event
+ * loop. Uses separate processes, so that garbage from creating the state is not measured.
  */
 export async function run(): Promise<void> {
   for (const { keys, valueBytes } of shapes) {

@@ -24,13 +24,13 @@ const parts: Readonly<Record<string, Part>> = {
 };
 
 /**
- * Rows 2, 6–11, 15 and 26 of the scoreboard, beside etcd on the same machine in the same run: `npm run bench -- store`,
- * or some parts of it, `npm run bench -- store puts watch`; each takes a minute or two.
+ * Rows 2, 6–11, 15 and 26 of the scoreboard, compared with etcd in the same run: `npm run bench -- store`, or for some
+ * parts, `npm run bench -- store puts watch`. Each part takes a minute or two.
  */
 export async function run(wanted: readonly string[]): Promise<void> {
   const unknown = wanted.filter((name) => !Object.hasOwn(parts, name));
   if (unknown.length > 0) throw new Error(`There is no part ${unknown.join(', ')}: ${Object.keys(parts).join(', ')}`);
-  // An exit cleans up, a signal alone would not.
+  // Cleanup runs on exit, which an unhandled signal would skip.
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130));
   const rows: Row[] = [];
   try {

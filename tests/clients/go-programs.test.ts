@@ -40,7 +40,7 @@ const programs = await condaPrograms([
   'traefik=3.7.1',
 ]);
 
-/** What others built on client-go, from a year before us to five. */
+/** Third-party programs built on client-go versions that are one to five years older than Wherry's API. */
 describe.skipIf(programs === undefined)('programs written in Go', { timeout: 120_000 }, () => {
   const path = (name: string) => join(programs ?? '', name);
   const file = (name: string, text: string) => {
@@ -77,8 +77,8 @@ describe.skipIf(programs === undefined)('programs written in Go', { timeout: 120
   it('k9s shows pods', async () => {
     const environment = { KUBECONFIG: cluster.kubeconfig, HOME: cluster.home, TERM: 'xterm' };
     const shown = async () => {
-      // It wants the terminal: `timeout` alone moves it to the background, where the first touch stops it,
-      // unless the shell that runs this (`$SHELL`, or sh) happened to replace itself.
+      // k9s needs the terminal. Without --foreground, `timeout` moves it to the background, where its first terminal
+      // access stops it, unless the shell (`$SHELL`, or sh) happened to exec the command.
       const screen = `stty rows 40 cols 150; timeout --foreground 5 ${path('k9s')} --readonly --namespace ${NAMESPACE}`;
       return (await run('script', ['-qc', screen, '/dev/null'], { environment })).stdout;
     };

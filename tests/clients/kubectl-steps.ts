@@ -14,7 +14,7 @@ const workload = (kind: string, apiVersion: string, name: string, image: string)
 const controller = workload('ReplicationController', 'v1', 'primary', 'agnhost:1');
 const web = (image: string) => workload('Deployment', 'apps/v1', 'web', image);
 
-/** What the conformance tests of sig-cli do, one after another: arguments, what comes out, what goes in. */
+/** The steps of sig-cli's conformance tests, in order: arguments, expected output, standard input. */
 const steps: readonly (readonly [string, RegExp, string?])[] = [
   ['api-versions', /^v1$/m],
   ['create -f -', /replicationcontroller\/primary created/, controller],

@@ -6,7 +6,7 @@ import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
 import { cluster } from './shared-cluster.ts';
 
-/** Scripts import what lies beside them, so they are run from there. */
+/** Scripts are run from the folder that holds the packages they import. */
 async function runScript(name: string, extension: 'mjs' | 'cjs'): Promise<string> {
   const folder = await npmClients();
   const script = join(folder, `${name}.${extension}`);

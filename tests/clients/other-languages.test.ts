@@ -8,7 +8,7 @@ import { run, succeed } from '../harness/run.ts';
 import { unpackedPackage } from '../harness/unpacked-package.ts';
 import { cluster } from './shared-cluster.ts';
 
-/** Programs in the client's own language; each prints `ok` and what it has done, and ends with an error at the first surprise. */
+/** Each script prints `ok` and the step after each check, and exits with an error at the first failure. */
 it.each([
   ['python', '/usr/bin/python3', 'python3-kubernetes', ['typed objects', 'watch', 'dynamic client', 'leader election']],
   ['ruby', '/usr/bin/ruby', 'ruby-kubeclient', ['watch and write', 'apply and errors']],
@@ -30,7 +30,7 @@ it('kubetail finds a pod by its name and shows its logs', { timeout: 180_000 }, 
     HOME: cluster.home,
     PATH: `${dirname(await officialKubectl())}:${process.env['PATH']}`,
   };
-  // It ends by killing its whole process group, itself too, which must not be ours.
+  // kubetail ends by killing its whole process group, so it needs a group of its own.
   const line = ['--wait', kubetail, 'talker', '--follow', 'false', '--since', '1h', '--colored-output', 'false'];
   const { stdout } = await run('setsid', line, { environment });
   expect(stdout.match(/\[talker-\S+\].*started/g)).toHaveLength(1);

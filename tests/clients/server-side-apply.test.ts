@@ -128,7 +128,7 @@ describe('server-side apply by the official kubectl', () => {
     expect([applied.code, applied.stderr]).toEqual([0, '']);
     const migrated = await fetched('old');
     expect(migrated.spec.template.spec.containers).toMatchObject([{ image: 'example/web:2' }]);
-    // The port was applied by the client and is stated no more.
+    // Client-side apply set the port, and the new configuration omits it.
     expect(migrated.spec.template.spec.containers[0]).not.toHaveProperty('ports');
     expect(owners(migrated)).not.toContain('kubectl-client-side-apply Update');
   });

@@ -79,7 +79,7 @@ async function both(args: readonly string[]): Promise<readonly [Answer, Answer]>
   return [answer(official), answer(own)];
 }
 
-/** Words of a command line; what is quoted by ' stays together. */
+/** Splits a command line into words, respecting single quotes. */
 function words(line: string): readonly string[] {
   return [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? '');
 }
@@ -101,7 +101,7 @@ describe('wherry beside kubectl', () => {
     writeFileSync(join(folder, 'workloads.yaml'), workloads);
     await cluster.wherryOk(['apply', '-f', join(folder, 'workloads.yaml')]);
     await cluster.wherryOk(['rollout', 'status', 'deployment/web', '--timeout=60s']);
-    // Nothing may change any more while the two look at it.
+    // The objects must not change while the two programs read them.
     await cluster.wherryOk(['wait', 'job/once', '--for=condition=Complete', '--timeout=60s']);
   });
   afterAll(async () => {

@@ -10,7 +10,7 @@ import { repository } from '../harness/repository.ts';
 import { run, succeed } from '../harness/run.ts';
 import { type BaseImages, ensureBaseImages } from './images.ts';
 
-/** Fixed names: what an earlier run left when it was killed is found and removed. */
+/** Names are fixed, so that the leftovers of a killed run can be found and removed. */
 const PROJECT = 'wherry-compose-test';
 const FILE = 'docker-compose.yml';
 const EXPECTED_ERRORS: readonly string[] = [];
@@ -19,7 +19,7 @@ const PORT = 17643;
 const ECHO_PORT = 17680;
 const SLOW = { timeoutMs: 600_000 };
 
-/** The cluster of docker-compose.yml, as a user has it, beside whatever else runs on this machine. */
+/** The cluster of docker-compose.yml, started as a user would, without disturbing other containers on this machine. */
 export class ComposeCluster extends KubectlUser {
   readonly home = join(tmpdir(), PROJECT);
   readonly kubeconfig = join(this.home, 'kubeconfig');
@@ -44,7 +44,7 @@ export class ComposeCluster extends KubectlUser {
     mkdirSync(this.home, { recursive: true });
     this.#images = await ensureBaseImages(this.home);
     await this.compose(['build']);
-    // What the image was called before; recent layers stay, they make the next build fast.
+    // Removes old untagged images. Recent layers stay, to speed up the next build.
     await succeed('docker', ['image', 'prune', '-f', '--filter', 'label=io.wherry.image', '--filter', 'until=1h']);
   }
 
@@ -80,7 +80,7 @@ export class ComposeCluster extends KubectlUser {
     return (await succeed('docker', ['network', 'inspect', '-f', format, `${PROJECT}_default`])).trim();
   }
 
-  /** Ends the cluster, and leaves nothing but images. */
+  /** Stops the cluster and removes everything but the images. */
   async remove(): Promise<void> {
     await this.compose(['down', '--volumes', '--remove-orphans', '--timeout', '1']);
     await run('docker', ['network', 'rm', OCCUPIED]);
@@ -131,12 +131,12 @@ export class ComposeCluster extends KubectlUser {
     return succeed('sh', [join(repository, 'wherry'), 'fault', ...words, `--compose=${PROJECT}`], { environment });
   }
 
-  /** What each service said last, for a test that failed. */
+  /** The end of each service's log, for a failed test. */
   async logTails(): Promise<string> {
     return `${await this.compose(['ps'])}\n${await this.compose(['logs', '--no-color', '--tail', '15'])}`;
   }
 
-  /** Runs a shell's line in a service's container. */
+  /** Runs a shell command in a service's container. */
   async inside(service: string, line: string): Promise<string> {
     const labels = [`com.docker.compose.project=${PROJECT}`, `com.docker.compose.service=${service}`];
     const filters = labels.flatMap((label) => ['--filter', `label=${label}`]);
@@ -151,7 +151,7 @@ export class ComposeCluster extends KubectlUser {
   }
 }
 
-/** Compose of conda-forge; undefined where it cannot be had. */
+/** Docker Compose from conda-forge; undefined if unavailable. */
 export async function composeProgram(): Promise<string | undefined> {
   const folder = await condaPrograms(['docker-compose=5.5.1']);
   return folder === undefined ? undefined : join(folder, 'docker-compose');

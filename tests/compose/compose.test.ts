@@ -13,7 +13,7 @@ const nameOf = (pod: Pod | undefined): string => pod?.metadata?.name ?? '';
 const rolledOut = () => cluster.kubectlOk(['rollout', 'status', 'deployment/echo', '--timeout=60s']);
 const readyPods = async () => (await echoPods(cluster, 'default')).filter(isReady);
 
-/** Three engines, three stores and what stands on them start at once: on a busy machine that takes minutes. */
+/** Three engines, three stores and their dependents start at once, which takes minutes on a busy machine. */
 function nodesReady(): Promise<void> {
   return eventually(
     'three nodes are Ready',
@@ -22,7 +22,7 @@ function nodesReady(): Promise<void> {
   );
 }
 
-/** Every ready pod answers at the node port, and there are as many as there should be. */
+/** Waits until the expected number of pods is ready and each answers at the NodePort. */
 function serves(pods: number): Promise<void> {
   return eventually(`${pods} pods behind the node port`, async () => {
     const names = (await readyPods()).map(nameOf);

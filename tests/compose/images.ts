@@ -8,9 +8,9 @@ import { repository } from '../harness/repository.ts';
 import { run, succeed } from '../harness/run.ts';
 
 export interface BaseImages {
-  /** What the image is made on. */
+  /** The base of the runtime image. */
   readonly base: string;
-  /** What its programs are compiled in. */
+  /** The base of the build stage. */
   readonly build: string;
 }
 
@@ -19,7 +19,7 @@ const BUILD = 'wherry-test/compiler';
 const unused = /^node_modules\/(node-(bin-|linux-)|@(biomejs|typescript|rolldown|kubernetes)\/)/;
 
 /**
- * Images that come from no registry: this machine's own programs, and the same with this repository's modules.
+ * Builds base images without a registry: one from this machine's programs, and one that adds this repository's modules.
  * @param scratch a folder for the build's Dockerfile
  */
 export async function ensureBaseImages(scratch: string): Promise<BaseImages> {
@@ -35,7 +35,7 @@ export async function ensureBaseImages(scratch: string): Promise<BaseImages> {
   return { base, build };
 }
 
-/** What `npm ci` would have fetched, as it lies here. */
+/** Adds the local node_modules, in place of `npm ci`. */
 async function addModules({ base, build }: BaseImages, lock: string, scratch: string): Promise<void> {
   const modules = Object.keys(JSON.parse(lock).packages)
     .filter((path) => /^node_modules\/(@[^/]+\/)?[^/]+$/.test(path) && !unused.test(path))

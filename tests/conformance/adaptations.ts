@@ -21,7 +21,10 @@ const commands: readonly Adaptation[] = ['"echo", "running"', '"echo", string(',
   to: `"--", ${from}`,
 }));
 
-/** What the tests beyond conformance take for granted and a cluster of today on one machine lacks. None changes what a test expects. */
+/**
+ * Patches for assumptions of the non-conformance tests that a current single-machine cluster does not meet. None
+ * changes what a test expects.
+ */
 export const adaptations: readonly Adaptation[] = [
   ...graduated,
   ...commands,
@@ -36,14 +39,14 @@ export const adaptations: readonly Adaptation[] = [
   // Load balancers are tested in some clouds only.
   { file: 'test/e2e/network/service.go', from: 'ProviderIs("gce", "gke", "aws")', to: 'ProviderIs("skeleton")' },
   { file: 'test/e2e/network/service.go', from: 'UnlessProviderIs("gce", "gke")', to: 'UnlessProviderIs("skeleton")' },
-  // Virtual nodes have the mounts of whoever started them, which need not be those of process 1.
+  // Virtual nodes inherit the mounts of the process that started them, which may differ from those of PID 1.
   { file: 'test/e2e/storage/utils/host_exec.go', from: '"fmt"', to: '"fmt"; "os"' },
   {
     file: 'test/e2e/storage/utils/host_exec.go',
     from: '"--mount=/rootfs/proc/1/ns/mnt"',
     to: 'fmt.Sprintf("--mount=/rootfs/proc/%d/ns/mnt", os.Getpid())',
   },
-  // Each of them has a folder of its own in the place of this one.
+  // Each virtual node has its own folder in place of this one.
   { file: 'test/e2e/node/mount_propagation.go', from: '"fmt"', to: '"fmt"; "strings"' },
   {
     file: 'test/e2e/node/mount_propagation.go',

@@ -33,12 +33,15 @@ const tools = [
   'iperf',
 ];
 const digest = (text: string): string => hash('sha256', text).slice(0, 12);
-/** Another name of the last image: those that an earlier version of this file made are made again. */
+/** An extra tag of the last image, derived from this file, so that images are rebuilt when it changes. */
 const allMade = `wherry/conformance:${digest(readFileSync(import.meta.filename, 'utf8'))}`;
 
-/** Makes the images that the suite names, under their names, of Debian's programs and of its own: there is no registry. */
+/**
+ * Builds the images that the suite uses, under their official names, from Debian's programs and the suite's own. Needs
+ * no registry.
+ */
 export async function ensureImages(): Promise<void> {
-  // The cluster's own does what upstream's does: nothing.
+  // Wherry's sandbox image is equivalent to upstream's pause image.
   await succeed('docker', ['tag', sandboxImageReference, 'k8s.gcr.io/pause:3.2']);
   if ((await run('docker', ['image', 'inspect', allMade])).code === 0) return;
   await ensurePackages(['debootstrap', 'busybox-static', 'etcd-server']);
@@ -74,7 +77,7 @@ export async function ensureImages(): Promise<void> {
     await make(`${older}/${name}:1.0`, busybox, pages, ['ENTRYPOINT ["/agnhost","test-webserver"]', 'WORKDIR /']);
   }
   const boom = { boom: program('regression-issue-74839') };
-  // Its source is newer than the test, which does not tell it its address.
+  // This program is newer than the test, which does not pass POD_IP to it.
   const withAddress = 'ENTRYPOINT ["/bin/sh","-c","POD_IP=$(hostname -i) exec /boom"]';
   await make(`${older}/regression-issue-74839-amd64:1.0`, busybox, boom, [path, withAddress]);
   const setuid = { 'usr/local/bin/nnp': program('nnp') };
@@ -82,7 +85,7 @@ export async function ensureImages(): Promise<void> {
   await succeed('docker', ['tag', `${older}/nonewprivs:1.0`, allMade]);
 }
 
-/** A tree, with more files in it, becomes an image. */
+/** Builds an image from a directory tree and additional files. */
 async function make(
   name: string,
   tree: string,
@@ -115,7 +118,7 @@ async function debianTree(): Promise<string> {
   await succeed('debootstrap', args, SLOW);
   for (const waste of ['var/cache/apt', 'var/lib/apt/lists', 'usr/share/doc', 'usr/share/locale', 'dev'])
     rmSync(join(half, waste), { recursive: true, force: true });
-  // Where agnhost puts what it is sent.
+  // agnhost's upload directory.
   mkdirSync(join(half, 'uploads'));
   renameSync(half, tree);
   return tree;
@@ -134,7 +137,7 @@ async function busyboxTree(): Promise<string> {
   return tree;
 }
 
-/** What tests expect of the official httpd: its page at its place, and the name of its program. */
+/** The files that tests expect in the official httpd image: its index page and its program name. */
 function webPages(): Readonly<Record<string, string>> {
   const page = join(folder, 'index.html');
   const command = join(folder, 'httpd-foreground');

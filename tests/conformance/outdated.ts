@@ -1,4 +1,4 @@
-/** What the suite of 1.20 wants and no newer Kubernetes does, by a part of the test's name. */
+/** Tests of 1.20 that every newer Kubernetes fails, by a part of their names. */
 export const outdated: Readonly<Record<string, string>> = {
   'ServiceAccounts should allow opting out of API token automount': 'since 1.24 accounts have no Secrets',
   'ServiceAccounts should mount an API token into pods': 'since 1.24 accounts have no Secrets',

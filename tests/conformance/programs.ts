@@ -7,7 +7,7 @@ import { KEYRING } from '../harness/unpacked-package.ts';
 import { adaptations } from './adaptations.ts';
 
 export const folder = join(repository, '.cache', 'conformance');
-/** Where Go looks for packages that are named so. */
+/** The source's location in GOPATH. */
 const source = join(folder, 'go/src/k8s.io/kubernetes');
 const SLOW = { timeoutMs: 1_800_000 };
 
@@ -31,7 +31,7 @@ export async function ensurePrograms(suite: Suite): Promise<void> {
   await ensurePackages(['golang-1.19-go', 'go-bindata']);
   if (!existsSync(source)) await fetchSource();
   for (const [name, from] of Object.entries(programs)) await build(name as Program, ['build', '-o'], from);
-  // Adaptations change, and Go knows what it need not compile again.
+  // Always rebuilt, because adaptations change. Go's build cache keeps that fast.
   if (suite === 'adapted.test') rmSync(program(suite), { force: true });
   const changes = suite === 'adapted.test' ? ['-vet=off', '-overlay', writeOverlay()] : [];
   await build(suite, ['test', ...changes, '-c', '-o'], './test/e2e');
@@ -94,7 +94,7 @@ async function fetchSource(): Promise<void> {
   rmSync(work, { recursive: true });
 }
 
-/** Files that upstream's build packs into programs. */
+/** Generates the files that upstream's build embeds in programs. */
 async function generate(tree: string): Promise<void> {
   const ignored = ['.jpg', '.png', '.md', 'BUILD(\\.bazel)?'].flatMap((pattern) => ['-ignore', pattern]);
   const pack = (to: string, ...from: readonly string[]) =>
@@ -104,7 +104,7 @@ async function generate(tree: string): Promise<void> {
   await pack('staging/src/k8s.io/kubectl/pkg/generated/bindata.go', 'translations/...');
 }
 
-/** Before 1.24 each account had a Secret, and every test waited for it. */
+/** Before 1.24 each ServiceAccount had a Secret, and every test waited for it. */
 function expectNoSecrets(tree: string): void {
   const file = join(tree, 'test/e2e/framework/util.go');
   const text = readFileSync(file, 'utf8');

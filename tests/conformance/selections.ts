@@ -8,7 +8,7 @@ export interface Run {
   readonly parts: readonly Selection[];
 }
 
-/** Some tests fill nodes or drain them: these run one after the other, when nobody else does. */
+/** Tests that fill or drain nodes run serially, with no other test. */
 const alone = '\\[Serial\\]|\\[Disruptive\\]';
 const conformance = '\\[Conformance\\]';
 /** Beyond conformance, which any cluster with one IP family passes. */
@@ -32,7 +32,7 @@ const subjects =
 /** Tests of optional features run only where they are named. */
 const features = '\\[Feature:(NetworkPolicy|FSGroup|PodReadinessGate|NoSNAT|EphemeralStorage)\\]';
 
-/** Tests that are left out, by what they need. */
+/** Skipped tests, by the prerequisite that is missing. */
 const needs: Readonly<Record<string, string>> = {
   "a cloud's disks or balancers": 'GCE|GCP|gce-|Dynamic Provisioning|Loadbalancing: L7',
   'images that cannot be made here': 'CSI mock|NFS|Driver: [^ehl]|CLOSE_WAIT|configurable pod resolv|in-cluster config',
@@ -44,7 +44,10 @@ const needs: Readonly<Record<string, string>> = {
   'a load balancer that spreads one address over several nodes': 'switch session affinity .* ESIPP on',
 };
 
-/** Upstream's other tests of nodes. @param wanted in the place of all subjects */
+/**
+ * Upstream's node tests outside conformance.
+ * @param wanted replaces the default `subjects`
+ */
 export function beyondRun(wanted: string): Run {
   const skip = [conformance, alone, '\\[Flaky\\]', ...Object.values(needs)].join('|');
   const parts = [

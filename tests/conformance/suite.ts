@@ -16,11 +16,11 @@ export interface Selection {
 export interface Outcome {
   readonly passed: number;
   readonly failed: readonly string[];
-  /** Failures that any Kubernetes of today has, with their reasons. */
+  /** Failures that every current Kubernetes has, with their reasons. */
   readonly outdated: readonly string[];
 }
 
-/** Runs a part of the suite; all that it says goes to a file. */
+/** Runs a part of the suite and writes its output to a file. */
 export async function runSuite(
   suite: Suite,
   kubeconfig: string,
@@ -31,7 +31,7 @@ export async function runSuite(
   const ofSuite = [
     '--provider=skeleton',
     `--kubeconfig=${kubeconfig}`,
-    // Only the first of its processes counts them, and the others skip what needs several.
+    // Only the suite's first process counts the nodes; without this flag the others skip multi-node tests.
     '--num-nodes=3',
     '--disable-log-dump',
     '--non-blocking-taints=',

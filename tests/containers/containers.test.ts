@@ -36,7 +36,7 @@ async function leftOnEngine(name: string): Promise<string> {
   return (await Promise.all(lists)).join('');
 }
 
-/** Also what a killed run left, whose folder is gone. */
+/** Also removes the clusters of a killed run, whose folder is gone. */
 async function removeClusters(): Promise<void> {
   for (const name of [NAME, 'far', 'lab-own', 'simulated']) await member.ok(`down --delete --name ${name}`);
 }

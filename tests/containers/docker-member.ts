@@ -4,7 +4,7 @@ import { run } from '../harness/run.ts';
 import type { InstalledPackage } from '../package/installed-package.ts';
 
 export const DOCKER_SOCKET = '/var/run/docker.sock';
-/** Of no account: the tests add none to the machine. */
+/** A uid without an account: the tests add no user to the machine. */
 export const USER_ID = 19_418;
 
 /** An ordinary user who may open the engine's socket, and has Wherry from its tarball. */
@@ -27,7 +27,10 @@ export class DockerMember {
     return run('setpriv', [...user, ...clean, this.#command, ...words], { cwd: this.home, timeoutMs: 280_000 });
   }
 
-  /** @param line words with spaces between @returns standard output */
+  /**
+   * @param line arguments separated by spaces
+   * @returns standard output
+   */
   async ok(line: string, environment: Readonly<Record<string, string>> = {}): Promise<string> {
     const { code, stdout, stderr } = await this.wherry(line.split(' '), environment);
     if (code !== 0) throw new Error(`wherry ${line} exited with ${code}:\n${stderr}${stdout}`);

@@ -5,15 +5,15 @@ import { VolumeReserver } from '../../packages/scheduler/src/scheduling/volume-r
 import { onlyCuts, type Profile } from './profile.ts';
 import { runSeed } from './run-seed.ts';
 
-/** A mistake somebody might make. `plant` puts it into the code and returns what takes it out again. */
+/** A plausible bug. `plant` injects it and returns a function that removes it. */
 interface Bug {
   readonly name: string;
   readonly plant: () => () => void;
-  /** Runs in which it bites; by default any. */
+  /** Restricts the runs to those that can trigger it. */
   readonly profile?: Partial<Profile>;
 }
 
-/** Replaces a method of a class, given the right one. */
+/** Replaces a method of a class with one derived from the original. */
 function wrong<T extends object, K extends keyof T>(
   prototype: T,
   name: K,
@@ -97,18 +97,21 @@ const bugs: readonly Bug[] = [
   },
 ];
 
-/** Runs within which a mistake has to show. */
+/** A bug must be detected within this many runs. */
 const RUNS_MAX = 12;
 
 export interface Hunt {
   readonly name: string;
-  /** Runs that it took. */
+  /** Runs until it was detected. */
   readonly runs: number;
-  /** What the checkers said; undefined: the mistake hides from them. */
+  /** The checkers' message; undefined if the bug went undetected. */
   readonly failure: string | undefined;
 }
 
-/** Makes a mistake and runs seeds until it shows. @throws RangeError when there are fewer mistakes */
+/**
+ * Injects a bug and runs seeds until it is detected.
+ * @throws RangeError if `index` is out of range
+ */
 export async function hunt(index: number): Promise<Hunt> {
   const bug = bugs[index];
   if (bug === undefined) throw new RangeError(`There are ${bugs.length} mistakes, not ${index + 1}`);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Hunt } from './bugs.ts';
 import { resultsOf, testSeeds } from './seeds.ts';
 
-/** In `bugs.ts`. */
+/** The number of bugs in `bugs.ts`. */
 const BUG_COUNT = 8;
 
 testSeeds(16);

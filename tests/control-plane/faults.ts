@@ -18,10 +18,10 @@ export interface FaultParts {
   readonly weights: Readonly<Record<FaultKind, number>>;
 }
 
-/** More than a lease lasts. */
+/** Longer than a leader election lease. */
 const CUT_MS_MAX = 25_000;
 const NODE_DOWN_MS_MAX = 60_000;
-/** Somebody writes to these: whoever has read them before gets a conflict. */
+/** Resources that get concurrent writes, which cause conflicts for controllers. */
 const TOUCHED: Readonly<Record<string, Resource>> = {
   Deployment: resources.deployments,
   ReplicaSet: resources.replicasets,
@@ -36,7 +36,7 @@ const TOUCHED: Readonly<Record<string, Resource>> = {
   PodDisruptionBudget: resources.poddisruptionbudgets,
 };
 
-/** Everything bad, as the seed wants it. */
+/** Injects the faults that the seed selects. */
 export class Faults {
   count = 0;
   readonly #parts: FaultParts;
@@ -75,7 +75,7 @@ export class Faults {
     }
   }
 
-  /** Nothing bad happens from now on, and what did is over. */
+  /** Stops injecting faults and ends the active ones. */
   end(): void {
     const { cluster } = this.#parts;
     for (const name of this.#cut) cluster.network.heal(name);
@@ -83,7 +83,7 @@ export class Faults {
     for (const process of cluster.processes) process.start();
   }
 
-  /** Dies as soon as its next write, or one soon after, has been done, and never hears of it. */
+  /** Kills an instance after one of its next writes has taken effect, before it gets the response. */
   #killInWrite(instances: readonly SimulatedProcess[]): void {
     const { cluster, random } = this.#parts;
     for (const process of instances) {

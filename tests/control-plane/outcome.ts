@@ -1,16 +1,16 @@
-/** What became of one run. */
+/** The result of one run. */
 export interface Outcome {
   readonly seed: number;
   readonly simulatedMs: number;
   readonly requests: number;
   readonly faults: number;
-  /** Same for two runs in which the same happened. */
+  /** A hash of all events; equal for identical runs. */
   readonly hash: string;
-  /** Undefined: all promises were kept. */
+  /** Undefined if every invariant held. */
   readonly failure: string | undefined;
 }
 
-/** What to type to see a run, event by event. */
+/** The command that replays a run and prints its events. */
 export function replayCommand(seed: number): string {
   return `npm run simulate:control-plane -- --seed ${seed}`;
 }

@@ -4,13 +4,13 @@ import { GUARDED, type WorkloadName, workloads } from './load/workloads.ts';
 import type { NetworkConditions } from './world/network.ts';
 import type { StoreConditions } from './world/slow-store.ts';
 
-/** What a seed means. */
+/** The parameters of a run, drawn from its seed. */
 export interface Profile {
-  /** Faults and changes go on for so long. */
+  /** Duration of faults and load. */
   readonly seconds: number;
   readonly apiServers: number;
   readonly nodes: number;
-  /** One of each. */
+  /** The run has one workload of each of these kinds. */
   readonly load: readonly WorkloadName[];
   readonly changeEveryMs: number;
   readonly faultEveryMs: number;
@@ -51,7 +51,7 @@ export function drawProfile(random: Random): Profile {
   const one = <T>(...values: readonly T[]): T => values[random.integer(values.length)] as T;
   const names = Object.keys(workloads) as WorkloadName[];
   const load = Array.from({ length: LOAD }, () => names.splice(random.integer(names.length), 1)[0] as WorkloadName);
-  // Where pods die by themselves, nobody can promise that enough of them are there.
+  // Availability cannot be checked in runs where pods die by themselves.
   const spares = load.includes(GUARDED) || random.next() < 0.3;
   return {
     seconds: 40 + random.integer(60),

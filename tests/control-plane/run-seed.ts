@@ -1,7 +1,7 @@
 import type { Outcome } from './outcome.ts';
 import { ControlPlaneSimulation, type SimulationOptions } from './simulation.ts';
 
-/** One seed is one run. */
+/** Runs the simulation for one seed. */
 export async function runSeed(seed: number, options: SimulationOptions = {}): Promise<Outcome> {
   const simulation = new ControlPlaneSimulation(seed, options);
   let failure: string | undefined;

@@ -3,7 +3,7 @@ import { runOnAllCores } from '../simulation/all-cores.ts';
 import { type Outcome, replayCommand } from './outcome.ts';
 import type { Order } from './worker.ts';
 
-/** In plain Node.js: to have the whole control plane transformed first would take longer than the runs. */
+/** Runs in plain Node.js: transforming the whole control plane for vitest would take longer than the runs. */
 export async function resultsOf<Result>(orders: readonly Order[]): Promise<readonly Result[]> {
   const results: Result[] = [];
   const worker = new URL('./worker.ts', import.meta.url);
@@ -11,7 +11,7 @@ export async function resultsOf<Result>(orders: readonly Order[]): Promise<reado
   return results;
 }
 
-/** Seeds from 1 on; 16 are most of an hour of a cluster's life. */
+/** Tests seeds 1 to `count`. Sixteen seeds are nearly an hour of simulated time. */
 export function testSeeds(count: number): void {
   it(`the control plane and nodes keep their invariants in ${count} runs, and a run replays deterministically`, async () => {
     const seeds = Array.from({ length: count }, (_, index) => index + 1);

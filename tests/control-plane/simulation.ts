@@ -12,9 +12,9 @@ import { type Workload, workloads } from './load/workloads.ts';
 import { drawProfile, fineNetwork, fineStore, type Profile } from './profile.ts';
 import { Cluster } from './world/cluster.ts';
 
-/** Before anything goes wrong the cluster comes up. */
+/** Time for the cluster to start before the first fault. */
 const START_MS = 6_000;
-/** Everything is as it should be within so long after the last fault. */
+/** The cluster must converge within this time after the last fault. */
 const SETTLE_MS_MAX = 400_000;
 const LOOK_MS = 5_000;
 const VOLUMES = 12;
@@ -25,7 +25,7 @@ export interface SimulationOptions {
   readonly print?: (line: string) => void;
 }
 
-/** A whole control plane, real code, on a simulated clock and network; one seed is one run. */
+/** The real control plane code on a simulated clock and network. The seed determines the whole run. */
 export class ControlPlaneSimulation {
   readonly profile: Profile;
   readonly timeline = new Timeline();
@@ -51,7 +51,7 @@ export class ControlPlaneSimulation {
     watchInvariants(cluster, timeline, this.profile.faults.deletePod > 0);
   }
 
-  /** Runs under faults, then ends them all and checks that everything becomes as the specs say, and then quiet. */
+  /** Runs under faults, ends them, and checks that the cluster converges to its specs and then stays idle. */
   async run(): Promise<void> {
     const { profile, random, timeline, cluster } = this;
     cluster.start();
@@ -73,7 +73,7 @@ export class ControlPlaneSimulation {
     await checkIdle(cluster, timeline);
   }
 
-  /** Users at work, each with something of their own. */
+  /** Runs the simulated users, each with its own workload. */
   async #load(): Promise<void> {
     const { profile, random } = this;
     const user = this.#user;

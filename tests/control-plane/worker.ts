@@ -2,7 +2,7 @@ import { parentPort } from 'node:worker_threads';
 import { hunt } from './bugs.ts';
 import { runSeed } from './run-seed.ts';
 
-/** A seed to run, a mistake to make and find, or the end. */
+/** A seed to run, a bug to inject and detect, or the request to exit. */
 export type Order = number | { readonly mistake: number } | 'end';
 
 const port = parentPort;

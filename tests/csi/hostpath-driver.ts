@@ -23,7 +23,7 @@ interface VolumeRequest {
   readonly volumeContext: Readonly<Record<string, string>>;
 }
 
-/** For pods of any user. */
+/** Creates a directory that pods of any user can write to. */
 async function makeData(path: string): Promise<void> {
   await mkdir(path, { recursive: true });
   await chmod(path, 0o777);
@@ -32,7 +32,7 @@ async function makeData(path: string): Promise<void> {
 async function bind(from: string, to: string, readOnly: boolean): Promise<void> {
   await mkdir(to, { recursive: true });
   const { stdout } = await run('findmnt', ['--noheadings', '--mountpoint', to]).catch(() => ({ stdout: '' }));
-  // Asked twice is done once.
+  // The call is idempotent.
   if (stdout !== '') return;
   await run('mount', ['--bind', from, to]);
   if (readOnly) await run('mount', ['-o', 'remount,bind,ro', to]);
@@ -93,7 +93,7 @@ const node = {
   async NodeUnpublishVolume({ volumeId, targetPath }: VolumeRequest) {
     say('unpublish', volumeId);
     await unbind(targetPath);
-    // Volumes of one pod are called csi-… by kubelets, and end with it.
+    // Kubelets name inline ephemeral volumes csi-…; these are deleted with their pod.
     if (volumeId.startsWith('csi-')) await rm(dataOf(volumeId), { recursive: true, force: true });
     return {};
   },

@@ -1,5 +1,4 @@
-// What a driver and a kubelet say to each other, in protobuf's own language: read by the driver, and not by the kubelet
-// under test, which has a description of its own.
+// The protobuf definitions of CSI and plugin registration. Only the test driver uses them; the kubelet has its own.
 import protobuf from 'protobufjs';
 
 const csi = `

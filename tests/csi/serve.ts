@@ -12,7 +12,7 @@ import { storageInterface } from './interface.ts';
 
 export type Answers = Readonly<Record<string, (request: never) => Promise<object> | object>>;
 
-/** @param services answers by service and method, for example `csi.v1.Node` and `NodeGetInfo` */
+/** @param services handlers by service and method, for example `csi.v1.Node` and `NodeGetInfo` */
 export async function serve(socketPath: string, services: Readonly<Record<string, Answers>>): Promise<Server> {
   const server = new Server();
   for (const [name, answers] of Object.entries(services)) {

@@ -176,7 +176,7 @@ describe('bad input', () => {
   });
 });
 
-/** A certificate that claims to be an administrator, signed by nobody we trust. */
+/** A self-signed certificate that claims to be an administrator. */
 async function selfSigned(): Promise<{ readonly cert: string; readonly key: string }> {
   const [key, cert] = [join(cluster.home, 'forged.key'), join(cluster.home, 'forged.crt')];
   const subject = '/O=system:masters/CN=kubernetes-admin';

@@ -56,7 +56,7 @@ export function isReady(pod: Pod): boolean {
   return pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 }
 
-/** Which pod answered, by the greeting's words. */
+/** Extracts the pod's name from the sample's response. */
 export function answeringPod(text: string): string {
   const name = /^Hello from (\S+)/.exec(text)?.[1];
   if (name === undefined) throw new Error(`Not an echo: ${JSON.stringify(text.slice(0, 200))}`);
@@ -70,7 +70,7 @@ export async function fetchText(url: string, timeoutMs = 5_000): Promise<string>
   return text;
 }
 
-/** Asks again and again until each of the pods has answered. */
+/** Repeats the request until each of the pods has answered. */
 export function everyPodAnswers(ask: () => Promise<string>, names: readonly string[]): Promise<void> {
   const missing = new Set(names);
   return eventually(
@@ -83,7 +83,7 @@ export function everyPodAnswers(ask: () => Promise<string>, names: readonly stri
   );
 }
 
-/** Fetches from inside a pod, by its Node.js. */
+/** Fetches a URL from inside a pod, using the pod's Node.js. */
 export function fetchInPod(cluster: KubectlUser, namespace: string, pod: string, url: string): Promise<string> {
   const script = `fetch(${JSON.stringify(url)},{signal:AbortSignal.timeout(5000),headers:{connection:'close'}}).then(r=>r.text()).then(t=>process.stdout.write(t))`;
   return cluster.kubectlOk(['exec', '-n', namespace, pod, '--', 'node', '-e', script]);

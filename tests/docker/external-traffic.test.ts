@@ -7,7 +7,7 @@ import { cluster } from './shared-cluster.ts';
 
 const namespace = 'doors';
 
-/** What leads into the cluster and what keeps others out, as a user meets it. */
+/** Traffic into the cluster, and network isolation, from a user's point of view. */
 describe('load balancers, Ingress and NetworkPolicy', () => {
   let pods: readonly string[];
 

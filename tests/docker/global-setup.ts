@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { cluster } from './shared-cluster.ts';
 
-/** Without an engine, and with none to be had, `up` fails here and so do all tests: nothing is skipped. */
+/** If no engine is available, `up` fails here and so do all tests: nothing is skipped. */
 export default async function setUp(): Promise<() => Promise<void>> {
   process.stdout.write(await cluster.up());
   return async () => {

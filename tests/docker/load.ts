@@ -1,6 +1,6 @@
 import { Agent, request } from 'node:http';
 
-/** Requests without pause on fresh and on kept connections, no retries. */
+/** Sends requests continuously, on new and on reused connections, without retries. */
 export class Load {
   readonly failures: string[] = [];
   requests = 0;
@@ -52,7 +52,7 @@ function once(url: string, agent: Agent): Promise<string> {
       });
       response.on('error', reject);
     });
-    // This process may have been late itself: an answer that waits to be read is one.
+    // This process may have been delayed too: read pending responses before counting a timeout.
     sent.on('timeout', () => setImmediate(() => isOver || sent.destroy(new Error('no answer in 5 s'))));
     sent.on('error', reject);
     sent.end();

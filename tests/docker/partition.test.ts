@@ -13,7 +13,7 @@ const isOn = (node: string) => (pod: Pod) => pod.spec?.nodeName === node;
 const readiness = async (): Promise<string | undefined> =>
   (await cluster.get<Node>(['node', cutOff])).status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 
-/** Pods of the application whose containers run right now, whatever the API says of them. */
+/** The application's pods whose containers actually run, regardless of their state in the API. */
 async function runningPodUids(): Promise<readonly string[]> {
   const filters = ['label=io.kubernetes.container.name=echo', `label=io.kubernetes.pod.namespace=${namespace}`];
   const format = '{{.Label "io.kubernetes.pod.uid"}}';
@@ -26,7 +26,7 @@ async function runningPodUids(): Promise<readonly string[]> {
   return text.split('\n').filter((uid) => uid !== '');
 }
 
-/** Pulls the node's only cable, on the bridge's side, or plugs it in again. Its processes and containers stay. */
+/** Sets the bridge side of the node's only link down or up. Its processes and containers keep running. */
 async function setLink(state: 'up' | 'down'): Promise<void> {
   const anchor = `wherry-${cluster.name}-${cutOff}`;
   const pid = (await succeed('docker', ['inspect', '--format', '{{.State.Pid}}', anchor])).trim();

@@ -1,4 +1,4 @@
-// What a pod may ask of its node beyond running, all on one set of pods that start together.
+// Pod lifecycle features of the kubelet, tested on one set of pods that start together.
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Container, Pod, PodSpec } from '@wherry/api';
@@ -141,7 +141,8 @@ describe('pod lifecycle', () => {
       cluster.kubectlOk(['wait', '--for=condition=Ready', 'pod/static-node-1', '-n', namespace, '--timeout=5s']);
     await eventually('it is shown and ready', isReady);
     const before = await statusOf('static-node-1');
-    // Several times: kubectl would wait for ever if the new one came while it looks for the end of the old one.
+    // Repeated, because kubectl would hang if the new mirror pod appeared while it waits for the deletion of the old
+    // one.
     for (let round = 0; round < 5; round++) {
       await cluster.kubectlOk(['delete', 'pod', 'static-node-1', '-n', namespace], { timeoutMs: 20_000 });
       await eventually('it is shown again', isReady);

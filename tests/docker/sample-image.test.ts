@@ -1,7 +1,9 @@
 import { GenericContainer, type StartedTestContainer, Wait } from 'testcontainers';
 import { afterEach, describe, expect, it } from 'vitest';
 
-/** The sample image by itself, on the engine, without a cluster: rolling updates without a lost request rest on it. */
+/**
+ * The sample image on the engine, without a cluster. Rolling updates without lost requests depend on this behaviour.
+ */
 describe('the sample image', () => {
   let container: StartedTestContainer | undefined;
   afterEach(async () => {

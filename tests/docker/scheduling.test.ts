@@ -5,7 +5,7 @@ import { cluster } from './shared-cluster.ts';
 const namespace = 'scheduling';
 const seat = 'example.com/seat';
 
-/** A pod that takes the only seat there is. */
+/** A pod that requests the only unit of an extended resource. */
 const sitting = (name: string, priorityClassName: string): string =>
   JSON.stringify({
     apiVersion: 'v1',
@@ -56,7 +56,7 @@ it('a high-priority pod preempts a lower one, and the reason is reported', async
   expect(await cluster.wherryOk(['why', 'first', '-n', namespace])).toMatch(
     /node-1 +NodeResourcesFit +Insufficient example.com\/seat \(example.com\/seat: 1 needed, 0 of 0 free\)/,
   );
-  // Somebody advertises a resource for the node: its kubelet gives it out.
+  // Advertises an extended resource on the node, which its kubelet then makes allocatable.
   await advertise('1');
   await cluster.kubectlOk(['wait', 'pod/first', '-n', namespace, '--for=condition=Ready', '--timeout=90s']);
   expect((await cluster.get<Node>(['node', 'node-1'])).status?.allocatable?.[seat]).toBe('1');

@@ -188,7 +188,7 @@ describe('a CSI driver', () => {
     await eventually('the driver is registered', () => expect(said).toContain('registered'));
   });
   afterAll(async () => {
-    // Its volumes come back to it first.
+    // The driver must still run while its volumes are released.
     await cluster.kubectlOk(['delete', 'namespace', namespace, '--timeout=120s']);
     await cluster.kubectlOk(['delete', `csidriver/${name}`, 'pv/csi', '--ignore-not-found', '--timeout=60s']);
     driver.kill('SIGTERM');
@@ -234,13 +234,13 @@ describe('a CSI driver', () => {
     // What a resizer would do.
     await cluster.kubectlOk(['patch', 'pv', 'csi', '-p', JSON.stringify({ spec: { capacity: { storage: '2Mi' } } })]);
     await eventually('the claim knows its new size', async () => {
-      // A changed label has the kubelet look at the pod, with what it has read in the last seconds.
+      // A label change makes the kubelet sync the pod, with objects cached for a few seconds.
       await cluster.kubectlOk(['label', '--overwrite', 'pod', 'reader', ...inNamespace, `at=${Date.now()}`]);
       const { status } = await cluster.get<PersistentVolumeClaim>(['pvc', 'csi', ...inNamespace]);
       expect(status?.capacity).toEqual({ storage: '2Mi' });
     });
     expect(said).toContain(`expand ${handle}`);
-    // Once for each pod, and again for the one that was looked at.
+    // Once for each pod, and again for the one that was synced.
     expect(said.match(new RegExp(`^publish ${handle}$`, 'gm'))?.length).toBeGreaterThan(2);
     expect(said).not.toContain('unstage');
     await cluster.kubectlOk(['delete', 'pod', 'writer', 'reader', ...inNamespace, '--timeout=60s']);

@@ -26,7 +26,7 @@ function openSockets(pid: number): readonly string[] {
     try {
       return /^socket:\[(\d+)\]$/.exec(readlinkSync(`/proc/${pid}/fd/${fd}`))?.[1] ?? [];
     } catch {
-      // Closed between listing and looking.
+      // The file descriptor was closed after it was listed.
       return [];
     }
   });

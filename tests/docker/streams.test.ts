@@ -12,7 +12,7 @@ import { cluster } from './shared-cluster.ts';
 
 const namespace = 'streams';
 
-/** How kubectl carries streams: what it takes by itself, and what older clients know. */
+/** kubectl's streaming protocols: its default, and that of older clients. */
 const ways = [
   ['a WebSocket', {}],
   ['SPDY', { KUBECTL_PORT_FORWARD_WEBSOCKETS: 'false', KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false' }],
@@ -20,7 +20,7 @@ const ways = [
 
 interface Forward extends AsyncDisposable {
   readonly url: string;
-  /** What kubectl said on standard error. */
+  /** kubectl's standard error. */
   readonly complaints: () => string;
 }
 

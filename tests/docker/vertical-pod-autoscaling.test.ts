@@ -18,7 +18,7 @@ afterAll(async () => {
   await cluster.wherryOk(['up', '--no-vertical-pod-autoscaler']);
 });
 
-/** As the example's pods ask for 10m, whoever asks for more got it from the autoscaler. */
+/** The example's pods request 10m, so any higher request comes from the autoscaler. */
 const grownPods = async () => {
   const { items } = await cluster.get<PodList>(['pods', '-n', namespace, '--field-selector', 'status.phase=Running']);
   return items.filter(({ spec }) => milliValue(spec?.containers[0]?.resources?.requests?.['cpu'] ?? '0') > 25);

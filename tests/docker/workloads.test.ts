@@ -1,4 +1,4 @@
-// What the controllers promise of applications, while the nodes, containers and controllers under them are lost.
+// Workloads stay available and correct while nodes, containers and controllers fail.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job, NodeList, Pod, PodDisruptionBudget, PodList, Service } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ const ZONE = 'topology.kubernetes.io/zone';
 
 const isOn = (node: string) => (pod: Pod) => pod.spec?.nodeName === node;
 
-/** Looks again and again while something is done; fails with what the first look that failed said. */
+/** Repeats `check` while `action` runs, and fails with the first error. */
 async function during(check: () => Promise<void>, action: () => Promise<void>): Promise<void> {
   let isOver = false;
   const done = action().finally(() => {
@@ -83,7 +83,7 @@ describe('workloads survive infrastructure failures', () => {
       const { items } = await cluster.get<PodList>(['pods', ...inNamespace, '-l', 'app=count']);
       return items.filter(({ status, metadata }) => status?.phase === 'Running' && !metadata?.deletionTimestamp);
     };
-    // Both at once: nobody replaces them while the controller is away, and none runs for long.
+    // Both at once: the pods are short-lived, and are not replaced while the controller is down.
     const [killed, deleted] = await eventually('two pods of the Job run', async () => {
       const [first, second] = await running();
       if (first === undefined || second === undefined) throw new Error('fewer than two run');

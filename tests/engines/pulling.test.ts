@@ -26,7 +26,7 @@ afterAll(async () => {
   }
 });
 
-/** Ids of images that may have lost their names. */
+/** IDs of images that may have lost their tags. */
 const used = new Set<string>();
 
 function putSecret(name: string, auths: object | string): void {

@@ -16,7 +16,7 @@ const htpasswd = `${account.username}:$2b$04$abcdefghijklmnopqrstuuT2j8U6U5rBY6a
 const authorization = `Basic ${btoa(`${account.username}:${account.password}`)}`;
 const digestOf = (bytes: Uint8Array) => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 
-/** Debian's docker-registry on a free port of 127.0.0.1, where engines accept plain HTTP. It wants `account`. */
+/** Debian's docker-registry on a free port of 127.0.0.1, where engines accept plain HTTP. It requires `account`. */
 export async function startRegistry() {
   const program = join(await unpackedPackage('docker-registry', 'bookworm'), 'usr/bin/docker-registry');
   const folder = mkdtempSync(join(tmpdir(), 'wherry-registry-'));
@@ -28,7 +28,7 @@ export async function startRegistry() {
     auth: { htpasswd: { realm: 'test', path: join(folder, 'htpasswd') } },
   };
   writeFileSync(join(folder, 'config.yml'), JSON.stringify(config));
-  // It ends with this process, however that ends.
+  // The registry is killed when this process dies.
   const child = spawn('setpriv', ['--pdeathsig=KILL', program, 'serve', join(folder, 'config.yml')], {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
@@ -58,7 +58,7 @@ export async function startRegistry() {
 
   return {
     host,
-    /** Users who were refused, from the character `from` of the log on. */
+    /** The users whose logins were refused, from offset `from` of the log on. */
     refused: (from: number) =>
       [...log.slice(from).matchAll(/error authenticating user \\"(.*?)\\"/g)].map(([, user]) => user),
     logLength: () => log.length,

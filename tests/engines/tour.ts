@@ -1,4 +1,4 @@
-// A whole cluster on the engine of newer-docker.long.test.ts: sample images, a Service, figures, and nothing left.
+// A whole cluster on the engine of newer-docker.long.test.ts: sample images, a Service, metrics and cleanup.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

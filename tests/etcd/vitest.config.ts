@@ -6,7 +6,7 @@ process.env.WHERRY_TEST_ETCD = 'true';
 /** `npm run test:etcd`: tests of other suites again, with clusters that keep their objects in Debian's etcd. */
 export default suiteConfig({
   include: ['tests/integration/**/*.test.ts', 'tests/clients/**/*.test.ts'],
-  // About the processes and doors of our own store, or on an etcd in `npm run test:system` already.
+  // These test Wherry's own store, or already run against etcd in `npm run test:system`.
   exclude: [
     'tests/integration/store-*.test.ts',
     'tests/integration/etcd-*.test.ts',

@@ -62,8 +62,8 @@ export class Engine {
   }
 
   /**
-   * A killed engine takes its containerd along, which is a zombie for as long as process 1 does not ask for it; the next
-   * engine takes a zombie for a living one, and waits for it in vain for 15 s.
+   * The containerd of a killed engine stays a zombie until PID 1 reaps it. The next engine would take it for alive, and
+   * wait 15 s for it.
    */
   async #forgetContainerd(): Promise<void> {
     const file = join(engineFolder, 'exec', 'containerd', 'containerd.pid');

@@ -27,11 +27,11 @@ import { identitySet, namespace, workload } from './load/workload.ts';
 import { clusterHome, clusterName, engineSocket, INSIDE } from './place.ts';
 import { describeFault, type Fault, type FaultTarget } from './plan/fault.ts';
 
-/** What became of one fault. */
+/** The effects of one fault. */
 export interface Outcome extends Injected {
   /** Longest time without an acknowledged write. */
   readonly writeGapMs: number;
-  /** After the fault's end; absent where nobody waited for it. */
+  /** Time from the fault's end to convergence; absent if that was not awaited. */
   readonly convergedMs?: number;
 }
 
@@ -43,12 +43,12 @@ export interface ExperimentOptions {
 const holdsUpWrites = (target: FaultTarget): boolean =>
   target.startsWith('store-') || target === 'apiserver' || target === 'balancer';
 
-/** After a fault's end, for what its victim has to do before it serves again. */
+/** Time for a fault's victim to recover after the fault ends. */
 const RECOVERY_MS = 3_000;
 
 const flags = ['--stores', '3', '--apiservers', '2', '--schedulers', '2', '--controller-managers', '2'];
 
-/** A cluster that is used, watched and broken at the same time. */
+/** A cluster under load and observation, into which faults are injected. */
 export class Experiment {
   readonly cluster: Cluster;
   readonly engine = new Engine();
@@ -56,7 +56,7 @@ export class Experiment {
   readonly requests = new ServiceClients();
   readonly supervisor: Supervisor;
   readonly outcomes: Outcome[] = [];
-  /** Cluster IP that the clients ask. */
+  /** The ClusterIP that the clients call. */
   serviceAddress = '';
   readonly #log: (text: string) => void;
   readonly #injector: Injector;
@@ -106,13 +106,16 @@ export class Experiment {
     this.supervisor.start();
   }
 
-  /** Waits until all is well again. @returns how long after `sinceMs` */
+  /**
+   * Waits for convergence.
+   * @returns the time since `sinceMs`
+   */
   convergence(sinceMs: number): Promise<number> {
     const { daemons } = this;
     return converged({ client: this.admin, daemons, docker: this.#observer.docker, namespace }, sinceMs);
   }
 
-  /** One fault after another, each overcome before the next. */
+  /** Injects faults in sequence, and waits for convergence after each. */
   async runOneByOne(faults: readonly Fault[]): Promise<void> {
     for (const fault of faults) await this.runOne(fault);
   }
@@ -123,7 +126,10 @@ export class Experiment {
     return this.#keep(injected, convergedMs);
   }
 
-  /** Faults at their times, whatever became of those before. @returns when everything was well after the last one's end */
+  /**
+   * Injects faults at their planned times, without waiting for recovery.
+   * @returns the time to convergence after the last one ended
+   */
   async runOnTime(faults: readonly Fault[]): Promise<number> {
     const startMs = Date.now();
     const injected = await Promise.all(
@@ -137,7 +143,10 @@ export class Experiment {
     return convergedMs;
   }
 
-  /** Ends load and watching. @returns everything that may not be */
+  /**
+   * Stops load and watches.
+   * @returns all violations
+   */
   async verdict(): Promise<readonly string[]> {
     await this.requests.stop();
     await this.writer.stop();
@@ -145,7 +154,7 @@ export class Experiment {
     const { metadata } = await this.admin.list(resources.pods, { namespace });
     const present = BigInt(metadata?.resourceVersion ?? '0');
     const histories = [...this.#podHistories, ...this.#eventHistories];
-    // Bookmarks move the revision of those to whom nothing happens.
+    // Bookmarks advance the revision of watchers that get no events.
     await eventually('the watchers have seen the last pod', async () => {
       const last = await this.admin.list(resources.pods);
       const revisions = last.items.map((pod) => BigInt(pod.metadata?.resourceVersion ?? '0'));
@@ -169,7 +178,7 @@ export class Experiment {
     ];
   }
 
-  /** Figures for people. */
+  /** A human-readable summary. */
   summary(): string {
     const { requests, writer } = this;
     const gaps = [...Map.groupBy(this.outcomes, ({ fault }) => `${fault.action} ${fault.target}`)].map(
@@ -201,7 +210,7 @@ export class Experiment {
     await this.engine.stop();
   }
 
-  /** Where writes can be held up by several faults at a time, nobody knows by which: those are left out. */
+  /** Skips gaps during which several faults could block writes, since the cause is ambiguous. */
   #longestGap(outcomes: readonly Outcome[]): string {
     const holding = this.outcomes.filter(({ fault }) => holdsUpWrites(fault.target));
     const alone = outcomes.filter(({ fault, startMs, endMs }) =>
@@ -226,7 +235,7 @@ export class Experiment {
     return outcome;
   }
 
-  /** One watcher of each API server, so that their stories can be compared. */
+  /** Starts a watcher on each API server, so that their histories can be compared. */
   async #startWatching(): Promise<void> {
     const text = readFileSync(this.cluster.kubeconfig, 'utf8');
     const { connection } = loadKubeconfig(text, (path) => readFileSync(path, 'utf8'));

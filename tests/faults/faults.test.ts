@@ -9,15 +9,15 @@ import { faultTargets } from './plan/fault.ts';
 import { sequentialPlan } from './plan/plan.ts';
 import { GRACE_MS, stopAndResume } from './stopping.ts';
 
-/** A little longer than the fast profile's leases: who is paused for longer is not more replaced than so. */
+/** Slightly longer than the fast profile's leases, which is enough for a paused leader to be replaced. */
 const PAUSE_MS = 7_000;
 const KILL_MS = 1_000;
-/** Of a daemon that was stopped: long enough for requests to meet its absence. */
+/** How long a stopped daemon stays down: long enough to affect requests. */
 const AWAY_MS = 1_000;
 
 const experiment = new Experiment({ profile: 'fast', log: (text) => process.stdout.write(`faults: ${text}\n`) });
 
-/** Which pods run where, in which containers: nothing of it changes when only the control plane is hurt. */
+/** The nodes and containers of all pods. Control plane faults must not change them. */
 async function placement(): Promise<Readonly<Record<string, string>>> {
   const { items } = await experiment.cluster.get<PodList>(['pods', '-n', namespace]);
   return Object.fromEntries(
@@ -64,7 +64,7 @@ describe('a cluster under load: three stores, two of each server, three nodes wi
       for (const daemon of dead) supervisor.release(daemon.name);
     }
     await experiment.convergence(Date.now());
-    // Nobody could write that a pod should be elsewhere, and afterwards nobody found a reason to.
+    // No pod could be moved during the outage, and there was no reason to move one afterwards.
     expect(await placement()).toEqual(before);
   });
 
@@ -90,8 +90,8 @@ describe('a cluster under load: three stores, two of each server, three nodes wi
     expect(said.at(-1)).toMatchObject({ msg: 'stopped', code: 0 });
     await experiment.convergence(Date.now());
     const after = await placement();
-    // A kubelet restarts no container. On a slow machine it may be away for longer than the fast profile's four seconds
-    // of patience; then pods are evicted, but never those of a DaemonSet.
+    // A kubelet restart restarts no container. On a slow machine it may outlast the fast profile's grace period of four
+    // seconds; then pods are evicted, except those of a DaemonSet.
     const kept = Object.keys(before).filter((pod) => Object.hasOwn(after, pod));
     expect(kept.filter((pod) => pod.startsWith('client-'))).toHaveLength(3);
     for (const pod of kept) expect(after[pod]).toBe(before[pod]);

@@ -1,5 +1,5 @@
-// Runs a script under Node in the place of its own (place.ts), and removes the place afterwards:
-//   node tests/faults/inside.ts <script> [arguments…]
+// Runs a script under Node in the namespace of place.ts, and removes the namespace afterwards:
+// node tests/faults/inside.ts <script> [arguments…]
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
@@ -21,7 +21,7 @@ async function removePlace(): Promise<void> {
 }
 
 async function makePlace(): Promise<void> {
-  // Brings what the machine lacks (control groups, kubectl); its own engine is not used.
+  // Sets up missing prerequisites (cgroups, kubectl). The engine that this starts is not used.
   await succeed('sh', [join(repository, 'wherry'), 'engine', 'start'], { timeoutMs: 300_000 });
   await officialKubectl();
   await removePlace();
@@ -39,7 +39,7 @@ async function runInside(script: readonly string[]): Promise<number> {
     cwd: repository,
     env: { ...process.env, [INSIDE]: 'true', DOCKER_HOST: `unix://${engineSocket}` },
   });
-  // The script takes down what it made; a second signal ends it and what is left is removed below.
+  // The script cleans up after itself. A second signal kills it, and its leftovers are removed below.
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => child.kill(signal));
   const [code] = (await once(child, 'exit')) as [number | null];
   return code ?? 1;

@@ -1,5 +1,5 @@
-// The long run by hand: everything once, one after another, and then at random.
-//   npm run faults -- [--seed N] [--minutes 10] [--only store-leader,proxy] [--profile fast|upstream] [--skip-sequence]
+// The long, manual run: every fault once in sequence, then faults at random.
+// npm run faults -- [--seed N] [--minutes 10] [--only store-leader,proxy] [--profile fast|upstream] [--skip-sequence]
 import { parseArgs } from 'node:util';
 import { Experiment } from './experiment.ts';
 import { describeFault, type FaultTarget, faultTargets } from './plan/fault.ts';

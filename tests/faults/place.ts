@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { ProcessPlace } from '../harness/leftover-processes.ts';
 
 /**
- * Where the cluster under faults lives: a network namespace of its own with a Docker engine of its own, so that no other
- * cluster of this machine notices when they are broken. Names are fixed: an earlier run's remains are found by them.
+ * The cluster under test has its own network namespace and Docker engine, so that faults affect no other cluster on
+ * this machine. Names are fixed, so that the leftovers of an earlier run can be found.
  */
 export const place: ProcessPlace = {
   name: 'faults',
@@ -15,7 +15,7 @@ export const place: ProcessPlace = {
 export const engineFolder = join(tmpdir(), 'wherry-test-faults-engine');
 export const engineSocket = join(engineFolder, 'docker.sock');
 
-/** Set for what runs inside. */
+/** An environment variable that is set inside the namespace. */
 export const INSIDE = 'WHERRY_TEST_FAULTS_INSIDE';
 
 export const clusterName = 'faults';

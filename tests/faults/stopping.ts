@@ -7,7 +7,7 @@ import { eventually } from '../harness/eventually.ts';
 import type { Experiment } from './experiment.ts';
 import { clusterHome, clusterName } from './place.ts';
 
-/** What daemons give themselves. */
+/** The daemons' shutdown deadline. */
 export const GRACE_MS = 10_000;
 
 /** How a daemon ended after SIGTERM. */
@@ -22,8 +22,8 @@ const folder = join(clusterHome, clusterName);
 const logOf = (name: string): string => join(folder, 'logs', `${name}.jsonl`);
 
 /**
- * Ends a daemon with SIGTERM, leaves it away for a while, and starts it again just as it was, as a child of this process
- * so that its exit code can be seen. `whileAway` runs when it is gone.
+ * Stops a daemon with SIGTERM, waits, and restarts it with the same command as a child of this process, so that its
+ * exit code is visible. `whileAway` runs while it is down.
  */
 export async function stopAndResume(
   experiment: Experiment,
@@ -45,7 +45,7 @@ export async function stopAndResume(
     await eventually(`${name} is well again`, async () => {
       if (!(await daemons.isWell(name))) throw new Error(`${name} is not well`);
     });
-    // Not before it is at work.
+    // Gives it time to start working.
     await sleep(1_000);
     const sizeBefore = statSync(logOf(name)).size;
     const exited = once(child, 'exit');

@@ -46,7 +46,7 @@ afterAll(async () => {
   rmSync(cluster.home, { recursive: true, force: true });
 });
 
-/** With a new network namespace for the node, so that no rule of the machine before helps. */
+/** Gives the node a new network namespace, so that no rule from the previous case remains. */
 async function upOn(machine) {
   await cluster.wherryOk(['down'], { timeoutMs: 120_000 });
   const environment = { PATH: pathWith(machine, programs) };

@@ -11,7 +11,7 @@ export function clientOf(kubeconfig: string): ApiClient {
   return createClient(loadKubeconfig(text, (path) => readFileSync(path, 'utf8')).connection);
 }
 
-/** Writes one ConfigMap after another, several at a time, and remembers which the cluster said it has. */
+/** Writes ConfigMaps continuously, several at a time, and records which writes were acknowledged. */
 export class AcknowledgedWriter {
   readonly acknowledged = new Set<string>();
   readonly failures: string[] = [];
@@ -45,7 +45,7 @@ export class AcknowledgedWriter {
     await this.#done;
   }
 
-  /** Names that were acknowledged and are not there. */
+  /** Names of acknowledged ConfigMaps that do not exist. */
   async lost(): Promise<readonly string[]> {
     const { items } = await this.#client.list(resources.configmaps, { namespace: NAMESPACE });
     const present = new Set(items.map(({ metadata }) => metadata?.name));

@@ -5,7 +5,7 @@ import { repository } from './repository.ts';
 const making = new Map<string, Promise<void>>();
 
 /**
- * A folder below `.cache` that is made once. It is there whole or not at all, also when several suites ask at once.
+ * A folder below `.cache` that is created once and atomically, also when several suites request it at the same time.
  * @param make fills `tree`, which does not exist yet; `scratch` does, and is removed afterwards
  */
 export async function cachedFolder(

@@ -9,7 +9,7 @@ import { type Finished, type RunOptions, run } from './run.ts';
 import type { StoreProcesses } from './store-processes.ts';
 import { testFolder } from './test-folder.ts';
 
-/** Whether clusters keep their objects in an etcd instead of a store of ours: `npm run test:etcd`. */
+/** Whether clusters use etcd instead of Wherry's store: `npm run test:etcd`. */
 export const onEtcd = process.env.WHERRY_TEST_ETCD === 'true';
 
 export interface ClusterOptions {
@@ -51,7 +51,7 @@ export class Cluster extends KubectlUser {
     return this.wherryOk(['up', '--nodes', String(nodes), '--port', String(port), ...flags], { timeoutMs: 300_000 });
   }
 
-  /** Ends the cluster and removes all that it left, also what an earlier, killed run left. */
+  /** Stops the cluster and removes its leftovers, including those of an earlier, killed run. */
   async down(): Promise<void> {
     this.reportLogs();
     await this.wherryOk(['down', '--delete'], { timeoutMs: 180_000 });
@@ -66,7 +66,7 @@ export class Cluster extends KubectlUser {
     this.#started = false;
   }
 
-  /** On an etcd it has as many members as the store would have. */
+  /** With etcd, starts as many members as the store would have. */
   async #flags(): Promise<readonly string[]> {
     const { flags = [] } = this.#options;
     if (!onEtcd || flags.some((flag) => flag.startsWith('--etcd-servers'))) return flags;
@@ -90,7 +90,7 @@ export class Cluster extends KubectlUser {
     return stdout;
   }
 
-  /** Connection facts for requests that no kubectl would send. */
+  /** Server address and credentials, for requests that kubectl cannot send. */
   credentials(): { readonly server: string; readonly ca: string; readonly cert: string; readonly key: string } {
     const text = readFileSync(this.kubeconfig, 'utf8');
     const value = (name: string): string => new RegExp(`${name}:\\s*"?([^\\s"]+)`).exec(text)?.[1] ?? '';

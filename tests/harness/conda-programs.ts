@@ -14,7 +14,8 @@ import { pathOf, succeed } from './run.ts';
 export async function fetchFromConda(packages: readonly string[]): Promise<string> {
   const folder = await cachedFolder(packages.join('+'), async (tree, scratch) => {
     if ((await pathOf('micromamba')) === undefined) throw new Error('micromamba is not installed');
-    // It would keep its downloads, locks and list of environments in the user's home. Their settings still count.
+    // micromamba would write its downloads, locks and list of environments to the user's home. The user's settings
+    // still apply.
     const settings = ['.mambarc', '.condarc'].map((name) => join(homedir(), name)).find(existsSync);
     const environment = {
       HOME: scratch,

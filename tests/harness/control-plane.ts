@@ -40,14 +40,17 @@ export class ControlPlane extends KubectlUser {
     writeFileSync(this.kubeconfig, this.#kubeconfigOf('admin'));
   }
 
-  /** Starts a daemon that is a client of the API. @param user whose credentials it has */
+  /**
+   * Starts a daemon that is an API client.
+   * @param user whose credentials it uses
+   */
   run(daemon: string, user: string, flags: readonly string[]): void {
     const kubeconfig = join(this.home, `${daemon}.conf`);
     writeFileSync(kubeconfig, this.#kubeconfigOf(user));
     this.#spawn(daemon, [`--kubeconfig=${kubeconfig}`, ...flags]);
   }
 
-  /** Of the administrator. */
+  /** The administrator's credentials. */
   credentials(): { readonly ca: string; readonly cert: string; readonly key: string } {
     return { ca: this.#pem('ca.crt'), cert: this.#pem('clients/admin.crt'), key: this.#pem('clients/admin.key') };
   }

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
 
-/** Set by the runner: the file from which it learns what the daemons of a suite's clusters logged. */
+/** Set by the runner: the file through which a suite reports its daemons' logs. */
 export const DAEMON_LOGS_FILE = 'WHERRY_TEST_DAEMON_LOGS';
 
 const FAILED = 'FAILED';
@@ -19,7 +19,7 @@ interface LoggedMessage {
   readonly level: number;
   readonly message: string;
   count: number;
-  /** The first of them, as it stands in the log. */
+  /** The first record, verbatim. */
   readonly example: string;
 }
 

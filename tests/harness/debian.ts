@@ -12,7 +12,7 @@ export function debianMirror(): string {
       .map((line) => (/^URIs:\s*(\S+)/.exec(line) ?? /^deb\s+(?:\[[^\]]*\]\s+)?(\S+)/.exec(line))?.[1])
       .filter((uri) => uri !== undefined),
   );
-  // Beside it there may be mirrors of security updates and of others' software.
+  // The other URIs may be mirrors of security updates or of third-party software.
   const uri = uris.find((candidate) => /\/debian\/?$/.test(candidate)) ?? uris[0];
   if (uri === undefined) throw new Error('This machine has no Debian package source to take packages from');
   return uri;
@@ -47,7 +47,7 @@ export async function missingPackages(names: readonly string[]): Promise<readonl
 export const canInstall = async (): Promise<boolean> =>
   process.getuid?.() === 0 && (await pathOf('apt-get')) !== undefined;
 
-/** The one place where tests install system packages. It says so first, and never removes a package. */
+/** The only place where tests install system packages. Announces the installation, and never removes a package. */
 export async function install(names: readonly string[]): Promise<void> {
   const say = (what: string) => process.stdout.write(`Installing with apt-get, with their dependencies: ${what}\n`);
   const options = { environment: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: 900_000 };
@@ -88,5 +88,8 @@ function sourceParts(): string[] {
   return existsSync(parts) ? readdirSync(parts).map((name) => join(parts, name)) : [];
 }
 
-/** A shell for containers: the sample images have one where the machine has busybox, and other images are nothing else. */
+/**
+ * Provides a shell for containers: the sample images include busybox if the machine has it, and other test images
+ * consist of it.
+ */
 export const ensureBusybox = (): Promise<void> => ensureProgram('busybox', 'busybox-static');

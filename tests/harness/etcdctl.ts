@@ -15,7 +15,7 @@ export class Etcdctl {
     this.environment = { ETCDCTL_API: '3', ETCDCTL_COMMAND_TIMEOUT: '10s', ...environment };
   }
 
-  /** For members of ours, all of them or those named by index. */
+  /** For members of Wherry's store: all, or those at `indexes`. */
   static async of(store: StoreProcesses, ...indexes: readonly number[]): Promise<Etcdctl> {
     await ensureProgram('etcdctl', 'etcd-client');
     const pki = (file: string) => join(store.folder, 'pki', file);
@@ -44,7 +44,7 @@ export class Etcdctl {
     return JSON.parse((await this.lines(...args, '-w', 'json')).join('\n')) as T;
   }
 
-  /** What a command that must fail says. */
+  /** Runs a command that must fail, and returns its error output. */
   async failure(...args: readonly string[]): Promise<string> {
     const { code, stdout, stderr } = await this.run(args);
     if (code === 0) throw new Error(`etcdctl ${args.join(' ')} should have failed:\n${stdout}`);
@@ -58,13 +58,13 @@ export class Etcdctl {
     return run('etcdctl', args, { environment: this.environment, ...(input === undefined ? {} : { input }) });
   }
 
-  /** Starts a command that goes on by itself; `stop` ends it. */
+  /** Starts a long-running command; `stop` ends it. */
   start(...args: readonly string[]): RunningCommand {
     return new RunningCommand(spawn('etcdctl', args, { env: { ...process.env, ...this.environment } }));
   }
 }
 
-/** A command that goes on, and what it has said so far. */
+/** A running command and its output so far. */
 export class RunningCommand {
   readonly #child: ChildProcess;
   output = '';
@@ -78,7 +78,7 @@ export class RunningCommand {
     child.stderr?.on('data', hear);
   }
 
-  /** Types a line. */
+  /** Writes a line to its standard input. */
   say(line: string): void {
     this.#child.stdin?.write(`${line}\n`);
   }

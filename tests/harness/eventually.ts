@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /**
- * Tries `attempt` until it passes (does not throw), at most `timeoutMs`; fails with the last failure.
- * For what a user would wait for too; never for hiding a race in the product.
- * Unless `everyMs` is given, the pauses grow to a second: an attempt often starts a program.
+ * Retries `attempt` until it does not throw, for at most `timeoutMs`; then fails with the last error.
+ * Use it where a user would wait too, never to hide a race in the product.
+ * Unless `everyMs` is given, the interval grows to a second, because an attempt often starts a program.
  */
 export async function eventually<T>(
   what: string,
@@ -25,7 +25,7 @@ export async function eventually<T>(
   }
 }
 
-/** Holds `check` true for `durationMs`: fails at once when it throws. */
+/** Repeats `check` for `durationMs`, and fails as soon as it throws. */
 export async function holds(check: () => void | Promise<void>, durationMs: number, everyMs = 500): Promise<void> {
   const endMs = Date.now() + durationMs;
   while (Date.now() < endMs) {

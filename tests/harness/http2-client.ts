@@ -9,12 +9,12 @@ export interface Answer {
   readonly tookMs: number;
 }
 
-/** One HTTP/2 connection, with as little of a client around it as can be: it shares two cores with the server. */
+/** A minimal client on one HTTP/2 connection. It must be cheap, because it shares two cores with the server. */
 export class Http2Client {
   readonly #session: ClientHttp2Session;
   readonly #headers: Readonly<Record<string, string>>;
 
-  /** @param headers of every request, such as whom to act as */
+  /** @param headers sent with every request, for example for impersonation */
   static async open(
     { server, ca, cert, key }: ServerConnection,
     headers: Readonly<Record<string, string>> = {},
@@ -30,7 +30,7 @@ export class Http2Client {
     this.#headers = headers;
   }
 
-  /** @throws Error unless it is answered with 2xx */
+  /** @throws Error unless the status is 2xx */
   async request(method: string, path: string, body?: string, type = 'application/json'): Promise<Answer> {
     const startMs = performance.now();
     const stream = this.stream(method, path, body === undefined ? {} : { 'content-type': type });

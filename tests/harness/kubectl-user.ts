@@ -1,12 +1,12 @@
 import { officialKubectl } from './official-kubectl.ts';
 import { type Finished, type RunOptions, run } from './run.ts';
 
-/** A quarter of a short call's CPU time would go into collecting garbage. */
+/** Turns off Go's garbage collector, which would take a quarter of a short call's CPU time. */
 const SHORT_LIVED = { GOGC: 'off', GOMEMLIMIT: '512MiB' };
 
-/** A cluster as the official kubectl sees it, however it was started. */
+/** Runs the official kubectl against a cluster, however that was started. */
 export abstract class KubectlUser {
-  /** The administrator's. */
+  /** Path of the administrator's kubeconfig. */
   abstract readonly kubeconfig: string;
   /** $HOME of kubectl, which keeps caches there. */
   abstract readonly home: string;

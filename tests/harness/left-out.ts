@@ -1,13 +1,13 @@
 import { appendFileSync } from 'node:fs';
 
-/** Set by the runner: the file from which it learns why tests were skipped. */
+/** Set by the runner: the file through which a suite reports why tests were skipped. */
 export const LEFT_OUT_FILE = 'WHERRY_TEST_LEFT_OUT';
 
 export const isCi = process.env['CI'] === 'true';
 
 /**
- * Reports that tests are skipped because a reference program cannot be had; the runner lists the reason at its end.
- * @throws with CI=true, where nothing may be skipped for that
+ * Reports that tests are skipped because a reference program is unavailable; the runner lists the reason at its end.
+ * @throws with CI=true, where such skips are not allowed
  */
 export function leaveOut(why: string): undefined {
   if (isCi) throw new Error(`Cannot skip tests with CI=true: ${why}`);

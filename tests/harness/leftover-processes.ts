@@ -6,16 +6,16 @@ import { succeed } from './run.ts';
 
 const CGROUP = '/sys/fs/cgroup';
 
-/** Where a test's processes are, containers included: whatever an earlier run left is found by these two. */
+/** Identifies a test's processes, containers included, so that the leftovers of an earlier run can be found. */
 export interface ProcessPlace {
   readonly name: string;
-  /** Of `ip netns`. */
+  /** A network namespace, as `ip netns` names it. */
   readonly namespace: string;
   /** Parent of its containers' control groups; pods have network namespaces of their own. */
   readonly controlGroup: string;
 }
 
-/** Ends every process of a place at once, containers and engine included, as a power cut does. */
+/** Kills every process of a place at once, containers and engine included, like a power cut. */
 export async function endEverythingOf(place: ProcessPlace): Promise<void> {
   const sockets = await shimSocketsOf(place);
   const deadlineMs = Date.now() + 20_000;
@@ -30,14 +30,16 @@ export async function endEverythingOf(place: ProcessPlace): Promise<void> {
   for (const path of sockets) rmSync(path, { force: true });
 }
 
-/** Of its containers' guardians, in a folder that all engines of this machine share; killed, they leave them there. */
+/**
+ * Sockets of the place's containerd shims. Killed shims leave them in a folder that all engines of this machine share.
+ */
 async function shimSocketsOf({ namespace }: ProcessPlace): Promise<readonly string[]> {
   if (!existsSync(`/run/netns/${namespace}`)) return [];
   const table = await succeed('nsenter', [`--net=/run/netns/${namespace}`, '--', 'cat', '/proc/net/unix']);
   return [...new Set(table.match(/\/run\/containerd\/s\/[0-9a-f]+/g))];
 }
 
-/** All in the place's network namespace, and all in its control group; never this process itself. */
+/** The processes in the place's network namespace or control group, except this one. */
 function processesOf({ namespace, controlGroup }: ProcessPlace): readonly number[] {
   const net = statSync(`/run/netns/${namespace}`, { throwIfNoEntry: false });
   return readdirSync('/proc')
@@ -50,7 +52,7 @@ function processesOf({ namespace, controlGroup }: ProcessPlace): readonly number
         const isLiving = !/^State:\s+[ZX]/m.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
         return isLiving && (inNamespace || readFileSync(`/proc/${pid}/cgroup`, 'utf8').includes(`${controlGroup}/`));
       } catch (error) {
-        // It ended meanwhile, or has rights that we could not have given to it.
+        // The process has exited, or has privileges that a test could not have given it.
         if (['ENOENT', 'ESRCH', 'EACCES'].some((code) => hasCode(error, code))) return false;
         throw error;
       }
@@ -74,7 +76,7 @@ export async function unmountBelow(folder: string): Promise<void> {
   for (const path of mounted.reverse()) await succeed('umount', ['-l', path]);
 }
 
-/** In each hierarchy of version 1, or in the one of version 2; from the innermost outwards. */
+/** Removes a cgroup, children first, from every v1 hierarchy or from the v2 one. */
 export function removeControlGroup(group: string): void {
   for (const root of [CGROUP, ...readdirSync(CGROUP).map((name) => join(CGROUP, name))]) {
     const folder = join(root, group);

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { hasCode } from './error-code.ts';
 import type { StoreProcesses } from './store-processes.ts';
 
-/** Members keep so many entries behind a snapshot. */
+/** Log entries that a member keeps from before its snapshot. */
 const KEPT_ENTRIES = 5_000;
 
 /**
- * Writes until none of these members' logs reaches back to `index`: whoever has no more than that needs a snapshot then.
- * @param write some entries
+ * Writes until these members have truncated their logs past `index`, so that a follower at that index needs a snapshot.
+ * @param write appends some entries
  */
 export async function writeUntilTruncated(
   store: StoreProcesses,
@@ -20,11 +20,11 @@ export async function writeUntilTruncated(
   while ((await newest()) < index + KEPT_ENTRIES + 500) await write();
 }
 
-/** The log index that a member's newest snapshot on disk stands for. */
+/** The log index of a member's newest snapshot on disk. */
 async function newestSnapshot({ folder, members }: StoreProcesses, member: number): Promise<number> {
   const files = await readdir(join(folder, members[member]?.name ?? ''), { recursive: true }).catch(
     (error: unknown) => {
-      // Two make a quorum; the third may have yet to begin.
+      // Two members are a quorum; the third may not have started yet.
       if (hasCode(error, 'ENOENT')) return [];
       throw error;
     },

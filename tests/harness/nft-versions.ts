@@ -1,5 +1,5 @@
-// A PATH on which nft and iptables behave as on other machines. The wrappers refuse what those refuse, in their words,
-// and pass the rest to this machine's own programs.
+// A PATH on which nft and iptables behave as on other machines. The wrappers reject what those versions reject, with
+// the same messages, and pass the rest to this machine's programs.
 import {
   existsSync,
   mkdirSync,

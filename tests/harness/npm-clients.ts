@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { cachedFolder } from './cached-folder.ts';
 import { succeed } from './run.ts';
 
-/** Frameworks for operators in JavaScript; not among this repository's dependencies, since only one test drives them. */
+/** JavaScript operator frameworks. They are not dependencies of this repository, since only one test uses them. */
 const packages = { '@dot-i/k8s-operator': '1.3.9', 'kubernetes-fluent-client': '3.11.6' };
 
 /** A folder below `.cache` in which scripts can import them. */

@@ -15,8 +15,8 @@ const VERSION = '1.34.3';
 const TOKEN = 'official-administrator';
 
 /**
- * Path of an unmodified kube-apiserver: the one that WHERRY_KUBE_APISERVER names, the machine's, or conda-forge's below
- * `.cache` where there is a micromamba. Elsewhere its tests are left out.
+ * Path of an unmodified kube-apiserver: WHERRY_KUBE_APISERVER, the machine's, or conda-forge's below `.cache` if
+ * micromamba is installed. Without one, its tests are skipped.
  */
 export async function officialApiServerProgram(): Promise<string | undefined> {
   const { WHERRY_KUBE_APISERVER: given } = process.env;
@@ -27,17 +27,17 @@ export async function officialApiServerProgram(): Promise<string | undefined> {
   return folder === undefined ? undefined : join(folder, 'kube-apiserver');
 }
 
-/** The official kube-apiserver on somebody's store, with one administrator. */
+/** The official kube-apiserver on a given store, with one administrator. */
 export class OfficialApiServer extends KubectlUser {
   override readonly home: string;
   override readonly kubeconfig: string;
   readonly server: string;
-  /** File of the certificate that it made for itself. */
+  /** Path of its self-signed certificate. */
   readonly authority: string;
   readonly #child: ChildProcess;
   #output = '';
 
-  /** @param flags where the store is, and whatever else a test is about */
+  /** @param flags the store's address, and any flags that the test needs */
   static async start(program: string, flags: readonly string[]): Promise<OfficialApiServer> {
     const folder = await mkdtemp(join(tmpdir(), 'wherry-official-'));
     const [port = 0] = await freePorts(1);
@@ -93,7 +93,7 @@ export class OfficialApiServer extends KubectlUser {
   }
 }
 
-/** It signs its certificate itself, and is its own authority. */
+/** The server's self-signed certificate is also the CA. */
 function kubeconfigOf(server: string, authority: string): string {
   return JSON.stringify({
     apiVersion: 'v1',

@@ -9,7 +9,7 @@ import { Etcdctl } from './etcdctl.ts';
 import { eventually } from './eventually.ts';
 import { freePorts, StoreProcesses } from './store-processes.ts';
 
-/** Debian's etcd, one member without TLS, in a directory that goes with it. */
+/** One member of Debian's etcd, without TLS, in a temporary directory. */
 export class RealEtcd {
   readonly url: string;
   readonly #peerUrl: string;
@@ -17,7 +17,7 @@ export class RealEtcd {
   #child: ChildProcess | undefined;
   #output = '';
 
-  /** @param dataDir may hold what a restore made; it is removed in the end */
+  /** @param dataDir may hold a restored snapshot; it is removed at the end */
   static async start(dataDir: string): Promise<RealEtcd> {
     await ensureProgram('etcd', 'etcd-server');
     const [client, peer] = await freePorts(2);
@@ -65,10 +65,10 @@ export class RealEtcd {
   }
 }
 
-/** A busy disk makes an etcd lose its leader for seconds; how it bears that is not what our tests are about. */
+/** On a busy disk etcd loses its leader for seconds, which these tests are not about. */
 const memoryDisk = '/dev/shm';
 
-/** Members of Debian's etcd with TLS and the certificates that our store would have. */
+/** Members of Debian's etcd with TLS, using the certificates of Wherry's store. */
 export async function realEtcd(members: 1 | 3): Promise<StoreProcesses> {
   await ensureProgram('etcd', 'etcd-server');
   const place = existsSync(memoryDisk) ? memoryDisk : tmpdir();
@@ -79,7 +79,7 @@ export async function realEtcd(members: 1 | 3): Promise<StoreProcesses> {
   return etcd;
 }
 
-/** What runs that were killed have left: members whose folders name a process that is gone. */
+/** Removes the leftovers of killed runs: members whose folders name a process that no longer exists. */
 async function removeLeftovers(place: string): Promise<void> {
   for (const name of await readdir(place)) {
     const owner = /^wherry-store-(\d+)-/.exec(name)?.[1];
@@ -96,7 +96,7 @@ async function removeLeftovers(place: string): Promise<void> {
 /** Empty for a process that has just ended. */
 const commandOf = (pid: string): Promise<string> => readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '');
 
-/** What tells `wherry up` to keep its objects there. */
+/** The flags that make `wherry up` use this etcd. */
 export function etcdFlags({ folder, members }: StoreProcesses): readonly string[] {
   const pki = (file: string) => join(folder, 'pki', file);
   return [

@@ -13,7 +13,7 @@ export interface RunOptions {
   readonly cwd?: string;
 }
 
-/** Runs a program to its end, whatever its exit code; killed after `timeoutMs`. */
+/** Runs a program until it exits, with any exit code; kills it after `timeoutMs`. */
 export function run(program: string, args: readonly string[], options: RunOptions = {}): Promise<Finished> {
   const { input, environment, timeoutMs = 120_000, cwd } = options;
   return new Promise((resolve, reject) => {
@@ -34,7 +34,7 @@ export function run(program: string, args: readonly string[], options: RunOption
     });
     child.on('error', (cause) => reject(new Error(`Cannot run ${program}: ${cause.message}`, { cause })));
     child.on('close', (code) => resolve({ code, stdout, stderr }));
-    // A program that ends without reading its input closes the pipe; its exit code tells the story.
+    // A program that exits without reading its input closes the pipe. Its exit code reports any failure.
     child.stdin.on('error', () => {});
     child.stdin.end(input ?? '');
   });
@@ -47,7 +47,7 @@ export async function succeed(program: string, args: readonly string[], options:
   return stdout;
 }
 
-/** Where a program is on the PATH, or among the administrator's programs. */
+/** Finds a program on the PATH or in the sbin folders. */
 export async function pathOf(program: string): Promise<string | undefined> {
   const environment = { PATH: `${process.env['PATH']}:/usr/sbin:/sbin` };
   const { code, stdout } = await run('sh', ['-c', 'command -v "$0"', program], { environment });

@@ -3,7 +3,7 @@ import { run, succeed } from './run.ts';
 
 const SOURCE = 'wherry-test-disk-';
 
-/** A file system of its own, of a few MiB, in memory; needs root. Those of test runs that were killed go first. */
+/** Mounts a tmpfs of a few MiB; needs root. First unmounts those of killed test runs. */
 export async function mountSmallDisk(path: string, sizeMib: number): Promise<() => Promise<void>> {
   const mounts = (await readFile('/proc/mounts', 'utf8')).split('\n').map((line) => line.split(' '));
   const living = new Set(await readdir('/proc'));

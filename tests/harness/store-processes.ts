@@ -18,10 +18,10 @@ interface Member {
   readonly metricsUrl: string;
 }
 
-/** Ends a program with the process that started it, also when that is killed: nothing is left of such a run. */
+/** A command prefix that kills the program when its parent dies, so that a killed run leaves no process. */
 export const UNDER_PARENT = process.platform === 'linux' ? ['setpriv', '--pdeathsig', 'KILL', '--'] : [];
 
-/** Store members as processes of their own, with certificates and directories in a folder that goes with them. */
+/** Store members as separate processes, with certificates and data directories in a temporary folder. */
 export class StoreProcesses {
   readonly folder: string;
   members: readonly Member[];
@@ -29,10 +29,13 @@ export class StoreProcesses {
   readonly #clients = new Set<StoreClient>();
   readonly #flags: readonly string[];
   readonly #program: readonly string[];
-  /** Everything the members have said. */
+  /** The combined output of the members. */
   output = '';
 
-  /** @param program what runs a member, in place of its sources @param place where its folder is made */
+  /**
+   * @param program runs a member, instead of the store's sources
+   * @param place the parent of the temporary folder
+   */
   static async make(
     count: number,
     flags: readonly string[] = [],
@@ -65,7 +68,7 @@ export class StoreProcesses {
     this.members = this.members.map((member, i) => ({ ...member, ...places[indexes.indexOf(i)] }));
   }
 
-  /** @param flags more of them, which win */
+  /** @param flags additional flags, which override the defaults */
   start(index: number, ...flags: readonly string[]): void {
     const { name, clientUrl, peerUrl, metricsUrl } = this.#member(index);
     const pki = (file: string) => join(this.folder, 'pki', 'etcd', file);
@@ -108,7 +111,10 @@ export class StoreProcesses {
     return this.#running.get(this.#member(index).name)?.pid ?? 0;
   }
 
-  /** Ends a process and waits for its end. @returns its exit code, or null after SIGKILL */
+  /**
+   * Signals a member and waits for it to exit.
+   * @returns its exit code, or null after SIGKILL
+   */
   async stop(index: number, signal: NodeJS.Signals): Promise<number | null> {
     const { name } = this.#member(index);
     const child = this.#running.get(name);
@@ -120,7 +126,7 @@ export class StoreProcesses {
     return (await ended)[0] as number | null;
   }
 
-  /** The member that says it leads, as soon as one of those asked does. */
+  /** Waits until one of the `asked` members reports that it is the leader, and returns it. */
   async leader(asked: readonly number[] = [...this.members.keys()]): Promise<number> {
     for (;;) {
       for (const index of asked) {
@@ -136,7 +142,7 @@ export class StoreProcesses {
     }
   }
 
-  /** Waits for a process to end by itself. */
+  /** Waits for a member to exit by itself. */
   async ended(index: number): Promise<number | null> {
     const child = this.#running.get(this.#member(index).name);
     if (child === undefined || child.exitCode !== null) return child?.exitCode ?? null;
@@ -189,8 +195,8 @@ async function freePlaces(count: number): Promise<Omit<Member, 'name'>[]> {
 const PORTS = { from: 10_000, count: 3_500 } as const;
 
 /**
- * Ports that stay this process's until it ends, also while no server listens on them: it holds a second port for each,
- * which suites that run at the same time would need too.
+ * Reserves ports until this process exits, even while no server listens on them. It holds a second port for each as a
+ * lock, which concurrent suites would need too.
  */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];

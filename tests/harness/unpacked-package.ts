@@ -6,7 +6,7 @@ import { succeed } from './run.ts';
 
 type Release = 'bookworm' | 'trixie' | 'testing';
 
-/** Of the package debian-archive-keyring, which has the keys of the next release too. */
+/** From the package debian-archive-keyring, which has the keys of the next release too. */
 export const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
 /**
@@ -18,7 +18,7 @@ export function unpackedPackage(name: string, release: Release): Promise<string>
   return cachedFolder(`${name}-${release}`, async (tree, scratch) => {
     mkdirSync(join(scratch, 'lists', 'partial'), { recursive: true });
     writeFileSync(join(scratch, 'sources.list'), `deb [signed-by=${KEYRING}] ${debianMirror()} ${release} main\n`);
-    // What is installed here must not count: apt would take it for the newest.
+    // An empty dpkg status: apt would take an installed version for the newest.
     writeFileSync(join(scratch, 'status'), '');
     const options = [
       `Dir::State::status=${scratch}/status`,

@@ -12,7 +12,7 @@ import { controlGroup } from './leftovers.ts';
 
 export type DaemonKind = 'store' | 'apiserver' | 'scheduler' | 'controller-manager' | 'dns' | 'kubelet' | 'proxy';
 
-/** One host: its folders, its own Docker engine, and the daemons that were started on it by hand. */
+/** One simulated host: its folders, its Docker engine and its daemons. */
 export class Host {
   readonly place: HostPlace;
   readonly folder: string;
@@ -68,12 +68,12 @@ export class Host {
     await succeed('docker', ['-H', this.#socket, 'kill', id.replace('docker://', '')]);
   }
 
-  /** Into this engine alone: no registry, and nothing shared with the others. */
+  /** Builds the sample images in this host's engine only, without a registry. */
   async makeSamples(): Promise<void> {
     await this.#wherry(['image', 'samples']);
   }
 
-  /** As the guide says: environment files for these daemons, once. */
+  /** Installs the environment files of these daemons once, as in docs/three-hosts.md. */
   async install(daemons: readonly DaemonKind[], hosts: readonly HostPlace[]): Promise<void> {
     await succeed('sh', [join(repository, 'deploy/systemd/install.sh'), this.place.name, ...daemons], {
       environment: {
@@ -120,7 +120,7 @@ export class Host {
     return JSON.parse(readFileSync(join(this.#home, '.faults/host/faults.lock'), 'utf8')).pid;
   }
 
-  /** What a daemon wrote that `wherry join` started. */
+  /** The log of a daemon that `wherry join` started. */
   joinedLog(daemon: 'kubelet' | 'proxy'): string {
     return readFileSync(join(this.#joined, 'logs', `${daemon}-${this.place.name}.jsonl`), 'utf8');
   }
@@ -140,7 +140,7 @@ export class Host {
     return join(this.#home, 'default');
   }
 
-  /** Waits until somebody listens there. */
+  /** Waits until the port accepts connections. */
   async listens(port: number, address = this.place.address): Promise<void> {
     await eventually(
       `${address}:${port}`,
@@ -164,7 +164,7 @@ export class Host {
     );
   }
 
-  /** The end of each daemon's log, for a failed test's reader. */
+  /** The end of each daemon's log, for a failed test. */
   logTails(lines: number): string {
     return [this.folder, join(this.#joined, 'logs')]
       .filter((folder) => existsSync(folder))

@@ -10,7 +10,7 @@ import { type DaemonKind, Host } from './host.ts';
 import { buildLan, places } from './lan.ts';
 import { cutPower, removeEverything } from './leftovers.ts';
 
-/** Everything lies below it; the name is fixed, so that a killed run's remains are found. */
+/** Holds all files of the suite. The name is fixed, so that the leftovers of a killed run can be found. */
 const folder = join(tmpdir(), 'wherry-hosts');
 
 const everywhere: readonly DaemonKind[] = ['store', 'kubelet', 'proxy'];
@@ -19,8 +19,8 @@ const controlPlane: readonly DaemonKind[] = ['apiserver', 'scheduler', 'controll
 /** As `wherry up --profile fast` has them: a silent node is NotReady after 4 s, and its pods move 2 s later. */
 const fast: Partial<Record<DaemonKind, readonly string[]>> = {
   apiserver: ['--default-not-ready-toleration-seconds=2', '--default-unreachable-toleration-seconds=2'],
-  // Certificates that nodes ask for begin five minutes before they are made and are renewed after 70 to 90 % of their
-  // life: these, 4 s to 91 s after they were made.
+  // Node certificates are backdated by five minutes and renewed after 70 to 90 % of their lifetime: with this duration,
+  // 4 s to 91 s after they are issued.
   'controller-manager': [
     '--node-monitor-period=500ms',
     '--node-monitor-grace-period=4s',
@@ -63,7 +63,7 @@ export class HostsCluster extends KubectlUser {
 
   async build(): Promise<void> {
     await ensureBusybox();
-    // Brings what the machine lacks (Docker, control groups); its engine is not used.
+    // Sets up missing prerequisites (Docker, cgroups). The engine that this starts is not used.
     await this.#wherry(['engine', 'start']);
     await removeEverything(folder);
     mkdirSync(folder, { recursive: true });
@@ -77,7 +77,7 @@ export class HostsCluster extends KubectlUser {
     }
   }
 
-  /** Daemon by daemon, as a person would. */
+  /** Starts the daemons one by one, as an operator would. */
   async start(): Promise<void> {
     for (const host of this.hosts) await host.start('store');
     for (const host of this.hosts) await host.listens(2379);
@@ -90,7 +90,7 @@ export class HostsCluster extends KubectlUser {
     await this.join(this.joining);
   }
 
-  /** The host that is given nothing but a token. */
+  /** The host that joins with only a bootstrap token. */
   get joining(): Host {
     return this.host(places.length - 1);
   }
@@ -100,14 +100,14 @@ export class HostsCluster extends KubectlUser {
     return host === this.first ? [...everywhere, ...controlPlane] : everywhere;
   }
 
-  /** What a person types on the first host, and then on the other. */
+  /** Runs an operator's commands for a join: on the first host, then on the joining one. */
   async join(host: Host): Promise<void> {
     const command = await this.wherry(['token', 'create', '--print-join-command']);
     const { code, stderr } = await this.tryToJoin(host, host.place.name, joinArguments(command));
     if (code !== 0) throw new Error(`${host.place.name} did not join: ${stderr}`);
   }
 
-  /** `wherry join` on a host, with these arguments behind it. */
+  /** Runs `wherry join` with these arguments on a host. */
   tryToJoin(host: Host, node: string, args: readonly string[]): Promise<Finished> {
     const flags = (fast.kubelet ?? []).flatMap((flag) => ['--kubelet-arg', flag.replace(/^--/, '')]);
     const { address, ipv6 } = host.place;
@@ -149,7 +149,7 @@ export class HostsCluster extends KubectlUser {
     await this.#wherry(['engine', 'stop']);
   }
 
-  /** On the first host, which keeps the authorities; the others are given what is theirs and no more. */
+  /** Creates the credentials on the first host, which keeps the CAs. The other hosts get only their own. */
   async #makeCredentials(): Promise<void> {
     const { etc, place } = this.first;
     const server = `https://${place.address}:6443`;
@@ -177,7 +177,7 @@ export class HostsCluster extends KubectlUser {
   }
 }
 
-/** What stands behind `wherry join` in a command that was printed. */
+/** The arguments of `wherry join` in a printed command. */
 export function joinArguments(command: string): readonly string[] {
   return command.trim().split(/\s+/).slice(2);
 }

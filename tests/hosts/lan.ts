@@ -4,9 +4,9 @@ import { repository } from '../harness/repository.ts';
 import { run, succeed } from '../harness/run.ts';
 
 /**
- * A network of hosts on this machine: each host is a network namespace, and a bridge in a namespace of its own joins
- * them, so that this machine's firewall neither sees their traffic nor is changed. Names are fixed: whatever an earlier
- * run left is found by them.
+ * A LAN on this machine: each host is a network namespace, connected by a bridge in another namespace, so that this
+ * machine's firewall neither sees their traffic nor changes. Names are fixed, so that the leftovers of an earlier run
+ * can be found.
  */
 export interface HostPlace {
   readonly name: string;
@@ -16,10 +16,10 @@ export interface HostPlace {
 }
 
 const switchNamespace = 'wherry-lan';
-/** This machine's own plug in the switch; addresses of hosts are reached through it. */
+/** This machine's link to the bridge, through which it reaches the hosts. */
 const ownLink = 'wherry-lan';
 const network = '10.213.77';
-/** Nobody has it: the hosts' way out exists, as Services need, and leads nowhere. */
+/** An unused address: Services need a default route, but it must lead nowhere. */
 const gateway = `${network}.254`;
 const ipv6Network = 'fd00:10:213:77::';
 const ipv6Gateway = `${ipv6Network}fe`;
@@ -31,7 +31,7 @@ export const places: readonly HostPlace[] = [1, 2, 3].map((number) => ({
   namespace: `wherry-host-${number}`,
 }));
 
-/** What a program is run by to be on a host. */
+/** A command prefix that runs a program on a host. */
 export const onHost = ({ namespace }: HostPlace): readonly string[] => [
   'nsenter',
   `--net=/run/netns/${namespace}`,
@@ -63,18 +63,18 @@ async function plugIn({ name, namespace, address, ipv6 }: HostPlace): Promise<vo
   }
 }
 
-/** Pulls a host's only cable at the switch, or plugs it in again: nothing on the host ends, and nobody is told. */
+/** Sets the bridge side of a host's only link down or up. The host's processes keep running and are not notified. */
 export async function setCable({ name }: HostPlace, state: 'up' | 'down'): Promise<void> {
   await ip(['-n', switchNamespace, 'link', 'set', name, state]);
 }
 
-/** As on VMs: the file that is put into /etc/sysctl.d there. */
+/** The settings of the file that real hosts install in /etc/sysctl.d. */
 function shippedSettings(): readonly (readonly [key: string, value: string])[] {
   const text = readFileSync(join(repository, 'deploy/systemd/90-wherry.conf'), 'utf8');
   return [...text.matchAll(/^([a-z0-9_.]+) = (\d+)$/gm)].map(([, key = '', value = '']) => [key, value]);
 }
 
-/** Removes all of it, or what there is of it. */
+/** Removes the LAN, even if it is incomplete. */
 export async function removeLan(): Promise<void> {
   if ((await run('ip', ['link', 'show', ownLink])).code === 0) await ip(['link', 'del', ownLink]);
   const present = (await succeed('ip', ['netns', 'list'])).split('\n').map((line) => line.split(' ')[0]);

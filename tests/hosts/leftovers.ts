@@ -4,10 +4,10 @@ import { type HostPlace, places, removeLan } from './lan.ts';
 
 const groupOfAll = '/wherry-hosts';
 
-/** Containers of a host are found by it, whatever became of their engine. */
+/** The cgroup that identifies a host's containers, even after their engine has died. */
 export const controlGroup = ({ name }: HostPlace): string => `${groupOfAll}/${name}`;
 
-/** Ends every process of a host at once, containers and engine included, as a power cut does. */
+/** Kills every process of a host at once, containers and engine included, like a power cut. */
 export const cutPower = (place: HostPlace): Promise<void> =>
   endEverythingOf({ ...place, controlGroup: controlGroup(place) });
 

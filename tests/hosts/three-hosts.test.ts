@@ -284,7 +284,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     const requests = await cluster.kubectlOk(['get', 'csr']);
     expect(requests).toMatch(/kube-apiserver-client-kubelet\s+system:node:host-3 .*Approved,Issued/);
     expect(requests).toMatch(/kubelet-serving\s+system:node:host-3 .*Approved,Issued/);
-    // What the proxy learns now, it learns over a connection with the new certificate.
+    // The proxy can see these changes only over a connection with the new certificate.
     await cluster.kubectlOk(['delete', 'pods', '--all', '-n', namespace]);
     await cluster.kubectlOk(['rollout', 'status', 'deployment/echo', '-n', namespace, '--timeout=60s']);
     const names = (await readyPods()).map(nameOf);

@@ -13,7 +13,7 @@ const WATCH_CONNECTIONS = 10;
 const WATCHES_EACH = 100;
 const FLOODERS = 4;
 const LISTS_EACH = 12;
-/** A list of all pods is about 30 MB: a server that made each as a whole would need ten times as much. */
+/** A list of all pods is about 30 MB. A server that buffered each response whole would need ten times as much. */
 const MEMORY_MB_MAX = 400;
 const pods = '/api/v1/namespaces/default/pods';
 const merge = 'application/merge-patch+json';

@@ -39,7 +39,7 @@ const slicesOf = async (name: string, namespace = 'default') => {
   const pairs = items.map(({ addressType, endpoints }) => [addressType, endpoints.flatMap((one) => one.addresses)]);
   return Object.fromEntries(pairs) as Readonly<Record<string, readonly string[]>>;
 };
-/** Whoever may write a status is the kubelet here. */
+/** Writes a status in place of a kubelet. */
 const report = (kind: string, name: string, status: object) =>
   plane.kubectlOk(['patch', kind, name, '--subresource=status', '--type=merge', '-p', JSON.stringify({ status })]);
 

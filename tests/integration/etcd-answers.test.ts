@@ -10,8 +10,8 @@ import { RealEtcd } from '../harness/real-etcd.ts';
 import { StoreProcesses } from '../harness/store-processes.ts';
 
 /**
- * The same requests in the same order to Debian's etcd and to a member of ours, both empty at first: the answers must be
- * the same, revisions, codes and texts included.
+ * Sends the same requests in the same order to Debian's etcd and to Wherry's store, both empty at first. The responses
+ * must be equal, including revisions, codes and messages.
  */
 
 let folder: string;
@@ -37,7 +37,7 @@ afterAll(async () => {
   for (const close of opened.splice(0).reverse()) await close();
 });
 
-/** What no two clusters have in common: only that it is there counts. */
+/** Fields that differ between any two clusters; only their presence is compared. */
 const owned = new Set(['clusterId', 'memberId', 'raftTerm']);
 
 function comparable(value: Value): Value {
@@ -48,14 +48,14 @@ function comparable(value: Value): Value {
   );
 }
 
-/** Fields that etcd has since, and we do. */
+/** Fields that Wherry's store and newer etcd versions have, but Debian's lacks. */
 const newer: Partial<Record<Method, string>> = {
   'Maintenance/Alarm': 'header',
   'Maintenance/Defragment': 'header',
   'Maintenance/HashKV': 'hashRevision',
 };
 
-/** What an etcd says to requests that come one after the other. */
+/** Sends requests in sequence and returns the responses. */
 async function answers(etcd: EtcdClient, method: Method, requests: readonly Message[]): Promise<object[]> {
   const outcomes: object[] = [];
   for (const request of requests) {
@@ -223,7 +223,7 @@ const steps: readonly (readonly [string, Method, readonly Message[]])[] = [
         { key: 'a', rangeEnd: '\0', target: 0, version: 1 },
         { key: 'x', rangeEnd: 'y', target: 1 },
         { key: 'x', rangeEnd: 'y', target: 3 },
-        // What is compared with is not what the target says: it counts as zero.
+        // The value is set for another target than the one named, so it counts as zero.
         { key: 'a', target: 2, version: 3 },
       ].map((compare) => ({ compare: [{ ...compare, result }] })),
     ),
@@ -337,7 +337,7 @@ describe('etcd and Wherry’s store return the same responses', () => {
   });
 });
 
-/** Everything that can be asked of a watch stream, one after the other, with the answers to each. */
+/** Sends every kind of watch request in sequence, and records the responses. */
 async function watchTranscript(etcd: EtcdClient): Promise<Value[]> {
   const transcript: Value[] = [];
   const call = etcd.open('Watch/Watch');
@@ -360,7 +360,7 @@ async function watchTranscript(etcd: EtcdClient): Promise<Value[]> {
       timeoutMs: 10_000,
       everyMs: 20,
     });
-    // Watches of one stream are told in no order.
+    // Different watches of one stream have no defined order.
     const byId = (a: Message, b: Message) => Number(a.watchId ?? 0) - Number(b.watchId ?? 0);
     transcript.push(call.messages.slice(from).toSorted(byId).map(comparable));
   };
@@ -392,10 +392,10 @@ async function watchTranscript(etcd: EtcdClient): Promise<Value[]> {
   return transcript;
 }
 
-/** What k8s.io/apiserver's etcd3 storage sends, in its order; real etcd shows that the questions are right. */
+/** The requests of k8s.io/apiserver's etcd3 storage, in order. The run against etcd validates the test itself. */
 describe.each([
   ['real etcd', () => theirs, /^3\.4\./],
-  // Requests for progress are used from 3.5.13 on.
+  // kube-apiserver uses progress requests from etcd 3.5.13 on.
   ['a member of ours', () => ours, /^3\.5\.(1[3-9]|[2-9]\d)(\+|$)/],
 ] as const)('an official API server with %s', (_, etcdOf, version) => {
   const prefix = '/registry/pods/';
@@ -412,7 +412,7 @@ describe.each([
     return messages[0] ?? {};
   };
   const revisionOf = ({ header }: Message) => Number((header as Message).revision);
-  /** Writes or deletes only what is at the revision it was read at; else says what is there. */
+  /** An optimistic transaction: writes or deletes if the key is still at `modRevision`, otherwise reads it. */
   const optimistic = (modRevision: number, then: Message, otherwise: readonly Message[] = [get(key)]) =>
     answer('KV/Txn', { compare: [{ key, target: 2, modRevision }], success: [then], failure: otherwise });
 

@@ -107,7 +107,7 @@ test('after revisions that the API server missed are compacted, its watchers get
     for await (const { object } of watch) expect.fail(`an event for ${object.metadata?.name} was not to be seen`);
   })().catch((error: unknown) => error);
   await cluster.wherryOk(['daemon', 'pause', 'apiserver']);
-  // Its watch must go on later from where it was, and cannot.
+  // Forces the API server to resume its watch from a revision that will be compacted.
   await Promise.all(etcd.members.map((_, index) => restart(index)));
   await eventually('etcd serves again', () => etcdctl.lines('endpoint', 'health'));
   const [, value = ''] = await etcdctl.lines('get', '/registry/configmaps/default/first');

@@ -9,7 +9,7 @@ import { repository } from '../harness/repository.ts';
 import { type Finished, succeed } from '../harness/run.ts';
 import { StoreProcesses } from '../harness/store-processes.ts';
 
-/** Debian's unmodified etcdctl against members of ours, and beside Debian's etcd. */
+/** Debian's unmodified etcdctl against Wherry's store, and together with Debian's etcd. */
 
 interface Kv {
   readonly key: string;
@@ -39,7 +39,7 @@ const fast = { timeoutMs: 20_000, everyMs: 50 };
 const leaseOf = (line: string | undefined): string => /lease (\w+)/.exec(line ?? '')?.[1] ?? '';
 const hashOf = (line: string | undefined): string => (line ?? '').split(', ')[1] ?? '';
 
-/** Has the store's own program do something, as `wherry store …` does. */
+/** Runs an operation through the store's program, as `wherry store …` does. */
 async function operate<T>(order: object): Promise<T> {
   const program = join(repository, 'packages/store/src/main.ts');
   const result = JSON.parse(await succeed(process.execPath, [program, 'operate', JSON.stringify(order)]));
@@ -49,7 +49,7 @@ async function operate<T>(order: object): Promise<T> {
 
 let folder: string;
 const opened: (() => Promise<void>)[] = [];
-/** Takes a minute, while everything else here goes on. */
+/** The performance check takes a minute, so it runs concurrently with the other tests. */
 let performance: Promise<Finished>;
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wherry-etcdctl-'));
@@ -290,7 +290,7 @@ describe('a store and a real etcd', () => {
       hashOf((await ctl.lines('endpoint', 'hashkv'))[0]),
     );
 
-    // And back: with a lease whose id only etcd makes so large.
+    // The other direction, with a lease ID larger than any that Wherry's store generates.
     const granted = leaseOf((await real.lines('lease', 'grant', '2000'))[0]);
     await real.lines('put', '/h/back', 'x', `--lease=${granted}`);
     await real.lines('del', '/h/1');
@@ -445,8 +445,8 @@ describe('etcdctl with three members', () => {
 
 it('a member is measured by the performance check of etcdctl', async () => {
   const { stdout } = await performance;
-  // It asks for 150 writes a second. Its own limits (135, half a second for the slowest) judge the machine as well, which
-  // others use meanwhile.
+  // etcdctl sends 150 writes a second. Its own limits (135 a second, half a second for the slowest) would also measure
+  // other load on this machine.
   const throughput = /Throughput (?:is|too low:) (\d+) writes\/s/.exec(stdout)?.[1];
   expect(Number(throughput), stdout).toBeGreaterThan(75);
 });

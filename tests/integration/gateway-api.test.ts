@@ -44,7 +44,7 @@ afterAll(async () => {
 
 const apply = (...objects: readonly object[]) => plane.apply(objects.map((one) => JSON.stringify(one)).join('\n'));
 
-/** As the official ones, without their checks. */
+/** A CRD like the official ones, without their validation. */
 const definition = (plural: string, kind: string, scope: string, version = 'v1') => ({
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
@@ -74,7 +74,7 @@ const definitions = [
   definition('referencegrants', 'ReferenceGrant', 'Namespaced', 'v1beta1'),
 ];
 
-/** A Service whose one endpoint tells what it was asked. */
+/** A Service with one endpoint, which echoes the request. */
 async function backend(name: string, namespace = 'default'): Promise<readonly object[]> {
   const server = createServer((incoming, response) => {
     if (incoming.url === '/never') return;
@@ -238,7 +238,7 @@ test.skipIf(ownAddress === undefined)('the status reports every condition', asyn
     expect(await ofRoute()).toEqual(['Accepted=True/Accepted', 'ResolvedRefs=True/ResolvedRefs']);
   });
   expect((await ask('web.test', '/green')).headers['x-from']).toBe('green');
-  // What is told already is not told again.
+  // An unchanged status is not written again.
   const version = async () => (await plane.get<{ metadata: { resourceVersion: string } }>(['gateway', 'web'])).metadata;
   const before = await version();
   await apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'third' } });

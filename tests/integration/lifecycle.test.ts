@@ -30,7 +30,7 @@ async function statusOf(cluster: Cluster): Promise<readonly DaemonStatus[]> {
 const pidsOf = async (cluster: Cluster): Promise<Readonly<Record<string, number>>> =>
   Object.fromEntries((await statusOf(cluster)).map(({ name, pid }) => [name, pid]));
 
-/** A process that has ended stays visible until its parent asks, which process 1 of a sandbox may never do. */
+/** Treats zombies as dead: PID 1 of a sandbox may never reap them. */
 const lives = (pid: number): boolean =>
   existsSync(`/proc/${pid}/stat`) && !/\) [ZX] /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
 

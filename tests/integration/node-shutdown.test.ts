@@ -64,7 +64,7 @@ test('a kubelet takes an inhibitor lock, is notified of the shutdown and release
 
 test('logind’s inhibit delay is raised where it is too short', async () => {
   const settings = join(folder, 'more', 'logind.conf');
-  // Nobody is there who could tell it to read its settings again.
+  // There is no systemd on this bus to make logind reload its settings.
   await expect(new Logind(runCommand, settings).hold(30_000)).rejects.toThrow('org.freedesktop.systemd1');
   expect(await readFile(settings, 'utf8')).toContain('[Login]\nInhibitDelayMaxSec=30\n');
 });

@@ -12,7 +12,7 @@ import { StoreProcesses } from '../harness/store-processes.ts';
 const program = await officialApiServerProgram();
 const NAMESPACE = 'default';
 
-/** The official kube-apiserver keeps its objects in three members of ours, and must not notice that they are no etcd. */
+/** The official kube-apiserver uses three members of Wherry's store as its etcd. */
 describe.skipIf(program === undefined)('the official kube-apiserver on our store', () => {
   let store: StoreProcesses;
   let official: OfficialApiServer;

@@ -9,9 +9,9 @@ import { Etcdctl } from '../harness/etcdctl.ts';
 import { eventually } from '../harness/eventually.ts';
 import { StoreProcesses } from '../harness/store-processes.ts';
 
-/** Whoever comes to the store's port with something else than good requests. */
+/** Tests the store's client port with other protocols, bad input and slow readers. */
 
-/** Of a MiB each. */
+/** Each value has 1 MiB. */
 const VALUES = 25;
 
 let store: StoreProcesses;
@@ -31,7 +31,7 @@ afterAll(async () => {
   await store.close();
 });
 
-/** Asks over HTTP/1.1, as probes do. */
+/** Sends an HTTP/1.1 request, as probes do. */
 async function page(path: string, method = 'GET'): Promise<{ readonly status: number; readonly body: string }> {
   const asking = request(new URL(path, url), { ...tls, method });
   asking.end();
@@ -46,7 +46,7 @@ async function residentMiB(): Promise<number> {
   return Number(/^process_resident_memory_bytes (\S+)$/m.exec(body)?.[1]) / 2 ** 20;
 }
 
-/** Sends bytes and waits until the other side has had enough. */
+/** Sends bytes and waits until the server closes the connection. */
 async function sent(socket: ReturnType<typeof connectPlain>, bytes: Uint8Array | string): Promise<string> {
   let heard = '';
   socket.on('data', (chunk: Buffer) => {
@@ -103,14 +103,14 @@ describe('the client port', () => {
     const before = await residentMiB();
     const value = 'x'.repeat(1 << 20);
     for (let i = 0; i < VALUES; i++) expect((await etcd.call('KV/Put', { key: `slow/${i}`, value })).code).toBe(0);
-    // The values themselves, and far less than the 150 MiB that six readers have not taken.
+    // Allows for the values themselves, but not for the 150 MiB that six stalled readers have not read.
     expect((await residentMiB()) - before).toBeLessThan(110);
     for (const { client, call } of slow) {
       call.resume();
       const keys = () =>
         call.messages.flatMap(({ events = [] }) => (events as Message[]).map(({ kv }) => (kv as Message).key));
       await eventually('it has read all', () => expect(keys()).toHaveLength(VALUES));
-      // In parts: one message with all that was missed would have to be held whole, here and there.
+      // The backlog arrives in chunks: one message would have to be buffered whole on both sides.
       expect(call.messages.length).toBeGreaterThan(10);
       expect(keys()).toEqual(Array.from({ length: VALUES }, (_, i) => `slow/${i}`));
       client.close();

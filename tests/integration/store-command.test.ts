@@ -54,7 +54,9 @@ test('members are listed and leadership moves', async () => {
   expect(wrong.stderr).toContain('There is no member "nobody": there are store-');
 });
 
-/** Follows the ConfigMaps as an informer does, over every loss; `versions` are those of all lists and events. */
+/**
+ * Watches ConfigMaps like an informer, across outages. `versions` holds the resourceVersions of all lists and events.
+ */
 class Follower {
   readonly versions: number[] = [];
   readonly names = new Set<string>();
@@ -116,7 +118,7 @@ test('two of three members are lost: the last one recovers under a running API s
     expect(said).toMatch(/store-1 continues with \d+ keys at revision 1000\d{6};/);
     await eventually('writes go on', () => create('alone'));
 
-    // As it says itself.
+    // Runs the commands that the output suggests.
     const commands = said.split('\n').filter((line) => line.startsWith('  wherry store member add'));
     expect(commands).toHaveLength(2);
     for (const command of commands) {

@@ -19,7 +19,10 @@ afterEach(async () => {
   for (const close of opened.splice(0).reverse()) await close();
 });
 
-/** Writes until the store has had enough. @returns what it has acknowledged */
+/**
+ * Writes until the store refuses.
+ * @returns the acknowledged keys
+ */
 async function fill(client: StoreClient): Promise<string[]> {
   const written: string[] = [];
   for (;;) {
@@ -35,7 +38,7 @@ async function fill(client: StoreClient): Promise<string[]> {
   }
 }
 
-/** What `wherry store alarm …` has the store's own program do. */
+/** Runs an alarm operation through the store's program, as `wherry store alarm …` does. */
 async function alarms(store: StoreProcesses, kind: 'alarmList' | 'alarmDisarm'): Promise<object> {
   const pki = (file: string) => join(store.folder, 'pki', file);
   const connection = {
@@ -54,7 +57,7 @@ describe.runIf(isRoot)('a member whose disk is full', () => {
     opened.push(() => store.close());
     const disk = join(store.folder, 'store-1');
     opened.push(await mountSmallDisk(disk, DISK_MIB));
-    // The process ends before its disk goes, and that before the folder.
+    // Cleanup order: the process, then its disk, then the folder.
     opened.push(async () => void (await store.stop(0, 'SIGKILL')));
     const others = join(disk, 'of-others');
     await writeFile(others, Buffer.alloc(4 << 20));
@@ -65,7 +68,7 @@ describe.runIf(isRoot)('a member whose disk is full', () => {
     const ctl = await Etcdctl.of(store);
     expect(await ctl.lines('alarm', 'list')).toEqual([expect.stringMatching(/^memberID:\d+ alarm:NOSPACE/)]);
 
-    // The rest goes to somebody else, and the member still starts again with all it has.
+    // Another file fills the rest of the disk, and the member still restarts with all its data.
     await writeFile(others, Buffer.alloc(DISK_MIB << 20)).catch((error: NodeJS.ErrnoException) => {
       expect(error.code).toBe('ENOSPC');
     });
@@ -79,7 +82,7 @@ describe.runIf(isRoot)('a member whose disk is full', () => {
     expect(count).toBe(written.length);
     const raised = { alarms: [{ member: 'store-1', alarm: 'NOSPACE' }] };
     expect(await alarms(store, 'alarmDisarm')).toEqual(raised);
-    // Nobody has made room.
+    // No space has been freed yet.
     await expect(client.put({ key: 'more', value: VALUE })).rejects.toThrow('database space exceeded');
     await eventually(
       'the alarm is back',

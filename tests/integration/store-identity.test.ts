@@ -22,7 +22,7 @@ async function three(): Promise<StoreProcesses> {
   await afterStart(() => client.put({ key: 'a', value: '1' }));
   // Two are enough for that: the third may not have received anything yet.
   await Promise.all(all.map((index) => hasApplied(made, index, 2)));
-  // Everybody has told its name and addresses once each member has them; a last write stands behind these.
+  // Each member has published its name and addresses once all members have them; a last write follows those entries.
   for (const { clientUrl } of made.members) expect(clientUrl).toContain('https');
   return made;
 }
@@ -38,8 +38,8 @@ function hasApplied({ members }: StoreProcesses, index: number, revision: number
 const stopAll = (processes: StoreProcesses) => Promise.all(all.map((index) => processes.stop(index, 'SIGKILL')));
 
 /**
- * A request that a follower passes on while its own connection to the leader is not there yet is lost, and its client
- * told so after 7 s (packages/store/DESIGN.md, "Left to later"): right after a start it is asked once more.
+ * Retries a request once right after a start. A follower that forwards a request before it is connected to the leader
+ * loses it, and the client gets an error after 7 s.
  */
 async function afterStart<T>(ask: () => Promise<T>): Promise<T> {
   try {
@@ -78,7 +78,7 @@ describe('members with changed addresses', () => {
     processes.output = '';
     for (const index of [0, 1]) processes.start(index);
     expect(await value(processes, 'a')).toBe('1');
-    // With one of the two gone, only the one that was told nothing makes a majority.
+    // With one of the two moved members down, the quorum needs the member that was not reconfigured.
     await processes.stop(0, 'SIGKILL');
     const client = await processes.client();
     await client.put({ key: 'c', value: '3' });
@@ -137,7 +137,7 @@ describe('a member refuses to start', () => {
 
   it('after losing its data', async () => {
     const processes = await three();
-    // Its name is known to the others only once it has told them.
+    // Gives the member time to publish its name to the others.
     await sleep(500);
     await processes.stop(2, 'SIGKILL');
     await rm(join(processes.folder, 'store-3'), { recursive: true });

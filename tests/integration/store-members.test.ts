@@ -17,7 +17,7 @@ interface Listed {
   readonly members: readonly { readonly ID: number; readonly name: string; readonly isLearner?: boolean }[];
 }
 
-/** Writes until it is stopped; what was acknowledged has to be there in the end. */
+/** Writes until stopped. Every acknowledged write must exist at the end. */
 function write(client: StoreClient) {
   const acknowledged: string[] = [];
   let stopped = false;
@@ -31,7 +31,7 @@ function write(client: StoreClient) {
         longestGapMs = Math.max(longestGapMs, performance.now() - lastMs);
         lastMs = performance.now();
       } catch {
-        // A leader that goes leaves what is in flight uncertain.
+        // Writes in flight during a leader change have an unknown outcome.
         await sleep(5);
       }
     }
@@ -94,7 +94,7 @@ describe('members', () => {
     const { kvs } = await client.range({ key: '/w/', rangeEnd: '/w0' });
     const present = new Set(kvs.map(({ key }) => key.toString()));
     expect(writing.acknowledged.filter((key) => !present.has(key))).toEqual([]);
-    // With its old data it does not come back, and with none neither.
+    // The removed member cannot rejoin, with or without its old data.
     store.output = '';
     store.start(0, initial(3));
     expect(await store.ended(0)).toBe(1);
@@ -103,7 +103,7 @@ describe('members', () => {
 
   it('keep the membership after all have been restarted', async () => {
     const { store, ctl, initial } = await cluster(4);
-    // Only members that have started count, and each says so itself.
+    // Only started members count, and each publishes its own start.
     await eventually('all have started', () =>
       ctl.lines('member', 'add', 'store-4', `--peer-urls=${store.members[3]?.peerUrl}`),
     );

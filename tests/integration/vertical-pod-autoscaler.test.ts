@@ -1,4 +1,4 @@
-// New pods get what is recommended, and old ones make way for them, under the rights that `wherry up` gives.
+// New pods get the recommended requests and old ones are evicted, with the RBAC that `wherry up` grants.
 import { join, resolve } from 'node:path';
 import type { Pod, PodList } from '@wherry/api';
 import { createClient } from '@wherry/client';
@@ -41,13 +41,13 @@ const autoscaler = (name: string, spec: object = {}) =>
     metadata: { name },
     spec: {
       targetRef: { apiVersion: 'apps/v1', kind: 'StatefulSet', name },
-      // Nobody's: what the test recommends stays.
+      // No recommender has this name, so the test's recommendation is not overwritten.
       recommenders: [{ name: 'test' }],
       ...spec,
     },
   });
 
-/** There is no controller that would make them. */
+/** Creates a workload and its pods directly, since no controller runs. */
 async function workload(name: string, pods: readonly string[]): Promise<void> {
   const labels = { app: name };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'main', image: 'none' }] } };

@@ -1,4 +1,4 @@
-// Webhooks as clusters have them: behind a Service, asked by several API servers, and sometimes gone.
+// Webhooks as in real clusters: behind a Service, called by several API servers, and sometimes down.
 import { rmSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import type { ConfigMap } from '@wherry/api';
@@ -49,7 +49,7 @@ describe('webhooks behind a Service', () => {
       ],
     });
 
-  /** The Service has no selector: whoever runs the webhook says where it is. */
+  /** The Service has no selector, so the test writes its endpoints. */
   const service = (): string =>
     [
       {

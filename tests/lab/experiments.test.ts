@@ -49,7 +49,7 @@ test('the record traces the start of a new pod back to the node that stopped res
   );
 });
 
-/** Runs an experiment of somebody's own. */
+/** Runs a user-defined experiment. */
 function runOwn(name: string, experiment: object, ...flags: readonly string[]) {
   const file = join(home, `${name}.yaml`);
   writeFileSync(file, JSON.stringify({ title: name, learn: 'Nothing.', expect: [], ...experiment }));

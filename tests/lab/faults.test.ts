@@ -110,7 +110,7 @@ test('clock: an API server an hour ahead writes timestamps an hour ahead', async
 
 test('stale-cache: an API server serves stale data from its cache', async () => {
   const id = await begin('stale-cache', 'apiserver', '--delay', '10s');
-  // The first change that it hears of opens the gap.
+  // The cache becomes stale with the first write that it should see.
   await write();
   const { metadata } = await write();
   const known = async () => {
@@ -250,7 +250,7 @@ test('a fault can be ended inside a paused daemon', async () => {
   await eventually('its clock is right', async () => expect(await aheadMs()).toBeLessThan(1000));
 });
 
-// The last one: what it did to the only store stays.
+// Must run last: the only store stays corrupted.
 test('corrupt-disk: a store keeps working, and detects the damage at its next start', async () => {
   await write();
   await end(await begin('corrupt-disk', 'store'));

@@ -1,5 +1,5 @@
-// Runs a script under Node on a machine of its own, where wherry starts another engine than the other suites use:
-//   node tests/lab/inside.ts <script> [arguments…]
+// Runs a script under Node in an `OwnMachine`, where wherry starts an engine separate from that of the other suites:
+// node tests/lab/inside.ts <script> [arguments…]
 import { OwnMachine } from './own-machine.ts';
 
 const machine = new OwnMachine('lab-machine');

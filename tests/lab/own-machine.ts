@@ -8,7 +8,10 @@ import { ensureProgram } from '../harness/debian.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
 
-/** Its first process: takes orphans' remains away, and ends, with all others, when the test's end of the pipe closes. */
+/**
+ * PID 1 of the namespace: reaps orphans, and exits, taking all other processes along, when the test's end of the pipe
+ * closes.
+ */
 const init = `
 mount -t tmpfs tmpfs /run
 mkdir -p /var/lib/docker
@@ -18,7 +21,10 @@ echo ready
 cat
 exit`;
 
-/** Network, processes, /run and /var/lib/docker of its own: wherry starts "the machine's" engine there, and may kill it. */
+/**
+ * Separate network and PID namespaces, /run and /var/lib/docker, in which wherry can start and kill "the machine's"
+ * engine.
+ */
 export class OwnMachine {
   readonly clusterName: string;
   readonly #folder: string;
@@ -30,7 +36,7 @@ export class OwnMachine {
   }
 
   async start(): Promise<void> {
-    // There is no way out from inside.
+    // The namespace has no network access.
     const programs = {
       dockerd: 'docker.io',
       ip: 'iproute2',
@@ -57,7 +63,10 @@ export class OwnMachine {
     return succeed('nsenter', this.#inside(command), { environment, timeoutMs: 220_000 });
   }
 
-  /** With this process's output, in the checkout. @returns its exit code */
+  /**
+   * Runs a command in the checkout, with this process's output.
+   * @returns its exit code
+   */
   async runAttached(...command: readonly string[]): Promise<number> {
     const inCheckout = ['sh', '-c', 'cd "$0" && exec "$@"', repository, ...command];
     const env = { ...process.env, DOCKER_HOST: undefined };
@@ -79,7 +88,7 @@ export class OwnMachine {
     if (this.#holder === undefined) return;
     reportDaemonLogs(this.clusterName, logsIn(join(this.#folder, this.clusterName, 'logs')), expectedErrors);
     try {
-      // Control groups are the real machine's.
+      // Cgroups are shared with the real machine.
       await this.wherry('down', '--delete');
     } finally {
       this.#holder.stdin?.end();

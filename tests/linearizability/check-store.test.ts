@@ -16,10 +16,10 @@ const shapes: readonly (readonly [string, HistoryShape])[] = [
   ['many answers lost', { ...usual, loss: 0.5 }],
 ];
 
-/** Not by time: the same on any machine. */
+/** No time limit, so that the result is the same on any machine. */
 const limits: Limits = { isOver: () => false, statesMax: 5_000 };
 
-/** Changes one answer into one that another moment or another key would have given. */
+/** Replaces one response with one from another time or another key. */
 function corrupt(history: readonly StoreOperation[], seed: number): StoreOperation[] {
   const random = seededRandom(seed);
   const readings = history.flatMap(
@@ -41,7 +41,7 @@ function corrupt(history: readonly StoreOperation[], seed: number): StoreOperati
   }
 }
 
-/** Tries every order, without any memory or cleverness. */
+/** A brute-force reference: tries every order, without memoization or pruning. */
 function hasOrder(operations: readonly StoreOperation[], state = storeModel.initial): boolean {
   const left = operations.filter(({ output }) => output !== undefined);
   if (left.length === 0) return true;
@@ -97,7 +97,8 @@ describe('checkStore', () => {
     expect(checkStore(history, limits).kind).toBe('linearizable');
     const event = { kind: 'put', key: 'a', value: 'x', revision: 5, atMs: 2 } as const;
     expect(checkStore(history, limits, [event]).kind).toBe('violation');
-    // Seen later, it may have happened after the read; of something else nobody knows where it came from.
+    // If the event was seen later, the write may have happened after the read. An event with another value is
+    // unexplained.
     expect(checkStore(history, limits, [{ ...event, revision: 6, atMs: 5 }]).kind).toBe('linearizable');
     expect(checkStore(history, limits, [{ ...event, value: 'y', revision: 6, atMs: 5 }]).kind).toBe('violation');
   });

@@ -7,10 +7,10 @@ import { type SeenEvent, witness } from './witness.ts';
 type StoreOperation = Operation<StoreInput, StoreOutput>;
 
 /**
- * Whether clients saw one store that does one thing after the other. Keys that no operation touches together are
- * looked at apart; what holds them together is the revision, which must follow real time over all of them.
+ * Checks that a history of store operations is linearizable. Keys that share no operation are checked separately;
+ * across them, revisions must respect real time.
  *
- * @param events everything that was written, if a watch saw it all: it tells what became of unanswered writes
+ * @param events the complete watch history, if available: it resolves writes with an unknown outcome
  */
 export function checkStore(
   operations: readonly StoreOperation[],
@@ -33,7 +33,7 @@ export function checkStore(
   );
 }
 
-/** Revisions are given once, and never go back for who knew a higher one. */
+/** Checks that each revision is assigned once, and that revisions never go back in real time. */
 function findDisorder(operations: readonly StoreOperation[]): string | undefined {
   const answered = operations.flatMap((operation) =>
     operation.output === undefined ? [] : [{ ...operation, output: operation.output }],

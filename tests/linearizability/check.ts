@@ -3,12 +3,12 @@ import { type Attempt, search } from './search.ts';
 
 export type Verdict =
   | { readonly kind: 'linearizable' }
-  /** `why` is for people: what cannot be, and how far everything could be. */
+  /** `why` is a human-readable explanation: the impossible operation, and the longest valid prefix. */
   | { readonly kind: 'violation'; readonly why: string }
-  /** The search gave up: neither good nor bad. */
+  /** The search reached its limits without a result. */
   | { readonly kind: 'unknown'; readonly why: string };
 
-/** Whether a history could be that of something which does one operation at a time; and if not, since when. */
+/** Checks that a history is linearizable, and if not, finds where it first fails. */
 export function checkLinearizable<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -22,7 +22,7 @@ export function checkLinearizable<State, Input, Output>(
   return { kind: 'violation', why: explain(model, operations, whole.best, limits) };
 }
 
-/** Finds the answer that was the first to be wrong: up to the one before it there is an order. */
+/** Finds the first wrong response: the history before it is linearizable. */
 function explain<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -58,7 +58,7 @@ function explain<State, Input, Output>(
   ].join('\n');
 }
 
-/** What was known when an operation had just ended. */
+/** The history as it was known when an operation had just ended. */
 function upTo<Input, Output>(
   operations: readonly Operation<Input, Output>[],
   last: Operation<Input, Output> | undefined,

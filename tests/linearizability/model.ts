@@ -1,24 +1,24 @@
-/** What one client asked for and was told, with when: on one clock for all clients. */
+/** A client's request and its response, with times on a clock that all clients share. */
 export interface Operation<Input, Output> {
-  /** Who asked; for people who read. */
+  /** The client's name, for messages. */
   readonly client: string;
   readonly input: Input;
-  /** undefined: nobody knows whether it happened. It may have at any time since it began, may yet, or never will. */
+  /** Undefined if the outcome is unknown: the operation may take effect at any time after its start, or never. */
   readonly output: Output | undefined;
   readonly startedMs: number;
-  /** Infinity if no answer came; means nothing without an output. */
+  /** Infinity if there was no response; meaningless without an output. */
   readonly endedMs: number;
 }
 
-/** What the thing under test would do if it did one operation at a time. */
+/** The sequential specification of the system under test. */
 export interface Model<State, Input, Output> {
   readonly initial: State;
   /**
-   * Every state that the operation may leave behind; none if it cannot have been answered like this. Several, where
-   * the answers so far do not tell which of them is true. Without an output, only states that differ from the one before.
+   * Every state that the operation may leave; none if its output is impossible, several if the outputs so far do not
+   * determine the state. Without an output, only states that differ from the previous one.
    */
   step(state: State, input: Input, output: Output | undefined): readonly State[];
-  /** If answers carry something that never falls, such as a revision, it spares the search most of its work. */
+  /** A value that never decreases in a valid order, such as a revision. It prunes most of the search. */
   rank?(output: Output): number;
   /** Equal for equal states, and only for them. */
   fingerprint(state: State): string;
@@ -26,11 +26,11 @@ export interface Model<State, Input, Output> {
   describeState(state: State): string;
 }
 
-/** When a search gives up. */
+/** The limits at which a search gives up. */
 export interface Limits {
-  /** Asked now and then. */
+  /** Polled periodically. */
   readonly isOver: () => boolean;
-  /** Most states remembered: some 200 bytes each. */
+  /** The most states to memoize, at about 200 bytes each. */
   readonly statesMax: number;
 }
 

@@ -11,17 +11,17 @@ export interface HistoryShape {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** Chance that a client never hears what became of its request. */
+  /** Probability that a client gets no response. */
   readonly loss: number;
   /** Chance that a request is a transaction over two keys, or a range over all. */
   readonly wide: number;
 }
 
 /**
- * What clients see of a store that really does one thing at a time: each operation happens at some moment between its
- * beginning and its end, or, if its answer is lost, perhaps later, perhaps never.
+ * Generates a linearizable history: each operation takes effect between its start and its end or, if its response is
+ * lost, later or never.
  *
- * @param events takes what a watch would tell
+ * @param events receives the events that a watch would deliver
  */
 export function randomHistory(
   seed: number,
@@ -66,7 +66,7 @@ function eventsOf({ success, failure = [] }: StoreInput, { revision, succeeded, 
   });
 }
 
-/** @param revisions at which keys were last seen: conditions are on them */
+/** @param revisions the last seen revision of each key, for conditions */
 export function randomInput(
   random: Random,
   { keys, wide }: Pick<HistoryShape, 'keys' | 'wide'>,

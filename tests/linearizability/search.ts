@@ -1,11 +1,11 @@
 import type { Limits, Model, Operation } from './model.ts';
 
-/** How far the best attempt came: what is in its way tells what is wrong. */
+/** The longest linearization found, which explains a violation. */
 export interface Attempt<State, Input, Output> {
   readonly state: State;
   /** The last operations before it got stuck. */
   readonly last: readonly Operation<Input, Output>[];
-  /** What could have come next, had its answer been another. */
+  /** The operations that could have come next with another output. */
   readonly next: readonly Operation<Input, Output>[];
 }
 
@@ -17,9 +17,9 @@ export type Found<State, Input, Output> =
 interface Frame<State> {
   readonly state: State;
   readonly candidates: readonly number[];
-  /** States the candidate under way may leave behind, those already tried aside. */
+  /** The untried successor states of the current candidate. */
   alternatives: readonly State[];
-  /** Which of the candidates is under way. */
+  /** Index of the current candidate. */
   at: number;
 }
 
@@ -27,9 +27,10 @@ const LAST_MAX = 8;
 const STEPS_PER_LOOK = 256;
 
 /**
- * Looks for an order of the operations that keeps to real time and that the model could have answered: the search of
- * Wing and Gong, with Lowe's memory of what was tried ("Testing for linearizability", 2017), depth first.
- * An operation without an output is placed only where somebody noticed it, which keeps many of them affordable.
+ * Searches depth first for an order of the operations that respects real time and the model: the algorithm of Wing and
+ * Gong, with Lowe's memoization ("Testing for linearizability", 2017).
+ * An operation without an output is placed only where another one observed its effect, which keeps many of them
+ * affordable.
  */
 export function search<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -54,7 +55,7 @@ export function search<State, Input, Output>(
         top.alternatives = useful(candidate);
         continue;
       }
-      // The last of equal ones: it has no needless tail of operations without an answer.
+      // Prefers the last of equally good attempts: it has no needless tail of unanswered operations.
       if (remaining.answered <= fewestLeft) {
         fewestLeft = remaining.answered;
         best = { state: top.state, last: chosen(), next: top.candidates.map(remaining.operation) };
@@ -81,8 +82,8 @@ export function search<State, Input, Output>(
   }
 
   /**
-   * Who placed an operation that perhaps never happened must need it there. What comes next is left out if it leads to
-   * the same without that operation, or with it afterwards: that order is tried too.
+   * Prunes needless placements of an unanswered operation. A successor state is dropped if it is also reached without
+   * that operation, or with it afterwards, because that order is tried too.
    */
   function useful(candidate: number): readonly State[] {
     const { input, output } = remaining.operation(candidate);
@@ -105,23 +106,23 @@ function frame<State>(state: State, candidates: readonly number[]): Frame<State>
 }
 
 /**
- * Which operations have no place yet. Those with an answer must get one; they are numbered first, by rank and
- * beginning, so that those in question stand together. The others follow by their beginning.
+ * The operations that are not linearized yet. Answered ones must all be placed; they are numbered first, by rank and
+ * start time, so that candidates are adjacent. Unanswered ones follow, by start time.
  */
 class Remaining<Input, Output> {
   readonly #operations: readonly Operation<Input, Output>[];
   readonly #answeredCount: number;
   readonly #ranks: readonly number[];
-  /** When the first of an answered operation and all behind it ended. */
+  /** For each answered operation: the earliest end time of it and all later ones. */
   readonly #firstEndsMs: Float64Array;
-  /** For operations without an answer: the last one before that asked for the same, or -1. */
+  /** For each unanswered operation: the previous one with the same input, or -1. */
   readonly #twins: readonly number[];
   readonly #isPlaced: Uint8Array;
-  /** All answered ones before it have a place. */
+  /** All answered operations before this index are placed. */
   #first = 0;
-  /** The last answered one that has. */
+  /** The last answered operation that is placed. */
   #last = -1;
-  /** How many of those with an answer are left. */
+  /** The number of answered operations left. */
   answered: number;
 
   constructor(model: Pick<Model<never, Input, Output>, 'rank'>, operations: readonly Operation<Input, Output>[]) {
@@ -157,7 +158,7 @@ class Remaining<Input, Output> {
     return index < this.#answeredCount;
   }
 
-  /** All that began before any other had ended, of the lowest rank. Equal times prove no order. */
+  /** The operations of the lowest rank that started before any other ended. Equal times imply no order. */
   candidates(): readonly number[] {
     const candidates: number[] = [];
     let end = this.#first;
@@ -172,7 +173,7 @@ class Remaining<Input, Output> {
     }
     for (let index = this.#answeredCount; index < this.#operations.length; index++) {
       if (this.operation(index).startedMs > firstEndMs) break;
-      // Of those that ask for the same any will do.
+      // Operations with the same input are interchangeable.
       const twin = this.#twins[index - this.#answeredCount] ?? -1;
       if (this.#isPlaced[index] === 0 && (twin < 0 || this.#isPlaced[twin] === 1)) candidates.push(index);
     }
@@ -195,7 +196,9 @@ class Remaining<Input, Output> {
     while (this.#last >= 0 && this.#isPlaced[this.#last] === 0) this.#last -= 1;
   }
 
-  /** Equal if the same operations have a place. Those with an answer are a run and a few more, so it stays short. */
+  /**
+   * Identifies the set of placed operations. It stays short, because the answered ones are a prefix plus a few more.
+   */
   fingerprint(): string {
     const unanswered = this.#bits(this.#answeredCount, this.#isPlaced.length);
     return `${unanswered}${this.#first},${this.#last}:${this.#bits(this.#first, this.#last + 1)}`;

@@ -3,18 +3,17 @@ import type { Action, SeenKey, StoreInput, StoreOutput } from './store-model.ts'
 
 type StoreOperation = Operation<StoreInput, StoreOutput>;
 
-/** Somebody saw a key as it was written. */
+/** An observation of a key's value. */
 interface Sighting extends SeenKey {
   readonly atMs: number;
 }
 
-/** Stands for all values that nobody saw: which of them it was makes no difference. */
+/** Replaces every value that was never observed, since those are interchangeable. */
 const UNSEEN = '(unseen)';
 
 /**
- * Gives writes of unknown outcome the answer they would have had, where somebody saw what they wrote and nobody else
- * wrote the same: they have happened then, at that revision, before they were seen. What is left unknown is hardly
- * ever noticed by anyone, and cheap to place.
+ * Resolves each write of unknown outcome whose value is unique and was observed: it took effect at that revision,
+ * before the observation. The remaining unknown writes are rarely observed, and cheap to place.
  */
 export function settle(operations: readonly StoreOperation[]): StoreOperation[] {
   const sightings = firstSightings(operations.flatMap(seenBy));
@@ -37,7 +36,7 @@ export function settle(operations: readonly StoreOperation[]): StoreOperation[] 
     if (output !== undefined) return operation;
     for (const branch of [input.success, input.failure ?? []]) {
       const sighting = seen(branch);
-      // Only a branch that consists of puts has an answer that can be told from outside.
+      // The response can be inferred only for a branch that consists of puts.
       if (sighting === undefined || branch.some(({ kind }) => kind !== 'put')) continue;
       const results = branch.map(() => undefined);
       const told = { revision: sighting.modRevision, succeeded: branch === input.success, results };

@@ -1,7 +1,7 @@
 import type { RequestOp, ResponseOp, TxnRequest, TxnResponse } from '@wherry/store/client';
 import type { Action, Result, StoreInput, StoreOutput } from './store-model.ts';
 
-/** The model's words as the store's messages, and the answer back. */
+/** Converts the model's input to a store request. */
 export function toRequest({ compare = [], success, failure = [] }: StoreInput): TxnRequest {
   return {
     compare: compare.map(({ key, modRevision }) => ({ key, target: 'mod', result: 'equal', modRevision })),

@@ -8,7 +8,7 @@ export type Action =
 
 /** A transaction; single requests are one without a condition. */
 export interface StoreInput {
-  /** All must hold for `success` to be done, else `failure` is. A key that does not exist has revision 0. */
+  /** If all hold, `success` runs, otherwise `failure`. A key that does not exist has revision 0. */
   readonly compare?: readonly { readonly key: string; readonly modRevision: number }[];
   readonly success: readonly Action[];
   readonly failure?: readonly Action[];
@@ -24,7 +24,7 @@ export interface SeenKey {
 export type Result = readonly SeenKey[] | number | undefined;
 
 export interface StoreOutput {
-  /** Of the answer: the store's, or that of what was written. */
+  /** The revision in the response: the store's current one, or that of the write. */
   readonly revision: number;
   readonly succeeded: boolean;
   readonly results: readonly Result[];
@@ -33,12 +33,14 @@ export interface StoreOutput {
 interface Held {
   readonly value: string;
   readonly revision: number;
-  /** False: written by somebody who was not told, at some revision above `revision`, which is the key's former one. */
+  /**
+   * False if the write was unanswered: it happened at some revision above `revision`, which is the key's previous one.
+   */
   readonly isExact: boolean;
 }
 
 interface StoreState {
-  /** The highest that an answer told. */
+  /** The highest revision in any response. */
   readonly revision: number;
   readonly keys: ReadonlyMap<string, Held>;
 }
@@ -68,7 +70,9 @@ export const storeModel: Model<StoreState, StoreInput, StoreOutput> = {
     }`,
 };
 
-/** Nobody was told: both branches may have been taken, if the conditions are not known. */
+/**
+ * The possible states after an unanswered transaction. Either branch may have run if the conditions are undetermined.
+ */
 function guess(state: StoreState, { compare = [], success, failure = [] }: StoreInput): readonly StoreState[] {
   const verdicts = compare.map(({ key, modRevision }) => isAt(state.keys.get(key), modRevision));
   const branches = [
@@ -92,13 +96,13 @@ function follow(state: StoreState, input: StoreInput, output: StoreOutput): read
   const actions = succeeded ? success : failure;
   if (writes(state.keys, actions) ? revision <= state.revision : revision < state.revision) return [];
   const draft = new Draft(state, revision);
-  // Who was told that a condition held has told us the revision of a write that nobody was told of.
+  // A condition that held reveals the revision of an unanswered write.
   if (succeeded) for (const { key, modRevision } of compare) draft.learn(key, modRevision);
   const fits = actions.every((action, i) => agrees(draft, draft.do(action), results[i], revision));
   return fits ? [draft.finish(revision)] : [];
 }
 
-/** undefined: the revision of what is there is not known well enough. */
+/** Undefined if the key's revision is not known exactly enough to decide. */
 function isAt(held: Held | undefined, modRevision: number): boolean | undefined {
   if (held === undefined) return modRevision === 0;
   if (held.isExact) return held.revision === modRevision;
@@ -121,12 +125,12 @@ function agrees(draft: Draft, expected: readonly string[] | number | undefined, 
   });
 }
 
-/** The state after a transaction, in the making. */
+/** Builds the state after a transaction. */
 class Draft {
   keys: ReadonlyMap<string, Held>;
   readonly #revision: number | undefined;
 
-  /** @param revision of what it writes, if somebody was told */
+  /** @param revision the revision of the transaction's writes, if it was answered */
   constructor({ keys }: StoreState, revision: number | undefined) {
     this.keys = keys;
     this.#revision = revision;

@@ -4,26 +4,29 @@ import { hasWritten } from './store-model.ts';
 
 type StoreOperation = Operation<StoreInput, StoreOutput>;
 
-/** A change that a watch told. */
+/** An event that a watch delivered. */
 export interface SeenEvent {
   readonly kind: 'put' | 'delete';
   readonly key: string;
-  /** Of a put. */
+  /** The value of a put. */
   readonly value: string;
   readonly revision: number;
   readonly atMs: number;
 }
 
 export interface Witnessed {
-  /** All have an answer: what nobody was told of is as the watch saw it, or left out because it never happened. */
+  /**
+   * All have an output: unanswered operations got theirs from the watch, or were dropped because they never took
+   * effect.
+   */
   readonly operations: readonly StoreOperation[];
-  /** Changes that nobody asked for. */
+  /** Events that no operation explains. */
   readonly unexplained: readonly SeenEvent[];
 }
 
 /**
- * Finds out what became of operations without an answer, from a watch that saw everything: a revision that no answer
- * speaks of is the work of one of them.
+ * Resolves unanswered operations from a complete watch history: a revision that appears in no response was written by
+ * one of them.
  */
 export function witness(operations: readonly StoreOperation[], events: readonly SeenEvent[]): Witnessed {
   const answered = operations.filter(({ output }) => output !== undefined);
@@ -41,7 +44,7 @@ export function witness(operations: readonly StoreOperation[], events: readonly 
   const unexplained: SeenEvent[] = [];
   for (const [revision, changes] of Map.groupBy(open, (event) => event.revision)) {
     const atMs = Math.min(...changes.map((change) => change.atMs));
-    // Of those that fit the earliest: what began later may still explain what happened later.
+    // Takes the earliest match, so that later operations remain to explain later revisions.
     const candidates = [...unanswered]
       .filter(({ startedMs }) => startedMs <= atMs)
       .sort((a, b) => a.startedMs - b.startedMs);
@@ -81,7 +84,7 @@ function asAnswered(
   { revision, atMs }: { readonly revision: number; readonly atMs: number },
 ): StoreOperation {
   const { compare = [], success, failure = [] } = operation.input;
-  // What it would have read nobody knows, nor asks.
+  // Its reads are unknown and are not checked.
   const actions = (succeeded ? success : failure).filter(({ kind }) => kind !== 'get');
   const results = actions.map((action) =>
     action.kind === 'delete' ? Number(changes.some((change) => isSame(action, change))) : undefined,

@@ -36,7 +36,7 @@ describe('the proxy', () => {
   const to = (pod) => ruleTo({ kind: 'forward', endpoints: [{ ip: IPv4[pod], port: 8080 }] });
   const answering = async () => (await world.probe('pod3', 'tcp', '10.96.0.5', 80, 1, 5_000))[0]?.split(' ')[0];
 
-  // Each starts with what the one before has left.
+  // Each case starts with the rules that the previous one left.
   it.each([
     ['1.0.9', 'auto', 'nftables', 'nftables'],
     ['1.0.2', 'auto', 'nftables', 'nftables'],

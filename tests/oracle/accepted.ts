@@ -1,4 +1,6 @@
-/** What v1.35, which Wherry follows, words differently than the official server at hand: [its text, the newer one]. */
+/**
+ * Messages that v1.35, which Wherry follows, words differently from the older official server: [old text, new text].
+ */
 export const newerWords: readonly (readonly [RegExp, string])[] = [
   [/\bmust be no more than (?!52 )(\d+) characters\b/g, 'must be no more than $1 bytes'],
 ];
@@ -284,8 +286,8 @@ export const accepted: readonly AcceptedDifference[] = [
 ];
 
 /**
- * What is left of one answer's differences. What follows from accepted ones goes with them: another status, and the
- * findings of a refusal where upstream has a defect.
+ * The differences of one response that are not accepted. Consequences of an accepted difference are dropped with it:
+ * another status code, and the causes of a rejection where upstream has a bug.
  */
 export function unaccepted(name: string, differences: readonly string[]): readonly string[] {
   const isAccepted = (text: string): boolean =>

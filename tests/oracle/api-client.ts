@@ -4,7 +4,7 @@ import { Agent, request } from 'node:https';
 
 export interface ApiRequest {
   readonly method: string;
-  /** With its query. */
+  /** Includes the query string. */
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** An object is sent as JSON, a text or bytes as they are. */
@@ -14,7 +14,7 @@ export interface ApiRequest {
 }
 
 export interface ApiAnswer {
-  /** 0: the connection was closed instead. */
+  /** 0 if the connection was closed without a response. */
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: Buffer;
@@ -26,7 +26,7 @@ export interface Credentials {
   readonly key: string;
 }
 
-/** One server, over HTTP/1.1, with nothing between the test and the bytes. */
+/** A raw HTTP/1.1 client for one server. */
 export class ApiClient {
   readonly #server: string;
   readonly #known: Agent;
@@ -47,7 +47,7 @@ export class ApiClient {
     };
     const sent = request(`${this.#server}${path}`, { method, headers: all, agent, timeout: 20_000 });
     sent.on('timeout', () => sent.destroy(new Error(`${method} ${path} was not answered in 20 s`)));
-    // Once there is an answer, its reader hears of it.
+    // After the response has started, errors reach the reader of its body.
     sent.on('error', () => {});
     sent.end(bytes);
     const [response] = (await once(sent, 'response').catch(failed)) as [IncomingMessage | undefined];
@@ -62,7 +62,7 @@ export class ApiClient {
   }
 }
 
-/** What came of it: an answer without an end is cut off by the timeout. */
+/** Reads as much of the body as arrives; the timeout cuts off an endless one. */
 async function bodyOf(response: IncomingMessage): Promise<Buffer> {
   const chunks: Buffer[] = [];
   try {
@@ -73,7 +73,7 @@ async function bodyOf(response: IncomingMessage): Promise<Buffer> {
   return Buffer.concat(chunks);
 }
 
-/** A server whose handler panics says nothing more on that connection. */
+/** The result of a handler panic, after which the server closes the connection. */
 const closed: ApiAnswer = { status: 0, headers: {}, body: Buffer.alloc(0) };
 
 function failed(error: NodeJS.ErrnoException): readonly undefined[] {

@@ -3,25 +3,28 @@ import type { Resource } from './resources.ts';
 import type { Sample } from './samples.ts';
 import type { Schemas } from './schema.ts';
 
-/** Servers read some objects, as rights and policies, a moment after they were written. */
+/**
+ * A request that is retried, because some objects, such as RBAC rules and policies, take effect a moment after they are
+ * written.
+ */
 export interface PatientRequest extends ApiRequest {
-  /** Sent again until a server answers with this status, for some seconds; the last answers are compared. */
+  /** Retries for a few seconds until the response has this status. The last responses are compared. */
   readonly until?: number;
 }
 
-/** A request, or how to make it of what the same server has answered so far. */
+/** A request, or a function that builds it from the same server's earlier responses. */
 export type Step = PatientRequest | ((answers: readonly ApiAnswer[]) => ApiRequest);
 
-/** Requests that are sent to both servers one after the other; each answer is compared. */
+/** A sequence of requests that is sent to both servers; each response is compared. */
 export interface Case {
-  /** Unique; says what is asked. */
+  /** Unique, and describes the requests. */
   readonly name: string;
-  /** What an earlier run may have left is taken away first; nobody looks at the answers. */
+  /** Requests that remove the leftovers of an earlier run. Their responses are not compared. */
   readonly before?: readonly ApiRequest[];
   readonly steps: readonly Step[];
 }
 
-/** What cases are made of. */
+/** The inputs from which suites build cases. */
 export interface Material {
   readonly schemas: Schemas;
   readonly samples: readonly Sample[];

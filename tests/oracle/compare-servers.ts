@@ -12,7 +12,7 @@ const atOnce = 12;
 export interface Selection {
   /** Undefined: all. */
   readonly kinds?: readonly string[] | undefined;
-  /** Every so-manieth case. */
+  /** Runs only every nth case. */
   readonly share?: number;
 }
 
@@ -38,7 +38,7 @@ function* oneIn<T>(share: number, all: Iterable<T>): Generator<T> {
   for (const item of all) if (at++ % share === 0) yield item;
 }
 
-/** No controller runs: what pods need of a namespace is made here. */
+/** Creates the namespace and what pods need in it, since no controller runs. */
 async function makeNamespace(servers: Servers): Promise<void> {
   for (const server of Object.values(servers)) {
     await server.send({ method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: namespace } } });
@@ -46,6 +46,6 @@ async function makeNamespace(servers: Servers): Promise<void> {
     await server.send({ method: 'POST', path, body: { metadata: { name: 'default' } } });
     await defineKinds(server);
   }
-  // `wherry up` comes with a default class, which would be filled in.
+  // `wherry up` creates a default StorageClass, which admission would add to claims.
   await servers.wherry.send({ method: 'DELETE', path: '/apis/storage.k8s.io/v1/storageclasses' });
 }

@@ -11,7 +11,10 @@ interface Definition {
   readonly metadata: { readonly name: string };
 }
 
-/** Makes the custom kinds of `definitions/`, and waits until the server describes them: their samples are like others. */
+/**
+ * Creates the CRDs of `definitions/` and waits until the server publishes them, so that their samples work like any
+ * other.
+ */
 export async function defineKinds(server: ApiClient): Promise<void> {
   for (const file of readdirSync(folder)) {
     const definition = load(readFileSync(join(folder, file), 'utf8')) as Definition;

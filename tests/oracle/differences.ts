@@ -12,7 +12,7 @@ interface StatusBody {
   readonly details?: { readonly causes?: readonly Cause[] };
 }
 
-/** What differs, in words that are the same for equal causes: it is by them that differences are sorted. */
+/** Describes the differences. The same cause gives the same text, by which reports group them. */
 export function differencesOf(official: PlainAnswer, wherry: PlainAnswer): readonly string[] {
   const headers = compare(official.headers, wherry.headers, 'header');
   if (official.status !== wherry.status) {
@@ -21,7 +21,7 @@ export function differencesOf(official: PlainAnswer, wherry: PlainAnswer): reado
   }
   const about = causes(official.body, wherry.body);
   if (about.length > 0) return [...headers, ...about];
-  // With equal findings the message can only repeat them.
+  // The message of a rejection only repeats its causes.
   const isRefusal = causesOf(official.body).size > 0;
   return isRefusal ? headers : [...headers, ...compare(official.body, wherry.body, '')];
 }
@@ -32,7 +32,7 @@ function reasonOf(body: unknown): string {
   return skeleton(message);
 }
 
-/** Findings that only one of them has. Upstream names some twice, for it comes by them twice. */
+/** The causes that only one response has. Upstream lists some twice, because it validates them twice. */
 function causes(official: unknown, wherry: unknown): readonly string[] {
   const [theirs, ours] = [official, wherry].map(causesOf);
   if (theirs === undefined || ours === undefined) return [];
@@ -43,7 +43,7 @@ function causes(official: unknown, wherry: unknown): readonly string[] {
   return ['causes in another order'];
 }
 
-/** By their whole text. */
+/** The causes of a Status, keyed by their full text. */
 function causesOf(body: unknown): ReadonlyMap<string, Cause> {
   const found = ((body ?? {}) as StatusBody).details?.causes ?? [];
   return new Map(found.map((cause) => [JSON.stringify(cause), cause]));

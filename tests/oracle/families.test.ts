@@ -41,7 +41,7 @@ describe.skipIf(program === undefined).each([
     await plane?.close();
   });
 
-  // One in so many: a number that divides no row of the suite's tables, so that every column comes up.
+  // Runs every nth case. n divides no dimension of the suite's tables, so that every column is covered.
   test.each([
     ['families', 5],
     ['addresses', 4],

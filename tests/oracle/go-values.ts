@@ -1,11 +1,14 @@
 const beginning = /(?:Invalid|Unsupported|Duplicate) value: (?=[[{]|null\b|"\{)/g;
-/** What follows these words tells the difference of two specs: field by field here, as a patch of Go's JSON there. */
+/**
+ * Matches the text before the diff of two specs, which Wherry prints field by field and upstream as a patch of Go's
+ * JSON.
+ */
 const comparison =
   /((?:may not change fields other than|is immutable after creation|may not be changed)[^\n]*)\n[\s\S]*$/;
 
 /**
- * A refusal without the structures it repeats: upstream prints them by the names that fields have in Go, Wherry by those
- * of the API, and knows no empty lists beside missing ones.
+ * Removes printed structs from an error message. Upstream prints Go's field names; Wherry prints the API's, and does
+ * not distinguish empty lists from missing ones.
  */
 export function withoutStructures(text: string): string {
   let result = '';

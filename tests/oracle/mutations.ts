@@ -2,7 +2,7 @@ import { type Schema, Schemas } from './schema.ts';
 
 type Path = readonly (string | number)[];
 
-/** One change of one field; `value` undefined takes the field away. */
+/** One change of one field; an undefined `value` removes the field. */
 export interface Mutation {
   readonly path: Path;
   readonly value: unknown;
@@ -62,7 +62,7 @@ function* walk(schemas: Schemas, schema: Schema, value: unknown, path: Path): Ge
   }
 }
 
-/** What a request is about, and what servers write themselves. */
+/** Whether a field identifies the object or is set by the server. */
 function isIdentity(path: Path): boolean {
   return path.length === 1 && (path[0] === 'kind' || path[0] === 'apiVersion');
 }
@@ -71,7 +71,7 @@ function* values(path: Path, of: readonly unknown[]): Generator<Mutation> {
   for (const value of of) yield { path, value };
 }
 
-/** For a field that is not there: the least, and something in everything below it. */
+/** Values for an absent field: a minimal one, and one with all nested fields set. */
 function added(schemas: Schemas, schema: Schema): readonly unknown[] {
   const least = minimal(schemas, schema);
   const full = filled(schemas, schema, depthOfFilling);

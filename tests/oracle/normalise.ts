@@ -3,7 +3,7 @@ import type { ApiAnswer, ApiRequest } from './api-client.ts';
 import { withoutStructures } from './go-values.ts';
 import { protobufTree } from './protobuf-tree.ts';
 
-/** An answer without what must differ between two servers. */
+/** A response without the values that always differ between servers. */
 export interface PlainAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, unknown>>;
@@ -14,14 +14,14 @@ export interface PlainAnswer {
 const comparedHeaders = ['content-type', 'warning', 'retry-after', 'allow', 'cache-control', 'location'];
 const uuid = /\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g;
 const instant = /\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g;
-/** Given out by a server (dry runs upstream give out ports beyond the last one, too) unless the request asks for one. */
+/** Allocated by the server unless the request names one. Upstream's dry runs also allocate ports beyond the range. */
 const clusterAddress = /\b(?:10\.(?:9[6-9]|1[01]\d)\.\d{1,3}\.\d{1,3}|fd00:10:96::[\da-f:]*[\da-f])\b/g;
 const nodePort = /\b3[0-2]\d{3}\b/g;
 
-/** Upstream has these in another order each time. */
+/** Upstream returns these lists in varying order. */
 const unordered = new Set(['resourceRules', 'nonResourceRules', 'managedFields']);
 
-/** @param isOwn the request was made of what the server had said: nothing in it was the client's idea */
+/** @param isOwn the request was built from the server's earlier responses, so the client chose none of its values */
 export function normalise(request: ApiRequest, answer: ApiAnswer, isOwn = false): PlainAnswer {
   const headers: Record<string, unknown> = { 'audit-id': answer.headers['audit-id'] !== undefined };
   for (const name of comparedHeaders) {
@@ -59,7 +59,7 @@ function plain(value: unknown, name: string, asked: string): unknown {
   if (typeof value === 'number') return asked.includes(String(value)) ? value : portless(value);
   if (Array.isArray(value)) {
     const items = value.filter(isTelling).map((item) => plain(item, name, asked));
-    // Those of one second stand by their names, and seconds end at any time.
+    // Entries of the same second are sorted by name, so their order depends on timing.
     return unordered.has(name) ? items.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)) : items;
   }
   if (typeof value !== 'object' || value === null) return value;
@@ -68,7 +68,7 @@ function plain(value: unknown, name: string, asked: string): unknown {
 
 const portless = (value: number): unknown => (value >= 30_000 && value < 32_800 ? '<node port>' : value);
 
-/** Bookmarks come when they come; only the one after the first objects has its place. */
+/** Bookmarks arrive at arbitrary times; only the one that ends the initial events is compared. */
 function isTelling(item: unknown): boolean {
   const { type, object } = (item ?? {}) as { type?: string; object?: { metadata?: { annotations?: object } } };
   return type !== 'BOOKMARK' || object?.metadata?.annotations !== undefined;
@@ -79,7 +79,7 @@ function sortKey(item: unknown): string {
   return manager === undefined ? JSON.stringify(item) : `${manager} ${operation} ${subresource}`;
 }
 
-/** Ids and times that the client did not send were made by the server. */
+/** Masks IDs and times that the client did not send. */
 function plainText(text: string, asked: string): string {
   return withoutStructures(text)
     .replace(/^(.*-)[bcdfghjklmnpqrstvwxz2456789]{5}$/, (name, prefix: string) =>

@@ -6,11 +6,11 @@ import { eventually } from '../harness/eventually.ts';
 export interface OfficialOptions {
   readonly program: string;
   readonly port: number;
-  /** Of the cluster whose store and certificates it uses; its pid and log are kept there too. */
+  /** The home of the cluster whose store and certificates it uses. Its pid file and log are kept there too. */
   readonly home: string;
 }
 
-/** Who Wherry serves without credentials: health and version. */
+/** Allows anonymous requests to the same paths as Wherry: health and version. */
 const authentication = `apiVersion: apiserver.config.k8s.io/v1
 kind: AuthenticationConfiguration
 anonymous:
@@ -18,7 +18,7 @@ anonymous:
   conditions: [{ path: /healthz }, { path: /livez }, { path: /readyz }, { path: /version }]
 `;
 
-/** Starts it unless it runs. Its objects lie beside Wherry's in the same store; authorities and keys are the same. */
+/** Starts the server unless it runs. It shares Wherry's store, CAs and keys, but keeps separate objects. */
 export async function startOfficialApiserver({ program, port, home }: OfficialOptions): Promise<void> {
   const pidFile = join(home, 'official.pid');
   if (runningPid(pidFile) !== undefined) return;
@@ -41,7 +41,7 @@ export async function stopOfficialApiserver(home: string): Promise<void> {
   rmSync(pidFile);
 }
 
-/** A pid of a file counts only while it is that program's. */
+/** The pid in the file, if that process is still this program. */
 function runningPid(pidFile: string): number | undefined {
   if (!existsSync(pidFile)) return undefined;
   const pid = Number(readFileSync(pidFile, 'utf8'));
@@ -49,7 +49,9 @@ function runningPid(pidFile: string): number | undefined {
   return existsSync(command) && readFileSync(command, 'utf8').includes('kube-apiserver') ? pid : undefined;
 }
 
-/** What Wherry serves, as v1.35 does or can, and the official server at hand leaves off. */
+/**
+ * Feature gates that Wherry implements, as v1.35 does or can, and that the older official server disables by default.
+ */
 const newerGates = [
   'ClusterTrustBundle',
   'ClusterTrustBundleProjection',

@@ -16,7 +16,7 @@ describe.skipIf(program === undefined)('the official kube-apiserver responds as 
     await stopServers();
   });
 
-  // `npm run oracle` asks everything; this is what fits into a minute.
+  // A sample that takes about a minute; `npm run oracle` runs every case.
   test.each([
     ['requests', {}],
     ['stories', {}],

@@ -1,4 +1,4 @@
-// Protobuf as what can be known of it without its schema: fields by number, each a number, a text or a message.
+// Decodes protobuf without a schema: fields by number, each a number, a string or a message.
 
 export type Field = readonly [number: number, value: unknown];
 
@@ -46,7 +46,9 @@ function messageOf(bytes: Buffer): readonly Field[] | undefined {
   return at === bytes.length ? fields : undefined;
 }
 
-/** Times, and the revisions of objects (field 6 of their metadata) and lists (field 2), are told by their looks. */
+/**
+ * Recognizes timestamps, and the resourceVersions of objects (metadata field 6) and lists (field 2), by their shape.
+ */
 function contentOf(number: number, bytes: Buffer): unknown {
   const text = bytes.toString('latin1');
   if ((number === 6 || number === 2) && /^[1-9]\d*$/.test(text)) return '<revision>';

@@ -8,7 +8,7 @@ export interface DifferenceClass {
 
 const examplesMax = 3;
 
-/** Findings with the same difference belong together; the most frequent comes first. */
+/** Groups findings by their difference, the most frequent first. */
 export function classesOf(
   findings: readonly Pick<Finding, 'case' | 'step' | 'differences'>[],
 ): readonly DifferenceClass[] {

@@ -15,7 +15,7 @@ interface ResourceList {
   readonly resources: readonly Omit<Resource, 'apiVersion' | 'subresources'>[];
 }
 
-/** All that it serves, by `apiVersion kind`. */
+/** Every resource that the server serves, by `apiVersion kind`. */
 export async function readResources(server: ApiClient): Promise<ReadonlyMap<string, Resource>> {
   const get = async <T>(path: string) => JSON.parse((await server.send({ method: 'GET', path })).body.toString()) as T;
   interface Groups {
@@ -35,7 +35,7 @@ export async function readResources(server: ApiClient): Promise<ReadonlyMap<stri
   return found;
 }
 
-/** Where objects of a resource are. */
+/** The URL path of a resource's collection. */
 export function collectionPath({ apiVersion, name, namespaced }: Resource, namespace: string): string {
   const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
   return namespaced ? `${root}/namespaces/${namespace}/${name}` : `${root}/${name}`;

@@ -21,7 +21,7 @@ export interface Outcome {
   readonly findings: readonly Finding[];
 }
 
-/** Asks both servers; `atOnce` cases are under way at any time. */
+/** Runs the cases against both servers, `atOnce` at a time. */
 export async function runCases(servers: Servers, cases: Iterable<Case>, atOnce: number): Promise<Outcome> {
   const findings: Finding[] = [];
   let compared = 0;
@@ -59,7 +59,7 @@ async function* runCase(servers: Servers, { before = [], name, steps }: Case): A
       return normalise(request, which === 0 ? newlyWorded(answer) : answer, typeof step === 'function');
     };
     const [official, wherry] = await Promise.all([ask(0), ask(1)]);
-    // Upstream's handler panicked: nobody wants that too.
+    // Upstream's handler panicked, which Wherry need not reproduce.
     if (official.status === 0) continue;
     const differences = unaccepted(name, differencesOf(official, wherry));
     yield { case: name, step: at, differences, official, wherry };

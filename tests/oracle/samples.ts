@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 
-/** A valid object of some kind with something in most of its fields. */
+/** A valid object of some kind, with most fields set. */
 export interface Sample {
   readonly apiVersion: string;
   readonly kind: string;

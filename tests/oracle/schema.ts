@@ -1,6 +1,6 @@
 import type { ApiClient } from './api-client.ts';
 
-/** What the official OpenAPI document says of a value. */
+/** A value's schema in the official OpenAPI document. */
 export interface Schema {
   readonly $ref?: string;
   readonly type?: 'string' | 'integer' | 'number' | 'boolean' | 'array' | 'object';
@@ -17,7 +17,7 @@ export interface Schema {
   }[];
 }
 
-/** The fields that both servers know: what only one has is the difference of two versions, not of two servers. */
+/** The fields that both servers know. A field that only one has is a difference between versions, and is ignored. */
 export class Schemas {
   readonly #official: Readonly<Record<string, Schema>>;
   readonly #wherry: Readonly<Record<string, Schema>>;
@@ -60,7 +60,7 @@ export class Schemas {
     return { ...found, properties: Object.fromEntries(shared) };
   }
 
-  /** Where a value is written as a text of its own form. */
+  /** The format of a value that has a special string form. */
   static formOf(schema: Schema): 'quantity' | 'intOrString' | 'time' | undefined {
     const { $ref = '' } = schema;
     if (schema['x-kubernetes-int-or-string'] === true) return 'intOrString';

@@ -10,13 +10,13 @@ const officialPort = 17584;
 const cluster = new Cluster({ name: 'oracle', nodes: 0, port });
 const home = join(cluster.home, cluster.name);
 
-/** Both servers, spoken to with the same credentials. */
+/** Clients of both servers, with the same credentials. */
 export interface Servers {
   readonly official: ApiClient;
   readonly wherry: ApiClient;
 }
 
-/** Starts what does not run, with the newest code. Nothing but the two API servers acts on the objects. */
+/** Starts the servers that are not running, from the current code. Only the two API servers act on the objects. */
 export async function startServers(program: string): Promise<Servers> {
   mkdirSync(cluster.home, { recursive: true });
   await cluster.wherryOk(['up', '--nodes', '0', '--port', String(port)], { timeoutMs: 300_000 });

@@ -57,12 +57,12 @@ async function installInto(folder: string): Promise<InstalledPackage> {
   return { folder, tarball, project, root: join(modules, 'wherry'), command: join(modules, '.bin', 'wherry') };
 }
 
-/** Flags for npm with an empty cache and no registry: the package needs nothing but its optional Node. */
+/** Flags for npm with an empty cache and no registry: the package has no dependency but its optional Node. */
 export function offline(folder: string): readonly string[] {
   return ['--offline', '--omit=optional', `--cache=${join(folder, 'npm-cache')}`, '--no-audit', '--no-update-notifier'];
 }
 
-/** Kills what still runs from the folder, and removes it. Clusters with containers must be taken down before. */
+/** Kills the processes that run from the folder, and removes it. Take clusters with containers down first. */
 export async function removePackage({ folder }: Pick<InstalledPackage, 'folder'>): Promise<void> {
   killProcessesOf(folder);
   if (!existsSync(folder)) return;
@@ -70,7 +70,7 @@ export async function removePackage({ folder }: Pick<InstalledPackage, 'folder'>
   await rm(folder, { recursive: true, maxRetries: 5 });
 }
 
-/** Those that run a file below the folder. */
+/** The processes that run a file below the folder. */
 export function processesOf(folder: string): readonly ListedProcess[] {
   return listProcesses().filter(({ command }) => command.some((word) => word.includes(`${folder}/`)));
 }

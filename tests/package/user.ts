@@ -4,7 +4,7 @@ import { inject, onTestFinished } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { killProcessesOf, processesOf } from './installed-package.ts';
 
-/** The Node that started npm: the oldest at hand, for the tests themselves run under Node 24. */
+/** The Node that started npm. It is the oldest available, since the tests themselves run under Node 24. */
 export const usersNode = process.env['npm_node_execpath'] ?? process.execPath;
 
 /** A user of the installed package for one test: an empty home, and a project that depends on the package. */

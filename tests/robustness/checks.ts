@@ -8,16 +8,16 @@ const CHECK_MS_MAX = 60_000;
 
 interface Watched {
   readonly name: string;
-  /** First revision it asked for. */
+  /** The watch's start revision. */
   readonly from: number;
   readonly batches: readonly Batch[];
 }
 
 /**
- * What etcd guarantees of a watch: events in order, each once, none missing, those of a revision together, and
- * nothing at or below a revision that was said to be complete.
+ * Checks etcd's watch guarantees: events are ordered, unique and complete, those of one revision arrive together, and
+ * none arrives at or below a revision that was reported complete.
  *
- * @param history all events there were, from revision 2 on
+ * @param history all events, from revision 2 on
  */
 export function checkWatch({ name, from, batches }: Watched, history: readonly Event[]): string[] {
   const due = history.filter(({ revision }) => revision >= from);
@@ -34,7 +34,7 @@ export function checkWatch({ name, from, batches }: Watched, history: readonly E
     if (missing !== undefined && missing.revision <= revision) {
       return [`${name} was told that ${revision} is complete, without ${text(missing)}`];
     }
-    // Progress may be told again, and by a member that is behind; events may not.
+    // Progress notifications may repeat, also from a lagging member; events may not.
     complete = Math.max(complete, revision);
   }
   return [];
@@ -43,7 +43,7 @@ export function checkWatch({ name, from, batches }: Watched, history: readonly E
 const text = (event: Event | undefined) =>
   event === undefined ? 'nothing' : `${event.kind} ${event.key}=${event.value}@${event.revision}`;
 
-/** The keys there were at each revision that is asked for. */
+/** The keys that existed at a revision. */
 export function stateAt(history: readonly Event[], revision: number): readonly SeenKey[] {
   const keys = new Map<string, SeenKey>();
   for (const event of history) {
@@ -54,7 +54,7 @@ export function stateAt(history: readonly Event[], revision: number): readonly S
   return [...keys.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-/** A read that needs no leader may be old, but is whole: the state of the revision it names. */
+/** A serializable read may be stale, but must equal the state at the revision that it reports. */
 export function checkSerializable(reads: readonly SerializableRead[], history: readonly Event[]): string[] {
   return reads.flatMap(({ client, revision, seen }) => {
     const [saw, was] = [seen, stateAt(history, revision)].map((keys) => JSON.stringify(keys));
@@ -62,7 +62,7 @@ export function checkSerializable(reads: readonly SerializableRead[], history: r
   });
 }
 
-/** What clients were told of their requests, held against the history and against time. */
+/** Checks the clients' responses against the watch history and real time. */
 export function checkTraffic({ operations, refused }: Traffic, batches: readonly Batch[]): string[] {
   const history = batches.flatMap(({ events }) => events);
   const written = new Set(history.map(({ key, value }) => `${key}=${value}`));

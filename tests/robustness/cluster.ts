@@ -51,7 +51,7 @@ export class Cluster {
     this.#paused.delete(index);
   }
 
-  /** Who leads, as those say that are not paused; `except` are not believed. */
+  /** The leader, according to the members that are neither paused nor in `except`. */
   leader(...except: readonly number[]): Promise<number> {
     const asked = [...this.store.members.keys()].filter((index) => !this.#paused.has(index) && !except.includes(index));
     return this.store.leader(asked);

@@ -10,14 +10,14 @@ import { GrpcWatch } from './grpc-watch.ts';
 import { connectToMembers, type MemberConnection } from './member-connection.ts';
 import { Watching } from './watching.ts';
 
-// Mistakes that etcd had, each with its number at github.com/etcd-io/etcd/issues.
+// Reproductions of etcd's past bugs, each with its number at github.com/etcd-io/etcd/issues.
 
 const everything = { key: '\0', rangeEnd: '\0' };
 
 let cluster: Cluster;
 let client: StoreClient;
 let connections: readonly MemberConnection[];
-/** Sees all there ever was: others are held against it. */
+/** The reference watch, which sees every event. */
 let witness: Watching;
 const open: { close(): void }[] = [];
 
@@ -48,10 +48,13 @@ async function watchAt(member: number, startRevision: number): Promise<GrpcWatch
 
 const revisionNow = async () => (await client.range({ key: 'first' })).revision;
 
-/** Some at a time, so that they take less than one another's time. @returns a revision behind them all */
+/**
+ * Puts keys in concurrent batches.
+ * @returns a revision after all of them
+ */
 async function putMany(count: number, value = 'x', atOnce = 100): Promise<number> {
   for (let done = 0; done < count; done += atOnce) {
-    // A leader may change; it does not matter here whether some are missing.
+    // The leader may change; lost puts do not matter here.
     await Promise.allSettled(
       Array.from({ length: atOnce }, (_, i) => client.put({ key: `many/${i}`, value: `${done} ${value}` })),
     );
@@ -59,13 +62,13 @@ async function putMany(count: number, value = 'x', atOnce = 100): Promise<number
   return (await eventually('the last one is written', () => client.put({ key: 'many/last', value: '' }))).revision;
 }
 
-/** Compaction takes from a watch what it was not told yet. */
+/** Waits for the reference watch first: compaction would remove events that it has not received. */
 async function compact(revision: number): Promise<void> {
   while (witness.revision < revision) await sleep(10);
   await client.compact(revision);
 }
 
-/** What was wrong with watches once they have come to a revision. */
+/** Waits until the watches reach a revision, and returns their violations. */
 async function problems(revision: number, watches: readonly GrpcWatch[]): Promise<string[]> {
   for (const watch of [witness, ...watches]) while (watch.revision < revision) await sleep(10);
   return watches.flatMap((watch) => checkWatch(watch, witness.events));
@@ -78,7 +81,7 @@ describe('watches', () => {
     const watches = [await watchAt(away, 2), await watchAt(away, await revisionNow())];
     cluster.network.isolate(away, 3);
     const others = [0, 1, 2].filter((member) => member !== away);
-    // A revision is about an entry.
+    // The revision approximates the log index.
     await writeUntilTruncated(cluster.store, others, await revisionNow(), () => putMany(500));
     cluster.network.breakConnections();
     cluster.network.heal();
@@ -147,7 +150,7 @@ describe('a leader that was paused while another was elected', () => {
       await eventually('the others write', () => client.put({ key: 'fresh', value: `${round} after` }));
       const { name } = cluster.store.members[former] ?? { name: '' };
       const old = connections.filter((connection) => connection.name.startsWith(name));
-      // Asked before it can have heard of anything.
+      // Sent before the old leader can learn of the election.
       const reads = old.map((connection) => connection.range({ key: 'fresh' }).catch(() => undefined));
       cluster.resume(former);
       for (const answer of await Promise.all(reads)) {
@@ -163,7 +166,7 @@ describe('a leader that was paused while another was elected', () => {
     cluster.pause(former);
     await cluster.leader();
     const renew = () => eventually('the lease is renewed', () => client.leaseKeepAlive(id));
-    // Until it has run out as far as the former leader knows.
+    // Renews until the lease has expired in the old leader's view.
     for (let part = 0; part < 5; part++) {
       await renew();
       await sleep((ttlSeconds * 1000) / 4);
@@ -199,7 +202,7 @@ describe('compaction', () => {
       await putMany(200);
       const { revision } = await client.deleteRange({ key: 'many/', rangeEnd: 'many0' });
       const compacting = compact(revision).catch(() => undefined);
-      // While members throw history away, which they do in slices.
+      // Crashes during the compaction, which runs in batches.
       await sleep(5 * round);
       await Promise.all([0, 1, 2].map((index) => cluster.store.stop(index, 'SIGKILL')));
       await compacting;

@@ -13,7 +13,7 @@ import { Watching } from './watching.ts';
 const everything = { key: '\0', rangeEnd: '\0' };
 const LEASE_HOLDERS = 3;
 
-/** A cluster in use: clients on every member, holders of leases, watches that begin at different revisions. */
+/** A cluster under load: clients on every member, lease holders, and watches from different revisions. */
 export class Experiment {
   readonly traffic: Traffic;
   readonly #cluster: Cluster;
@@ -36,13 +36,13 @@ export class Experiment {
     this.watch(client, 2);
   }
 
-  /** One more watcher, of whatever the first one has already seen and of what comes. */
+  /** Adds a watcher that starts at a revision which the first one has already seen. */
   watch(client: StoreClient, from = Math.max(2, (this.#watchings[0]?.revision ?? 0) - 20)): void {
     const name = `watcher ${this.#watchings.length}`;
     this.#watchings.push(new Watching(name, from, client.watch({ ...everything, startRevision: from })));
   }
 
-  /** Ends all work, waits until the members agree, and tells everything that was wrong. */
+  /** Stops the load, waits until the members agree, and returns all violations. */
   async finish(): Promise<string[]> {
     await this.traffic.stop();
     await this.#leases.stop();
@@ -68,7 +68,7 @@ export class Experiment {
   }
 }
 
-/** Members whose keys and versions up to a revision are not those of the first one (etcd's HashKV). */
+/** The members whose HashKV at a revision differs from that of the first member. */
 export async function differingMembers({ store }: Cluster, revision: number): Promise<string[]> {
   const tls = await store.tls();
   const hashes = await Promise.all(

@@ -4,7 +4,7 @@ import type { Cluster } from './cluster.ts';
 
 export interface Fault {
   readonly name: string;
-  /** Does it, lets clients work meanwhile, and undoes it. */
+  /** Injects the fault, awaits `meanwhile`, and ends the fault. */
   run(cluster: Cluster, random: Random, meanwhile: () => Promise<void>): Promise<void>;
 }
 

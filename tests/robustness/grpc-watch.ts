@@ -5,7 +5,7 @@ import { NO_HEADER_FIELDS } from '../../packages/store/src/schema/codec.ts';
 import type { StoreProcesses } from '../harness/store-processes.ts';
 import { type Batch, noted } from './watching.ts';
 
-/** One watch over etcd's own protocol at one member, which does not begin again elsewhere: all that it says counts. */
+/** One gRPC watch on one member. It never reconnects, so every response is checked. */
 export class GrpcWatch {
   readonly name: string;
   readonly from: number;
@@ -37,7 +37,7 @@ export class GrpcWatch {
     this.#call.send(watchCall, { progress: {} });
   }
 
-  /** Stops taking what is sent, until `read`. */
+  /** Stops reading the stream until `read`. */
   pause(): void {
     this.#call.pause();
   }
@@ -53,7 +53,7 @@ export class GrpcWatch {
   #hear(message: Buffer): void {
     const answer = watchResponse.read(new ByteReader(message));
     if (answer.created || answer.canceled) return;
-    // The header of events tells where the store is; only one without events says that nothing is missing before it.
+    // With events, the header has the store's current revision. Only a response without events reports progress.
     const last = answer.events.at(-1)?.kv.modRevision;
     this.batches.push(noted({ events: answer.events, revision: last ?? answer.revision }));
   }

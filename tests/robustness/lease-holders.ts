@@ -7,12 +7,12 @@ const RENEWALS = 4;
 
 interface Held {
   readonly key: string;
-  /** When the last renewal that was answered had been asked for: the lease lasts for its time from then on, at least. */
+  /** When the last acknowledged renewal was sent. The lease must last at least its TTL from then. */
   renewedMs: number;
   ttlMs: number;
 }
 
-/** Clients that hold a key by a lease for a while, and then let go. */
+/** Clients that keep a key alive with a lease for a while, and then release it. */
 export class LeaseHolders {
   readonly #held: Held[] = [];
   readonly #client: StoreClient;
@@ -29,7 +29,7 @@ export class LeaseHolders {
     await this.#done;
   }
 
-  /** Leases that ended before their time, and keys that outlived them. */
+  /** Reports leases that expired early, and keys that outlived their lease. */
   check(batches: readonly Batch[]): string[] {
     const ended = new Map(
       batches.flatMap(({ events, atMs }) =>

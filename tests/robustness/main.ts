@@ -1,4 +1,5 @@
-// npm run robustness [-- <minutes> [<seed>]]: clusters in use, with one fault after the other, until the time is over.
+// npm run robustness [-- <minutes> [<seed>]]: injects one fault after another into clusters under load, until the time
+// is over.
 import { type Random, seededRandom } from '@wherry/daemon';
 import { Cluster } from './cluster.ts';
 import { Experiment } from './experiment.ts';

@@ -15,17 +15,17 @@ import type { StoreProcesses } from '../harness/store-processes.ts';
 
 const TIMEOUT_MS = 3_000;
 
-/** One client's way to one member. */
+/** One client's connection to one member. */
 export interface MemberConnection {
   readonly name: string;
   txn(request: TxnRequest): Promise<TxnResponse>;
   range(request: RangeRequest): Promise<RangeResponse>;
-  /** True if a request that failed like this has certainly changed nothing, and never will. */
+  /** Whether this error guarantees that the request has no effect, now or later. */
   isRefusal(error: unknown): boolean;
   close(): void;
 }
 
-/** Two clients for each member: our own protocol and etcd's. */
+/** Two connections to each member: one with the framed protocol, one with etcd's gRPC. */
 export async function connectToMembers(store: StoreProcesses): Promise<MemberConnection[]> {
   const tls = await store.tls();
   return store.members.flatMap(({ name, clientUrl }) => [

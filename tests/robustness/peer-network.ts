@@ -11,9 +11,8 @@ interface Parcel {
 }
 
 /**
- * Stands in front of each member's door for other members, and carries their connections as badly as it is told: one
- * way or both, late, or not at all. As on a real network nothing is lost within a connection, but nobody is told
- * either that the other side is out of reach.
+ * A TCP proxy in front of each member's peer port, which delays or blocks traffic in one or both directions. As on a
+ * real network, a connection loses no bytes, and a partition is not signalled to either side.
  */
 export class PeerNetwork {
   readonly #servers: Server[] = [];
@@ -22,18 +21,18 @@ export class PeerNetwork {
   readonly #pidOf: (member: number) => number;
   #delayMs = 0;
 
-  /** @param pidOf tells who connects: all do from this machine */
+  /** @param pidOf identifies the connecting member, since all have the same address */
   constructor(pidOf: (member: number) => number) {
     this.#pidOf = pidOf;
     try {
-      // Members raise theirs, and a network does not wait for those it connects.
+      // Members raise their priority, and the proxy must keep up with them.
       setPriority(-10);
     } catch (error) {
       if (!hasCode(error, 'EACCES') && !hasCode(error, 'ERR_SYSTEM_ERROR')) throw error;
     }
   }
 
-  /** Carries what comes to the port `outer` on to member `to`, which listens at `inner`. */
+  /** Forwards port `outer` to member `to`, which listens on `inner`. */
   async serve(to: number, outer: number, inner: number, members: number): Promise<void> {
     const server = createServer((near) => {
       const from = this.#whoHas(near.remotePort ?? 0, members);
@@ -46,7 +45,7 @@ export class PeerNetwork {
     await once(server, 'listening');
   }
 
-  /** Nothing from the first arrives at the second any more; the other way is another matter. */
+  /** Blocks traffic from `from` to `to`, in that direction only. */
   cut(from: number, to: number): void {
     this.#cut.add(`${from}>${to}`);
   }
@@ -69,7 +68,7 @@ export class PeerNetwork {
     for (const lane of this.#lanes) lane.deliver();
   }
 
-  /** Breaks all connections, with what is under way in them. */
+  /** Breaks all connections and drops the data in flight. */
   breakConnections(): void {
     for (const lane of this.#lanes) lane.close();
   }
@@ -125,7 +124,7 @@ interface Rules {
   readonly onClose: () => void;
 }
 
-/** One direction of a connection: what comes waits here until it may arrive. */
+/** One direction of a connection. Buffers data until it is due. */
 class Lane {
   readonly #from: Socket;
   readonly #to: Socket;
@@ -138,7 +137,7 @@ class Lane {
     this.#to = to;
     this.#rules = rules;
     from.on('data', (bytes: Buffer) => this.#take(bytes));
-    // Whatever ended it, the other side learns that it has ended.
+    // The other side sees the connection close, whatever the error.
     from.on('error', () => undefined);
     from.on('close', () => this.#take(undefined));
   }
@@ -161,7 +160,7 @@ class Lane {
       if (parcel.bytes === undefined) this.close();
       else this.#to.write(parcel.bytes);
     }
-    // The sender's own buffers fill, as they would without a network.
+    // Backpressure: the sender's buffers fill, as in a real partition.
     this.#from.pause();
   }
 

@@ -9,7 +9,7 @@ import type { MemberConnection } from './member-connection.ts';
 /** All keys of the traffic are in this range. */
 export const traffic = { key: 'k', rangeEnd: 'l' };
 
-/** What a member said of its own state, which may be old. */
+/** The result of a serializable read, which may be stale. */
 export interface SerializableRead {
   readonly client: string;
   readonly revision: number;
@@ -20,11 +20,11 @@ const SHAPE = { keys: 5, wide: 0.1 };
 const SERIALIZABLE = 0.1;
 const PAUSE_MS = 4;
 
-/** Clients that read and write the same few keys without pause, and note down all they ask and are told. */
+/** Clients that continuously read and write a few keys, and record every request and response. */
 export class Traffic {
   readonly operations: Operation<StoreInput, StoreOutput>[] = [];
   readonly serializableReads: SerializableRead[] = [];
-  /** What certainly did not happen. */
+  /** Requests that definitely had no effect. */
   readonly refused: StoreInput[] = [];
   readonly #revisions = new Map<string, number>();
   readonly #connections: readonly MemberConnection[];
@@ -37,7 +37,7 @@ export class Traffic {
     this.#done = Promise.all(connections.map((connection, i) => this.#use(connection, seededRandom(seed * 100 + i))));
   }
 
-  /** Waits until `more` further requests are answered: faults then meet clients at work, on any machine. */
+  /** Waits for `more` further responses, so that faults hit active clients on a machine of any speed. */
   async progress(more: number): Promise<void> {
     for (const wanted = this.#answered + more; this.#answered < wanted; ) await sleep(5);
   }
@@ -79,7 +79,7 @@ export class Traffic {
       const seen = kvs.map(({ key, value, modRevision }) => ({ key: `${key}`, value: `${value}`, modRevision }));
       this.serializableReads.push({ client: connection.name, revision, seen });
     } catch {
-      // The member is away: it has said nothing that could be wrong.
+      // The member is unavailable, so there is no response to check.
     }
   }
 }

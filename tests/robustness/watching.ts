@@ -7,17 +7,17 @@ export interface Event {
   readonly revision: number;
 }
 
-/** What a watch delivered: it says to have told everything up to `revision`. */
+/** A batch of watch events, which claims to be complete up to `revision`. */
 export interface Batch {
   readonly revision: number;
   readonly events: readonly Event[];
   readonly atMs: number;
 }
 
-/** All that one watcher was told. */
+/** Records everything that one watch delivers. */
 export class Watching {
   readonly name: string;
-  /** First revision it asked for. */
+  /** The watch's start revision. */
   readonly from: number;
   readonly batches: Batch[] = [];
   readonly #watch: StoreWatch;

@@ -2,9 +2,9 @@ import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 
 /**
- * Gives out orders to a worker on each core until there are none left.
+ * Distributes `orders` to one worker per core.
  *
- * @param program answers each message with one, and ends when it is sent `end`
+ * @param program replies to each message with one, and exits on `end`
  */
 export async function runOnAllCores<Order, Result>(
   program: URL,

@@ -2,7 +2,7 @@ import { runOnAllCores } from './all-cores.ts';
 
 const PROGRESS_MS = 10_000;
 
-/** What a worker answers for each seed it was sent. */
+/** A worker's result for one seed. */
 interface Outcome {
   readonly seed: number;
   readonly simulatedMs: number;

@@ -4,13 +4,13 @@ import { searchSeeds } from './search.ts';
 interface Simulation {
   /** Runs seeds in threads of their own. */
   readonly worker: URL;
-  /** What to type to see a seed again. */
+  /** The command that replays a seed. */
   readonly replayCommand: (seed: number) => string;
   readonly runSeed: (
     seed: number,
     options: { readonly print: (line: string) => void },
   ) => Promise<{ readonly failure?: string | undefined; readonly simulatedMs: number }>;
-  /** The flag that shows what is sent, too. */
+  /** The flag that also prints messages or requests. */
   readonly details: string;
 }
 

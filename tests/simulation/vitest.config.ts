@@ -2,7 +2,7 @@ import { suiteConfig } from '../harness/suite-config.ts';
 
 export default suiteConfig({
   include: ['tests/simulation/**/*.test.ts'],
-  // Planted mistakes are undone after each test, so files can share their modules.
+  // Injected bugs are removed after each test, so files can share their modules.
   isolate: false,
   testTimeout: 300_000,
 });

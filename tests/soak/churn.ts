@@ -4,7 +4,7 @@ import type { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 
 const ASK_MS = 50;
-/** Each of these dies in turn, one a round, and is started again. */
+/** Daemons that are killed and restarted, one per round. */
 export const KILLED_DAEMONS = [
   'kubelet-node-1',
   'proxy-node-1',
@@ -56,7 +56,10 @@ export interface Round {
   readonly failures: readonly string[];
 }
 
-/** One life of an application: made, asked, looked into, updated, scaled, hurt, and deleted with all that it had. */
+/**
+ * One lifecycle of an application: created, called, inspected, updated, scaled, disrupted, and deleted with its
+ * dependents.
+ */
 export async function churn(cluster: Cluster, round: number): Promise<Round> {
   const namespace = `soak-${round}`;
   const inside = (...args: readonly string[]) => cluster.kubectlOk(['-n', namespace, ...args]);
@@ -74,7 +77,7 @@ export async function churn(cluster: Cluster, round: number): Promise<Round> {
   await inside('rollout', 'status', 'deployment/echo', '--timeout=180s');
   await inside('scale', 'deployment/echo', '--replicas=1');
   await inside('wait', 'job/once', '--for=condition=Complete', '--timeout=180s');
-  // Each once, in the first rounds: a later start would wipe out what it has leaked.
+  // Each is killed once, in the first rounds: a later restart would hide its leaks.
   const victim = KILLED_DAEMONS[round];
   if (victim !== undefined) {
     await cluster.wherryOk(['daemon', 'kill', victim]);

@@ -6,9 +6,12 @@ import { Cluster } from '../harness/cluster.ts';
 import { churn, KILLED_DAEMONS } from './churn.ts';
 import { leaks, measureUsage } from './resource-usage.ts';
 
-/** Daemons are killed in the first ones; then their code is compiled, and caches fill: the API server's history takes five minutes. */
+/**
+ * Warm-up: daemons are killed in the first rounds; then the JIT compiles and caches fill. The API server's history
+ * takes five minutes.
+ */
 const WARM_ROUNDS = KILLED_DAEMONS.length + 16;
-/** What is deleted last is still being cleaned up, and garbage is collected after a whole minute with nothing else to do. */
+/** Time for the last deletions to finish, and for the garbage collection that runs after a whole idle minute. */
 const SETTLE_MS = 130_000;
 /** By default the store keeps up to 15,000 entries of its log in memory: more than a whole run writes, so it would never be full. */
 const SHORT_LOG = ['--etcd-arg', 'snapshot-count=500', '--etcd-arg', 'snapshot-catchup-entries=500'];

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import type { Cluster } from '../harness/cluster.ts';
 import { run, succeed } from '../harness/run.ts';
 
-/** What a cluster has of this machine at one time, by name. */
+/** A snapshot of the machine resources that a cluster uses, by name. */
 export type ResourceUsage = ReadonlyMap<string, number>;
 
 /**
- * Amounts that may grow by this part and this much: memory is kept for a while, connections come and go, and what the
- * last pods needed in the rules goes with the next change.
+ * Allowed growth, relative (`part`) and absolute (`more`): memory is retained for a while, connection counts vary, and
+ * the rules of the last pods are removed only at the next update.
  */
 const tolerances: readonly { readonly of: RegExp; readonly part: number; readonly more: number }[] = [
   { of: /memory/, part: 0.25, more: 10 },
@@ -22,7 +22,7 @@ const lines = (text: string): number => text.split('\n').filter((line) => line !
 const sharedChain = /chain (service|node-port)[a-z-]*-(tcp|udp|sctp)-\d+ \{[^}]*\}/g;
 
 export async function measureUsage(cluster: Cluster): Promise<ResourceUsage> {
-  // What the store remembers of the last minutes is no leak.
+  // The store's recent history is not a leak.
   await cluster.wherryOk(['store', 'compact', '--name', cluster.name]);
   const folder = join(cluster.home, cluster.name);
   const label = `label=io.wherry.cluster=${cluster.name}`;
@@ -36,7 +36,8 @@ export async function measureUsage(cluster: Cluster): Promise<ResourceUsage> {
     const name = file.slice(0, -'.json'.length);
     const { process } = JSON.parse(readFileSync(join(folder, 'run', file), 'utf8')) as { process: { pid: number } };
     const proc = `/proc/${process.pid}`;
-    // Pages of Node.js itself do not count: the kernel takes 30 MB of them away when it likes, which would hide as much growth.
+    // Excludes the file-backed pages of Node.js: the kernel may reclaim 30 MB of them at any time, which would hide as
+    // much growth.
     const resident = /^RssAnon:\s+(\d+)/m.exec(readFileSync(`${proc}/status`, 'utf8'))?.[1] ?? '0';
     held.set(`${name}: memory, MB`, Math.round(Number(resident) / 1024));
     held.set(`${name}: descriptors`, readdirSync(`${proc}/fd`).length);
@@ -57,7 +58,7 @@ export async function measureUsage(cluster: Cluster): Promise<ResourceUsage> {
   return held;
 }
 
-/** What there is more of than before, beyond what may be. */
+/** The resources that have grown beyond their tolerance. */
 export function leaks(before: ResourceUsage, after: ResourceUsage): readonly string[] {
   return [...after].flatMap(([what, now]) => {
     const then = before.get(what) ?? 0;

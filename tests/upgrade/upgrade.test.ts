@@ -36,7 +36,7 @@ async function startServers() {
 /** The API server writes its own address and port into these when it starts. */
 const ofApiServer = /^(services|endpoints|endpointslices\.discovery\.k8s\.io)\/default\/kubernetes$/;
 
-/** Each object that the release stored is there, and `view` of it is unchanged. */
+/** Checks that each object that the release stored exists, and that `view` of it is unchanged. */
 async function expectReleasedObjects(view = (object, _key) => object, expected = Object.entries(released)) {
   const found = await withClient(storedObjects);
   expect(expected.length).toBeGreaterThan(400);

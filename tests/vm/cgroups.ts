@@ -1,4 +1,4 @@
-// What only cgroup v2 under systemd, systemd-resolved and Debian 13's packages show.
+// Behaviour that appears only with cgroup v2 under systemd, systemd-resolved and Debian 13's packages.
 import assert from 'node:assert/strict';
 import { resources } from '@wherry/api';
 import { type GuestCluster, namespace } from './guest-cluster.ts';

@@ -9,8 +9,8 @@ import type { Machine, User } from './machine.ts';
 export const namespace = 'default';
 
 /**
- * A cluster in a machine, as one user has it. What the user types runs in the guest. What the suite only looks up is
- * asked from the host, through ssh, because each start of the command line takes long under emulation.
+ * A cluster in a VM, as one user sees it. The user's commands run in the guest. The suite's own queries run on the
+ * host, through ssh, because starting the CLI is slow under emulation.
  */
 export class GuestCluster implements AsyncDisposable {
   readonly machine: Machine;

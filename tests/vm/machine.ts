@@ -11,7 +11,7 @@ import type { Disk } from './disk.ts';
 
 export type User = 'root' | 'member';
 
-/** Limits in the guest count its own seconds. This one, in the host's time, only ends a machine that hangs. */
+/** Timeouts in the guest use its own clock. This one uses the host's, and only ends a machine that hangs. */
 const HOST_MS_MAX = 3_600_000;
 
 const kernelFlags = [
@@ -23,7 +23,7 @@ const kernelFlags = [
 /** A virtual machine under qemu, without KVM. Its clock counts instructions, so a slow host makes no limit run out. */
 export class Machine implements AsyncDisposable {
   readonly name: string;
-  /** On the link between the machines. */
+  /** Its address on the link between the machines. */
   readonly address: string;
   /** Its disk, its console's log, and the ssh configuration. */
   readonly folder: string;
@@ -84,7 +84,7 @@ export class Machine implements AsyncDisposable {
     await this.#booted(before);
   }
 
-  /** Now and at each boot. `systemctl enable` would reload systemd three times. */
+  /** Starts Docker now and at each boot. `systemctl enable` would reload systemd three times. */
   async startDocker(): Promise<void> {
     await this.ok('ln -s /usr/lib/systemd/system/docker.service /etc/systemd/system/multi-user.target.wants/');
     await this.ok('systemctl start docker');

@@ -82,7 +82,7 @@ async function rollOut(cluster: GuestCluster): Promise<void> {
     await cluster.sh('wherry set image deployment/echo echo=wherry/echo:2 && wherry rollout status deployment/echo');
     await cluster.echoAnswers(await cluster.readyPods('echo', 1));
     assert.match(await cluster.sh(fetchCommand(cluster.echoUrl)), /version 2$/);
-    // Time for one more turn of the loop.
+    // Time for one more iteration of the loop.
     await cluster.sh('sleep 2');
   } finally {
     await cluster.sh('touch /tmp/stop');

@@ -11,7 +11,7 @@ interface Audience {
   readonly events: number;
 }
 
-/** Rows 15 and 16: one writer, watched by one, then by a thousand. */
+/** Rows 15 and 16: one writer, with one watcher and then with a thousand. */
 export async function fanOut(comparison: Comparison): Promise<void> {
   const one = { number: '15', unit: 'ms', goal: '≤ 0.4 ×' };
   await comparison.measure(
@@ -45,7 +45,7 @@ async function watched(comparison: Comparison, plane: ControlPlane, { connection
   for (const client of clients) {
     const started = Array.from({ length: watchesEach }, async () => {
       const stream = client.stream('GET', `${maps}?watch=true&resourceVersion=0&fieldSelector=metadata.name%3Dwatched`);
-      // The first event tells that the object exists.
+      // The first event is the initial ADDED.
       await once(stream, 'data');
       stream.on('data', hear);
     });

@@ -5,7 +5,7 @@ import { fill } from './pods.ts';
 
 const LISTED = 10_000;
 const LISTS_AT_ONCE = 16;
-/** Without the version the official server would read all from an etcd as old as Debian's, not from its cache. */
+/** Without resourceVersion=0 the official server would bypass its watch cache, given an etcd as old as Debian's. */
 const path = '/api/v1/pods?resourceVersion=0';
 
 /** Row 14, and the half of 17c that needs as many pods. */

@@ -11,12 +11,12 @@ export interface Load {
   readonly what: string;
   readonly goal: string;
   readonly atOnce: number;
-  /** Whether each request must leave a revision. */
+  /** Whether each request must create a revision. */
   readonly writes: boolean;
   readonly request: (client: Http2Client) => Promise<unknown>;
 }
 
-/** Requests a second, and what each costs the API server. */
+/** Measures requests per second and the API server's cost per request. */
 export async function load(comparison: Comparison, what: Load): Promise<void> {
   const { number, goal, atOnce } = what;
   const rate = { number, goal, what: `${what.what}, ${atOnce} at once`, unit: '/s' };

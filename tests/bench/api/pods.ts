@@ -4,7 +4,7 @@ import { samplePod } from '../sample-pod.ts';
 
 export const PODS = '/api/v1/namespaces/default/pods';
 
-/** The sample without what belongs to another cluster, and with the same spec whoever admits it. */
+/** The sample Pod without cluster-specific fields, and with a spec that is the same after either server's admission. */
 function template(): string {
   const { metadata, spec } = samplePod(0);
   const { nodeName: _, ...rest } = spec ?? {};
@@ -14,7 +14,7 @@ function template(): string {
 
 const text = template();
 
-/** A Pod of 3 KiB as JSON; cheap, since whoever sends it shares two cores with the server. */
+/** A Pod of 3 KiB as JSON. Cheap to build, since the client shares two cores with the server. */
 export function podText(index: number, change = 0): string {
   return text.replace('@name', `pod-${index}`).replace('@change', String(change));
 }

@@ -4,7 +4,7 @@ import { type Load, load } from './load.ts';
 import { fill, PODS, podText } from './pods.ts';
 
 const goal = '≥ 5 ×';
-/** Pods that are there before anything is measured; making them warms the servers up. */
+/** Pods created before the measurement, which also warms the servers up. */
 const THERE = 2_000;
 let serial = THERE;
 

@@ -2,7 +2,10 @@ import { resources } from '@wherry/api';
 import { soon } from '../cluster/session.ts';
 import type { Comparison } from '../plane/comparison.ts';
 
-/** Row 17c: from an empty store to the first thing that a controller makes. Certificates exist; `bench -- cluster 17c` makes them too. */
+/**
+ * Row 17c: from an empty store to the first object that a controller creates. Certificates already exist; `bench --
+ * cluster 17c` includes creating them.
+ */
 export async function starts(comparison: Comparison): Promise<void> {
   for (const plane of comparison.planes) await plane.empty();
   const tookMs = { number: '17c', unit: 'ms', what: 'empty store → default ServiceAccount', goal: '≤ 1,500' };

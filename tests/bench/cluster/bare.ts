@@ -1,10 +1,13 @@
 import type Docker from 'dockerode';
 import { sleeper } from './images.ts';
 
-/** As many creations and starts under way at once as our kubelet has. */
+/** Concurrent container creations and starts, as in the kubelet. */
 const AT_ONCE = 6;
 
-/** What Docker itself needs for these containers, without anybody's orchestration. @returns milliseconds until all run */
+/**
+ * Starts containers directly through Docker, without an orchestrator.
+ * @returns milliseconds until all run
+ */
 export async function bareContainers(docker: Docker, count: number): Promise<number> {
   const made: Docker.Container[] = [];
   const startMs = performance.now();

@@ -3,17 +3,17 @@ import { ensureImages, type ImageEngine } from '@wherry/images';
 import type Docker from 'dockerode';
 import { ensureBusybox } from '../../harness/debian.ts';
 
-/** Busybox alone: a workload that costs nothing, so that what is measured is the way to it. */
+/** A busybox workload that uses no resources, so that only the orchestration is measured. */
 export const sleeper = {
   image: 'wherry-bench/busybox:1',
-  /** As the first process it would not hear SIGTERM otherwise, and its end would be a grace period. */
+  /** Without the trap, PID 1 would ignore SIGTERM and each stop would take the whole grace period. */
   command: ['/bin/busybox', 'sh', '-c', 'trap "exit 0" TERM; while :; do /bin/busybox sleep 3600 & wait $!; done'],
 } as const;
 
-/** A static one, as Debian's busybox-static installs it. */
+/** Statically linked, from Debian's busybox-static. */
 const BUSYBOX = '/bin/busybox';
 
-/** Loads the bench's image into an engine that may have no registry in reach. */
+/** Loads the benchmark's image into an engine, without a registry. */
 export async function loadSleeper(docker: Docker): Promise<void> {
   await ensureBusybox();
   const content = await readFile(BUSYBOX);

@@ -10,7 +10,7 @@ export interface LoadResult {
   readonly failures: Readonly<Record<string, number>>;
 }
 
-/** A client beside the bench, so that what the bench does in between does not delay requests. */
+/** A load generator in a separate process, so that the benchmark's own work does not delay requests. */
 export class LoadProcess {
   readonly #child: ChildProcess;
   readonly #lines: Interface;
@@ -22,11 +22,11 @@ export class LoadProcess {
     this.#ended = once(child, 'exit').then(([code]) => {
       throw new Error(`The client ended with ${code}`);
     });
-    // Whoever waits for a word hears of it; an end after the last one is as it should be.
+    // A caller that awaits output gets the rejection; an exit after the last output is expected.
     this.#ended.catch(() => undefined);
   }
 
-  /** @param enter what the client is run by, to be in another network namespace */
+  /** @param enter a command prefix that enters another network namespace */
   static async start(
     host: string,
     port: number,

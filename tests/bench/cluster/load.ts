@@ -1,6 +1,6 @@
 /**
- * A client process: `load.ts HOST PORT RATE`. It sends so many requests a second, whether or not the ones before were
- * answered, until SIGTERM; then it prints what became of them. HOST may be a name of Docker's DNS.
+ * An open-loop load generator: `load.ts HOST PORT RATE`. Sends RATE requests per second until SIGTERM, then prints the
+ * results. HOST may be a name in Docker's DNS.
  */
 import { Resolver } from 'node:dns/promises';
 import { Agent, request } from 'node:http';
@@ -8,9 +8,11 @@ import { isIP } from 'node:net';
 
 const TICK_MS = 5;
 const ANSWER_MS_MAX = 5_000;
-/** One of so many requests ends its connection: new ones and kept ones both meet the update. */
+/** A connection is closed after this many requests, so that both new and reused connections see the update. */
 const REQUESTS_PER_CONNECTION = 20;
-/** Docker's answer changes with the update; asked this often, it is never much older than its client's cache would be. */
+/**
+ * Docker's DNS answer changes during the update. At this interval it is about as fresh as a client's cache would be.
+ */
 const LOOKUP_EVERY_MS = 100;
 
 const [host = '', port = '', rate = ''] = process.argv.slice(2);
@@ -52,7 +54,7 @@ function send(): void {
     done++;
     if (problem !== undefined) failures[problem] = (failures[problem] ?? 0) + 1;
   };
-  // This process may be as late as the pods are: what has arrived meanwhile is read before anything is called lost.
+  // This process may have been delayed too: read pending responses before counting the request as lost.
   outgoing.on('timeout', () => setImmediate(() => finished || outgoing.destroy(new Error('no answer'))));
   outgoing.on('error', (error) => finish('code' in error ? String(error.code) : error.message));
   outgoing.end();

@@ -16,9 +16,9 @@ export function daemonPids(cluster: Cluster, kinds: readonly string[]): readonly
 }
 
 export interface Memory {
-  /** As `ps` shows it: the pages of Node.js itself count in each process. */
+  /** RSS, as `ps` shows it: the shared pages of Node.js count in each process. */
   readonly rssMb: number;
-  /** Shared pages divided among those who share them: what all the processes take together. */
+  /** PSS: shared pages are divided among the processes, so the sum is their real total. */
   readonly pssMb: number;
 }
 

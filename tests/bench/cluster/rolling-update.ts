@@ -15,14 +15,14 @@ const REPLICAS = 10;
 const PER_SECOND = 2_000;
 const PORT = 8080;
 const NODE_PORT = 30_088;
-/** Before and after an update, so that requests meet its beginning and its end. */
+/** Load runs this long before and after an update, to cover its start and end. */
 const MARGIN_MS = 1_000;
 const NAME = 'echo';
 const HELPER = 'beside';
-/** Pods that ask for nothing get what others leave, and these two cores have nothing left; Swarm knows no such class. */
+/** BestEffort pods would starve on two busy cores; Swarm has no such QoS class. */
 const requests = { cpu: '100m' };
 
-/** Row 22: every replica is replaced while requests go on. The sample takes its time to leave, on both sides. */
+/** Row 22: every replica is replaced under load. On both sides the sample shuts down gracefully. */
 export async function rollingUpdate(swarm: Swarm): Promise<readonly Row[]> {
   await loadEcho(swarm);
   await swarm.init();
@@ -116,13 +116,13 @@ async function loadEcho(swarm: Swarm): Promise<void> {
 }
 
 /**
- * Services with addresses of their own need the kernel's IPVS, which not every machine has, so Swarm's are found by name:
- * its DNS gives the addresses of the tasks that run. The health check tells it when a task serves.
- * @returns what puts a program into the service's network
+ * Swarm's virtual IPs need IPVS, which not every kernel has, so clients find the running tasks through Swarm's DNS. The
+ * health check tells Swarm when a task is ready.
+ * @returns a command prefix that enters the service's network
  */
 async function startSwarmSide(swarm: Swarm): Promise<readonly string[]> {
   const network = await swarm.docker.createNetwork({ Name: 'bench', Driver: 'overlay', Attachable: true });
-  // None while ours is measured: its health checks, a program started for each, take half a core.
+  // No replicas while Wherry is measured: each health check starts a program, and together they take half a core.
   await swarm.docker.createService({ ...swarmSpec(network.id, 0, 0), Name: NAME });
   const command = ['/bin/busybox', 'sleep', '86400'];
   const helper = await swarm.docker.createContainer({
@@ -149,7 +149,7 @@ function swarmSpec(network: string, version: number, replicas: number) {
       Networks: [{ Target: network }],
     },
     Mode: { Replicated: { Replicas: replicas } },
-    // A quarter at once and the new ones first, as a Deployment does it.
+    // A quarter at a time, new tasks first, like a Deployment.
     UpdateConfig: { Parallelism: 3, Order: 'start-first' as const, Delay: 0, Monitor: second },
     EndpointSpec: { Mode: 'dnsrr' as const },
   };
@@ -163,7 +163,7 @@ async function setTheirs(swarm: Swarm, version: number, replicas: number): Promi
   await swarmSettled(swarm, replicas);
 }
 
-/** As many tasks run as are wanted, and none that is to end still does. */
+/** Waits until the desired number of tasks run and all old ones have stopped. */
 async function swarmSettled(swarm: Swarm, replicas: number): Promise<void> {
   for (;;) {
     await sleep(200);

@@ -19,7 +19,7 @@ export function benchCluster(name: string, options: Partial<ClusterOptions> = {}
   return new Cluster({ name: `bench-${name}`, nodes: 1, port: PORT, ...options });
 }
 
-/** Runs `work` on a cluster of its own, which is removed whatever happens. */
+/** Runs `work` on a new cluster, and always removes it afterwards. */
 export async function withCluster<T>(cluster: Cluster, work: (session: Session) => Promise<T>): Promise<T> {
   try {
     await cluster.up();
@@ -35,9 +35,9 @@ export async function withCluster<T>(cluster: Cluster, work: (session: Session) 
 }
 
 /**
- * Starts a cluster from nothing and gives its client as soon as there is one, while `wherry up` is still at work.
+ * Starts a new cluster and passes its client to `reached` as early as possible, while `wherry up` still runs.
  * @param flags of `wherry up`
- * @returns milliseconds from its start until `reached` has resolved
+ * @returns milliseconds from the start until `reached` has resolved
  */
 export async function timedStart(
   cluster: Cluster,
@@ -66,7 +66,7 @@ export async function timedStart(
   }
 }
 
-/** Tries until it is done; what fails is what a server that starts gives. */
+/** Retries until `attempt` succeeds: a starting server returns errors. */
 export async function soon(attempt: () => Promise<unknown>, timeoutMs = 60_000): Promise<void> {
   const deadlineMs = performance.now() + timeoutMs;
   for (;;) {

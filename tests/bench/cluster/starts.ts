@@ -11,10 +11,10 @@ import { createAndWatch, deleteAndWatch } from './workload.ts';
 const REPEATS = 5;
 const MANY = 30;
 
-/** The engine of our nodes. */
+/** The engine of Wherry's nodes. */
 const engine = new Docker();
 
-/** Row 1: folders empty, engine up, to the first pod that runs; Swarm likewise, from `init`. */
+/** Row 1: from empty folders and a running engine to the first running pod; for Swarm, from `init`. */
 export async function coldStart(swarm: Swarm): Promise<readonly Row[]> {
   await loadSleeper(engine);
   const ours = (): Promise<number> =>
@@ -40,7 +40,7 @@ export async function coldStart(swarm: Swarm): Promise<readonly Row[]> {
   return [{ number: '1', what: 'empty → first pod Running', unit: 'ms', ours: series.ours, peer, goal: '≤ 0.75 ×' }];
 }
 
-/** Rows 3, 4 and 5: Deployments of one and of thirty, up and down, beside Swarm and beside containers without anybody. */
+/** Rows 3, 4 and 5: creates and deletes Deployments of 1 and 30 replicas, compared with Swarm and with plain Docker. */
 export async function deployments(swarm: Swarm): Promise<readonly Row[]> {
   await swarm.init();
   await loadSleeper(engine);

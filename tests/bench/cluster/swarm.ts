@@ -21,14 +21,14 @@ export interface SwarmService {
 }
 
 /**
- * Docker Swarm in an engine of its own, in a network namespace of its own: neither its rules nor its networks meet
- * those of this machine. It listens on loopback, where `docker swarm init` works as on any host.
+ * Docker Swarm in its own engine and network namespace, isolated from this machine's rules and networks. It listens on
+ * loopback, where `docker swarm init` works as on any host.
  */
 export class Swarm {
   readonly socket = join(folder, 'docker.sock');
   readonly docker = new Docker({ socketPath: this.socket });
 
-  /** From nothing: what an earlier run left goes first. */
+  /** Removes the leftovers of an earlier run, then starts. */
   async start(): Promise<void> {
     await removeSwarm();
     mkdirSync(folder, { recursive: true });
@@ -37,7 +37,7 @@ export class Swarm {
     await this.#startEngine();
   }
 
-  /** For programs that are to be beside the containers. */
+  /** A command prefix that enters Swarm's network namespace. */
   get enter(): readonly string[] {
     return ['nsenter', `--net=/run/netns/${place.namespace}`, '--'];
   }
@@ -50,7 +50,7 @@ export class Swarm {
     await this.docker.swarmLeave({ force: true });
   }
 
-  /** @returns milliseconds until every task says running */
+  /** @returns milliseconds until every task is running */
   async create(service: SwarmService): Promise<number> {
     const startMs = performance.now();
     const container = { Image: service.image, ...(service.command && { Command: [...service.command] }) };
@@ -109,7 +109,7 @@ export class Swarm {
   }
 }
 
-/** Ends Swarm and all it left, also what an earlier, killed run left. */
+/** Stops Swarm and removes its leftovers, including those of an earlier, killed run. */
 export async function removeSwarm(): Promise<void> {
   await endEverythingOf(place);
   await unmountBelow(folder);

@@ -11,11 +11,11 @@ const REPLICAS = 6;
 const NODE_PORT = 30_089;
 const PORT = 8080;
 const NAME = 'echo';
-/** Connections to the service; one that meets the dead node's pod fails after this. */
+/** Interval between connections to the Service. One that reaches the dead node's pod fails after `ANSWER_MS_MAX`. */
 const ASK_EVERY_MS = 10;
 const ANSWER_MS_MAX = 300;
 
-/** What is left when nobody waits: a node that is silent for 600 ms is given up. No cluster should run so. */
+/** Minimal timeouts: a node counts as lost after 600 ms. They show the lower bound and do not suit a real cluster. */
 const IMPATIENT = [
   '--kubelet-arg=node-lease-duration-seconds=1',
   '--kube-controller-manager-arg=node-monitor-period=100ms',
@@ -23,7 +23,7 @@ const IMPATIENT = [
   '--kube-apiserver-arg=default-unreachable-toleration-seconds=0',
 ];
 
-/** Row 23: a worker is killed as by a power cut; its node comes back between the repeats. */
+/** Row 23: a worker is killed as by a power cut; its node is restarted between repeats. */
 export async function workerLoss(): Promise<readonly Row[]> {
   return [...(await measure('fast profile', [])), ...(await measure('shortest waits', IMPATIENT))];
 }
@@ -56,9 +56,9 @@ interface Asked {
   readonly address: string;
 }
 
-/** @returns the node that is asked, and spared */
+/** @returns the node that receives the requests and is never killed */
 async function start(client: ApiClient): Promise<Asked> {
-  // Else new pods would be asked before they listen, and their refusals taken for the dead node's.
+  // Without a probe, new pods would get requests before they listen, and the failures would be blamed on the dead node.
   const container = { readinessProbe: { httpGet: { path: '/healthz', port: PORT }, periodSeconds: 1 } };
   await client.create(
     resources.deployments,
@@ -86,7 +86,7 @@ async function lose({ client, cluster }: Session, asked: Asked) {
   await soonRunning(client, victim);
   const elsewhereMs = performance.now() - startMs;
   await killed;
-  // Nodes are evicted one in ten seconds; and requests that fail late shall be seen.
+  // Eviction is limited to one node per ten seconds, and late failures must be counted too.
   await sleep(8_000);
   const failedAtMs = failures.stop();
   await cluster.wherryOk(['node', 'start', victim]);
@@ -114,7 +114,7 @@ async function settled(client: ApiClient): Promise<readonly Pod[]> {
     const running = found.filter(({ status }) => status?.phase === 'Running');
     if (!isReady || running.length !== REPLICAS || found.length !== REPLICAS) throw new Error('not settled');
   }, 120_000);
-  // Proxies and lists of endpoints have followed by then.
+  // Lets proxies and endpoints catch up.
   await sleep(3_000);
   return found;
 }
@@ -124,7 +124,7 @@ async function pods(client: ApiClient): Promise<readonly Pod[]> {
   return items;
 }
 
-/** One connection after another, at a fixed pace. `stop` gives the times at which those that failed had been begun. */
+/** Opens connections at a fixed rate. `stop` returns the start times of those that failed. */
 function watchTraffic(address: string): { readonly stop: () => readonly number[] } {
   const failedAtMs: number[] = [];
   const timer = setInterval(() => {

@@ -8,7 +8,7 @@ export interface Workload {
   readonly image: string;
   readonly replicas: number;
   readonly command?: readonly string[];
-  /** More of its container. */
+  /** Additional fields of the container. */
   readonly container?: Partial<Container>;
 }
 
@@ -28,7 +28,10 @@ export function deployment({ name, image, replicas, command, container }: Worklo
   };
 }
 
-/** Creates it and watches its pods. @returns milliseconds until the watch has shown all of them Running */
+/**
+ * Creates the Deployment.
+ * @returns milliseconds until a watch has shown all its pods Running
+ */
 export async function createAndWatch(client: ApiClient, workload: Workload): Promise<number> {
   const watch = await watchPods(client, workload.name);
   const startMs = performance.now();
@@ -41,7 +44,10 @@ export async function createAndWatch(client: ApiClient, workload: Workload): Pro
   return performance.now() - startMs;
 }
 
-/** Deletes it in the background, as `kubectl delete`. @returns milliseconds until the watch has shown all pods gone */
+/**
+ * Deletes the Deployment with background propagation, like `kubectl delete`.
+ * @returns milliseconds until a watch has shown all its pods gone
+ */
 export async function deleteAndWatch(client: ApiClient, name: string): Promise<number> {
   const { items } = await client.list(resources.pods, { namespace: NAMESPACE, labelSelector: `app=${name}` });
   const left = new Set(items.map(({ metadata }) => metadata?.name ?? ''));
@@ -61,7 +67,7 @@ interface SeenPod {
   readonly gone: boolean;
 }
 
-/** Begins at the present, before anything is asked for. */
+/** Starts watching at the current resourceVersion, before the change is requested. */
 async function watchPods(
   client: ApiClient,
   app: string,

@@ -6,7 +6,7 @@ import { run } from '../../harness/run.ts';
 export type Daemon = 'store' | 'apiserver' | 'scheduler' | 'controller-manager';
 
 export interface Command {
-  /** With what Node.js is told, where it is one of ours. */
+  /** For Wherry's daemons, includes the flags of Node.js. */
   readonly program: readonly string[];
   readonly flags: readonly string[];
   readonly environment: NodeJS.ProcessEnv;
@@ -18,7 +18,7 @@ interface DaemonRecord {
   readonly process: { readonly pid: number };
 }
 
-/** The stock limits, 50 and 20 requests a second, would be all that is measured. */
+/** With the default limits of 50 and 20 QPS, only the rate limiter would be measured. */
 const RAISED_LIMITS = ['--kube-api-qps=5000', '--kube-api-burst=5000'];
 
 const officialOnly: Readonly<Record<Daemon, readonly string[]>> = {
@@ -28,20 +28,20 @@ const officialOnly: Readonly<Record<Daemon, readonly string[]>> = {
   'controller-manager': [...RAISED_LIMITS, '--use-service-account-credentials'],
 };
 
-/** How `wherry up` has started a daemon that still runs. */
+/** The command line with which `wherry up` started a running daemon. */
 export function commandOf(cluster: Cluster, daemon: Daemon): Command {
   const file = join(cluster.home, cluster.name, 'run', `${daemon}-1.json`);
   const { spec, command, process: running }: DaemonRecord = JSON.parse(readFileSync(file, 'utf8'));
   const variables = readFileSync(`/proc/${running.pid}/environ`, 'utf8').split('\0').filter(Boolean);
   return {
     program: command.slice(0, -spec.flags.length),
-    // Each is the only one, and would wait for the lease of the one before it.
+    // There is one instance of each, and it would wait for its predecessor's lease.
     flags: spec.flags.map((flag) => flag.replace('--leader-elect=true', '--leader-elect=false')),
     environment: Object.fromEntries(variables.map((text) => text.split(/=(.*)/s, 2))),
   };
 }
 
-/** The original in the place of ours, with those of its flags that the original knows. */
+/** The command of the official daemon, with those of Wherry's flags that it supports. */
 export async function originalOf(daemon: Daemon, ours: Command, kubeApiserver = ''): Promise<Command> {
   const program = daemon === 'store' ? 'etcd' : join(dirname(kubeApiserver), `kube-${daemon}`);
   const { stdout, stderr } = await run(program, ['--help']);

@@ -7,9 +7,9 @@ import { profiled } from './profile.ts';
 /** Flags of all benchmarks that compare control planes, for `parseArgs`. */
 export const comparisonFlags = {
   repeats: { type: 'string', default: '5' },
-  /** Ours only: for trying a change. */
+  /** Measures only Wherry, to try a change. */
   alone: { type: 'boolean', default: false },
-  /** A daemon of ours: where its time goes in each measurement. Implies `--alone`, since looking slows it down. */
+  /** A Wherry daemon to profile in each measurement. Implies `--alone`, since profiling slows it down. */
   profile: { type: 'string' },
 } as const;
 
@@ -22,7 +22,9 @@ interface Chosen {
 /** The rows that one measurement gives, by the names of its figures. */
 export type Figures<K extends string> = Readonly<Record<K, Omit<Row, 'ours' | 'peer'>>>;
 
-/** Control planes that are measured in turns, so that what else the machine does meets all. The table is printed in the end. */
+/**
+ * Measures control planes in interleaved runs, so that background load affects all alike. Prints the table at the end.
+ */
 export class Comparison implements AsyncDisposable {
   readonly planes: ControlPlane[] = [];
   readonly #peer: Make;
@@ -71,7 +73,7 @@ export class Comparison implements AsyncDisposable {
     }
   }
 
-  /** Marks the part of a measurement that `--profile` looks at. */
+  /** Marks the part of a measurement that `--profile` covers. */
   observed<T>(plane: ControlPlane, work: () => Promise<T>): Promise<T> {
     const { profile } = this.#chosen;
     return profile === undefined ? work() : profiled(plane.pid(profile as Daemon), work);

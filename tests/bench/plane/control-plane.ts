@@ -15,17 +15,19 @@ import { type Command, commandOf, type Daemon, originalOf } from './commands.ts'
 
 const DAEMONS: readonly Daemon[] = ['store', 'apiserver', 'scheduler', 'controller-manager'];
 
-/** For each make, the daemons that are not ours. Only `recorded` keeps an audit log, as `wherry up` does. */
+/**
+ * For each variant, the daemons that are official programs. Only `recorded` keeps an audit log, as `wherry up` does.
+ */
 const originals = { wherry: [], recorded: [], 'on-etcd': ['store'], official: DAEMONS } as const;
 export type Make = keyof typeof originals;
 
 /**
- * One of each daemon, ours or the originals, with the same certificates and flags: those of `wherry up`. Nothing runs but what
- * a benchmark starts, so that both sides of a comparison have the same neighbours.
+ * One of each daemon, Wherry's or the official ones, with the certificates and flags of `wherry up`. Only daemons that
+ * a benchmark starts run, so that both sides of a comparison have the same background load.
  */
 export class ControlPlane implements AsyncDisposable {
   readonly make: Make;
-  /** The administrator's. */
+  /** The administrator's client. */
   readonly client: ApiClient;
   readonly #cluster: Cluster;
   readonly #commands: ReadonlyMap<Daemon, Command>;
@@ -51,13 +53,13 @@ export class ControlPlane implements AsyncDisposable {
     this.client = createClient(cluster.credentials());
   }
 
-  /** Ends all daemons, and forgets what was stored. */
+  /** Stops all daemons and deletes the stored data. */
   async empty(): Promise<void> {
     for (const daemon of DAEMONS.toReversed()) await this.kill(daemon);
     rmSync(this.#path('data/store-1'), { recursive: true, force: true });
   }
 
-  /** A new store and API server, with the account that pods need. */
+  /** Starts a new store and API server, with the ServiceAccount that pods need. */
   async serveAnew(): Promise<void> {
     await this.empty();
     this.start('store');
@@ -95,7 +97,7 @@ export class ControlPlane implements AsyncDisposable {
     return pid;
   }
 
-  /** Of all its threads, since its start. */
+  /** CPU time of all the daemon's threads since its start. */
   cpuMs(daemon: Daemon): number {
     return cpuSeconds([this.pid(daemon)]) * 1000;
   }

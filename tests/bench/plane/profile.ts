@@ -6,12 +6,16 @@ import { fileURLToPath } from 'node:url';
 import { eventually } from '../../harness/eventually.ts';
 import { repository } from '../../harness/repository.ts';
 
-/** Where Node.js listens after SIGUSR1, until it ends: one process at a time. */
+/**
+ * The inspector that Node.js opens on SIGUSR1. It stays open until exit, so only one process can be profiled at a time.
+ */
 const INSPECTOR = 'http://127.0.0.1:9229/json';
 const LINES = 16;
 const kept = join(repository, '.cache', 'bench.cpuprofile');
 
-/** Tells where the main thread of a Node.js process spends its time during `work`; the whole profile is kept for DevTools. */
+/**
+ * Prints where the main thread of a Node.js process spends its time during `work`, and saves the profile for DevTools.
+ */
 export async function profiled<T>(pid: number, work: () => Promise<T>): Promise<T> {
   const socket = await inspect(pid);
   try {
@@ -46,7 +50,7 @@ async function call(socket: WebSocket, method: string): Promise<unknown> {
   return result;
 }
 
-/** The largest parts of the time in which it was not idle. */
+/** The largest shares of the non-idle time. */
 function shares({ nodes }: Profiler.Profile, keyOf: (frame: Runtime.CallFrame) => string): string {
   const busy = nodes.filter(({ callFrame }) => callFrame.functionName !== '(idle)');
   const hits = (some: typeof busy) => some.reduce((sum, { hitCount = 0 }) => sum + hitCount, 0);
@@ -61,7 +65,7 @@ function shares({ nodes }: Profiler.Profile, keyOf: (frame: Runtime.CallFrame) =
 
 const placesByBundle = new Map<string, readonly string[]>();
 
-/** The folder of ours or the library that a function is from. `(program)` is Node's own C++: TLS, HTTP/2, the kernel. */
+/** The source folder or library of a function. `(program)` is Node's own C++: TLS, HTTP/2, the kernel. */
 function placeOf({ url, functionName, lineNumber }: Runtime.CallFrame): string {
   if (url === '') return functionName.startsWith('(') ? functionName : '(native calls)';
   if (!url.startsWith('file:')) return '(library of Node.js)';

@@ -1,9 +1,9 @@
-/** One observation of `apiserver_request_duration_seconds`: how many calls took at most how long. */
+/** One series of the histogram `apiserver_request_duration_seconds`. */
 interface Calls {
   readonly verb: string;
   readonly resource: string;
   readonly scope: string;
-  /** Counts by upper bound in seconds, each with those below. */
+  /** Cumulative counts by upper bound in seconds. */
   readonly buckets: ReadonlyMap<number, number>;
 }
 
@@ -17,7 +17,7 @@ const CHANGES = new Set(['POST', 'PUT', 'PATCH', 'DELETE', 'APPLY']);
 const isRead = ({ verb }: Calls) => verb === 'GET' || verb === 'LIST';
 
 /**
- * Upstream's: 99 % of calls, for each resource and verb.
+ * Upstream's SLOs: the 99th percentile for each resource and verb.
  * https://github.com/kubernetes/community/blob/master/sig-scalability/slos/api_call_latency.md
  */
 const levels: readonly Level[] = [
@@ -29,10 +29,10 @@ const levels: readonly Level[] = [
     includes: (calls) => isRead(calls) && (calls.scope === 'namespace' || calls.scope === 'cluster'),
   },
 ];
-/** Fewer calls than this say nothing about 99 %. */
+/** The fewest calls that give a meaningful 99th percentile. */
 const CALLS_MIN = 20;
 
-/** What an API server's metrics say at one time; lines of subresources count for themselves. */
+/** Parses the latency histograms from an API server's metrics. Subresources are counted separately. */
 export function callsOf(metrics: string): ReadonlyMap<string, Calls> {
   const found = new Map<string, { verb: string; resource: string; scope: string; buckets: Map<number, number> }>();
   for (const line of metrics.split('\n')) {
@@ -49,7 +49,7 @@ export function callsOf(metrics: string): ReadonlyMap<string, Calls> {
   return found;
 }
 
-/** A line for each of upstream's levels: the slowest resource and verb between two times, and whether that is held. */
+/** A line for each SLO: the slowest resource and verb between two samples, and whether the SLO is met. */
 export function serviceLevels(before: ReadonlyMap<string, Calls>, after: ReadonlyMap<string, Calls>): string {
   const rows = levels.map(({ what, atMostSeconds, includes }) => {
     const measured = [...after]
@@ -71,7 +71,7 @@ export function serviceLevels(before: ReadonlyMap<string, Calls>, after: Readonl
   return rows.join('\n');
 }
 
-/** The upper bound of the bucket that it lies in. */
+/** The upper bound of the bucket that holds the quantile. */
 function quantile(counts: readonly (readonly [number, number])[], rank: number): number {
   return counts.find(([, count]) => count >= rank)?.[0] ?? Number.POSITIVE_INFINITY;
 }

@@ -7,6 +7,6 @@ export async function createNode(client: ApiClient, name: string, index: number)
   const labels = { 'kubernetes.io/hostname': name, 'topology.kubernetes.io/zone': `zone-${index % 3}` };
   const status = { capacity: amounts, allocatable: amounts, conditions: [{ type: 'Ready', status: 'True' }] };
   await client.create(resources.nodes, { metadata: { name, labels }, status });
-  // The API server taints new nodes until somebody has found them well.
+  // Admission taints a new node as not ready, and no controller runs here to remove the taint.
   await client.patch(resources.nodes, name, { spec: { taints: null } }, { type: 'merge' });
 }

@@ -1,14 +1,14 @@
 import type { Pod, PodSpec } from '@wherry/api';
 
-/** One load in the shape of upstream's scheduler_perf. */
+/** A workload modelled on upstream's scheduler_perf. */
 export interface Shape {
   readonly name: string;
-  /** Pods that are there before, bound. */
+  /** Pods that are already bound at the start. */
   readonly before?: { readonly perNode: number; readonly pod: (name: string, nodeName: string) => Pod };
   /** Pods that are measured. */
   readonly count: (nodes: number) => number;
   readonly pod: (name: string) => Pod;
-  /** What goes on beside: nodes come and go, or pods that fit nowhere are tried again and again. */
+  /** Background activity: node churn, or retries of unschedulable pods. */
   readonly beside?: 'churn' | 'unschedulable';
 }
 

@@ -6,7 +6,10 @@ const FILE_BYTES = 16 << 20;
 /** A put of 256 bytes in the log. */
 const RECORD_BYTES = 330;
 
-/** What the disk alone could do: one small write after another, each made durable. @returns writes a second */
+/**
+ * The disk's own limit: sequential small writes, each synced.
+ * @returns writes per second
+ */
 export function bareSyncs({ folder }: Members, seconds: number): number {
   const path = join(folder, 'floor.bin');
   const file = openSync(path, 'w+');

@@ -10,7 +10,7 @@ import { type Outage, Writing } from './outage.ts';
 import { ownClient, tlsOf } from './own-client.ts';
 
 const KILLS = 20;
-/** Of etcd: each takes as long as its request time-out, 7 s. */
+/** etcd is killed fewer times: each kill costs its request timeout of 7 s. */
 const ETCD_KILLS = 8;
 const PAUSES = 5;
 const HAND_OVERS = 10;
@@ -76,7 +76,7 @@ function compare(outages: Outages | undefined, of: keyof Outage) {
   return { unit: 'ms', ours: series('wherry'), peer: { name: 'etcd', series: series('etcd') } };
 }
 
-/** Causes each fault many times, to both in turns; only who has its turn is written to. */
+/** Injects each fault many times, alternating between the stores. Only the store under test receives writes. */
 function outages(faults: readonly Fault[]): Promise<readonly Outages[]> {
   return withBoth(3, async (ours, theirs) => {
     const sides = [
@@ -130,7 +130,7 @@ async function ownWriter(members: Members): Promise<Writer> {
   };
 }
 
-/** Writes through all members in turn, so that whoever leads is found at once. */
+/** Writes to the members round-robin, so that a new leader is found at once. */
 async function grpcWriter(members: Members): Promise<Writer> {
   const tls = await tlsOf(members);
   const clients = new Map<MemberPlace, GrpcChannel>();
@@ -156,7 +156,7 @@ async function grpcWriter(members: Members): Promise<Writer> {
   };
 }
 
-/** By etcd's own tool, which both understand. */
+/** Uses etcdctl, which works with both stores. */
 async function moveLeader(members: Members, leader: MemberPlace): Promise<void> {
   const pki = (file: string) => `${members.folder}/pki/${file}`;
   const flags = [

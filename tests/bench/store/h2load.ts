@@ -14,8 +14,9 @@ export interface Shape {
 }
 
 /**
- * Loads the leader over gRPC. @returns requests a second; throws unless each was answered well, and each put answered
- * was a revision gained
+ * Loads the leader over gRPC.
+ * @returns requests per second
+ * @throws unless every request succeeded and every put created a revision
  */
 export async function h2load(
   members: Members,
@@ -41,7 +42,7 @@ export async function h2load(
   const [succeeded = 0, failed = 0, errored = 0] = (done ?? []).slice(1).map(Number);
   if (succeeded === 0 || failed + errored > 0) throw new Error(`h2load did not load ${members.kind}:\n${output}`);
   const gained = (await members.revision()) - before;
-  // What was on its way when time was up may have been done, and is not counted.
+  // Requests in flight at the end may have been applied, but are not counted.
   const expected = method === 'Put' ? succeeded : 0;
   if (gained < expected || gained > expected + shape.clients * shape.streams) {
     throw new Error(`${members.kind} answered ${succeeded} times to ${method}, and gained ${gained} revisions`);

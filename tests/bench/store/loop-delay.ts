@@ -11,7 +11,7 @@ const shapes: readonly Shape[] = [
   { clients: 16, streams: 16 },
 ];
 
-/** Row 26: how late the event loop of the worst of three members runs while they are written to. */
+/** Row 26: the worst event loop delay of three members under write load. */
 export function loopDelay(): Promise<readonly Row[]> {
   return withOurs(async (members) => {
     const rows: Row[] = [];

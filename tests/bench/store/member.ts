@@ -10,12 +10,12 @@ import { clientPages } from '../../../packages/store/src/service/pages.ts';
 import { Requests } from '../../../packages/store/src/service/requests.ts';
 import type { MemberPlace } from './members.ts';
 
-/** How often the event loop is looked at. */
+/** Sampling interval of the event loop delay. */
 const SAMPLE_MS = 1;
 
 /**
- * A member as it is, with one more door: gRPC over TLS for clients without a certificate, because h2load cannot show
- * one. What that leaves out is a part of each handshake, and nothing of any request.
+ * A store member with an extra listener: gRPC over TLS without client certificates, which h2load cannot present. That
+ * shortens the handshake and changes nothing per request.
  * Usage: node member.ts <folder with pki/> <its number> <places of all members as JSON>
  */
 const [, , folder = '', number = '', placesText = ''] = process.argv;
@@ -86,7 +86,8 @@ await startOpsServer({
   port: place.metrics,
   health,
   metrics,
-  // How late the event loop ran since this was last asked for. Nobody is measured who has not asked: it costs wake-ups.
+  // Reports the event loop delay since the last request. Sampling starts with the first request, because it costs
+  // wake-ups.
   extra: (_, response) => {
     response.end(String(delay.enable() ? 0 : Math.max(0, delay.percentile(99.9) / 1e6 - SAMPLE_MS)));
     delay.reset();

@@ -14,23 +14,23 @@ import { storeProgram } from './program.ts';
 export interface MemberPlace {
   readonly name: string;
   readonly client: number;
-  /** gRPC over TLS for whoever comes without a certificate. */
+  /** gRPC over TLS without client certificates. */
   readonly open: number;
   readonly peer: number;
   readonly metrics: number;
 }
 
-/** Our members raise their own priority; for a fair race everybody runs with the same one. */
+/** Wherry's members raise their own priority; for a fair comparison every process runs at the same one. */
 export const PRIORITY = ['nice', '-n', '-10'];
 
-/** Members of one kind of store, with TLS on every connection, in a folder that goes with them. */
+/** Members of one kind of store, with TLS on every connection, in a temporary folder. */
 export class Members {
   readonly kind: 'wherry' | 'etcd';
   readonly folder: string;
   readonly places: readonly MemberPlace[];
   readonly #program: readonly string[];
   readonly #running = new Map<MemberPlace, ChildProcess>();
-  /** Whoever interrupts a benchmark leaves nothing behind. */
+  /** Cleans up when a benchmark is interrupted. */
   readonly #onExit = () => {
     for (const child of this.#running.values()) child.kill('SIGKILL');
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 10 });
@@ -70,7 +70,7 @@ export class Members {
 
   start(place: MemberPlace): void {
     const number = String(this.places.indexOf(place));
-    // Of etcd, which says much when h2load leaves, only its end would be of interest.
+    // etcd logs many errors when h2load disconnects; only its exit matters.
     const errors = this.kind === 'etcd' ? 'ignore' : 'inherit';
     const flags = this.kind === 'etcd' ? this.#etcd(place) : [this.folder, number, JSON.stringify(this.places)];
     const [program = '', ...args] = [...PRIORITY, ...this.#program, ...flags];
@@ -81,7 +81,7 @@ export class Members {
     return this.#running.get(place)?.pid ?? 0;
   }
 
-  /** Who leads, once everybody follows. */
+  /** Waits until all members agree on a leader, and returns it. */
   leader(): Promise<MemberPlace> {
     return eventually(
       `${this.kind} has a leader`,
@@ -102,7 +102,7 @@ export class Members {
     return (await this.ask('metrics')).map((text) => Number(line.exec(text)?.[1] ?? Number.NaN));
   }
 
-  /** What every member serves beside its metrics. */
+  /** Fetches a path from every member's metrics port. */
   ask(path: string): Promise<string[]> {
     return Promise.all(
       this.places.map(async ({ metrics }) => (await fetch(`http://127.0.0.1:${metrics}/${path}`)).text()),
@@ -122,7 +122,7 @@ export class Members {
     await ended;
   }
 
-  /** After a fault: a member that was killed starts again, one that was paused goes on. */
+  /** After a fault: restarts a killed member, or resumes a paused one. */
   async revive(place: MemberPlace): Promise<void> {
     const child = this.#running.get(place);
     if (child === undefined) this.start(place);
@@ -136,7 +136,7 @@ export class Members {
     await rm(this.folder, { recursive: true });
   }
 
-  /** It asks clients for no certificate, because h2load cannot show one. */
+  /** Requires no client certificate, because h2load cannot present one. */
   #etcd({ name, client, peer, metrics }: MemberPlace): readonly string[] {
     const url = (port: number) => `https://127.0.0.1:${port}`;
     const pki = (file: string) => join(this.folder, 'pki/etcd', file);
@@ -160,7 +160,7 @@ export class Members {
   }
 }
 
-/** Runs `work` beside members of both kinds, which are there and lead, and go in the end whatever happens. */
+/** Starts both kinds of store, waits for their leaders, runs `work`, and always removes them. */
 export async function withBoth<T>(count: number, work: (ours: Members, theirs: Members) => Promise<T>): Promise<T> {
   const made: Members[] = [];
   try {

@@ -1,20 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../harness/eventually.ts';
 
-/** Writes go on for so long before and after a fault. */
+/** How long writes run before and after a fault. */
 const QUIET_MS = 500;
-/** Without an answer; beyond it no more are sent. */
+/** The most writes in flight. */
 const WAITING_MAX = 10_000;
 
 /** What a fault did to writes. */
 export interface Outage {
   /** Longest time without an acknowledged write. */
   readonly gapMs: number;
-  /** From the fault until those writes that were on their way were settled, one way or the other. */
+  /** From the fault until all writes then in flight had succeeded or failed. */
   readonly unsettledMs: number;
 }
 
-/** Sends writes at a steady pace, whether or not those before were answered. */
+/** Sends writes at a fixed rate, without waiting for responses. */
 export class Writing {
   readonly #write: (number: number) => Promise<unknown>;
   readonly #timer: NodeJS.Timeout;
@@ -31,8 +31,8 @@ export class Writing {
   }
 
   /**
-   * Does `fault` amid writes, and waits until new ones are acknowledged and old ones are settled.
-   * @param undo done in between: a member that is paused would settle nothing
+   * Injects `fault` during writes, and waits until new writes are acknowledged and old ones have completed.
+   * @param undo runs between the two waits: a paused member would complete nothing
    */
   async during(fault: () => unknown, undo?: () => unknown): Promise<Outage> {
     await this.#goOn();
@@ -77,7 +77,7 @@ export class Writing {
       this.#lastMs = nowMs;
       this.#newestAcknowledged = Math.max(this.#newestAcknowledged, number);
     } catch (error) {
-      // The outcome is unknown or the store was away; how long nothing succeeds is what we measure.
+      // The outcome is unknown or the store was unavailable. Only the gap between successes is measured.
       this.#failure = error;
     } finally {
       this.#waiting.delete(number);

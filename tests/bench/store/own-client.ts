@@ -12,7 +12,7 @@ export async function tlsOf({ folder }: Members): Promise<{ ca: string; cert: st
   return { ca, cert, key };
 }
 
-/** The store's client as the API server uses it, through our own door. */
+/** The store's client as the API server uses it, over the framed protocol. */
 export async function ownClient(members: Members): Promise<StoreClient> {
   return createStoreClient({
     endpoints: members.places.map(({ client }) => `https://127.0.0.1:${client}`),
@@ -23,7 +23,11 @@ export async function ownClient(members: Members): Promise<StoreClient> {
   });
 }
 
-/** Loads the leader through one connection. @returns requests a second; throws unless each put was a revision gained */
+/**
+ * Loads the leader through one connection.
+ * @returns requests per second
+ * @throws unless every put created a revision
+ */
 export async function ownLoad(
   members: Members,
   method: 'Put' | 'Range',

@@ -14,8 +14,8 @@ const storeNode: readonly string[] = [
 ];
 
 /**
- * A member as `wherry up` starts it, without its flags: bundled, which takes less time and memory than the sources do.
- * @param entry another program than the store's own
+ * The command of a member as `wherry up` starts it, without flags. It is bundled, which saves time and memory.
+ * @param entry an entry point other than the store's
  */
 export async function storeProgram(entry = 'packages/store/src/main.ts'): Promise<readonly string[]> {
   const { file } = await ensureBundle(repository, entry.replaceAll(/\W/g, '-'), entry);

@@ -11,7 +11,7 @@ interface Load {
   readonly number: string;
   readonly method: 'Put' | 'Range';
   readonly shape: Shape;
-  /** Through our own door; over gRPC. */
+  /** For the framed protocol, and for gRPC. */
   readonly goals: readonly [string, string];
 }
 

@@ -14,7 +14,7 @@ import { ownClient, tlsOf } from './own-client.ts';
 const REPEATS = 5;
 const PUTS = 300;
 const KEY = Buffer.from('/watched/1');
-/** Without the header, in which etcd has numbers that ours never are. */
+/** Omits the header, in which etcd uses larger numbers than Wherry's store does. */
 const watchResponse = message<{ readonly events: readonly WatchEvent[] }>(
   { events: [11, list(11, nested(watchEvent))] },
   { events: [] },
@@ -28,7 +28,7 @@ interface Pair {
   close(): Promise<void>;
 }
 
-/** Row 15 as far as the store goes: one put at a time, from sending it to the event at one watcher. */
+/** The store's part of row 15: the latency from sending a put to its event at one watcher, one put at a time. */
 export async function putToEvent(): Promise<readonly Row[]> {
   const rows: Row[] = [];
   for (const count of [1, 3]) {
@@ -101,7 +101,7 @@ async function grpcPair(members: Members): Promise<Pair> {
       const over = reader.stream('Watch/Watch', watchCall, request, (message) => {
         for (const _ of watchResponse.read(new ByteReader(message)).events) onEvent();
       });
-      // It ends with the connection, by `close`; should it end before, events are waited for in vain, and that shows.
+      // `close` ends the stream. If it ends earlier, the wait for events fails.
       over.catch(() => undefined);
     },
     async close() {

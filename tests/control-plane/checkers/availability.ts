@@ -3,11 +3,11 @@ import { GUARDED } from '../load/workloads.ts';
 import type { Check, Scene } from './invariants.ts';
 
 /**
- * A rollout leaves as many pods available as its strategy promises: from when all have been there, and until it is scaled
- * or somebody else takes a pod away.
+ * A rollout keeps as many pods available as its strategy requires. Checked from the time all replicas are available
+ * until the Deployment is scaled or loses a pod for another reason.
  */
 export function checkAvailability({ truth, deletesPods }: Scene): Check {
-  /** Of Deployments that must not fall below what they promise. */
+  /** The Deployments to which the check currently applies. */
   const held = new Set<string>();
 
   const sawPod = (now: Pod | undefined, before: Pod | undefined): void => {
@@ -60,7 +60,7 @@ function isComplete({ metadata, spec, status }: Deployment): boolean {
   );
 }
 
-/** It crashed, its node was lost, or it was evicted. */
+/** Whether the pod crashed, lost its node or was evicted. */
 function isTaken(now: Pod | undefined, before: Pod | undefined): boolean {
   if (getCondition(now?.status?.conditions, 'DisruptionTarget') !== undefined) return true;
   const isEnding = now === undefined || now.metadata?.deletionTimestamp !== undefined;
@@ -72,6 +72,6 @@ function leastPods({ spec }: Deployment): number {
   const { maxSurge = 0, maxUnavailable = 0 } = spec?.strategy?.rollingUpdate ?? {};
   const surge = scaledValue(maxSurge, replicas, 'up') ?? 0;
   const unavailable = scaledValue(maxUnavailable, replicas, 'down') ?? 0;
-  // Upstream's rule: with neither, a rollout would never begin.
+  // Upstream's rule: with both at zero, a rollout could never start.
   return replicas - (surge === 0 && unavailable === 0 ? 1 : unavailable);
 }

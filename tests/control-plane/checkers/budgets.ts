@@ -3,7 +3,9 @@ import { GUARDED } from '../load/workloads.ts';
 import type { Check, Scene } from './invariants.ts';
 import { MEMORY_MS } from './recent.ts';
 
-/** Evictions leave as many healthy pods as the budget asks for, unless something else has just taken some. */
+/**
+ * Evictions leave as many healthy pods as the PodDisruptionBudget requires, unless another cause has just removed some.
+ */
 export function checkBudgets({ truth, timeline }: Scene): Check {
   let disturbedMs = Number.NEGATIVE_INFINITY;
   return ({ kind, now, before }) => {

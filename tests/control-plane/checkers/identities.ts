@@ -4,7 +4,7 @@ import type { Cluster } from '../world/cluster.ts';
 
 const LOOK_MS = 250;
 
-/** Of one StatefulSet identity never do two pods run, whatever the API says of them. */
+/** Two pods with the same StatefulSet identity never run at once, regardless of their state in the API. */
 export function watchIdentities(cluster: Cluster, timeline: Timeline): void {
   const owners = new Map<string, string>();
   cluster.truth.onWrite(({ kind, now }) => {

@@ -4,7 +4,7 @@ import type { Written } from '../world/truth.ts';
 
 const QUIET_MS = 60_000;
 
-/** Where nothing is to be done, nothing is written: signs of life alone go on. */
+/** An idle cluster writes nothing but heartbeats. */
 export async function checkIdle({ truth }: Cluster, timeline: Timeline): Promise<void> {
   const writes: string[] = [];
   const stop = truth.onWrite((written) => {
@@ -18,10 +18,10 @@ export async function checkIdle({ truth }: Cluster, timeline: Timeline): Promise
 function isSignOfLife({ kind, key, now, before }: Written): boolean {
   // API servers' own leases are Endpoints without a name.
   if (kind === 'Lease' || kind === 'Event' || (kind === 'Endpoints' && key === '')) return true;
-  // Every three minutes the server looks for addresses that a half-made Service has left.
+  // Every three minutes the API server deletes IPAddresses left by failed Service creations.
   if (kind === 'IPAddress' && now === undefined) return true;
   if (kind !== 'Node') return false;
-  // A node tells every five minutes that it is still as it was.
+  // A node reports its unchanged status every five minutes.
   return withoutTimes(now) === withoutTimes(before);
 }
 

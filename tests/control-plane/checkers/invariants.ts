@@ -10,7 +10,7 @@ import { checkPlacement } from './placement.ts';
 import { MEMORY_MS } from './recent.ts';
 import { checkReplicas } from './replicas.ts';
 
-/** Looks at each write, when the truth has it already. @throws what has gone wrong */
+/** Called for each write, after `Truth` has applied it. Throws if an invariant is violated. */
 export type Check = (written: Written) => void;
 
 export interface Scene {
@@ -18,11 +18,11 @@ export interface Scene {
   readonly timeline: Timeline;
   /** Users delete pods by hand. */
   readonly deletesPods: boolean;
-  /** Requests of late whose senders do not know whether they were carried out. */
+  /** Counts recent requests whose senders do not know whether they took effect. */
   doubtful(method: string, pathEnd: string): number;
 }
 
-/** What must hold at every moment; the first broken promise ends the run. */
+/** Checks the invariants at every write. The first violation ends the run. */
 export function watchInvariants(cluster: Cluster, timeline: Timeline, deletesPods: boolean): void {
   const { truth, network } = cluster;
   const scene: Scene = {

@@ -3,7 +3,7 @@ import type { Check, Scene } from './invariants.ts';
 
 const INDEX = 'batch.kubernetes.io/job-completion-index';
 
-/** Each pod is counted once, each index is worked on by one pod, and nothing counted is forgotten. */
+/** Each pod is counted once, each index has one active pod, and no count is lost. */
 export function checkJobs(scene: Scene): Check {
   const { truth } = scene;
   const ended = { Succeeded: new Map<string, Set<string>>(), Failed: new Map<string, Set<string>>() };

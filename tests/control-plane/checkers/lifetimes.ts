@@ -1,7 +1,7 @@
 import { type Namespace, objectKey, type PersistentVolume, type PersistentVolumeClaim } from '@wherry/api';
 import type { Check, Scene } from './invariants.ts';
 
-/** Nothing outlives its namespace, and a volume stays with the claim that got it. */
+/** No object outlives its namespace, and a volume stays bound to the same claim. */
 export function checkLifetimes({ truth }: Scene): Check {
   return ({ kind, now, before }) => {
     if (kind === 'Namespace' && now === undefined) {

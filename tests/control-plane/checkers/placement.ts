@@ -9,7 +9,7 @@ import {
 } from '@wherry/api';
 import type { Check, Scene } from './invariants.ts';
 
-/** A pod gets one node, once, with room for it, and no claim is used by more pods than it allows. */
+/** A pod is bound once, to a node where it fits, and no claim is used by more pods than its access mode allows. */
 export function checkPlacement({ truth }: Scene): Check {
   return ({ kind, now, before }) => {
     if (kind !== 'Pod' || now === undefined) return;

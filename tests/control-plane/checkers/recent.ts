@@ -1,12 +1,12 @@
 import type { Timeline } from '../../simulation/store/world/timeline.ts';
 
 /**
- * Whoever acts has read what was true some time ago: a watch that broke is back after this long, and has caught up.
- * What a spec asked for within this time may still be carried out.
+ * The longest that a controller's cache can be stale: a broken watch has reconnected and caught up by then. A
+ * controller may still act on any spec from this period.
  */
 export const MEMORY_MS = 20_000;
 
-/** Numbers as they were, each until it has been replaced for so long that nobody can act on it any more. */
+/** Keeps each value until `MEMORY_MS` after it was replaced, when no controller can act on it any more. */
 export class Recent {
   readonly #timeline: Timeline;
   readonly #known = new Map<string, { readonly value: number; untilMs: number }[]>();
@@ -23,7 +23,7 @@ export class Recent {
     this.#known.set(key, [...values, { value, untilMs: Number.POSITIVE_INFINITY }]);
   }
 
-  /** The greatest that somebody may still believe in. */
+  /** The highest value that a stale cache may still hold. */
   most(key: string): number {
     const values = (this.#known.get(key) ?? []).filter(({ untilMs }) => untilMs > this.#timeline.nowMs);
     return Math.max(0, ...values.map(({ value }) => value));

@@ -12,7 +12,7 @@ import {
 import type { Check, Scene } from './invariants.ts';
 import { Recent } from './recent.ts';
 
-/** Nobody ever has more pods than its spec asks for, whatever the controllers have missed. */
+/** No workload ever has more pods than its spec allows, whatever events the controllers missed. */
 export function checkReplicas(scene: Scene): Check {
   const { truth, timeline } = scene;
   const wanted = new Recent(timeline);
@@ -23,7 +23,7 @@ export function checkReplicas(scene: Scene): Check {
     const namespace = pod.metadata?.namespace ?? '';
     if (owner === undefined) return;
     const active = ownedBy(owner.uid).filter(isPodActive);
-    // An answer that was lost makes the controller try again before it can see what it made.
+    // After a lost response the controller retries before it can observe the pod that it created.
     const allowed = wanted.most(owner.uid) + scene.doubtful('POST', `/namespaces/${namespace}/pods`);
     if (owner.kind === 'ReplicaSet' && active.length > allowed) {
       throw new Error(`ReplicaSet ${namespace}/${owner.name} has ${active.length} pods, ${allowed} allowed`);
@@ -59,7 +59,8 @@ function mostPods({ spec }: Deployment): number {
 /** All ReplicaSets of a Deployment together ask for no more than replicas + maxSurge. */
 function checkSurge({ truth, doubtful }: Scene, grown: ReplicaSet, wanted: Recent): void {
   const owner = controllerOf(grown.metadata);
-  // Who does not know of a set that it has made does not count it when the next template comes.
+  // A controller that has not yet observed a ReplicaSet that it created cannot count it when the template changes
+  // again.
   if (owner === undefined || doubtful('POST', `/namespaces/${grown.metadata?.namespace}/replicasets`) > 0) return;
   const sets = truth.list<ReplicaSet>('ReplicaSet').filter(({ metadata }) => controllerOf(metadata)?.uid === owner.uid);
   const sum = sets.reduce((total, { spec }) => total + (spec?.replicas ?? 1), 0);
@@ -76,7 +77,7 @@ function checkNodes(scene: Scene, name: string, namespace: string, pods: readonl
   }
   const { maxSurge = 0 } =
     scene.truth.get<DaemonSet>('DaemonSet', `${namespace}/${name}`)?.spec?.updateStrategy?.rollingUpdate ?? {};
-  // With surge an old one and its successor.
+  // With maxSurge, a node may have an old pod and its replacement.
   const most = (maxSurge === 0 ? 1 : 2) + scene.doubtful('POST', `/namespaces/${namespace}/pods`);
   for (const count of counts.values()) {
     if (count > most) throw new Error(`DaemonSet ${name} has ${count} pods for one node`);

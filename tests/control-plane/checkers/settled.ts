@@ -22,7 +22,7 @@ import type { Truth } from '../world/truth.ts';
 
 type Say = (what: string) => void;
 
-/** All that is not yet, or not any more, as the specs ask for. */
+/** Lists every way in which the cluster differs from its specs. */
 export function unmetSpecs(truth: Truth, wanted: Iterable<string>): readonly string[] {
   const found: string[] = [];
   for (const object of wanted) {
@@ -48,7 +48,8 @@ export function unmetSpecs(truth: Truth, wanted: Iterable<string>): readonly str
   of<Service>('Service', (service, say) => checkEndpoints(truth, pods, service, say));
   of<PodDisruptionBudget>('PodDisruptionBudget', (budget, say) => checkBudget(pods, budget, say));
   of<PersistentVolumeClaim>('PersistentVolumeClaim', ({ status }, say) => {
-    // Who waits for a pod may wait for ever: a set was scaled down before its pod was placed.
+    // A claim that waits for its first consumer may stay Pending, if its set was scaled down before the pod was
+    // scheduled.
     if (status?.phase === 'Lost') say('is lost');
   });
   return found;

@@ -23,7 +23,7 @@ export interface UserParts {
   readonly trace: Trace;
 }
 
-/** Somebody with kubectl who does not give up: what he asks for is so in the end, or was refused for good. */
+/** A simulated user who retries each request until it succeeds or is permanently rejected. */
 export class User {
   readonly random: Random;
   readonly #parts: UserParts;
@@ -34,7 +34,7 @@ export class User {
     this.random = parts.random;
   }
 
-  /** What he has made and not deleted, and nobody else may: `kind namespace/name`. */
+  /** The objects that this user created and has not deleted, which must therefore exist: `kind namespace/name`. */
   get wanted(): Iterable<string> {
     return this.#wanted.keys();
   }
@@ -57,7 +57,7 @@ export class User {
     this.#wanted.set(`${resource.kind} ${objectKey(object)}`, object);
   }
 
-  /** A ConfigMap that goes when its owner goes, and not before. */
+  /** Creates a ConfigMap that must be garbage collected with its owner, and not before. */
   async createOwned<T extends ApiObject>(resource: Resource<T>, { metadata = {} }: T, map: ConfigMap): Promise<void> {
     const { name = '', namespace = '' } = metadata;
     await this.#insist(`create configmaps ${objectKey(map)}`, isAlreadyExists, async () => {
@@ -68,14 +68,14 @@ export class User {
     this.#wanted.set(`ConfigMap ${objectKey(map)}`, map);
   }
 
-  /** A merge patch; nothing happens to what is gone. */
+  /** Sends a merge patch; does nothing if the object is gone. */
   async patch(resource: Resource, namespace: string, name: string, patch: object): Promise<void> {
     const scope = namespace === '' ? {} : { namespace };
     const what = `patch ${resource.resource} ${name} ${JSON.stringify(patch)}`;
     await this.#insist(what, isNotFound, () => this.#parts.client.patch(resource, name, patch, scope));
   }
 
-  /** Returns when it is gone, with all that had to go first. */
+  /** Returns when the object and its blocking dependents are gone. */
   async delete(resource: Resource, namespace: string, name: string, how?: PropagationPolicy): Promise<void> {
     const scope = namespace === '' ? {} : { namespace };
     const policy = how === undefined ? {} : { propagationPolicy: how };
@@ -92,7 +92,7 @@ export class User {
     });
   }
 
-  /** Once: an eviction is refused as often as it has to be. */
+  /** Tries once, without retries: an eviction may rightly be refused. */
   async tryTo(what: string, work: (client: ApiClient) => Promise<unknown>): Promise<boolean> {
     const { client, trace } = this.#parts;
     try {

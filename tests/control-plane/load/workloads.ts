@@ -14,12 +14,12 @@ import {
 } from './objects.ts';
 import type { User } from './user.ts';
 
-/** Something that a user runs: made first, then changed now and then. */
+/** A user's workload: created once, then changed repeatedly. */
 export interface Workload {
   start(): Promise<void>;
   /** Called again and again until the load ends. */
   change(): Promise<void>;
-  /** What must not go on for ever. */
+  /** Stops any activity that would keep the cluster from settling. */
   end?(): Promise<void>;
 }
 
@@ -52,7 +52,7 @@ const rollingDeployment: Make = (user, namespace, name) => {
       else if (dice <= 6) await patch({ template: pods(Math.max(1, version - 1)) });
       else if (dice <= 9) await patch({ replicas: user.between(0, 6) });
       else {
-        // Whoever comes next under the old name must take over what was left to it, and nothing else.
+        // A new Deployment with the same name must adopt the orphans, and nothing else.
         await user.delete(resources.deployments, namespace, name, user.pick(['Background', 'Orphan', 'Foreground']));
         await make();
       }
@@ -67,7 +67,7 @@ const database: Make = (user, namespace, name) => ({
     const storage = user.pick([AT_ONCE, WITH_POD]);
     const set = statefulSet(namespace, name, user.between(1, 3), storage, policy, user.pick([1, 2, '50%']));
     await user.create(resources.statefulsets, set);
-    // Nobody makes this anew when it is taken away.
+    // Nothing recreates this ConfigMap, so a wrongful deletion is detected.
     await user.createOwned(resources.statefulsets, set, { metadata: { namespace, name: `${name}-notes` } });
   },
   change: async () => {
@@ -95,7 +95,7 @@ const jobs: Make = (user, namespace, name) => {
   return { start: next, change: next };
 };
 
-/** Its pods want one volume each for itself: they have to take turns. */
+/** Its pods all need exclusive use of one volume, so they must run one at a time. */
 const turns: Make = (user, namespace, name) => ({
   start: async () => {
     await user.create(resources.persistentvolumeclaims, claim(namespace, name, 'ReadWriteOncePod'));
@@ -108,7 +108,7 @@ const turns: Make = (user, namespace, name) => ({
   change: async () => undefined,
 });
 
-/** A daemon's successor starts beside it or after it, never both. */
+/** DaemonSet updates use maxSurge or maxUnavailable, never both. */
 const daemonSteps = [
   { maxSurge: 0, maxUnavailable: 1 },
   { maxSurge: 0, maxUnavailable: '50%' },
@@ -128,7 +128,7 @@ const everyMinute: Make = (user, namespace, name) => ({
   end: () => user.patch(resources.cronjobs, namespace, name, { spec: { suspend: true } }),
 });
 
-/** Evicted again and again, and never changed: what its budget promises can be told exactly. */
+/** A workload that is evicted repeatedly and never changed, so that its disruption budget can be checked exactly. */
 export const GUARDED = 'guarded';
 const guarded: Make = (user, namespace, name) => {
   const replicas = user.between(2, 4);
@@ -158,7 +158,7 @@ const guarded: Make = (user, namespace, name) => {
   };
 };
 
-/** A namespace that comes and goes with what is in it. */
+/** A namespace that is created and deleted with its contents. */
 const team: Make = (user, _, name) => {
   const inside = rollingDeployment(user, name, 'inside');
   const make = async () => {

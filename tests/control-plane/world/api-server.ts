@@ -15,7 +15,7 @@ const AUTHORIZATION_MODES = ['Node', 'RBAC'];
 const ISSUER = 'https://kubernetes.default.svc.cluster.local';
 const SECURE_PORT = 6443;
 const RETRY_MS = 100;
-/** Watches that were away for longer than two of these must list again. */
+/** A watch that was disconnected for two of these intervals must relist. */
 const COMPACT_EVERY_MS = 30_000;
 /** Pods leave dead nodes after this long; upstream's 300 s would make each run ten times as long. */
 const TOLERATION_SECONDS = 20;
@@ -25,11 +25,11 @@ export interface ApiServerOptions {
   readonly conditions: StoreConditions;
   readonly random: Random;
   readonly address: string;
-  /** It answers from now on. */
+  /** Called when the server starts serving. */
   readonly onReady: (handle: Handle) => void;
 }
 
-/** The whole API server but for its sockets, as `startApiserver` puts it together. */
+/** The whole API server except its sockets, wired as in `startApiserver`. */
 export function runApiServer(host: SimulatedHost, options: ApiServerOptions): void {
   const { clock, scope, logger, life } = host;
   const storage = new ClientStorage(slowStore(options.store, life, options.random, options.conditions), clock);

@@ -22,10 +22,10 @@ export interface RunningPod extends RuntimePod {
   readonly runtime: Runtime | undefined;
 }
 
-/** Two of each that elects a leader. */
+/** Two instances of each daemon that uses leader election. */
 const INSTANCES = [1, 2];
 
-/** A whole control plane and its nodes. The store alone is simple here, for it has a simulation of its own. */
+/** A whole control plane and its nodes. Only the store is simplified, because it has its own simulation. */
 export class Cluster {
   readonly network: Network;
   readonly truth = new Truth();
@@ -34,9 +34,9 @@ export class Cluster {
   readonly schedulers: readonly SimulatedProcess[];
   readonly nodes: readonly SimulatedProcess[];
   readonly #hollow = new Map<SimulatedProcess, HollowNodes>();
-  /** What users do arrives, and is answered. */
+  /** The users' client. Its requests and responses are never lost. */
   readonly users: ApiClient;
-  /** Of all API servers. */
+  /** Shared by all API servers. */
   readonly storeConditions: StoreConditions;
   readonly #store: StoreClient;
 
@@ -84,7 +84,7 @@ export class Cluster {
     return [...this.apiServers, ...this.controllerManagers, ...this.schedulers, ...this.nodes];
   }
 
-  /** What runs on the nodes, whatever the API says. */
+  /** The pods that actually run on the nodes, regardless of their state in the API. */
   async running(): Promise<readonly RunningPod[]> {
     const found = this.nodes.map(async (node, index) => {
       const runtime = node.isRunning ? this.#hollow.get(node)?.servedAt(`127.128.${index}.1`)?.runtime : undefined;

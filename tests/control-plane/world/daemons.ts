@@ -10,9 +10,9 @@ import { startScheduling } from '../../../packages/scheduler/src/start-schedulin
 import type { Network } from './network.ts';
 import type { SimulatedHost } from './process.ts';
 
-// Each daemon as its `main.ts` puts it together, but for sockets and flags.
+// Each daemon is wired as in its `main.ts`, without sockets and flags.
 
-/** Silent nodes are found out after this long; the rest is upstream's. */
+/** Upstream's defaults, except for the time after which a silent node is detected. */
 const controllerOptions = {
   ...testOptions,
   nodeMonitorPeriodMs: 2_000,

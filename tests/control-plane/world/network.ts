@@ -8,20 +8,20 @@ import { bytesOf, type Identity, serverRequest } from './server-request.ts';
 import { WatchBody } from './watch-body.ts';
 
 export interface NetworkConditions {
-  /** One way. */
+  /** Maximum one-way delay. */
   delayMsMax: number;
-  /** Parts of the requests that never arrive, and whose answers never do. */
+  /** Fractions of the requests that are lost before they arrive, and after they were handled. */
   lostBefore: number;
   lostAfter: number;
   /** Watches end after this long on average. */
   watchMs: number;
-  /** Events come up to so much later. */
+  /** Maximum additional delay of watch events. */
   watchLagMsMax: number;
-  /** Part of the watches whose beginning the server has forgotten. */
+  /** Fraction of the watches that fail with 410 Expired. */
   expired: number;
 }
 
-/** An answer that did not come, or did not tell: the write may have happened. */
+/** A request with a lost or inconclusive response: the write may have happened. */
 export interface Lost {
   readonly atMs: number;
   readonly method: string;
@@ -47,18 +47,18 @@ const EXPIRED = {
 /** Three times as many as a run needs. */
 const REQUESTS_MAX = 15_000;
 
-/** Between clients and API servers. A request may come late or never, and so may its answer. */
+/** The network between clients and API servers. Requests and responses may be delayed or lost. */
 export class Network {
   readonly conditions: NetworkConditions;
   readonly lost: Lost[] = [];
   requests = 0;
-  /** By client: after so many more of its writes it dies. */
+  /** By client: kills it after this many more writes. */
   readonly killAfterWrite = new Map<string, { writes: number; kill(): void }>();
   readonly #timeline: Timeline;
   readonly #random: Random;
   readonly #trace: Trace;
   readonly #servers: { readonly life: Life; readonly handle: Handle }[] = [];
-  /** Of each process: they break when it dies. */
+  /** The open connections of each process, which break when it dies. */
   readonly #wires = new Map<Life, Set<AbortController>>();
   readonly #cutOff = new Set<string>();
 
@@ -77,7 +77,7 @@ export class Network {
     if (!life.isDead) this.#servers.push({ life, handle });
   }
 
-  /** A process has died, and its connections with it. */
+  /** Breaks the connections of a process that has died. */
   ended(life: Life): void {
     const at = this.#servers.findIndex((server) => server.life === life);
     if (at !== -1) this.#servers.splice(at, 1);
@@ -117,7 +117,7 @@ export class Network {
     if (server === undefined || this.#cutOff.has(client.name)) throw new Error('connection refused');
     if (this.#random.next() < conditions.lostBefore) throw new Error('connection reset');
     if (request.path.includes('watch=true') && this.#random.next() < conditions.expired) return json(410, EXPIRED);
-    // What was on its way when its sender died, or gave up, may arrive all the same.
+    // A request in flight may still arrive after its sender died or aborted it.
     const isLate = wire.signal.aborted && this.#random.next() < 0.5;
     this.#hold(server.life, wire);
     const { signal } = isLate ? new AbortController() : wire;

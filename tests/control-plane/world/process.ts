@@ -9,22 +9,22 @@ export interface ProcessParts {
   readonly trace: Trace;
 }
 
-/** What a program is given: as on a real host, and the life that its connections hang on. */
+/** The host of a simulated program, with the process lifetime that its connections are tied to. */
 export interface SimulatedHost extends Host {
   readonly life: Life;
 }
 
-/** Whoever died is started again within so long: by an operator, a unit file or `wherry daemon start`. */
+/** A dead process is restarted within this time, as by an operator, systemd or `wherry daemon start`. */
 const DOWN_MS_MAX = 8_000;
 
-/** A daemon of the cluster as a process: it can die between any two things that it does, and is started again. */
+/** A daemon as a simulated process. It can be killed between any two steps, and is restarted. */
 export class SimulatedProcess {
   readonly name: string;
   readonly #parts: ProcessParts;
   readonly #program: (host: SimulatedHost) => void;
   #host: SimulatedHost | undefined;
   #starts = 0;
-  /** Called with the life that ended: its connections break. */
+  /** Called when the process dies, to break its connections. */
   onDeath: (life: Life) => void = () => undefined;
 
   constructor(name: string, parts: ProcessParts, program: (host: SimulatedHost) => void) {
@@ -48,7 +48,7 @@ export class SimulatedProcess {
     const label = `${this.name}#${++this.#starts}`;
     const logger = trace.logger(label);
     const scope = new Scope(label, logger, (work, error) => {
-      // A worker that has ended for good is missed only much later: better to hear of it at once.
+      // Fails the run at once: a dead worker would otherwise be noticed only much later.
       if (!life.isDead) timeline.fail(new Error(`${label}: ${work} failed: ${textOf(error)}`, { cause: error }));
     });
     const end = (what: string, reason: string): void => {
@@ -69,7 +69,7 @@ export class SimulatedProcess {
     this.#program(this.#host);
   }
 
-  /** Nothing of it happens any more; what it had asked for may still be done. */
+  /** Stops the process at once. Requests that it has already sent may still take effect. */
   kill(downMsMax = DOWN_MS_MAX): void {
     const { life } = this;
     if (life === undefined) return;
@@ -81,7 +81,7 @@ export class SimulatedProcess {
     timeline.after(random.next() * downMsMax, () => this.start());
   }
 
-  /** Ends in an orderly way, as on SIGTERM: a leader gives its lease back. */
+  /** Shuts down gracefully, as on SIGTERM: a leader releases its lease. */
   stop(): void {
     const host = this.#host;
     if (host === undefined) return;

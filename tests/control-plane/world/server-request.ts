@@ -4,7 +4,7 @@ import type {
   ApiResponse as ServerResponse,
 } from '../../../packages/apiserver/src/request/exchange.ts';
 
-/** Whom a client certificate names. */
+/** The subject of a client certificate. */
 export interface Identity {
   readonly name: string;
   readonly groups: readonly string[];

@@ -3,15 +3,15 @@ import { type StoreClient, StoreError, type StoreWatch, type WatchBatch } from '
 import type { Life } from '../../simulation/store/world/life.ts';
 
 export interface StoreConditions {
-  /** Requests take up to so long, half of it before they take effect. */
+  /** Maximum request latency. Half of it passes before the request takes effect. */
   delayMsMax: number;
-  /** Part of the writes whose outcome the server does not learn. */
+  /** Fraction of the writes whose outcome the API server does not learn. */
   unknown: number;
-  /** News for API servers' caches comes up to so much later. */
+  /** Maximum delay of events for the API servers' watch caches. */
   watchLagMsMax: number;
 }
 
-/** The way from one API server to the store: slow, and now and then the store changes its leader in the middle. */
+/** Wraps an API server's store client with latency, and with occasional leader changes during a write. */
 export function slowStore(store: StoreClient, life: Life, random: Random, conditions: StoreConditions): StoreClient {
   const wait = (): Promise<void> => life.sleep((random.next() * conditions.delayMsMax) / 2);
   const slow =
@@ -37,7 +37,7 @@ export function slowStore(store: StoreClient, life: Life, random: Random, condit
     leaseTimeToLive: slow(store.leaseTimeToLive),
     status: slow(store.status),
     watch: (request, options) => lagging(store.watch(request, options), life, random, conditions, options?.signal),
-    // Others use it as well.
+    // The underlying client is shared.
     close: () => Promise.resolve(),
     [Symbol.asyncDispose]: () => Promise.resolve(),
   };
@@ -63,7 +63,7 @@ function lagging(
         arriving.push(batch);
         arrived.resolve();
       };
-      // Late, but not slower than it comes.
+      // Delays events without reducing their throughput.
       const read = async () => {
         for await (const batch of watch) {
           lastMs = Math.max(lastMs, life.monotonicMs() + random.next() * conditions.watchLagMsMax);
@@ -76,7 +76,7 @@ function lagging(
         if (arriving.length === 0) await arrived.promise;
         arrived = Promise.withResolvers();
         const batch = await arriving.shift();
-        // Whoever is dead waits for ever.
+        // A dead process never resumes.
         if (life.isDead) await new Promise(() => undefined);
         if (batch === undefined) return undefined;
         yield batch;

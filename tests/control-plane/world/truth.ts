@@ -9,24 +9,26 @@ export interface Written {
   /** `namespace/name`, or the name. */
   readonly key: string;
   readonly revision: number;
-  /** Undefined: it is gone. */
+  /** Undefined if the write deleted the object. */
   readonly now: ApiObject | undefined;
   readonly before: ApiObject | undefined;
 }
 
-/** What is true: every object as the store has it, and every change told at once and in order. Nobody's cache. */
+/**
+ * The ground truth: every object as the store has it. Unlike a cache, it reports each write immediately and in order.
+ */
 export class Truth {
   readonly #kinds = new Map<string, Map<string, ApiObject>>();
   readonly #byStoreKey = new Map<string, ApiObject>();
   readonly #listeners = new Set<(written: Written) => void>();
 
-  /** @returns stops telling */
+  /** @returns a function that unsubscribes */
   onWrite(listener: (written: Written) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Follows the store for as long as it lives. */
+  /** Watches the store until it closes. */
   async follow(store: StoreClient): Promise<void> {
     for await (const { events } of store.watch({ key: REGISTRY, rangeEnd: '/registry0', startRevision: 1 })) {
       for (const { kind, kv } of events) {
@@ -68,7 +70,7 @@ export class Truth {
   }
 }
 
-/** Ranges of addresses and ports, too, lie there; they are no objects. */
+/** The store also holds address and port allocations, which are not API objects. */
 function objectIn(value: Buffer, revision: number): ApiObject | undefined {
   if (value[0] !== 0x7b) return undefined;
   const object = JSON.parse(value.toString()) as ApiObject;

@@ -5,7 +5,7 @@ import type { NetworkConditions } from './network.ts';
 
 type Item = { readonly chunk: Uint8Array } | { readonly end: Error | undefined };
 
-/** What a watch tells, on its way: in order, but late, and some day the stream ends. */
+/** The response body of a watch: events arrive in order but delayed, and the stream ends at a random time. */
 export class WatchBody implements StreamOutput, AsyncIterable<Uint8Array> {
   readonly #life: Life;
   readonly #random: Random;
@@ -36,7 +36,7 @@ export class WatchBody implements StreamOutput, AsyncIterable<Uint8Array> {
 
   onDrain(): void {}
 
-  /** The connection is gone: what was under way is lost. */
+  /** Breaks the connection; events in flight are lost. */
   break(reason: unknown): void {
     this.#arrive({ end: reason instanceof Error ? reason : new Error('connection reset') });
   }
@@ -45,7 +45,7 @@ export class WatchBody implements StreamOutput, AsyncIterable<Uint8Array> {
     const atMs = this.#life.monotonicMs() + this.#random.next() ** 3 * this.#conditions.watchLagMsMax;
     this.#lastMs = Math.max(this.#lastMs, atMs);
     this.#sent.push(item);
-    // Sums of fractions may fall out of order by a hair; what was sent may not.
+    // Rounding may reorder timers slightly, so each timer delivers the oldest event.
     this.#life.setTimer(this.#lastMs - this.#life.monotonicMs(), () => this.#arrive(this.#sent.shift() as Item));
   }
 

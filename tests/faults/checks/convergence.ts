@@ -20,17 +20,18 @@ export interface Converging {
   readonly namespace: string;
 }
 
-/** One of each of these leads. */
+/** Each of these kinds must have one leader. */
 const ledKinds = ['store', 'scheduler', 'controller-manager'];
 const CHECK_MS_MAX = 5_000;
 const POLL_MS = 300;
 
-/** It has to stay well for this long: a leader that is about to find out that it is none looks well for a moment. */
+/** The cluster must stay converged this long: a deposed leader looks healthy until it notices. */
 const STEADY_MS = 1_000;
 
 /**
- * Waits until the cluster is as it should be. @returns how long that took after `sinceMs`
- * @throws with all that is not as it should be when it takes longer than `msMax`
+ * Waits until the cluster has converged.
+ * @returns the time since `sinceMs`
+ * @throws with the remaining problems after `msMax`
  */
 export async function converged(cluster: Converging, sinceMs: number, msMax = 60_000): Promise<number> {
   let wellSinceMs: number | undefined;
@@ -46,7 +47,7 @@ export async function converged(cluster: Converging, sinceMs: number, msMax = 60
   }
 }
 
-/** All that is not as it should be. */
+/** Lists the problems that keep the cluster from counting as converged. */
 async function unconverged(cluster: Converging): Promise<readonly string[]> {
   try {
     const answers = await Promise.all([processes(cluster), objects(cluster)]);

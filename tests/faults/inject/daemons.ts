@@ -19,7 +19,7 @@ interface Record {
   readonly process: { readonly pid: number; readonly startTime: string };
 }
 
-/** A daemon of the cluster as it is right now. */
+/** The current state of a daemon. */
 export interface Daemon {
   readonly name: string;
   readonly kind: string;
@@ -29,7 +29,7 @@ export interface Daemon {
   readonly state: 'running' | 'paused' | 'gone';
 }
 
-/** What `wherry` recorded about the processes it started, read directly: every tenth of a second counts here. */
+/** Reads the process records of `wherry` directly, because the command would be too slow for timing faults. */
 export class Daemons {
   readonly #folder: string;
 
@@ -54,20 +54,20 @@ export class Daemons {
     return daemon;
   }
 
-  /** Whether whoever listens in its place says that it is well. */
+  /** Whether the daemon's health check passes. */
   async isWell(name: string): Promise<boolean> {
     const probe = this.#records().find(({ spec }) => spec.name === name)?.spec.probe;
     return probe !== undefined && (await ask(probe, '/healthz')).status === 200;
   }
 
-  /** Running daemons of a kind that say they lead. */
+  /** The running daemons of a kind that report being leader. */
   async leaders(kind: string): Promise<readonly Daemon[]> {
     const running = this.all().filter((daemon) => daemon.kind === kind && daemon.state === 'running');
     const leads = await Promise.all(running.map(({ name }) => this.#leads(name)));
     return running.filter((_, index) => leads[index]);
   }
 
-  /** Names of those that do not run, or do not say that they are well. */
+  /** Names of the daemons that are down or fail their health check. */
   async unhealthy(): Promise<readonly string[]> {
     const well = await Promise.all(
       this.#records().map(async ({ spec, process }) => {
@@ -95,11 +95,11 @@ export class Daemons {
   }
 }
 
-/** A pid alone may be another process by now. */
+/** Checks the start time too, because pids are reused. */
 function stateOf({ pid, startTime }: Record['process']): Daemon['state'] {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The second field is a name in brackets and may hold anything.
+    // The second field is the command name in parentheses, and may contain any character.
     const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
     const state = fields[0] ?? '';
     if (fields[19] !== startTime || state === 'Z' || state === 'X') return 'gone';
@@ -111,7 +111,7 @@ function stateOf({ pid, startTime }: Record['process']): Daemon['state'] {
 
 const ANSWER_MS_MAX = 1_000;
 
-/** Status 0 when nobody answers in time. */
+/** Returns status 0 if there is no response in time. */
 function ask(
   probe: Record['spec']['probe'],
   path: string,

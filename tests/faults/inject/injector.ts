@@ -4,10 +4,10 @@ import type { Fault, FaultTarget } from '../plan/fault.ts';
 import type { Daemons } from './daemons.ts';
 import type { Supervisor } from './supervisor.ts';
 
-/** A fault as it happened. */
+/** A fault that was injected. */
 export interface Injected {
   readonly fault: Fault;
-  /** Name of the daemon that was hit, or "engine"; undefined when nobody had the role. */
+  /** Name of the affected daemon, or "engine"; undefined if no daemon had the role. */
   readonly victim: string | undefined;
   readonly startMs: number;
   readonly endMs: number;
@@ -15,7 +15,7 @@ export interface Injected {
 
 const ROLE_MS_MAX = 10_000;
 
-/** Makes faults happen to living processes, by signals alone. */
+/** Injects faults into running processes, using only signals. */
 export class Injector {
   readonly #daemons: Daemons;
   readonly #engine: Engine;
@@ -27,7 +27,7 @@ export class Injector {
     this.#supervisor = supervisor;
   }
 
-  /** Returns when the victim has been told to go on, or to start again. */
+  /** Returns once the victim has been resumed or released for restart. */
   async inject(fault: Fault, onStart: (victim: string) => void = () => {}): Promise<Injected> {
     const victim = await this.#victim(fault);
     const startMs = Date.now();
@@ -46,7 +46,7 @@ export class Injector {
     return { fault, victim: victim.name, startMs, endMs: Date.now() };
   }
 
-  /** Waits a while for a leader: the last fault may have taken it. */
+  /** Waits briefly for a leader, since the previous fault may have removed it. */
   async #victim({ target, pick }: Fault): Promise<{ readonly name: string; readonly pid: number } | undefined> {
     if (target === 'engine') return this.#engine.isRunning ? { name: 'engine', pid: this.#engine.pid } : undefined;
     for (const deadlineMs = Date.now() + ROLE_MS_MAX; ; await sleep(100)) {

@@ -8,11 +8,10 @@ const RESTART_MS = 2_000;
 const LOOK_MS = 200;
 
 /**
- * Starts again whatever is dead, as systemd does on hosts: the victims of faults once their time is over, and those that
- * ended by themselves after two seconds.
+ * Restarts dead daemons, like systemd: victims of faults when the fault ends, and others two seconds after they exit.
  */
 export class Supervisor {
-  /** Daemons that ended although nobody killed them, with the time. */
+  /** Daemons that exited without being killed, and when. */
   readonly endedByThemselves: { readonly name: string; readonly atMs: number }[] = [];
   readonly #cluster: Cluster;
   readonly #daemons: Daemons;
@@ -39,12 +38,12 @@ export class Supervisor {
     await this.#done;
   }
 
-  /** Until `release`, this one stays dead. */
+  /** Keeps a daemon down until `release`. */
   hold(name: string): void {
     this.#held.add(name);
   }
 
-  /** Starts it now. */
+  /** Restarts a held daemon now. */
   release(name: string): void {
     this.#held.delete(name);
     this.#deadSinceMs.set(name, 0);
@@ -53,7 +52,7 @@ export class Supervisor {
   async #run(): Promise<void> {
     while (!this.#stop.signal.aborted) {
       if (!this.#engine.isRunning && !this.#held.has('engine')) await this.#engine.start();
-      // Nodes' own come last: to enter a node takes the engine, which may be what is broken.
+      // Node daemons come last: entering a node needs the engine, which may be down.
       const names = this.#daemons.all().sort((a, b) => Number(a.node !== undefined) - Number(b.node !== undefined));
       for (const { name } of names) await this.#look(name);
       await sleep(LOOK_MS, undefined, { signal: this.#stop.signal }).catch(() => undefined);
@@ -79,7 +78,7 @@ export class Supervisor {
   async #restart(name: string): Promise<void> {
     const { code, stderr } = await this.#cluster.wherry(['daemon', 'start', name]);
     if (code === 0) return;
-    // As with systemd: tried again, for example until the engine is back that has the node's namespace.
+    // Retried as by systemd, for example until the engine that holds the node's namespace is back.
     this.#log(`${name} does not start: ${stderr.trim()}`);
     this.#deadSinceMs.set(name, Date.now());
   }

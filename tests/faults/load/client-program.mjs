@@ -1,11 +1,11 @@
-// Asks a URL many times a second, each time over a new connection, and prints a JSON line for each answer that did not
-// come, and a count of the others once a second. Run inside a pod's network namespace, with the process id of its node's:
-//   node client-program.mjs <url> <everyMs> <pid of the node's anchor>
+// Requests a URL many times a second, each time on a new connection. Prints a JSON line for each lost request, and a
+// count of the others once a second. Run it in a pod's network namespace:
+// node client-program.mjs <url> <everyMs> <pid of the node's anchor>
 import { execFile } from 'node:child_process';
 import { request } from 'node:http';
 
 const [url, everyMs, anchorPid] = [process.argv[2], Number(process.argv[3]), process.argv[4]];
-/** Longer than a lost SYN takes to be sent again twice (1 s and 3 s). */
+/** Longer than two SYN retransmissions (after 1 s and 3 s). */
 const ANSWER_MS_MAX = 5_000;
 const SLOW_MS = 900;
 
@@ -14,11 +14,14 @@ let longestMs = 0;
 
 const print = (line) => process.stdout.write(`${JSON.stringify(line)}\n`);
 
-/** Chosen by us, so that it is known of refused connections too. Used again only long after the kernel forgot the last. */
+/**
+ * Source ports are chosen here, so that they are known for refused connections too. A port is reused only long after
+ * its conntrack entry has expired.
+ */
 const PORTS = { first: 15_000, count: 40_000 };
 let asks = 0;
 
-/** Where the node led a connection: the endpoint's address stands in its connection table. */
+/** The endpoint to which the node routed a connection, from its conntrack table. */
 function endpointOf(port) {
   const find = ['conntrack', '-L', '-p', 'tcp', '--orig-port-src', String(port)];
   return new Promise((resolve) => {

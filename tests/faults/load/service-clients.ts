@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-/** A request without an answer. */
+/** A request that got no response. */
 export interface LostRequest {
   readonly kind: 'lost';
   /** Name of the node that the client is on. */
@@ -11,7 +11,7 @@ export interface LostRequest {
   readonly sentMs: number;
   readonly tookMs: number;
   readonly reason: string;
-  /** Pod IP that the node's rules had led it to, as far as the kernel still knew. */
+  /** The pod IP to which the node's rules routed it, if conntrack still had the entry. */
   readonly endpoint?: string;
 }
 
@@ -43,7 +43,7 @@ const EVERY_MS = 50;
 export class ServiceClients {
   readonly lost: LostRequest[] = [];
   answered = 0;
-  /** Answered, but only after the kernel had sent something again. */
+  /** Requests that succeeded only after a TCP retransmission. */
   readonly slow: SlowRequest[] = [];
   longestMs = 0;
   readonly #children: ChildProcess[] = [];
@@ -58,7 +58,7 @@ export class ServiceClients {
     return this.answered + this.lost.length;
   }
 
-  /** Clients that ended before they were told to. */
+  /** Clients that exited before they were stopped. */
   get endedEarly(): readonly string[] {
     return this.#ended;
   }

@@ -1,4 +1,4 @@
-/** What runs while the cluster is hurt. */
+/** The namespace of the workloads that run during faults. */
 export const namespace = 'faults';
 export const identitySet = 'db';
 
@@ -9,9 +9,9 @@ const echo = (name: string, more = ''): string => `
         readinessProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 1}${more}`;
 
 /**
- * - `web` is what the Service leads to;
- * - `db` has identities of which there may never be two;
- * - `client` is a pod on every node whose network the clients use. Pods of a DaemonSet are not evicted.
+ * - `web` backs the Service.
+ * - `db` has pod identities that must never run twice.
+ * - `client` provides the clients' network namespace on every node. Pods of a DaemonSet are not evicted.
  */
 export const workload = `
 apiVersion: v1

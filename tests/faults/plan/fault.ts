@@ -1,4 +1,7 @@
-/** What can be hit. `engine` is the Docker engine that all nodes share; the rest are daemons, by the role they have when hit. */
+/**
+ * The targets of faults. `engine` is the Docker engine that all nodes share; the rest are daemons, by their role at the
+ * time.
+ */
 export const faultTargets = [
   'store-leader',
   'store-follower',
@@ -24,11 +27,11 @@ export interface Fault {
   /** After the start of the plan. */
   readonly atMs: number;
   readonly forMs: number;
-  /** In [0, 1): which one of several that have the role. */
+  /** In [0, 1): selects one of several daemons with the role. */
   readonly pick: number;
 }
 
-/** Faults of one group hit the same redundancy: two at a time would take away what the others need. */
+/** Faults of one group affect the same redundant component, so two of them must not overlap. */
 export function groupOf(target: FaultTarget): string {
   return target.startsWith('store-') ? 'store' : target;
 }

@@ -8,14 +8,14 @@ export interface RandomPlanOptions {
   readonly targets: readonly FaultTarget[];
 }
 
-/** What a supervisor waits before it starts a dead process again: systemd's RestartSec in deploy/ is 2 s. */
+/** How long a killed process stays down. For comparison, RestartSec in deploy/ is 2 s. */
 const KILL_MS = { min: 500, max: 8_000 };
 const GAP_MS = { min: 500, max: 6_000 };
 
 /**
- * Two rows of faults run side by side, one among the nodes' parts and one among the control plane's: what a node does
- * while its servers fail is part of what is asked. Faults of one row do not overlap, so that never more than a minority
- * of the store is away, nor two nodes at once; but the next may come before the last is overcome.
+ * Two sequences of faults run concurrently, one on the nodes and one on the control plane, to test nodes while their
+ * servers fail. Faults of one sequence do not overlap, so at most a minority of the store and one node are down; but
+ * the next fault may start before the cluster has recovered.
  */
 const rows: readonly (readonly FaultTarget[])[] = [
   faultTargets.filter((target) => !isOfNodes(target)),
@@ -35,7 +35,7 @@ export function randomPlan({ seed, durationMs, pauseMs, targets }: RandomPlanOpt
   return numbered(faults);
 }
 
-/** Drawn as from a bag that is filled again when it is empty: in ten minutes everything has its turn, both ways. */
+/** Draws without replacement, and refills when all are used: in ten minutes every target is both killed and paused. */
 function randomRow(row: readonly FaultTarget[], random: Random, durationMs: number, pauseMs: number): Unnumbered[] {
   const all = row.flatMap((target) => [
     { target, action: 'kill' as const },
@@ -57,7 +57,7 @@ function randomRow(row: readonly FaultTarget[], random: Random, durationMs: numb
   return faults;
 }
 
-/** Each target killed and paused once, in order; the times only say how long: whoever runs it waits between them. */
+/** Kills and pauses each target once, in order. Only the durations matter: the caller waits between faults. */
 export function sequentialPlan(options: {
   readonly targets: readonly FaultTarget[];
   readonly killMs: number;
@@ -66,7 +66,7 @@ export function sequentialPlan(options: {
   const { targets, killMs, pauseMs } = options;
   return numbered(
     targets.flatMap((target, index) => [
-      // Turn by turn: with several nodes each meets something.
+      // Rotates `pick`, so that each of several nodes gets a fault.
       { target, action: 'kill' as const, atMs: 0, forMs: killMs, pick: (index % 3) / 3 },
       { target, action: 'pause' as const, atMs: 0, forMs: pauseMs, pick: ((index + 1) % 3) / 3 },
     ]),
@@ -83,7 +83,7 @@ function between(random: Random, { min, max }: { readonly min: number; readonly 
   return Math.round(min + random.next() * (max - min));
 }
 
-/** Faults of one group that are in force together; a plan has none. */
+/** Pairs of overlapping faults of one group. A valid plan has none. */
 export function collisions(faults: readonly Fault[]): readonly (readonly [Fault, Fault])[] {
   return faults.flatMap((one, index) =>
     faults

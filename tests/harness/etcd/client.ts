@@ -3,28 +3,28 @@ import { eventually } from '../eventually.ts';
 import { decodeMessage, encodeMessage, type Message } from './messages.ts';
 import { type Method, methods, pathOf } from './methods.ts';
 
-/** In front of each message: a flag and its length. */
+/** The gRPC message prefix: a compression flag and the length. */
 const PREFIX_BYTES = 5;
 
-/** How a call ended: gRPC's code and text, and the messages before. */
+/** The result of a call: gRPC status code and message, and the responses received. */
 export interface Outcome {
   readonly code: number;
   readonly text: string;
   readonly messages: readonly Message[];
 }
 
-/** Speaks gRPC to an etcd, real or ours, in messages of the tests' own. */
+/** A gRPC client for etcd or Wherry's store. Uses the tests' own codecs. */
 export class EtcdClient {
   readonly #session: ClientHttp2Session;
 
   /** @param tls for https */
   constructor(url: string, tls: SecureClientSessionOptions = {}) {
     this.#session = connect(url, tls);
-    // A call that is lost says so itself.
+    // A failed call reports the error itself.
     this.#session.on('error', () => undefined);
   }
 
-  /** Waits until there is somebody, who has a leader. */
+  /** Waits until the member is reachable and has a leader. */
   static serving(url: string, tls: SecureClientSessionOptions = {}): Promise<EtcdClient> {
     return eventually(`${url} serves`, async () => {
       const client = new EtcdClient(url, tls);
@@ -43,7 +43,7 @@ export class EtcdClient {
     this.#session.destroy();
   }
 
-  /** @param metadata further headers */
+  /** @param metadata additional headers */
   call(method: Method, request: Message = {}, metadata: Readonly<Record<string, string>> = {}): Promise<Outcome> {
     const call = this.open(method, metadata);
     call.send(request);
@@ -63,7 +63,7 @@ export class EtcdClient {
   }
 }
 
-/** One call; `messages` grows while it goes on. */
+/** One gRPC call; `messages` grows as responses arrive. */
 export class EtcdCall {
   readonly messages: Message[] = [];
   readonly outcome: Promise<Outcome>;
@@ -103,7 +103,7 @@ export class EtcdCall {
         resolve({ code, text: decodeURIComponent(String(status['grpc-message'] ?? '')), messages: this.messages });
       });
     });
-    // Who does not wait for the end has no use for its failure.
+    // Avoids an unhandled rejection when the caller does not await the outcome.
     this.outcome.catch(() => undefined);
   }
 
@@ -118,7 +118,7 @@ export class EtcdCall {
     this.#stream.end();
   }
 
-  /** Reads no more: what comes waits on the way. */
+  /** Stops reading, which applies backpressure to the server. */
   pause(): void {
     this.#stream.pause();
   }

@@ -1,6 +1,6 @@
 /**
- * etcd's messages, read off its API a second time: tests that used the store's own codecs would repeat their mistakes.
- * `name:number:type`, with `*` behind the type of what repeats.
+ * etcd's messages, transcribed independently from its API: tests that used the store's codecs would share their bugs.
+ * Each field is `name:number:type`; `*` after the type marks a repeated field.
  */
 const schema = {
   Header: 'clusterId:1:int memberId:2:int revision:3:int raftTerm:4:int',
@@ -63,7 +63,9 @@ const schema = {
 
 export type MessageName = keyof typeof schema;
 
-/** Numbers beyond 2^53 are bigints; bytes are text of one character per byte. What has its default is left out. */
+/**
+ * Numbers beyond 2^53 are bigints; bytes are strings of one character per byte. Fields with default values are omitted.
+ */
 export interface Message {
   readonly [field: string]: Value;
 }
@@ -123,7 +125,7 @@ function varint(value: number | bigint | boolean): Buffer {
   return Buffer.from([...bytes, Number(rest)]);
 }
 
-/** @throws Error for a field that the schema does not know: nothing is to be overlooked */
+/** @throws Error for a field that is not in the schema, so that none is overlooked */
 export function decodeMessage(name: MessageName, bytes: Buffer): Message {
   const message: Record<string, Value> = {};
   let offset = 0;

@@ -1,6 +1,6 @@
 import type { MessageName } from './messages.ts';
 
-/** Requests and answers of etcd's methods, by the last two parts of their paths. */
+/** Request and response types of etcd's methods, by the last two parts of their paths. */
 export const methods = {
   'KV/Range': ['RangeRequest', 'RangeResponse'],
   'KV/Put': ['PutRequest', 'PutResponse'],

@@ -35,7 +35,7 @@ const cidrs = [
 interface Place {
   readonly path: string;
   readonly body: (value: string) => object;
-  /** Written to the status of what `body` made. */
+  /** The status to write to the object that `body` created. */
   readonly status?: (value: string) => object;
 }
 
@@ -147,7 +147,7 @@ const ofNode: readonly object[] = [
   { podCIDR: 'fd00::/64', podCIDRs: ['10.0.0.0/24', 'fd00::/64'] },
 ];
 
-/** Of fields that say the same twice, the second time in a list, clients may know one. */
+/** Pairs of a singular field and its list form, of which a client may set only one. */
 function* halves(): Iterable<Case> {
   for (const told of ofPod) {
     const name = `halves-${ofPod.indexOf(told)}`;
@@ -184,7 +184,7 @@ function* at(places: Readonly<Record<string, Place>>, values: readonly string[],
   }
 }
 
-/** Addresses in every form, wherever one may stand. */
+/** IP addresses in every notation, in every field that takes one. */
 export const addresses: Suite = {
   *cases(): Iterable<Case> {
     yield* halves();

@@ -1,4 +1,4 @@
-// What policies and webhooks that clients have made say to requests. Only objects with their label concern them.
+// Admission policies and webhooks. They match only objects with their label.
 import type { ApiRequest } from '../api-client.ts';
 import { type Case, namespace, type Suite } from '../cases.ts';
 
@@ -176,7 +176,7 @@ const asked: readonly (readonly [resource: string, body: object])[] = [
   ['services', { spec: { ports: [{ port: 1 }] } }],
 ];
 
-/** Each server reads what was made some time later: the last that says something tells that all do. */
+/** Policies take effect after a delay. Once the last one created responds, all are active. */
 const begin: Case = {
   name: 'policies and webhooks',
   before: removals,

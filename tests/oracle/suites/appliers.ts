@@ -33,14 +33,14 @@ const scale = (manager: string, replicas: number): ApiRequest =>
 const variable = (key: string, value: string): object => ({ name: key, value });
 const labels = { a: 'b' };
 const ofContainers = (...containers: readonly object[]): object => ({ template: { spec: { containers } } });
-/** What its first owner wants, with these variables. */
+/** The first manager's configuration, with these environment variables. */
 const whole = (...env: readonly object[]): object => ({
   selector: { matchLabels: labels },
   template: { metadata: { labels }, spec: { containers: [{ name: 'a', image: 'a', env }] } },
 });
 const [x, y, z] = [variable('X', '1'), variable('Y', '2'), variable('Z', '3')] as const;
 
-/** Who owns which field when several apply to the same object, and take back what they said. */
+/** Field ownership when several managers apply to one object and later omit fields. */
 export const appliers: Case = {
   name: 'appliers',
   before: [deployments, services].map((path) => ({ method: 'DELETE', path: `${path}/${name}` })),

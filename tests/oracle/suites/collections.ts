@@ -14,7 +14,7 @@ interface ListAnswer {
 const metadataOf = (answer: ApiAnswer | undefined): NonNullable<ListAnswer['metadata']> =>
   (JSON.parse(answer?.body.toString() ?? '{}') as ListAnswer).metadata ?? {};
 
-/** Asks with what an earlier list has said. */
+/** Builds a request from the response to an earlier list. */
 const after =
   (step: number, path: (list: NonNullable<ListAnswer['metadata']>) => string, accept?: string): Step =>
   (answers) =>
@@ -133,7 +133,7 @@ function collection(resource: 'configmaps' | 'secrets' | 'services'): Case {
   };
 }
 
-/** Selectors, good and odd, on objects that some of them find. */
+/** Valid and unusual selectors, on objects that some of them match. */
 function selection(): Case {
   const path = `${core}/configmaps`;
   const ends = ['s-a', 's-b'].map((name): ApiRequest => ({ method: 'DELETE', path: `${path}/${name}` }));

@@ -9,7 +9,7 @@ interface Spec {
 
 const policies = [undefined, 'SingleStack', 'PreferDualStack', 'RequireDualStack'];
 const families = [undefined, ['IPv4'], ['IPv6'], ['IPv4', 'IPv6'], ['IPv6', 'IPv4'], ['IPv4', 'IPv4'], ['IPv5']];
-/** What makes the rules differ. */
+/** The kinds of Service to which different rules apply. */
 const shapes: Readonly<Record<string, Spec>> = {
   plain: {},
   headless: { clusterIP: 'None', selector: { app: 'a' } },
@@ -28,7 +28,7 @@ const addresses: readonly (readonly string[])[] = [
   ['FD00:10:96:0::7:00A'],
   ['10.96.7.9', 'nonsense'],
 ];
-/** A Service becomes another. */
+/** Updates that turn one kind of Service into another. */
 const changes: readonly Spec[] = [
   { ipFamilyPolicy: 'SingleStack' },
   { ipFamilyPolicy: 'PreferDualStack' },
@@ -85,7 +85,7 @@ export const serviceFamilies: Suite = {
       const name = named(count++);
       yield { name: `create ${text}`, before: [remove(name)], steps: [create(name, spec), remove(name)] };
     }
-    // One Service after another: they want the same addresses.
+    // Sequential, because the Services request the same addresses.
     for (const clusterIPs of addresses) {
       const name = named(count++);
       const steps = policies.flatMap((ipFamilyPolicy) => [

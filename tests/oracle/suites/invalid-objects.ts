@@ -2,7 +2,7 @@ import { type Case, type Material, namespace, resourceOf, type Suite } from '../
 import { describeMutation, mutated, mutationsOf } from '../mutations.ts';
 import { collectionPath } from '../resources.ts';
 
-/** Every sample as it is, and with each of its fields wrong in each way, one at a time. Nothing is kept. */
+/** Creates every sample unchanged, and with each mutation of each field. Nothing is persisted. */
 export const invalidObjects: Suite = {
   *cases(material: Material): Iterable<Case> {
     for (const sample of material.samples) {

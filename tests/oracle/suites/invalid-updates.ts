@@ -4,7 +4,9 @@ import { collectionPath } from '../resources.ts';
 import type { Sample } from '../samples.ts';
 import { removal } from './removal.ts';
 
-/** What an update may change: every sample is there, and is written again with one field different. Nothing is kept. */
+/**
+ * Update validation: creates every sample, then updates it with one field changed at a time. No update is persisted.
+ */
 export const invalidUpdates: Suite = {
   *prepare(material: Material): Iterable<Case> {
     for (const sample of updatable(material)) {
@@ -36,7 +38,7 @@ export const invalidUpdates: Suite = {
   },
 };
 
-/** Their updates must say which revision they change: without one, nothing else would be looked at. */
+/** Kinds whose updates require a resourceVersion; without one, no other validation runs. */
 const conditional = new Set([
   'APIService',
   'Box',
@@ -81,7 +83,7 @@ function* updatable(material: Material): Iterable<Sample> {
   }
 }
 
-/** Beside the objects of other suites; names that say something themselves stay. */
+/** Renames a sample to avoid the objects of other suites, unless its name has a meaning. */
 function standing(sample: Sample): Sample {
   const { name = '' } = sample.metadata;
   return { ...sample, metadata: { ...sample.metadata, name: name.includes('.') ? name : `${name}-standing` } };

@@ -11,8 +11,8 @@ const partialList = 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k
 const protobuf = 'application/vnd.kubernetes.protobuf';
 
 /**
- * Controllers inside of both servers write the first ones at any time; the official server has the last wait for a
- * controller that Wherry has not.
+ * Controllers inside both servers update the first of these kinds at any time. On the official server the last one
+ * waits for a controller that Wherry does not have.
  */
 const watched = new Set([
   'APIService',
@@ -22,7 +22,7 @@ const watched = new Set([
   'VolumeAttributesClass',
 ]);
 
-/** Every kind's objects from their creation to their end, in every form and by every verb. */
+/** Objects of every kind from creation to deletion, in every format and by every verb. */
 export const lifecycle: Suite = {
   *cases(material: Material): Iterable<Case> {
     for (const sample of material.samples) {
@@ -77,7 +77,7 @@ function lifeOf(sample: Sample, resource: Resource): Omit<Case, 'name'> {
 
 const parse = (answer: ApiAnswer | undefined): Record<string, unknown> => JSON.parse(answer?.body.toString() ?? '{}');
 
-/** The third answer is the object as it was created. */
+/** The third response is the object as it was created. */
 function updates(path: string, resource: Resource): readonly Step[] {
   const put =
     (change: (object: Record<string, unknown>) => unknown, to = path): Step =>

@@ -1,4 +1,4 @@
-// What a namespace's own limits, quotas and pod security say to requests.
+// Admission by a namespace's LimitRanges, ResourceQuotas and Pod Security labels.
 import type { ApiRequest } from '../api-client.ts';
 import type { Case, Suite } from '../cases.ts';
 
@@ -38,7 +38,7 @@ const claim = (storage: string): ApiRequest =>
 
 const tooMuch = pod({ resources: { limits: { cpu: '2' }, requests: { cpu: '1500m' } } });
 
-/** No controller runs that would count what is used. */
+/** No quota controller runs to compute the usage. */
 const begin: Case = {
   name: 'a namespace with limits',
   steps: [

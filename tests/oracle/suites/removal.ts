@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../api-client.ts';
 
-/** Ends an object, whatever guards it. */
+/** The requests that delete an object regardless of its finalizers. */
 export function removal(path: string): readonly ApiRequest[] {
   const headers = { 'content-type': 'application/merge-patch+json' };
   return [

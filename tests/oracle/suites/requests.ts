@@ -203,7 +203,7 @@ const identities: readonly ApiRequest[] = [
   { method: 'POST', path: `/api/v1/namespaces/${namespace}/serviceaccounts/nope/token`, body: {} },
 ];
 
-/** What clients ask by mistake, or to find out what there is. */
+/** Malformed requests and discovery requests. */
 export const requests: Suite = {
   *cases({ resources }: Material): Iterable<Case> {
     const versions = new Set([...resources.values()].map(({ apiVersion }) => apiVersion));

@@ -26,7 +26,7 @@ interface Told {
 
 const told = (answer: ApiAnswer | undefined): Told => JSON.parse(answer?.body.toString() ?? '{}') as Told;
 
-/** Pages, selectors and the end of many objects at once. */
+/** Pagination, selectors and deletecollection. */
 const pages: Case = {
   name: 'pages',
   before: [{ method: 'DELETE', path: `${maps}?labelSelector=story` }],
@@ -67,7 +67,7 @@ const rbac = `/apis/rbac.authorization.k8s.io/v1/namespaces/${namespace}`;
 const may = (user: string, attributes: object, groups: readonly string[] = []): Step =>
   post(`${access}/subjectaccessreviews`, { spec: { user, groups, ...attributes } });
 
-/** Who may do what, and why. */
+/** Authorization decisions and their reasons. */
 const rights: Case = {
   name: 'rights',
   before: [remove(`${rbac}/roles/reader`), remove(`${rbac}/rolebindings/reads`)],
@@ -157,7 +157,7 @@ const patched = (path: string, body: object): ApiRequest => ({
   headers: { 'content-type': 'application/strategic-merge-patch+json' },
 });
 
-/** What happens to a pod beside its own updates. */
+/** Operations on a pod other than plain updates. */
 const pod: Case = {
   name: 'pod',
   before: [remove(`${pods}/mover`), remove(`${budgets}/moves`)],
@@ -189,7 +189,7 @@ const pod: Case = {
   ],
 };
 
-/** Several requests that need each other. */
+/** Scenarios of dependent requests. */
 export const stories: Suite = {
   *cases(): Iterable<Case> {
     yield* [pages, rights, tokens, pod, appliers];

@@ -11,7 +11,7 @@ const types = {
 
 interface Part {
   readonly name: string;
-  /** What each type of patch says. */
+  /** The body for each patch type. */
   readonly merge: object;
   readonly json: readonly object[];
   /** With apiVersion and kind; absent where upstream fails. */
@@ -227,7 +227,7 @@ function* casesOf({ path, object, parts }: Whole): Iterable<Case> {
   }
 }
 
-/** Parts of objects that are written by themselves, in every way to write them. */
+/** Subresources, written by every verb and patch type. */
 export const subresources: Suite = {
   *cases({ samples }): Iterable<Case> {
     for (const whole of wholes) yield* casesOf(whole);

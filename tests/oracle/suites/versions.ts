@@ -1,4 +1,4 @@
-// Objects that are written in one version and read, changed and ended in another.
+// Objects that are created in one API version and read, updated and deleted in another.
 import type { ApiRequest } from '../api-client.ts';
 import { type Case, type Material, namespace, resourceOf, type Step, type Suite } from '../cases.ts';
 import { collectionPath, type Resource } from '../resources.ts';
@@ -8,7 +8,7 @@ import { removal } from './removal.ts';
 const table = 'application/json;as=Table;v=v1;g=meta.k8s.io';
 const groupOf = (apiVersion: string): string => apiVersion.split('/').toReversed()[1] ?? '';
 
-/** Events are of two groups, the others of one. */
+/** Whether two resources are versions of the same one. Only Events span two groups. */
 function isSame(one: Resource, other: Resource): boolean {
   if (one.kind !== other.kind || one.apiVersion === other.apiVersion) return false;
   return one.kind === 'Event' || groupOf(one.apiVersion) === groupOf(other.apiVersion);

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { type Bug, bugs } from './bugs.ts';
 import { runSeed } from './run-seed.ts';
 
-/** Runs within which a mistake has to show. */
+/** A bug must be detected within this many runs. */
 const RUNS_MAX = 100;
 
 let undo: (() => void) | undefined;
@@ -11,7 +11,7 @@ afterEach(() => {
   undo = undefined;
 });
 
-/** What the checkers say first. */
+/** The first violation that the checkers report. */
 async function firstFailure({ profile = {}, scenario }: Bug): Promise<string | undefined> {
   for (let seed = 1; seed <= RUNS_MAX; seed++) {
     const failure =

@@ -23,19 +23,19 @@ import {
   tornTwice,
 } from './scenarios.ts';
 
-/** A mistake somebody might make. `plant` puts it into the code and returns what takes it out again. */
+/** A plausible bug. `plant` injects it and returns a function that removes it. */
 export interface Bug {
   readonly name: string;
   readonly plant: () => () => void;
-  /** Runs in which it bites; by default any. */
+  /** Restricts the runs to those that can trigger it. */
   readonly profile?: Partial<Profile>;
-  /** It takes a certain order of events, which chance would seldom bring. */
+  /** For a bug that needs a sequence of events which random runs rarely produce. */
   readonly scenario?: Scenario;
 }
 
 const NONE = 0 as LogIndex;
 const leased = { requests: { ...requestWeights, grant: 3, keepAlive: 8, revoke: 0 } } as const;
-/** Replaces a method of a class, given the right one. */
+/** Replaces a method of a class with one derived from the original. */
 function wrong<T extends object, K extends keyof T>(
   prototype: T,
   name: K,
@@ -249,7 +249,7 @@ export const bugs: readonly Bug[] = [
           'write',
           (right) =>
             function (this: SimulatedFile, bytes, position) {
-              // What was torn is overwritten with zeros up to the end of the file.
+              // A torn write is repaired by zeroing the rest of the file.
               const isRepair = position > 0 && bytes.length > 4096 && bytes.every((byte) => byte === 0);
               if (!isRepair) right.call(this, bytes, position);
             },
@@ -284,7 +284,7 @@ export const bugs: readonly Bug[] = [
       (right) =>
         function (this: Raft, input) {
           const isAsked = input.kind === 'message' && input.message.kind === 'preVote';
-          // What a leader has asked for itself is granted regardless.
+          // Votes for a leadership transfer are granted unconditionally.
           right.call(this, isAsked ? { ...input, message: { ...input.message, transfer: true } as Message } : input);
         },
     ),

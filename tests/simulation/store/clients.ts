@@ -12,7 +12,7 @@ import type { Timeline } from './world/timeline.ts';
 import type { Trace } from './world/trace.ts';
 
 const EVERYTHING = { key: 'a', rangeEnd: 'z' };
-/** Shorter ones are not granted. */
+/** The minimum TTL that the store grants. */
 const TTL_SECONDS = 2;
 
 export interface ClientParts {
@@ -22,9 +22,9 @@ export interface ClientParts {
   readonly history: History;
   readonly leases: LeaseChecker;
   readonly keys: number;
-  /** Bytes that values are filled up to. */
+  /** Values are padded to this size. */
   readonly valueBytes: number;
-  /** How often each kind of request is made, in relation to the others. */
+  /** The relative weight of each kind of request. */
   readonly mix: Readonly<Record<Kind, number>>;
 }
 
@@ -36,10 +36,10 @@ interface Answer {
   readonly check?: (history: History) => string | undefined;
 }
 
-/** Clients of all members: what they ask, and what they were answered. */
+/** Sends requests to all members, and records the responses. */
 export class Clients {
   readonly operations: Operation[] = [];
-  /** Highest revision that anybody wanted compacted. */
+  /** The highest revision whose compaction was requested. */
   compacted = 0;
   readonly #parts: ClientParts;
   readonly #sum: number;
@@ -65,7 +65,7 @@ export class Clients {
     revoke: (member: Running) => this.#revoke(member),
   };
 
-  /** Asks a member something. */
+  /** Sends a random request to a member. */
   operate(member: Running): void {
     let dice = this.#parts.random.next() * this.#sum;
     for (const [kind, weight] of Object.entries(this.#parts.mix) as [Kind, number][]) {
@@ -114,7 +114,7 @@ export class Clients {
     });
   }
 
-  /** Writes if nobody else has since it was last seen: what the API server does with every object. */
+  /** Compare-and-swap on the last seen revision, as the API server writes every object. */
   #swap(member: Running): void {
     const { history, random } = this.#parts;
     const key = this.#key();
@@ -140,7 +140,7 @@ export class Clients {
     });
   }
 
-  /** Two keys in one change set. */
+  /** Writes two keys in one transaction. */
   #several(member: Running): void {
     const first = this.#parts.random.integer(this.#parts.keys);
     const keys = [`k${first}`, `k${(first + 1) % this.#parts.keys}`];
@@ -262,7 +262,7 @@ export class Clients {
     return operation;
   }
 
-  /** @param lease that the request names: it must be there until its time is over */
+  /** @param lease the lease that the request names, which must exist until its TTL has passed */
   #answer<T extends object>(
     operation: Operation,
     { life, replica }: Running,
@@ -273,7 +273,7 @@ export class Clients {
     const name = `m${replica.options.memberId}`;
     trace.note([3, operation.startedMs], () => `${name}  < ${operation.what}`);
     return (outcome) => {
-      // Nobody hears a process that is dead.
+      // A dead process sends no response.
       if (life.isDead) return;
       if (!operation.isOpen) throw new Error(`${operation.what} was answered twice`);
       operation.isOpen = false;
@@ -303,7 +303,7 @@ export class Clients {
   }
 }
 
-/** What is wrong with a key as it was answered. */
+/** Describes how a key in a response differs from the history. */
 function differs(truth: Change | undefined, seen: KeyValue | undefined): string | undefined {
   const value = seen?.value.toString('latin1');
   if (truth?.value === value && (truth?.revision ?? 0) === (seen?.modRevision ?? 0)) return undefined;

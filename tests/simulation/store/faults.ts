@@ -8,7 +8,7 @@ import type { SimulatedNetwork } from './world/network.ts';
 import type { Timeline } from './world/timeline.ts';
 import type { Trace } from './world/trace.ts';
 
-/** A member that has died is started again within so long. */
+/** A dead member is restarted within this time. */
 const DOWN_MS_MAX = 3000;
 const MEMBERS_MAX = 6;
 
@@ -24,13 +24,13 @@ export interface FaultParts {
   readonly weights: Readonly<Record<FaultKind, number>>;
 }
 
-/** Everything bad, and all that operators do. */
+/** Injects faults and operator actions. */
 export class Faults {
-  /** So many have happened. */
+  /** Faults injected so far. */
   count = 0;
-  /** Whether somebody starts dead members again. */
+  /** Whether dead members are restarted. */
   revives = true;
-  /** Durable writes take up to so much longer. */
+  /** Maximum additional latency of a durable write. */
   slowDiskMs = 0;
   readonly #parts: FaultParts;
   readonly #sum: number;
@@ -93,7 +93,7 @@ export class Faults {
     }
   }
 
-  /** Nothing bad happens from now on, and what did is over. */
+  /** Stops injecting faults and ends the active ones. */
   end(): void {
     this.#isOver = true;
     this.slowDiskMs = 0;
@@ -107,7 +107,7 @@ export class Faults {
     }
   }
 
-  /** Whoever is dead is started again, sooner or later. */
+  /** Restarts a dead member after a random delay. */
   revive(member: Member): void {
     const { timeline, random } = this.#parts;
     if (!this.revives) return;
@@ -144,7 +144,7 @@ export class Faults {
     network.faults = { loss: random.next() * 0.3, duplication: 0.1, truncation: random.next(), delayMsMax };
   }
 
-  /** Elections under way in which members die and are back at once: what they promised is asked for again. */
+  /** Kills and at once restarts members during elections, to test that their votes are durable. */
   #storm(rounds: number): void {
     const { cluster, random, timeline, clients } = this.#parts;
     if (rounds === 0 || this.#isOver) return;
@@ -162,7 +162,7 @@ export class Faults {
     });
   }
 
-  /** Many requests at once: one write to the disk carries them all. */
+  /** Sends many requests at once, so that they share one disk write. */
   #burst(count: number): void {
     const { cluster, clients } = this.#parts;
     const running = cluster.leader ?? this.#pick().running;
@@ -192,7 +192,7 @@ export class Faults {
     void cluster.remove(running, target);
   }
 
-  /** Members stay members; who of them votes changes, directly or by way of joint configurations. */
+  /** Changes which members are voters, directly or through a joint configuration. No member is added or removed. */
   #changeVoters(): void {
     const { cluster, random } = this.#parts;
     const { leader } = cluster;
@@ -231,7 +231,7 @@ export class Faults {
     });
   }
 
-  /** Spoils what a member has on disk, and lets it find out. One at a time, and only where the others have it all. */
+  /** Corrupts a member's disk, which it must detect. One member at a time, and only if the others have all the data. */
   #flip(member: Member): void {
     if (!this.#parts.cluster.canSpare) return;
     void member.corrupt().then((isCorrupted) => {

@@ -6,9 +6,9 @@ import { requestWeights } from './profile.ts';
 import { StoreSimulation } from './simulation.ts';
 
 const RUNS = 30;
-/** Not by time: the same on any machine. */
+/** No time limit, so that the result is the same on any machine. */
 const limits: Limits = { isOver: () => false, statesMax: 50_000 };
-/** Keys that leave with a lease are nobody's work. */
+/** No leases: the model cannot attribute deletions by expiry to an operation. */
 const requests = { ...requestWeights, grant: 0, keepAlive: 0, revoke: 0 };
 
 describe('the history that clients observed', () => {
@@ -25,7 +25,7 @@ describe('the history that clients observed', () => {
       if (verdict.kind === 'violation') throw new Error(`Seed ${seed}: ${verdict.why}`);
       orders += Number(verdict.kind === 'linearizable');
     }
-    // Where the search gives up nothing is shown.
+    // A search that gives up proves nothing.
     expect(orders).toBeGreaterThan(RUNS / 2);
   });
 });

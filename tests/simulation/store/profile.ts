@@ -4,14 +4,14 @@ import type { Kind } from './clients.ts';
 import type { FaultKind } from './faults.ts';
 import type { NetworkFaults } from './world/network.ts';
 
-/** What a run is like. */
+/** The parameters of a run, drawn from its seed. */
 export interface Profile {
   readonly seconds: number;
   readonly founders: number;
   /** Mean time between two faults, and between two requests. */
   readonly faultEveryMs: number;
   readonly requestEveryMs: number;
-  /** How often each happens, in relation to the others; some not at all. */
+  /** The relative weight of each fault; may be zero. */
   readonly faults: Readonly<Record<FaultKind, number>>;
   readonly requests: Readonly<Record<Kind, number>>;
   readonly network: NetworkFaults;
@@ -19,11 +19,11 @@ export interface Profile {
   readonly valueBytes: number;
   readonly snapshotCount: number;
   readonly keptEntries: number;
-  /** How far apart clocks run, at most. */
+  /** Maximum clock drift. */
   readonly clockDrift: number;
   /** Largest latency of an ordinary disk write. */
   readonly diskMs: number;
-  /** Nothing that is promised may rest on these. */
+  /** Safety must not depend on these options. */
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
 }
@@ -75,8 +75,8 @@ export function only(chosen: Partial<Record<FaultKind, number>>): Readonly<Recor
 }
 
 /**
- * Draws a run. Most of what may happen happens in half of the runs only: faults that are never alone hide what each of
- * them would show.
+ * Draws a profile. Most faults are enabled in only half of the runs, because faults that always occur together mask
+ * each other's effects.
  */
 export function drawProfile(random: Random): Profile {
   const dice = random.next();
@@ -87,7 +87,7 @@ export function drawProfile(random: Random): Profile {
     return chosen;
   };
   const isBad = random.next() < 0.3;
-  // Later digits of the same throw, which have no say in how long the run is.
+  // Reuses lower digits of the same random number, which do not affect the run's length.
   const percentile = Math.floor(dice * 10_000) % 100;
   return {
     seconds: dice < 0.8 ? 8 : dice < 0.95 ? 30 : 120,

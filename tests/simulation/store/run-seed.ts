@@ -3,16 +3,16 @@ import { type SimulationOptions, StoreSimulation } from './simulation.ts';
 export interface Outcome {
   readonly seed: number;
   readonly simulatedMs: number;
-  /** Requests that were answered with what was asked for, and faults. */
+  /** The numbers of successful requests and of faults. */
   readonly answered: number;
   readonly faults: number;
-  /** Same for two runs in which the same happened. */
+  /** A hash of all events; equal for identical runs. */
   readonly hash: string;
-  /** Undefined: all promises were kept. */
+  /** Undefined if every invariant held. */
   readonly failure: string | undefined;
 }
 
-/** One seed is one run. */
+/** Runs the simulation for one seed. */
 export async function runSeed(seed: number, options: SimulationOptions = {}): Promise<Outcome> {
   const simulation = new StoreSimulation(seed, options);
   let failure: string | undefined;
@@ -26,7 +26,7 @@ export async function runSeed(seed: number, options: SimulationOptions = {}): Pr
   return { seed, simulatedMs: timeline.nowMs, answered, faults: faults.count, hash: trace.hash, failure };
 }
 
-/** What to type to see a run, event by event. */
+/** The command that replays a run and prints its events. */
 export function replayCommand(seed: number): string {
   return `npm run simulate -- --seed ${seed}`;
 }

@@ -4,7 +4,7 @@ import { StoreSimulation } from './simulation.ts';
 import type { Member, Running } from './world/member.ts';
 import { noFaults } from './world/network.ts';
 
-/** A certain order of events that chance seldom brings; throws if the store breaks a promise in it. */
+/** A scripted sequence of events that random runs rarely produce. Throws if an invariant is violated. */
 export type Scenario = (seed: number) => Promise<void>;
 
 const calm: Partial<Profile> = {
@@ -19,7 +19,7 @@ const calm: Partial<Profile> = {
   checkQuorum: true,
 };
 
-/** A cluster that is left alone but for what the scenario does. */
+/** A cluster with no faults other than the scenario's. */
 class Stage extends StoreSimulation {
   constructor(seed: number, profile: Partial<Profile> = {}) {
     super(seed, { profile: { ...calm, ...profile } });
@@ -35,7 +35,7 @@ class Stage extends StoreSimulation {
     throw new Error(`Waited in vain for ${what}`);
   }
 
-  /** The cluster with its first leader, and who follows. */
+  /** Starts the cluster, and returns its first leader and the followers. */
   async begin(): Promise<{ readonly leader: Member; readonly followers: readonly Member[] }> {
     this.start();
     const leader = await this.leaderAmong(this.cluster.members);
@@ -51,21 +51,21 @@ class Stage extends StoreSimulation {
     for (let i = 0; i < count; i++) this.clients.put(member.running as Running);
   }
 
-  /** Ends what the scenario has done, and lets the checkers have the last word. */
+  /** Ends the scenario's faults and runs the final checks. */
   override async finish(): Promise<void> {
     this.faults.revives = true;
     await super.finish();
   }
 }
 
-/** Raft, figure 8: an entry of an earlier term on a majority can still lose against a later one. */
+/** Raft paper, figure 8: an entry of an earlier term can be overwritten even though a majority has it. */
 export const countsOldEntries: Scenario = async (seed) => {
   const stage = new Stage(seed);
   const { leader, followers } = await stage.begin();
   const ids = stage.cluster.members.map(({ id }) => id);
   stage.network.isolate(leader.id, ids);
   stage.write(leader, 1);
-  // The next leader's first entry reaches nobody.
+  // The next leader's first entry reaches no follower.
   stage.filter = ({ kind }) => kind !== 'appendEntries';
   const second = await stage.leaderAmong(followers);
   await stage.advance(10);
@@ -97,7 +97,7 @@ function prevIndexOf(message: Message): number {
   return message.kind === 'appendEntries' ? message.prevIndex : 0;
 }
 
-/** Two ask for the same term; who has voted for one of them dies, comes back, and is asked by the other. */
+/** Two candidates campaign in the same term. A member votes for one, restarts, and gets the other's RequestVote. */
 export const asksTwice: Scenario = async (seed) => {
   const stage = new Stage(seed);
   const { leader, followers } = await stage.begin();
@@ -120,7 +120,7 @@ export const asksTwice: Scenario = async (seed) => {
   await stage.finish();
 };
 
-/** A member that alone has lost the leader must not depose it, neither now nor when it is back. */
+/** A member that is partitioned only from the leader must not depose it, during the partition or afterwards. */
 export const cutFromLeaderOnly: Scenario = async (seed) => {
   const stage = new Stage(seed);
   const { leader, followers } = await stage.begin();
@@ -136,7 +136,7 @@ export const cutFromLeaderOnly: Scenario = async (seed) => {
   await stage.finish();
 };
 
-/** One that was removed while it was away comes back, and must not disturb anybody. */
+/** A member that was removed while it was down restarts, and must not disrupt the cluster. */
 export const removedWhileAway: Scenario = async (seed) => {
   const stage = new Stage(seed);
   const { leader, followers } = await stage.begin();
@@ -157,7 +157,10 @@ export const removedWhileAway: Scenario = async (seed) => {
   await stage.finish();
 };
 
-/** Of two members the leader is removed, and its last words are lost: the other one still needs its vote. */
+/**
+ * The leader of a two-member cluster is removed and its last messages are lost, so the other member still needs its
+ * vote.
+ */
 export const lastOfTwo: Scenario = async (seed) => {
   const stage = new Stage(seed, { founders: 2 });
   const { leader, followers } = await stage.begin();
@@ -179,8 +182,8 @@ function expectUndisturbed(stage: Stage, leader: Member, term: number): void {
 }
 
 /**
- * A former leader with entries that nobody else has is sent a snapshot, and dies somewhere on the way from the
- * snapshot's first byte to the log's word that it counts; then it goes on, and starts once more.
+ * A former leader with uncommitted entries receives a snapshot, and dies between the snapshot's first byte and its
+ * record in the log. It then recovers, and restarts once more.
  */
 export const snapshotWithoutLog: Scenario = async (seed) => {
   const stage = new Stage(seed, { snapshotCount: 10, keptEntries: 0 });
@@ -210,8 +213,8 @@ export const snapshotWithoutLog: Scenario = async (seed) => {
 };
 
 /**
- * The power fails in the middle of large writes, again and again: what is left of one must never be read as the end of
- * a later one. That takes records that end where older ones begin, as they do with values of these sizes.
+ * Repeated power loss during large writes: the remains of a torn write must never be read as the end of a later one.
+ * These value sizes make records end where older ones begin.
  */
 export const tornTwice: Scenario = async (seed) => {
   const stage = new Stage(seed, { founders: 1, valueBytes: [15, 31, 47][seed % 3] ?? 0 });
@@ -236,10 +239,10 @@ export const tornTwice: Scenario = async (seed) => {
   await stage.finish();
 };
 
-/** What is asked of a follower as soon as it knows a leader has an answer soon, whatever has become of the request. */
+/** A request sent to a follower as soon as it knows a leader gets a prompt response, whatever its outcome. */
 export const firstRequests: Scenario = async (seed) => {
   const stage = new Stage(seed);
-  // One after another: who is early finds nobody, and tries again later than the others reach it.
+  // Staggered starts: an early member fails to connect, and retries only after the others have connected to it.
   for (const member of stage.cluster.members) stage.timeline.after(stage.random.next() * 400, () => member.start());
   const asked = new Set<NodeId>();
   for (let waited = 0; waited < 10_000 && asked.size < 3; waited++) {

@@ -19,9 +19,9 @@ import { SimulatedNetwork } from './world/network.ts';
 import { Timeline } from './world/timeline.ts';
 import { Trace } from './world/trace.ts';
 
-/** Checkers look at members this often. */
+/** Interval at which the checkers inspect the members. */
 const LOOK_MS = 50;
-/** Everything is well again within so long after the last fault. */
+/** The cluster must converge within this time after the last fault. */
 const CONVERGE_MS_MAX = 30_000;
 const EVERYTHING = { key: '\0', rangeEnd: '\0' };
 
@@ -31,7 +31,7 @@ export interface SimulationOptions {
   readonly print?: (line: string) => void;
 }
 
-/** Whole members, real code, on a simulated network, disk and clock; one seed is one run. */
+/** The real store code on a simulated network, disk and clock. The seed determines the whole run. */
 export class StoreSimulation {
   readonly profile: Profile;
   readonly timeline = new Timeline();
@@ -112,7 +112,7 @@ export class StoreSimulation {
     }
   }
 
-  /** Ends all faults; then everything must become well, and be as the clients were told. */
+  /** Ends all faults, then checks that the cluster converges to a state that matches the clients' responses. */
   async finish(): Promise<void> {
     this.faults.end();
     await this.#converge();
@@ -167,7 +167,7 @@ export class StoreSimulation {
     const lease = leaseEndedBy(entry);
     if (lease === undefined) return;
     const { leader } = this.cluster;
-    // One that is alone sends it to nobody.
+    // The leader of a single-member cluster never sends the entry.
     if (leader?.replica.raft.term === entry.term) this.#made(leader.replica.options.memberId, entry);
     this.#leases.ended(lease, entry);
   }
@@ -192,7 +192,7 @@ export class StoreSimulation {
     }
   }
 
-  /** What is not well yet. */
+  /** The reason why the cluster has not converged yet, if any. */
   #unsettled(): string | undefined {
     const { leader, members } = this.cluster;
     if (leader === undefined) return 'nobody leads';
@@ -207,7 +207,7 @@ export class StoreSimulation {
     return size > 0 ? `${size} leases do not end` : undefined;
   }
 
-  /** All members hold the same, and what was told. */
+  /** Checks that all members have the same state, and that it matches the history. */
   async #checkStates(): Promise<void> {
     const { leader, members } = this.cluster;
     const ids = leader?.replica.cluster.members.map(({ id }) => id) ?? [];

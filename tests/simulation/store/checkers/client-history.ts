@@ -9,7 +9,7 @@ import type { Operation as Seen } from '../../../linearizability/model.ts';
 import type { Action, Result, StoreInput, StoreOutput } from '../../../linearizability/store-model.ts';
 import type { Operation } from './operations.ts';
 
-/** What clients asked and were told, and nothing else: for the checker that knows no more of the store than they do. */
+/** Only the clients' requests and responses, for the black-box linearizability checker. */
 export function clientHistory(operations: readonly Operation[]): Seen<StoreInput, StoreOutput>[] {
   return operations.flatMap((operation) => {
     const input = operation.refused === undefined ? inputOf(operation.asked) : undefined;
@@ -22,7 +22,7 @@ export function clientHistory(operations: readonly Operation[]): Seen<StoreInput
 function inputOf(asked: Operation['asked']): StoreInput | undefined {
   if (asked?.kind === 'put' || asked?.kind === 'deleteRange') return { success: [actionOf(asked)] };
   if (asked?.kind === 'range') {
-    // What was is not the model's business.
+    // The model does not cover reads at past revisions.
     return asked.request.revision === undefined ? { success: [actionOf(asked)] } : undefined;
   }
   if (asked?.kind !== 'txn') return undefined;

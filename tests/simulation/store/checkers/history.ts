@@ -3,7 +3,7 @@ import type { WatchBatch, WatchEvent } from '../../../../packages/store/src/sche
 /** What one revision did to one key. */
 export interface Change {
   readonly key: string;
-  /** Undefined: it deleted the key. */
+  /** Undefined for a delete. */
   readonly value: string | undefined;
   readonly revision: number;
   readonly createRevision: number;
@@ -11,7 +11,7 @@ export interface Change {
   readonly lease: number;
 }
 
-/** The one order in which everything happened, as the members' watches tell it: they must agree on every revision. */
+/** The global history, built from the members' watches. They must agree on every revision. */
 export class History {
   readonly #revisions: (readonly Change[])[] = [];
   readonly #byKey = new Map<string, Change[]>();
@@ -20,7 +20,10 @@ export class History {
     return Math.max(1, this.#revisions.length - 1);
   }
 
-  /** Takes a batch of a watch of all keys that begins at `next`. Returns where the following one begins. */
+  /**
+   * Records a batch of a watch on all keys, which must start at `next`.
+   * @returns the revision at which the following batch must start
+   */
   record(who: string, next: number, { revision, events }: WatchBatch): number {
     let due = next;
     for (let at = 0; at < events.length; ) {

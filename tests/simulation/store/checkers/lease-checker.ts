@@ -3,19 +3,19 @@ import type { Life } from '../world/life.ts';
 
 interface Lease {
   readonly ttlMs: number;
-  /** When somebody was last promised its full time: the promise holds from the start of the request. */
+  /** The start of the last acknowledged grant or renewal. The TTL counts from then. */
   promisedMs: number;
-  /** A client has asked for its end. */
+  /** Whether a client has requested its revocation. */
   given: boolean;
   ended: boolean;
 }
 
-/** A leader without followers is noticed a little late. */
+/** Tolerance for the delay in noticing a leader without followers. */
 const NOTICE_MS = 60;
 
 /**
- * Leases never end early: not before their time has passed on the clock of the leader that ends them, counted from the
- * last renewal that was answered, and from the start of its leadership.
+ * Checks that no lease expires before its TTL has passed on the clock of the leader that revokes it, counted from the
+ * last acknowledged renewal and from the start of that leadership.
  */
 export class LeaseChecker {
   readonly #now: () => number;
@@ -28,7 +28,7 @@ export class LeaseChecker {
     this.#now = now;
   }
 
-  /** Leases that should be there, as far as clients know. */
+  /** The leases that clients believe to exist. */
   get alive(): number[] {
     return [...this.#leases].filter(([, { given, ended }]) => !given && !ended).map(([id]) => id);
   }
@@ -52,7 +52,7 @@ export class LeaseChecker {
     if (lease !== undefined) lease.given = true;
   }
 
-  /** A client was told that there is no such lease. */
+  /** Records that a client got "lease not found". */
   missed(id: number): void {
     const lease = this.#leases.get(id);
     if (lease === undefined || lease.given || lease.ended) return;
@@ -60,14 +60,14 @@ export class LeaseChecker {
     if (leftMs > 0) throw new Error(`Lease ${id} was not found ${leftMs} ms before its time`);
   }
 
-  /** An entry by which a lease ends is in the log of the leader that made it. */
+  /** Records that a leader has appended an entry that revokes a lease. */
   decided(entry: Entry, leader: NodeId, life: Life): void {
     const key = `${entry.term}/${entry.index}`;
     if (this.#decisions.has(key)) return;
     this.#decisions.set(key, { leader, leadsSinceMs: this.#leadsSince.get(leader)?.ms ?? 0, life, ms: this.#now() });
   }
 
-  /** That entry is committed. What counts is when its leader decided, not when the others agreed. */
+  /** Checks a committed revocation, against the time at which its leader appended it. */
   ended(id: number, entry: Entry): void {
     const decided = this.#decisions.get(`${entry.term}/${entry.index}`);
     const lease = this.#leases.get(id);
@@ -81,7 +81,7 @@ export class LeaseChecker {
   }
 }
 
-/** When a leader put the end of a lease into its log. */
+/** When a leader appended the revocation of a lease. */
 interface Decision {
   readonly leader: NodeId;
   readonly leadsSinceMs: number;

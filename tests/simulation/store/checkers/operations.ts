@@ -2,33 +2,33 @@ import type { Command } from '../../../../packages/store/src/replica/command.ts'
 import type { RangeRequest } from '../../../../packages/store/src/schema/messages.ts';
 import type { History } from './history.ts';
 
-/** One request of a client, from its start to its answer. */
+/** One client request, from its start to its response. */
 export interface Operation {
   /** For messages. */
   readonly what: string;
   readonly startedMs: number;
-  /** As it was sent and answered; undefined for leases. */
+  /** The request as sent; undefined for lease operations. */
   readonly asked: Command | { readonly kind: 'range'; readonly request: RangeRequest } | undefined;
   answer: object | undefined;
-  /** No answer of any kind has come. */
+  /** True until a response or an error arrives. */
   isOpen: boolean;
   /** Undefined: never answered, or with an unknown outcome. */
   endedMs: number | undefined;
-  /** Revision that the answer names. */
+  /** The revision in the response. */
   revision: number;
-  /** The answer says that this revision is its own work. */
+  /** Whether the response claims to have written that revision. */
   wrote: boolean;
-  /** What is wrong with the answer, given everything that happened. */
+  /** Checks the response against the full history, and returns the violation. */
   check: ((history: History) => string | undefined) | undefined;
-  /** Value that it writes, if it does: each is written once only. */
+  /** The value that it writes, if any. Values are unique. */
   readonly value: string | undefined;
-  /** Certainly not done, said the answer. */
+  /** The error, if it guarantees that the request had no effect. */
   refused: string | undefined;
 }
 
 /**
- * Linearizability of a store whose answers name a revision: revisions must respect real time, each write must stand at
- * its own, and each answer must be true of the state at the one it names.
+ * Checks linearizability using the revisions in responses: revisions must respect real time, each write must appear at
+ * its revision, and each response must match the state at its revision.
  */
 export function checkOperations(operations: readonly Operation[], history: History): void {
   const answered = operations.filter(({ endedMs }) => endedMs !== undefined);

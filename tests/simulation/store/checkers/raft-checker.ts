@@ -9,12 +9,12 @@ interface Life {
   checked: number;
 }
 
-/** Raft's own promises, at every moment: one leader per term, logs that match, one command per index. */
+/** Continuously checks Raft's safety properties: Election Safety, Log Matching and State Machine Safety. */
 export class RaftChecker {
   readonly #leaders = new Map<number, NodeId>();
   /** Every entry ever sent, by term and index. */
   readonly #entries = new Map<number, Buffer>();
-  /** What was applied at each index, by whoever was first. */
+  /** The entry that was first applied at each index, on any member. */
   readonly #applied: (Entry | undefined)[] = [];
   readonly #lives = new Map<NodeId, Life>();
   /** Sees each entry when it is applied for the first time anywhere. */
@@ -24,7 +24,7 @@ export class RaftChecker {
     this.#onCommitted = onCommitted;
   }
 
-  /** Highest term in which anybody led. */
+  /** The terms that had a leader. */
   get terms(): readonly number[] {
     return [...this.#leaders.keys()];
   }
@@ -38,7 +38,7 @@ export class RaftChecker {
     if (message.kind === 'appendEntries') for (const entry of message.entries) this.#match(from, entry);
   }
 
-  /** A member has started: what it read from its disk must be a log. */
+  /** Checks that the log which a starting member read from its disk is valid. */
   started(id: NodeId, replica: Replica): void {
     this.#lives.set(id, { replica, checked: 0 });
     const { log } = replica.raft.inspect;
@@ -56,7 +56,7 @@ export class RaftChecker {
     this.#lives.delete(id);
   }
 
-  /** Looks at what has been applied since the last call. */
+  /** Checks the entries applied since the last call. */
   check(): void {
     for (const [id, life] of this.#lives) {
       const { raft, applied } = life.replica;

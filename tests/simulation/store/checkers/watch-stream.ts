@@ -4,7 +4,7 @@ import type { History } from './history.ts';
 
 const EVERYTHING = { key: '\0', rangeEnd: '\0' };
 
-/** Somebody who watches all keys of a member for as long as that lives, and goes on where it was after a restart. */
+/** Watches all keys of one member, and resumes at the same revision after the member restarts. */
 export class WatchStream {
   readonly #who: string;
   readonly #history: History;
@@ -17,7 +17,10 @@ export class WatchStream {
     this.next = next;
   }
 
-  /** @param compacted highest revision that anybody wanted compacted @param fail told of a broken promise */
+  /**
+   * @param compacted the highest revision whose compaction was requested
+   * @param fail called with a violation
+   */
   open(replica: Replica, compacted: () => number, fail: (error: unknown) => void): void {
     let isDue = false;
     const pump = () => {
@@ -29,7 +32,7 @@ export class WatchStream {
       }
     };
     const drain = () => {
-      // A snapshot may have taken the place of the state: its hub has the watcher now.
+      // A snapshot may have replaced the state, and moved the watcher to the new state's hub.
       for (;;) {
         const taken = replica.mvcc.watches.take(watcher);
         if (taken === undefined) return;
@@ -40,7 +43,7 @@ export class WatchStream {
         if (taken.refused !== 'compacted' || this.next >= compacted()) {
           throw new Error(`Watch of ${this.#who} from ${this.next} was refused: ${taken.refused}`);
         }
-        // As every client does: reads all, and watches on from there.
+        // Like any client after a compaction: relists, and watches from there.
         this.next = replica.mvcc.revision + 1;
         watcher = add();
       }

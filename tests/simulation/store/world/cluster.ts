@@ -3,18 +3,18 @@ import type { NodeId } from '../../../../packages/store/src/raft/types.ts';
 import { CorruptFile } from '../../../../packages/store/src/wal/disk.ts';
 import { Member, type Running, type World } from './member.ts';
 
-/** How long a new member looks for somebody who knows it. */
-/** A change of members may be carried out long after nobody heard of it any more. */
+/** How long a new member tries to find a peer that knows it. */
+/** A membership change may commit long after its request has timed out. */
 const JOIN_MS_MAX = 60_000;
 const JOIN_RETRY_MS = 100;
 const REPLACE_RETRY_MS = 250;
 
-/** Who there is: the founders, and whoever was added since. What a supervisor and an operator would do is done here. */
+/** The initial members and those added later. Also acts as their supervisor and operator. */
 export class Cluster {
   readonly members: Member[] = [];
   readonly #world: World;
   readonly #onMember: (member: Member) => void;
-  /** Members whose disk is beyond help, until others have taken their place. */
+  /** Members with a corrupt disk that have not been replaced yet. */
   readonly #lost = new Set<Member>();
   #lastNumber: number;
 
@@ -29,13 +29,13 @@ export class Cluster {
     return this.members.flatMap(({ running }) => running ?? []);
   }
 
-  /** Whoever believes to lead with the highest term. */
+  /** The member that claims leadership with the highest term. */
   get leader(): Running | undefined {
     const leaders = this.running.filter(({ replica }) => replica.isLeader);
     return leaders.sort((a, b) => b.replica.raft.term - a.replica.raft.term)[0];
   }
 
-  /** A disk was lost and its member is not replaced yet: nobody else may be taken away. */
+  /** Whether a member with a lost disk awaits replacement. No other member may be removed meanwhile. */
   get isDamaged(): boolean {
     return this.#lost.size > 0 || this.members.some(({ isCorrupted, isGone }) => isCorrupted && !isGone);
   }
@@ -66,14 +66,14 @@ export class Cluster {
     this.#world.trace.note([12, how.length], () => `${this.member(id)?.name}  promoted: ${how}`);
   }
 
-  /** There is room again, says the operator. */
+  /** Disarms the space alarms, as an operator would. */
   liftAlarms(): void {
     const { leader } = this;
     if (leader?.replica.cluster.hasAlarm('NOSPACE') !== true) return;
     void leader.operations.alarm({ action: 'deactivate', memberId: 0, alarm: 'NOSPACE' });
   }
 
-  /** As whoever was told to join does: asks around who it is. */
+  /** Asks the existing members for the new member's identity, as a joining member does. */
   #join(name: string, peerUrl: string, untilMs: number): void {
     for (const { replica } of this.running) {
       const known = replica.cluster.members.find(({ peerUrls }) => peerUrls.includes(peerUrl));
@@ -93,7 +93,7 @@ export class Cluster {
     return member;
   }
 
-  /** What a process may end of; anything else is a defect. */
+  /** Handles the errors that may legitimately stop a member; any other is a bug. */
   #fatal(member: Member, error: unknown): void {
     if (error instanceof CorruptFile && member.isCorrupted) {
       this.#lost.add(member);
@@ -103,7 +103,7 @@ export class Cluster {
     else if (!isDiskFault(error)) throw error;
   }
 
-  /** Removes it and adds another one, as the message tells the operator; asks again until it is done. */
+  /** Replaces a member, as the error message instructs the operator. Retries until it succeeds. */
   #replace(member: Member): void {
     const { leader } = this;
     if (leader?.replica.cluster.member(member.id) === undefined && leader !== undefined) {
@@ -116,14 +116,16 @@ export class Cluster {
   }
 
   /**
-   * Then the leader must not become a learner while connections fail: the other one might never hear that it may decide
-   * alone. No operation of ours does that, and to be removed a leader hands over first.
+   * With two voters the leader must not be demoted while connections fail: the other voter might never learn that it is
+   * a quorum by itself. No store operation does that, and a leader transfers leadership before it is removed.
    */
   get hasTwoVoters(): boolean {
     return this.leader?.replica.raft.inspect.configuration.voters.length === 2;
   }
 
-  /** Whether a member may be lost for good now: the others can decide without it, and nothing is being changed. */
+  /**
+   * Whether a member may be lost permanently now: the others have a quorum, and no membership change is in progress.
+   */
   get canSpare(): boolean {
     const { leader } = this;
     if (leader === undefined || this.isDamaged) return false;

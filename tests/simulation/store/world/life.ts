@@ -4,8 +4,8 @@ import type { Timeline } from './timeline.ts';
 const EPOCH_MS = Date.UTC(2025, 0, 1);
 
 /**
- * One life of a process, and its clock: everything that happens to the process passes through here, so that nothing
- * reaches it once it is dead, and all that was held back reaches it at once when a pause ends.
+ * One lifetime of a process, and its clock. Every event for the process passes through here, so that none reaches it
+ * after its death, and those held during a pause arrive when it resumes.
  */
 export class Life implements Clock {
   readonly #timeline: Timeline;
@@ -40,7 +40,7 @@ export class Life implements Clock {
     return (this.#timeline.nowMs - this.#bornMs) * this.#rate;
   }
 
-  /** What its clock counts between two moments of the world's. */
+  /** The time that passes on this clock between two simulated instants. */
   passedBetween(fromMs: number, toMs: number): number {
     return (toMs - fromMs) * this.#rate;
   }
@@ -66,7 +66,7 @@ export class Life implements Clock {
     return sleepOn(this, ms, signal);
   }
 
-  /** Something from outside: a message, the disk's answer. */
+  /** Delivers an external event: a message or a disk completion. */
   happen(fn: () => void): void {
     if (this.#state === 'running') fn();
     else if (this.#state === 'paused') this.#othersHeld.push(fn);

@@ -9,11 +9,11 @@ export interface LinkParts {
   readonly life: Life;
   /** Whether the other side would answer now, and how long that takes. */
   readonly reach: () => { readonly answers: boolean; readonly afterMs: number };
-  /** As `server/peer-link.ts` tells it: down only after an attempt to connect again has failed. */
+  /** As in `server/peer-link.ts`, a link is reported down only after a reconnect has failed. */
   readonly onChange: (up: boolean) => void;
 }
 
-/** One member's connection to another one, made again for as long as it takes: `server/peer-link.ts`, simulated. */
+/** Simulates `server/peer-link.ts`: one member's connection to another, which reconnects indefinitely. */
 export class Link {
   readonly to: NodeId;
   isUp = false;
@@ -27,7 +27,7 @@ export class Link {
     this.#connect();
   }
 
-  /** The other side is gone, or silent for so long that the connection is given up. */
+  /** Breaks the connection: the peer is gone or has timed out. */
   break(): void {
     if (!this.isUp) return;
     this.isUp = false;
@@ -43,7 +43,7 @@ export class Link {
     const { life, reach, onChange } = this.#parts;
     const { answers, afterMs } = reach();
     this.#timer = life.setTimer(afterMs, () => {
-      // It may have died under way.
+      // The peer may have died meanwhile.
       if (answers && reach().answers) {
         this.isUp = true;
         this.#failures = 0;

@@ -20,12 +20,12 @@ export interface World {
   readonly trace: Trace;
   readonly founders: readonly NodeId[];
   readonly options: Pick<ReplicaOptions, 'snapshotCount' | 'keptEntries' | 'preVote' | 'checkQuorum' | 'quotaBytes'>;
-  /** Latency of a durable write, anew each time. */
+  /** Draws the latency of a durable write. */
   readonly diskMs: () => number;
   readonly clockRate: () => number;
 }
 
-/** What a running process consists of, joined as `server/store-server.ts` joins it. */
+/** The components of a running member, wired as in `server/store-server.ts`. */
 export interface Running {
   readonly life: Life;
   readonly replica: Replica;
@@ -33,7 +33,7 @@ export interface Running {
   readonly operations: MemberOperations;
 }
 
-/** A member over all its lives: its disk stays. */
+/** A member across restarts, with its disk. */
 export class Member {
   readonly id: NodeId;
   readonly disk: SimulatedDisk;
@@ -41,15 +41,15 @@ export class Member {
   life: Life | undefined;
   /** Undefined while it is dead, or starting. */
   running: Running | undefined;
-  /** Its disk was made to lose what was durable: it must notice. */
+  /** Whether durable data was corrupted, which the member must detect. */
   isCorrupted = false;
-  /** For good: nobody starts it again. */
+  /** Whether it is permanently down. */
   isGone = false;
   onStart: (running: Running) => void = () => undefined;
   onEnd: () => void = () => undefined;
-  /** It ended by itself. */
+  /** Called when the process exits by itself. */
   onFatal: (error: unknown) => void = () => undefined;
-  /** Operations of the disk until the process is killed in the middle of one. */
+  /** Counts down disk operations, to kill the process in the middle of one. */
   #trap: { left: number; readonly fire: () => void } | undefined;
   readonly #world: World;
 
@@ -74,7 +74,7 @@ export class Member {
       if (this.life !== life) return;
       trace.note([2, this.id], () => `${this.name}  ends: ${error instanceof Error ? error.message : error}`);
       this.kill();
-      // What is thrown there ends the run, so it must not be thrown into the member's own code.
+      // `onFatal` may throw to end the run, so it must not be called from within the member's code.
       timeline.after(0, () => this.onFatal(error));
     };
     const peers = network.join(this.id, life);
@@ -98,7 +98,10 @@ export class Member {
       .catch((error: unknown) => timeline.fail(error));
   }
 
-  /** Ends the process. @param power also that of the machine: what was not synced may be gone */
+  /**
+   * Kills the process.
+   * @param power simulates a power loss too, which may drop unsynced data
+   */
   kill(power = false): void {
     if (this.life === undefined) return;
     this.life.end();
@@ -120,7 +123,7 @@ export class Member {
     this.#trap = undefined;
   }
 
-  /** Flips a bit of what is durable and cannot be the end of the last write. False if there is nothing yet. */
+  /** Flips a durable bit that cannot be mistaken for a torn last write. False if there is none yet. */
   async corrupt(): Promise<boolean> {
     const { random, trace } = this.#world;
     const names = (await this.disk.list()).filter((name) => /\.(wal|snap)$/.test(name)).sort();

@@ -10,7 +10,7 @@ import type { Life } from './life.ts';
 import { Link } from './link.ts';
 import type { Timeline } from './timeline.ts';
 
-/** A member that was removed is still spoken to for so long (`server/peer-hub.ts`). */
+/** How long messages are still sent to a removed member (`server/peer-hub.ts`). */
 const REMOVED_MS = 500;
 
 export interface NetworkFaults {
@@ -20,20 +20,20 @@ export interface NetworkFaults {
   readonly duplication: number;
   /** Chance that of several entries only the first ones arrive, as if the sender's limits were lower. */
   readonly truncation: number;
-  /** Added to each message's way, so that later ones overtake earlier ones. */
+  /** Maximum random delay of a message, which causes reordering. */
   readonly delayMsMax: number;
 }
 
 export const noFaults: NetworkFaults = { loss: 0, duplication: 0, truncation: 0, delayMsMax: 0.3 };
 
-/** What a process knows of its network; gone with the process. */
+/** A process's network state, which is lost when it dies. */
 interface Host {
   readonly id: NodeId;
   readonly life: Life;
   readonly events: PeerEvents;
   readonly links: Map<NodeId, Link>;
   readonly questions: PeerRequests;
-  /** Members that have connected to it: it may have yet to hear of them. */
+  /** Members that have connected to it, and may not be in its configuration yet. */
   readonly learned: Set<NodeId>;
   cluster: ClusterState;
   answer: ((question: Buffer) => Promise<Buffer>) | undefined;
@@ -46,10 +46,10 @@ export interface MemberNetwork extends Peers {
   answerWith(answer: (question: Buffer) => Promise<Buffer>): void;
 }
 
-/** Connections among simulated members. Messages go through the real codec, and arrive as badly as the faults say. */
+/** Connections between simulated members. Messages pass through the real codec, and suffer the configured faults. */
 export class SimulatedNetwork {
   faults: NetworkFaults = noFaults;
-  /** Sees each message that leaves; false: it does not arrive. For checkers and for scenarios. */
+  /** Called for each message sent; false drops it. For checkers and scenarios. */
   onSend: (message: Message) => boolean = () => true;
   readonly #timeline: Timeline;
   readonly #random: Random;
@@ -62,7 +62,7 @@ export class SimulatedNetwork {
     this.#random = random;
   }
 
-  /** The network as a new life of a member sees it. */
+  /** Connects a newly started member. */
   join(id: NodeId, life: Life): MemberNetwork {
     let cluster: ClusterState | undefined;
     const own = () => (life.isDead ? undefined : this.#hosts.get(id));
@@ -73,7 +73,7 @@ export class SimulatedNetwork {
         const fresh = { id, life, events, questions, cluster: state, answer: undefined };
         const host: Host = { ...fresh, links: new Map(), learned: new Set(), receiving: new Set() };
         this.#hosts.set(id, host);
-        // Connections to its former life end now at the latest.
+        // Breaks any remaining connections to its previous process.
         for (const other of this.#hosts.values()) other.links.get(id)?.break();
         this.#link(host);
       },
@@ -106,7 +106,7 @@ export class SimulatedNetwork {
     };
   }
 
-  /** @param silently the machine is gone too: nobody closes its connections */
+  /** @param silently the machine died too, so its connections are not closed */
   leave(id: NodeId, silently: boolean): void {
     const host = this.#hosts.get(id);
     this.#hosts.delete(id);
@@ -121,7 +121,7 @@ export class SimulatedNetwork {
     }
   }
 
-  /** Nothing of what `from` sends reaches `to`; sooner or later the connection is given up. */
+  /** Drops all messages from `from` to `to`. The connection eventually times out. */
   cut(from: NodeId, to: NodeId): void {
     const way = `${from}>${to}`;
     this.#cuts.add(way);
@@ -163,7 +163,7 @@ export class SimulatedNetwork {
     }
   }
 
-  /** Coming back it is told that it is a member no more. */
+  /** A removed member that reconnects is told that it was removed. */
   #cutRemoved(host: Host): void {
     for (const [id, link] of host.links) {
       if (!host.cluster.isRemoved(id)) continue;
@@ -191,7 +191,7 @@ export class SimulatedNetwork {
   #reach(from: NodeId, to: NodeId): { readonly answers: boolean; readonly afterMs: number } {
     const open = this.#passes(from, to) && this.#passes(to, from);
     const other = this.#hosts.get(to);
-    // Refused at once where nobody listens; silence takes as long as patience does.
+    // A closed port refuses at once; an unreachable or paused peer costs the connect timeout.
     const afterMs = !open || other?.life.isRunning === false ? 2000 : 3 * this.#delay();
     return { answers: open && other?.life.isRunning === true, afterMs };
   }
@@ -203,7 +203,8 @@ export class SimulatedNetwork {
     const writer = new ByteWriter();
     writeMessage(writer, this.#truncated(message));
     const bytes = writer.finish();
-    // A connection doubles nothing. Consensus must stand it all the same, but who asks twice for a write gets two.
+    // TCP never duplicates messages. Raft must tolerate duplicates anyway, but a duplicated proposal would be applied
+    // twice.
     const isDoubled = message.kind !== 'propose' && duplication > 0 && this.#random.next() < duplication;
     for (let copies = isDoubled ? 2 : 1; copies > 0; copies--) {
       this.#deliver(message.from, message.to, ({ events }) => events.message(readMessage(new ByteReader(bytes))));
@@ -248,7 +249,7 @@ export class SimulatedNetwork {
     this.#deliver(host.id, to, ({ answer }) => {
       answer?.(question).then((bytes) => {
         this.#deliver(to, host.id, (asker) => {
-          // The answer comes over the connection that the question took.
+          // The response uses the request's connection.
           if (asker === host) host.questions.resolve(number, bytes);
         });
       });

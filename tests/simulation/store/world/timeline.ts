@@ -6,12 +6,12 @@ interface Pending {
   fn: (() => void) | undefined;
 }
 
-/** Turns of the event loop asked for at once: between two of them Node.js runs all that awaits, and nothing else. */
+/** Event loop iterations scheduled at once. Between two of them Node.js runs only the pending microtasks. */
 const TURNS = 32;
 
 /**
- * The time of a simulated world. What falls due happens in order of time, then of creation, and whatever awaits it runs
- * to its end before the next: that is what makes a run the same each time.
+ * Simulated time. Events run in order of time, then of creation, and all their microtasks finish before the next event.
+ * That makes a run deterministic.
  */
 export class Timeline {
   nowMs = 0;
@@ -30,7 +30,7 @@ export class Timeline {
     };
   }
 
-  /** Ends the run: for what goes wrong where nobody could catch it. */
+  /** Fails the run, for errors that no caller could catch. */
   fail(error: unknown): void {
     this.after(0, () => {
       throw error;

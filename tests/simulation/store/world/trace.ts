@@ -2,8 +2,7 @@ import type { LogFields, Logger } from '@wherry/daemon';
 import type { Timeline } from './timeline.ts';
 
 /**
- * All that happened in a run: a hash that tells whether two runs were the same, and lines for whoever wants to read
- * them. Text is only made when somebody does.
+ * The events of a run: a hash for comparing runs, and optional lines of text, which are built only if they are printed.
  */
 export class Trace {
   readonly #timeline: Timeline;
@@ -22,7 +21,7 @@ export class Trace {
     return `${(this.#hash >>> 0).toString(16)}-${this.#events}`;
   }
 
-  /** @param facts whatever tells this event from others */
+  /** @param facts numbers that identify the event */
   note(facts: readonly number[], text: () => string): void {
     this.#events++;
     this.#mix(this.#timeline.nowMs);
@@ -30,7 +29,7 @@ export class Trace {
     this.#print?.(`${(this.#timeline.nowMs / 1000).toFixed(4).padStart(9)}  ${text()}`);
   }
 
-  /** What a member logs, for those who read. */
+  /** A logger that prints into the trace. */
   logger(name: string): Logger {
     const line = (fields: LogFields, message: string) => {
       const { err, ...rest } = fields;
