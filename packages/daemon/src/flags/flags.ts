@@ -146,7 +146,7 @@ function parseValue(name: string, flag: Flag, texts: readonly string[], problems
 export function describeFlags(spec: FlagSpec): string {
   return Object.entries(spec)
     .map(([name, flag]) => {
-      const fallback = flag.default === undefined ? '' : ` (default ${String(flag.default)})`;
+      const fallback = String(flag.default ?? '') === '' ? '' : ` (default ${String(flag.default)})`;
       return `  --${name} ${flag.kind === 'boolean' ? '' : `<${flag.kind}>`}\n        ${flag.help}${fallback}`;
     })
     .join('\n');
