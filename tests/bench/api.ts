@@ -8,7 +8,7 @@ import { Comparison, comparisonFlags } from './plane/comparison.ts';
 const parts = { creates, changes, gets, lists, 'fan-out': fanOut, starts };
 
 /**
- * Rows 12–16 and 17c: `npm run bench -- api [creates changes gets lists fan-out starts] [--profile apiserver]`.
+ * The API server: `npm run bench -- api [creates changes gets lists fan-out starts] [--profile apiserver]`.
  * Compares Wherry's API server, on its store and on etcd, with the official one on etcd. All use durable writes, TLS
  * and client certificates.
  */

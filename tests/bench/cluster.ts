@@ -23,7 +23,7 @@ const parts: readonly Part[] = [
 ];
 
 /**
- * Rows 1, 3–5, 17c, 18 and 22–24 of the scoreboard, on real processes and containers: `npm run bench -- cluster`, or
+ * Benchmarks on real processes and containers: `npm run bench -- cluster`, or
  * for some rows, `npm run bench -- cluster 3 22`. Available peers are measured in interleaved runs; figures of others
  * are quoted.
  */

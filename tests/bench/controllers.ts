@@ -10,7 +10,7 @@ const REPLICAS = 500;
 const namespace = 'bench';
 
 /**
- * Row 17b: `npm run bench -- controllers`. Compares store, API server and controller-manager with the official ones.
+ * `npm run bench -- controllers`. Compares store, API server and controller-manager with the official ones.
  */
 export async function run(args: readonly string[]): Promise<void> {
   const { values } = parseArgs({ args: [...args], options: comparisonFlags });

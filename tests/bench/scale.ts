@@ -19,7 +19,7 @@ const FILL_MS_MAX = 3_000_000;
 const TICKS_PER_SECOND = 100;
 
 /**
- * A large cluster of hollow nodes (PERFORMANCE.md rows 19 and 20): registration, filling it with pods, and then each
+ * A large cluster of hollow nodes: registration, filling it with pods, and then each
  * daemon's CPU and memory at rest and while 20 pods a second are deleted and replaced, beside upstream's service levels.
  * `npm run bench -- scale --nodes 5000 --pods 150000`
  */

@@ -12,7 +12,7 @@ const SHAPE_MS_MAX = 300_000;
 const namespace = 'default';
 
 /**
- * Row 17: pods bound per second, durably through the API server, for the workloads of upstream's scheduler_perf.
+ * Pods bound per second, durably through the API server, for the workloads of upstream's scheduler_perf.
  * Compares Wherry's three daemons with the official ones.
  * `npm run bench -- scheduler [--nodes 5000] [basic spread …] [--profile scheduler]`
  */

@@ -13,7 +13,7 @@ const DATA_PORT = 9000;
 const CHANGES = 50;
 
 /**
- * Row 21: the cost per packet and per update with many Services. Pods are network namespaces of this machine; downloads
+ * The cost per packet and per update with many Services. Pods are network namespaces of this machine; downloads
  * between two of them alternate between the pod's address and a Service's.
  */
 export async function run(): Promise<void> {

@@ -24,7 +24,7 @@ const parts: Readonly<Record<string, Part>> = {
 };
 
 /**
- * Rows 2, 6–11, 15 and 26 of the scoreboard, compared with etcd in the same run: `npm run bench -- store`, or for some
+ * The store compared with etcd in the same run: `npm run bench -- store`, or for some
  * parts, `npm run bench -- store puts watch`. Each part takes a minute or two.
  */
 export async function run(wanted: readonly string[]): Promise<void> {

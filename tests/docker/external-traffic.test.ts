@@ -5,7 +5,7 @@ import { eventually } from '../harness/eventually.ts';
 import { answeringPod, deployEcho, echoPods, everyPodAnswers, fetchInPod, fetchText } from './echo-app.ts';
 import { cluster } from './shared-cluster.ts';
 
-const namespace = 'doors';
+const namespace = 'external';
 
 /** Traffic into the cluster, and network isolation, from a user's point of view. */
 describe('load balancers, Ingress and NetworkPolicy', () => {
@@ -41,7 +41,7 @@ describe('load balancers, Ingress and NetworkPolicy', () => {
   });
 
   it('an Ingress routes to the Service by host and path', async () => {
-    const create = ['create', 'ingress', 'web', '-n', namespace, '--class=wherry', '--rule=doors.test/echo*=echo:http'];
+    const create = ['create', 'ingress', 'web', '-n', namespace, '--class=wherry', '--rule=web.test/echo*=echo:http'];
     await cluster.kubectlOk(create);
     const address = await eventually('an address', async () => {
       const ingress = await cluster.get<Ingress>(['ingress', 'web', '-n', namespace]);
@@ -56,7 +56,7 @@ describe('load balancers, Ingress and NetworkPolicy', () => {
         }).once('error', reject);
       });
     expect(
-      await Promise.all([ask('doors.test', '/echo/a'), ask('doors.test', '/'), ask('other.test', '/echo')]),
+      await Promise.all([ask('web.test', '/echo/a'), ask('web.test', '/'), ask('other.test', '/echo')]),
     ).toEqual([200, 404, 404]);
   });
 

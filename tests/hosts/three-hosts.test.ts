@@ -255,7 +255,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
       const [here, { ipv6 }] = [cluster.host(1), cluster.host(2).place];
       const ping = () => here.run('busybox', 'ping', '-c1', '-W1', ipv6);
       await begin('cut', 'host', '192.0.2.1');
-      const keeper = await eventually('somebody keeps faults', () => here.keeperPid());
+      const keeper = await eventually('the fault keeper runs', () => here.keeperPid());
       process.kill(keeper, 'SIGSTOP');
       try {
         // On a busy machine it may be over before it was seen.

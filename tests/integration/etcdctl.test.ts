@@ -234,7 +234,7 @@ describe('etcdctl with one member', () => {
     expect(await second.ended()).toBe(0);
     expect(second.output).toContain('mine now');
     const leader = ctl.start('elect', 'office', 'alice');
-    await eventually('somebody is elected', () => expect(leader.output).toContain('alice'), fast);
+    await eventually('a leader is elected', () => expect(leader.output).toContain('alice'), fast);
     const listener = ctl.start('elect', '--listen', 'office');
     await eventually('it is known', () => expect(listener.output).toContain('alice'), fast);
     await listener.stop();

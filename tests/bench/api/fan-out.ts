@@ -11,7 +11,7 @@ interface Audience {
   readonly events: number;
 }
 
-/** Rows 15 and 16: one writer, with one watcher and then with a thousand. */
+/** One writer, with one watcher and then with a thousand. */
 export async function fanOut(comparison: Comparison): Promise<void> {
   const one = { number: '15', unit: 'ms', goal: '≤ 0.4 ×' };
   await comparison.measure(

@@ -8,7 +8,7 @@ const LISTS_AT_ONCE = 16;
 /** Without resourceVersion=0 the official server would bypass its watch cache, given an etcd as old as Debian's. */
 const path = '/api/v1/pods?resourceVersion=0';
 
-/** Row 14, and the half of 17c that needs as many pods. */
+/** Large lists, and the start of an API server with as many pods. */
 export async function lists(comparison: Comparison): Promise<void> {
   await fill(comparison, LISTED);
   const time = { number: '14', unit: 'ms', goal: '≤ 0.1 ×' };

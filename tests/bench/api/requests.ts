@@ -16,13 +16,11 @@ export const creation: Omit<Load, 'atOnce'> = {
   request: (client) => client.request('POST', PODS, podText(serial++)),
 };
 
-/** Row 12. */
 export async function creates(comparison: Comparison): Promise<void> {
   await fill(comparison, THERE);
   for (const atOnce of [1, 16, 64]) await load(comparison, { ...creation, atOnce });
 }
 
-/** Row 12b. */
 export async function changes(comparison: Comparison): Promise<void> {
   await fill(comparison, THERE);
   const kinds = [
@@ -36,7 +34,6 @@ export async function changes(comparison: Comparison): Promise<void> {
   }
 }
 
-/** Row 13. */
 export async function gets(comparison: Comparison): Promise<void> {
   await fill(comparison, THERE);
   const request = (client: Http2Client) => client.request('GET', `${PODS}/pod-${serial++ % THERE}`);

@@ -3,7 +3,7 @@ import { soon } from '../cluster/session.ts';
 import type { Comparison } from '../plane/comparison.ts';
 
 /**
- * Row 17c: from an empty store to the first object that a controller creates. Certificates already exist; `bench --
+ * From an empty store to the first object that a controller creates. Certificates already exist; `bench --
  * cluster 17c` includes creating them.
  */
 export async function starts(comparison: Comparison): Promise<void> {

@@ -12,7 +12,7 @@ const IDLE_MS = 30_000;
 const controlPlane = ['store', 'apiserver', 'scheduler', 'controller-manager'];
 const threeOfEach = ['--stores', '3', '--apiservers', '3', '--schedulers', '3', '--controller-managers', '3'];
 
-/** Row 17c: from an empty folder to the first object that a controller creates. */
+/** From an empty folder to the first object that a controller creates. */
 export async function emptyToServiceAccount(): Promise<readonly Row[]> {
   const series = await interleave(REPEATS, 'empty → default ServiceAccount, ms', () =>
     timedStart(benchCluster('start'), ['--nodes', '0'], (client) =>
@@ -23,7 +23,7 @@ export async function emptyToServiceAccount(): Promise<readonly Row[]> {
   return [{ number: '17c', what, unit: 'ms', ours: series.ours, goal: '≤ 1,500' }];
 }
 
-/** Rows 18 and 24: with one and with three of each daemon, and for an empty node. */
+/** Idle CPU and memory with one and with three of each daemon, and for an empty node. */
 export async function idle(): Promise<readonly Row[]> {
   const rows: Row[] = [];
   const one = await idleFigures('idle', ['--nodes', '0'], controlPlane);

@@ -22,7 +22,7 @@ const HELPER = 'beside';
 /** BestEffort pods would starve on two busy cores; Swarm has no such QoS class. */
 const requests = { cpu: '100m' };
 
-/** Row 22: every replica is replaced under load. On both sides the sample shuts down gracefully. */
+/** Every replica is replaced under load. On both sides the sample shuts down gracefully. */
 export async function rollingUpdate(swarm: Swarm): Promise<readonly Row[]> {
   await loadEcho(swarm);
   await swarm.init();

@@ -14,7 +14,7 @@ const MANY = 30;
 /** The engine of Wherry's nodes. */
 const engine = new Docker();
 
-/** Row 1: from empty folders and a running engine to the first running pod; for Swarm, from `init`. */
+/** From empty folders and a running engine to the first running pod; for Swarm, from `init`. */
 export async function coldStart(swarm: Swarm): Promise<readonly Row[]> {
   await loadSleeper(engine);
   const ours = (): Promise<number> =>
@@ -40,7 +40,7 @@ export async function coldStart(swarm: Swarm): Promise<readonly Row[]> {
   return [{ number: '1', what: 'empty → first pod Running', unit: 'ms', ours: series.ours, peer, goal: '≤ 0.75 ×' }];
 }
 
-/** Rows 3, 4 and 5: creates and deletes Deployments of 1 and 30 replicas, compared with Swarm and with plain Docker. */
+/** Creates and deletes Deployments of 1 and 30 replicas, compared with Swarm and with plain Docker. */
 export async function deployments(swarm: Swarm): Promise<readonly Row[]> {
   await swarm.init();
   await loadSleeper(engine);

@@ -23,7 +23,7 @@ const IMPATIENT = [
   '--kube-apiserver-arg=default-unreachable-toleration-seconds=0',
 ];
 
-/** Row 23: a worker is killed as by a power cut; its node is restarted between repeats. */
+/** A worker is killed as by a power cut; its node is restarted between repeats. */
 export async function workerLoss(): Promise<readonly Row[]> {
   return [...(await measure('fast profile', [])), ...(await measure('shortest waits', IMPATIENT))];
 }

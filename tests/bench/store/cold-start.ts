@@ -14,7 +14,7 @@ const KEY = Buffer.from('/bench/1');
 /** Between attempts at a first write. */
 const often = { everyMs: 5 };
 
-/** Row 2: three members, both sides from empty folders and started at once. */
+/** Three members, both sides from empty folders and started at once. */
 export async function coldStart(): Promise<readonly Row[]> {
   // The first run compiles the program.
   await ours();

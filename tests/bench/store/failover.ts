@@ -36,7 +36,7 @@ const paused: Fault = {
 };
 const handedOver: Fault = { cause: moveLeader, trials: { wherry: HAND_OVERS, etcd: HAND_OVERS } };
 
-/** Rows 10 and 11: the leader is killed, then paused, amid writes. */
+/** The leader is killed, then paused, amid writes. */
 export async function failover(): Promise<readonly Row[]> {
   const [kills, pauses] = await outages([killed, paused]);
   const gaps = compare(kills, 'gapMs');
@@ -63,7 +63,7 @@ export async function failover(): Promise<readonly Row[]> {
   ];
 }
 
-/** Row 11: the leader is asked to hand over amid writes. */
+/** The leader is asked to hand over amid writes. */
 export async function handOver(): Promise<readonly Row[]> {
   await ensureProgram('etcdctl', 'etcd-client');
   const [moves] = await outages([handedOver]);

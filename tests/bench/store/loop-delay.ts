@@ -11,7 +11,7 @@ const shapes: readonly Shape[] = [
   { clients: 16, streams: 16 },
 ];
 
-/** Row 26: the worst event loop delay of three members under write load. */
+/** The worst event loop delay of three members under write load. */
 export function loopDelay(): Promise<readonly Row[]> {
   return withOurs(async (members) => {
     const rows: Row[] = [];
@@ -26,7 +26,7 @@ export function loopDelay(): Promise<readonly Row[]> {
   });
 }
 
-/** Row 26, the long run. */
+/** The event loop delay over a long run. */
 export function elections(): Promise<readonly Row[]> {
   return withOurs(async (members) => {
     const before = await changes(members);

@@ -19,7 +19,7 @@ const one: Shape = { clients: 1, streams: 1 };
 const sixtyFour: Shape = { clients: 64, streams: 1 };
 const many: Shape = { clients: 16, streams: 16 };
 
-/** Rows 6 and 7: durable puts of 256 bytes, one member. */
+/** Durable puts of 256 bytes, one member. */
 export const putsOfOne = () =>
   compare(1, [
     { number: '6', method: 'Put', shape: one, goals: ['≥ 1.7 ×', ''] },
@@ -27,7 +27,7 @@ export const putsOfOne = () =>
     { number: '7', method: 'Put', shape: many, goals: ['≥ 2 ×', ''] },
   ]);
 
-/** Row 8: the same, three members. */
+/** Durable puts of 256 bytes, three members. */
 export const putsOfThree = () =>
   compare(3, [
     { number: '8', method: 'Put', shape: one, goals: ['≥ 2 ×', ''] },
@@ -35,7 +35,7 @@ export const putsOfThree = () =>
     { number: '8', method: 'Put', shape: many, goals: ['≥ 2 ×', ''] },
   ]);
 
-/** Row 9: linearizable reads, three members. */
+/** Linearizable reads, three members. */
 export const readsOfThree = () =>
   compare(3, [
     { number: '9', method: 'Range', shape: one, goals: ['≥ 1.7 ×', ''] },
@@ -65,7 +65,7 @@ async function measure(ours: Members, theirs: Members, load: Load): Promise<read
   const peer = { name: 'etcd', series: series.etcd };
   const row = { number, unit: '/s', peer };
   const rows: Row[] = [
-    { ...row, what: `${what}, own door`, ours: series.own, goal: goals[0] },
+    { ...row, what: `${what}, framed protocol`, ours: series.own, goal: goals[0] },
     { ...row, what: `${what}, gRPC`, ours: series.grpc, goal: goals[1] },
   ];
   if (bare) rows.push({ ...row, what: 'the disk alone: one fdatasync after another', ours: series.disk, goal: '' });

@@ -28,7 +28,7 @@ interface Pair {
   close(): Promise<void>;
 }
 
-/** The store's part of row 15: the latency from sending a put to its event at one watcher, one put at a time. */
+/** The latency from sending a put to its event at one watcher, one put at a time. */
 export async function putToEvent(): Promise<readonly Row[]> {
   const rows: Row[] = [];
   for (const count of [1, 3]) {
@@ -42,7 +42,7 @@ export async function putToEvent(): Promise<readonly Row[]> {
         });
         const row = { number: '15', unit: 'ms', peer: { name: 'etcd', series: series.etcd } };
         return [
-          { ...row, what: `${what}, own door`, ours: series.own, goal: '≤ 1.48' },
+          { ...row, what: `${what}, framed protocol`, ours: series.own, goal: '≤ 1.48' },
           { ...row, what: `${what}, gRPC`, ours: series.grpc, goal: '' },
         ];
       })),

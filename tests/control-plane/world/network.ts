@@ -111,7 +111,7 @@ export class Network {
     const { conditions, requests } = this;
     const what = `${client.name}  ${request.method} ${request.path}`;
     this.requests++;
-    if (this.requests === REQUESTS_MAX) this.#timeline.fail(new Error(`Somebody goes in circles: ${what}`));
+    if (this.requests === REQUESTS_MAX) this.#timeline.fail(new Error(`Too many requests, probably a loop: ${what}`));
     await this.#travel();
     const server = this.#servers[this.#random.integer(this.#servers.length)];
     if (server === undefined || this.#cutOff.has(client.name)) throw new Error('connection refused');
