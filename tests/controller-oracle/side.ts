@@ -129,7 +129,8 @@ export class Side {
     const request = get(url, { ...this.#plane.credentials(), signal: this.#closing.signal });
     request.on('error', (error) => this.fail(error));
     const [input] = (await once(request, 'response')) as [IncomingMessage];
-    for await (const line of createInterface({ input })) {
+    // After the loop has thrown, an unhandled error of the stream would hide the first failure.
+    for await (const line of createInterface({ input }).on('error', (error) => this.fail(error))) {
       const { type, object } = JSON.parse(line) as { type?: string; object?: Item };
       if (object === undefined || type === 'ERROR') throw new Error(`The watch of ${kind} failed: ${line}`);
       const contents = this.contents(scenarioOf(object));

@@ -85,7 +85,7 @@ const device = `${folder}.device`;
 const disk = `echo start >${folder}.disk; truncate -s 8M ${folder}.disk; ln -s "$(losetup --find --show ${folder}.disk)" ${device}`;
 const asDevice = (source: Fields, steps?: Step[]) =>
   pod(
-    'stat -c "%F %a %u:%g" /dev/v; head -n 1 /dev/v; echo x >/dev/v && echo written',
+    'exec 2>&1; stat -c "%F %a %u:%g" /dev/v; head -n 1 /dev/v; echo x >/dev/v && echo written',
     { volumeDevices: [{ name: 'v', devicePath: '/dev/v' }] },
     { volumes: [{ name: 'v', ...source }] },
     steps,
