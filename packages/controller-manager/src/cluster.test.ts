@@ -123,7 +123,7 @@ describe('garbage collector', () => {
     expect(world.api.list(resources.replicasets).map((set) => set.metadata?.ownerReferences)).toEqual([[]]);
     expect(pods().length).toBe(2);
   });
-  it('collects an object whose owner never was', async () => {
+  it('collects an object whose owner never existed', async () => {
     await setup();
     const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'ghost', uid: 'ghost' }];
     await world.client.create(resources.configmaps, { metadata: { name: 'lost', namespace: 'ns', ownerReferences } });

@@ -40,7 +40,7 @@ beforeEach(async () => {
 });
 afterEach(() => world.close());
 
-it('garbage collection and quota go on when another version is served', async () => {
+it('garbage collection and quota continue when another version is served', async () => {
   await create(alpha, 'dependent', await create(alpha, 'before'));
   const spec = { hard: { 'count/widgets.example.com': '5' } };
   await world.client.create(resources.resourcequotas, { metadata: { name: 'q', ...inNamespace }, spec });
@@ -55,7 +55,7 @@ it('garbage collection and quota go on when another version is served', async ()
   expect(world.api.list(resources.resourcequotas)[0]?.status?.used).toEqual({ 'count/widgets.example.com': '1' });
 });
 
-it('an owner is not taken for absent because its version is not served', async () => {
+it('an owner is not treated as absent because its version is not served', async () => {
   await serve();
   // The collector's discovery is behind: it lists v1alpha1, which the server has stopped serving.
   const answer = world.api.request.bind(world.api);
@@ -70,7 +70,7 @@ it('an owner is not taken for absent because its version is not served', async (
   expect(names(resources.configmaps)).toEqual(['map']);
 });
 
-it('a resource that is not served is not asked for, and its dependents stay until their owner is deleted', async () => {
+it('an unserved resource is not requested, and its dependents stay until their owner is deleted', async () => {
   await create(resources.configmaps, 'map', await create(alpha, 'owner'));
   await serve();
   world.api.reads.length = 0;

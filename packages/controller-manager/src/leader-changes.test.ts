@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { deployment, job } from './testing/objects.ts';
 import { World } from './testing/world.ts';
 
-// The leader dies after its first write, after its second, and so on until it lives through everything, the answer to
-// the last write lost each time. The next leader must reach the same final state.
+// The leader is killed after its first write, then after its second, and so on until it survives the whole scenario.
+// The response to its last write is lost each time. The next leader must reach the same final state.
 
 interface Scenario {
   readonly controllers: readonly string[];
   readonly outcome?: World['outcome'];
-  /** What a user does; the leader may die from then on. */
+  /** The user's action, after which the leader may be killed. */
   readonly act: (world: World) => Promise<unknown>;
   readonly before?: (world: World) => Promise<unknown>;
   readonly runMs: number;
@@ -19,7 +19,7 @@ interface Scenario {
 const image = ({ spec }: Pod): string => spec?.containers[0]?.image ?? '';
 const scope = { namespace: 'ns' };
 
-/** A status without what differs from run to run: times, and random names. */
+/** A status without the parts that differ between runs: times and random names. */
 function settled(status: unknown): unknown {
   return JSON.parse(JSON.stringify(status), (key, value: unknown) => (/Time$/.test(key) ? undefined : value));
 }

@@ -15,7 +15,7 @@ describe('Deployment and ReplicaSet', () => {
     world = new World('deployment-controller', 'replicaset-controller');
   };
 
-  it('creates pods, scales, updates and rolls on without ever being too few', async () => {
+  it('creates pods, scales and rolls out updates without dropping below the minimum', async () => {
     start();
     await world.client.create(resources.deployments, deployment('v1'));
     await world.run(1_000);
@@ -180,7 +180,7 @@ describe('StatefulSet', () => {
       volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: {} }],
     },
   });
-  it('is updated one by one, never two of a name, however often it is restarted', async () => {
+  it('is updated one pod at a time, never with two of one name, however often it is restarted', async () => {
     world = new World('statefulset-controller');
     await world.client.create(resources.statefulsets, set('v1'));
     await world.run(2_000);
@@ -209,7 +209,7 @@ describe('StatefulSet', () => {
   });
   const inNamespace = { namespace: 'ns' };
   const uids = () => pods().map(({ metadata }) => metadata?.uid);
-  it('keeps its pods when it is deleted with orphans and made again, or loses its revision', async () => {
+  it('keeps its pods when it is deleted with orphaning and recreated, or loses its revision', async () => {
     world = new World('statefulset-controller', 'garbage-collector-controller');
     const revisions = () => world.api.list(resources.controllerrevisions).map(({ metadata }) => metadata?.name ?? '');
     await world.client.create(resources.statefulsets, set('v1'));

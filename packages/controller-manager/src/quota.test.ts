@@ -20,7 +20,7 @@ it('a quota is counted when it appears, when objects are deleted, and not when t
   expect(used()).toEqual({ configmaps: '1', 'count/configmaps': '1', pods: '0' });
   await world.client.create(resources.configmaps, map('b'));
   await world.run(1_000);
-  // Reserving is the API server's part; the regular count comes later.
+  // The API server reserves quota on create; the controller's periodic recount comes later.
   expect(used()?.['configmaps']).toBe('1');
   await world.client.delete(resources.configmaps, 'a', { namespace: 'ns' });
   await world.client.delete(resources.configmaps, 'b', { namespace: 'ns' });

@@ -21,7 +21,7 @@ const createClaim = (name: string, spec = {}) => {
 const createVolume = (one: PersistentVolume) => world.client.create(resources.persistentvolumes, one);
 
 describe('claims and volumes', () => {
-  it('find each other, one for each, however often the controller is restarted', async () => {
+  it('are bound one to one, however often the controller is restarted', async () => {
     world = new World('persistentvolume-binder-controller');
     for (const name of ['a', 'b', 'c']) await createClaim(name);
     for (const name of ['v1', 'v2']) await createVolume({ ...volume(name), status: { phase: 'Pending' } });
@@ -46,7 +46,7 @@ describe('claims and volumes', () => {
     await world.client.delete(resources.persistentvolumeclaims, 'a', { namespace: 'ns' });
     await world.run(1_000);
     expect(phases()).toEqual(['v Released']);
-    // The same name is not the same claim.
+    // A new claim with the old name is a different claim.
     await createClaim('a');
     await world.run(1_000);
     expect(phases()).toEqual(['a Pending', 'v Released']);
@@ -82,7 +82,7 @@ it('a re-created pod does not use a claim that is being deleted with its predece
   await scaleTo(1);
   await scaleTo(2);
   expect(names()).toEqual(['db-0', 'data-db-0', 'data-db-1']);
-  // The garbage collector's part.
+  // Stands in for the garbage collector.
   await world.client.delete(resources.persistentvolumeclaims, 'data-db-1', { namespace: 'ns' });
   await world.run(2_000);
   expect(names()).toEqual(['db-0', 'db-1', 'data-db-0', 'data-db-1']);
@@ -119,7 +119,7 @@ it('an expanded claim gets an ExternalExpanding event', async () => {
   expect(reasons()).toEqual(['ExternalExpanding']);
 });
 
-it('a volume comes back from a node that is deleted, once its kubelet can be taken for dead', async () => {
+it('a volume is detached from a deleted node once its kubelet can be presumed dead', async () => {
   world = new World('persistentvolume-attach-detach-controller');
   const csi = { driver: 'd', volumeHandle: 'h' };
   const bound = await createClaim('a', { volumeName: 'v' });

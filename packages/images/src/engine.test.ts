@@ -26,7 +26,7 @@ it.each([
   await expect(readProgress(streamOf(text))).rejects.toMatchObject({ name: 'ProgressError', message });
 });
 
-it('readProgress finds a failure behind any amount of progress, and refuses a line without end', async () => {
+it('readProgress finds a failure after any amount of progress, and refuses an endless line', async () => {
   const progress = lines({ status: 'x'.repeat(100_000) }).repeat(20);
   await expect(readProgress(Readable.from([progress, lines({ error: 'late' })]))).rejects.toThrow('late');
   await expect(readProgress(Readable.from(['x'.repeat(2 << 20)]))).rejects.toThrow('longer than 1 MiB');

@@ -34,7 +34,7 @@ test('tarPieces is read by tar, with parents, links and modes', () =>
     expect(() => tarPieces([long])).toThrow(/longer than 100 bytes/);
   }));
 
-test('imageArchive is the same for the same sources and names its content', async () => {
+test('imageArchive is reproducible and names its content', async () => {
   const first = Buffer.concat(await imageArchive([sandboxImage('amd64')], 'amd64'));
   expect(Buffer.concat(await imageArchive([sandboxImage('amd64')], 'amd64'))).toEqual(first);
   expect(first.includes('"RepoTags":["wherry/pause:1"]')).toBe(true);
@@ -73,7 +73,7 @@ test('pauseElf has the right instructions for both architectures', () => {
   expect(() => architectureOf('riscv64')).toThrow(/only amd64 and arm64/);
 });
 
-test.runIf(platform() === 'linux')('the pause program waits, and ends with 0 on SIGTERM and SIGINT', () =>
+test.runIf(platform() === 'linux')('the pause program waits, and exits with 0 on SIGTERM and SIGINT', () =>
   inFolder(async (folder) => {
     const path = join(folder, 'pause');
     await writeFile(path, pauseElf(architectureOf(arch())), { mode: 0o755 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { strategyFor } from './built-in.ts';
 import { defaultStrategy } from './strategy/define.ts';
 
-/** Kinds for which upstream has no rules of its own either, or whose feature is still to come. */
+/** Kinds that have no rules of their own upstream either, or whose feature is not implemented. */
 const plain = new Set([
   'bindings',
   'localsubjectaccessreviews',

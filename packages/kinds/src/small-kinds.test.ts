@@ -1,4 +1,4 @@
-// Kinds with few rules: PriorityClass, RuntimeClass, Lease, and those whose features are still to come.
+// Kinds with few rules: PriorityClass, RuntimeClass, Lease, and those whose features are not implemented.
 import type { Lease, LeaseCandidate, PriorityClass, RuntimeClass, StorageVersionMigration } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { clusterTrustBundleStrategy } from './certificates/trust-bundle.ts';
@@ -30,7 +30,7 @@ describe('a PriorityClass', () => {
     ]);
   });
 
-  it('of users is below the system’s and keeps its value', () => {
+  it('of users is below the system’s, and has an immutable value', () => {
     expect(createErrors(priorityClassStrategy, priorityClass(1_000_000_000))).toEqual([]);
     expect(createErrors(priorityClassStrategy, priorityClass(1_000_000_001))).toEqual([
       'value: Forbidden: maximum allowed value of a user defined priority is 1000000000',
@@ -46,7 +46,7 @@ describe('a PriorityClass', () => {
   });
 });
 
-it('a RuntimeClass keeps its handler', () => {
+it('a RuntimeClass has an immutable handler', () => {
   const runtimeClass: RuntimeClass = { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass', metadata, handler: 'runc' };
   expect(createErrors(runtimeClassStrategy, runtimeClass)).toEqual([]);
   expect(createErrors(runtimeClassStrategy, { ...runtimeClass, handler: 'a.b' })).toEqual([

@@ -13,7 +13,7 @@ import { putPod, statusOf, type TestKubelet, until } from './testing/test-kubele
 
 const image = 'wherry-test/accounts:1';
 
-/** `USER app`, who is in the group 50; /etc/group is a link. */
+/** `USER app`, a member of group 50; /etc/group is a symlink. */
 async function makeImage(): Promise<void> {
   const docker = new Docker();
   if ((await docker.listImages({ filters: { reference: [image] } })).length > 0) return;

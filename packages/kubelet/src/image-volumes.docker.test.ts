@@ -33,7 +33,7 @@ afterAll(async () => {
 
 const events = ({ api }: TestKubelet) => api.list('events').map(({ reason, message }) => `${reason}: ${message}`);
 
-it('shows a pod the files of an image, in whole and in part, to be read only', async () => {
+it('mounts an image’s files read-only, whole or by subPath', async () => {
   const test = await node.kubelet();
   const { api } = test;
   const script = `cat /v/changed /p/file; ls /v; echo x > /v/new; /v/busybox echo ran; /one/busybox echo ran; echo end; sleep 100`;
@@ -67,14 +67,14 @@ it('shows a pod the files of an image, in whole and in part, to be read only', a
   const image = await node.runtime.image(data);
   expect(node.runtime.pinnedImages).toContain(image?.id);
   await expect(node.runtime.removeImage(image?.id ?? '')).rejects.toThrow('is being used');
-  // A restarted kubelet finds out again.
+  // The pin must survive a kubelet restart.
   await node.runtime.prepare();
   await node.end(test);
   await expect.poll(() => node.runtime.pinnedImages).not.toContain(image?.id);
   expect(readFileSync('/proc/self/mounts', 'utf8')).not.toContain('kubernetes.io~image');
 });
 
-it('has the same files by way of an archive, for engines that show no layers', async () => {
+it('gets the same files from an archive, for engines that expose no layers', async () => {
   const id = (await node.runtime.image(data))?.id ?? '';
   const folder = mkdtempSync(join(tmpdir(), 'wherry-image-'));
   const [mounted, copied] = ['mounted', 'copied'].map((name) => join(folder, name)) as [string, string];

@@ -46,7 +46,7 @@ describe('DockerRuntime', () => {
     await run({ runtime, image, args, newUid: () => systemRandom.uuid(), sleep: (ms) => systemClock.sleep(ms) });
   });
 
-  it('says why a command cannot be started', async () => {
+  it('reports why a command cannot be started', async () => {
     const test = await startReal();
     putPod(test.api, { name: 'bad', container: { command: ['/nope'] } });
     await until(
@@ -121,7 +121,7 @@ describe('kubelet on Docker', () => {
     await end(test);
   });
 
-  it('gives a pod an address of each family, of use at once, and forwards host ports in both', async () => {
+  it('gives a pod an immediately usable address of each family, and forwards host ports in both', async () => {
     const test = await startReal({ config: bothFamilies });
     const ports = [{ containerPort: 80, hostPort: 28_080 }];
     const env = [{ name: 'IPS', valueFrom: { fieldRef: { fieldPath: 'status.podIPs' } } }];
@@ -212,7 +212,7 @@ describe('kubelet on Docker', () => {
     await end(test);
   });
 
-  it('starts a container again while the API server is away, tokens, config maps and all', async () => {
+  it('restarts a container with its tokens and ConfigMaps while the API server is down', async () => {
     const test = await startReal();
     const { api } = test;
     api.put('configmaps', { metadata: { name: 'cfg', namespace: 'default' }, data: { color: 'blue' } });
@@ -257,7 +257,7 @@ describe('kubelet on Docker', () => {
     await end(test);
   });
 
-  it('makes a new sandbox when the old one dies', async () => {
+  it('creates a new sandbox when the old one dies', async () => {
     const test = await startReal();
     const { api } = test;
     putPod(api, { name: 'web', container: httpd });
@@ -268,7 +268,7 @@ describe('kubelet on Docker', () => {
     const [sandbox, ...others] = (await runtime.list())[0]?.sandboxes ?? [];
     expect(sandbox?.attempt).toBe(1);
     expect(others).toEqual([]);
-    // Running is not yet listening: this container has no readiness probe.
+    // A running container may not be listening yet: this one has no readiness probe.
     await expect.poll(() => get(statusOf(api, 'web').podIP ?? '')).toBe('hello');
     await end(test);
   });
@@ -300,7 +300,7 @@ describe('kubelet on Docker', () => {
     await end(test);
   });
 
-  it('kills what outlasts its grace period, and shortens it when asked', async () => {
+  it('kills a container that outlasts its grace period, which a later delete can shorten', async () => {
     const test = await startReal();
     const { api } = test;
     putPod(api, {

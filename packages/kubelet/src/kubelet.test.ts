@@ -65,7 +65,7 @@ describe('kubelet', () => {
     expect(reasons(api)).toContain('Starting');
   });
 
-  it('tries again when a sandbox does not start, and leaves nothing of what was made for it', async () => {
+  it('retries a sandbox that does not start, and cleans up the failed attempt', async () => {
     const runtime = newRuntime();
     const startSandbox = vi.spyOn(runtime, 'startSandbox').mockRejectedValueOnce(new Error('invalid argument'));
     const { api } = await start({ runtime });
@@ -138,7 +138,7 @@ describe('kubelet', () => {
     expect(state?.waiting?.message).toMatch(/^back-off 10s restarting failed container=c pod=a_default\(.*\)$/);
     expect(lastState?.terminated).toMatchObject({ exitCode: 4, reason: 'Error' });
     expect(statusOf(api, 'a').phase).toBe('Running');
-    // A restarted kubelet goes on backing off.
+    // A restarted kubelet continues the back-off.
     await running[0]?.stop();
     await start({ runtime, api });
     await systemClock.sleep(300);
@@ -146,7 +146,7 @@ describe('kubelet', () => {
     expect(containerOf(api, 'a')?.state?.waiting?.reason).toBe('CrashLoopBackOff');
   });
 
-  it('gives a container that fails its liveness probe the time that the probe says, not its pod’s', async () => {
+  it('gives a container that fails its liveness probe the probe’s grace period, not the pod’s', async () => {
     const { api } = await start({ runtime: newRuntime() });
     const annotations = { 'hollow.wherry.io/unhealthy-after': '0s', 'hollow.wherry.io/stop-time': '50s' };
     const livenessProbe = {
@@ -200,7 +200,7 @@ describe('kubelet', () => {
     expect(left.count).toBe(0);
   });
 
-  it('restarts by policy while the API server is away, and catches up', async () => {
+  it('restarts by policy while the API server is down, and catches up', async () => {
     const runtime = newRuntime();
     const { api } = await start({ runtime });
     putPod(api, { name: 'a' });
@@ -244,7 +244,7 @@ describe('kubelet', () => {
     await unmountBelow(runCommand, rootDirectory);
   });
 
-  it('waits for what the environment refers to', async () => {
+  it('waits for the objects that the environment refers to', async () => {
     const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { stubs: undefined } });
     const env = [{ name: 'X', valueFrom: { configMapKeyRef: { name: 'later', key: 'k' } } }];
     putPod(api, { name: 'a', container: { env } });
@@ -254,7 +254,7 @@ describe('kubelet', () => {
     await unmountBelow(runCommand, rootDirectory);
   });
 
-  it('runs init containers to their end before the others', async () => {
+  it('runs init containers to completion before the others', async () => {
     const runtime = newRuntime();
     const { api } = await start({ runtime });
     putPod(api, { name: 'a', spec: { initContainers: [{ name: 'i', image: 'x:1' }] } });
@@ -344,7 +344,7 @@ describe('kubelet', () => {
     await until('the resize is reported', () => reasons(api).includes('ResizeCompleted'));
   });
 
-  it('runs static pods without the API server, shows them once there is one, and ends them with their files', async () => {
+  it('runs static pods without the API server, mirrors them later, and stops them when their files are removed', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'wherry-manifests-'));
     const file = join(folder, 'a.yaml');
     const manifest = (image: string) =>
@@ -377,10 +377,10 @@ describe('kubelet', () => {
     await rm(folder, { recursive: true });
     await eventually('it has ended', async () => (await images()).length === 0);
     await until('nothing is shown any more', () => podOf(api, 'a-n1') === undefined);
-    // Clients that have found no API server ask again after longer and longer pauses.
+    // Clients that found no API server retry with back-off.
   }, 60_000);
 
-  it('starts containers for debugging in a running pod', async () => {
+  it('starts ephemeral containers in a running pod', async () => {
     const runtime = newRuntime();
     const { api } = await start({ runtime });
     const pod = putPod(api, { name: 'a' });

@@ -1,4 +1,4 @@
-// What a pod may use as a whole, on a real kernel: its own control group under that of its class.
+// Pod-level limits on a real kernel: each pod has a cgroup under that of its QoS class.
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Pod, ResourceRequirements } from '@wherry/api';
@@ -17,7 +17,7 @@ afterAll(removeNodeRules);
 const sleeper = { args: ['sh', '-c', 'trap "exit 0" TERM; while true; do sleep 0.1; done'] };
 const mebibyte = 1 << 20;
 
-/** Folders of a pod's group, by a process of the pod. */
+/** The directories of a pod's cgroup, found through one of its processes. */
 function foldersOf(pid: number): readonly string[] {
   const mounts = cgroupMounts(readFileSync('/proc/self/mountinfo', 'utf8'));
   const place = cgroupPaths(mounts, readFileSync(`/proc/${pid}/cgroup`, 'utf8'));
@@ -42,7 +42,7 @@ function resized(pod: Pod, resources: ResourceRequirements): Pod {
   return { ...pod, metadata: { ...pod.metadata, generation }, spec: { ...pod.spec, containers } };
 }
 
-it('has the sum of its containers’ limits, follows a resize, and goes with the pod', async () => {
+it('has the sum of its containers’ limits, follows a resize, and is removed with the pod', async () => {
   node = await DockerNode.start({ podPidsMax: 40 });
   const test = await node.kubelet();
   const { api } = test;
@@ -67,7 +67,7 @@ it('has the sum of its containers’ limits, follows a resize, and goes with the
   await expect.poll(() => groupsLeft(uid)).toBe('');
 });
 
-/** Holds so much in its own memory for as long as it lives. */
+/** A container that holds this much memory for as long as it runs. */
 const hog = (name: string, mebibytes = 40) => ({
   name,
   image: busybox,
@@ -75,7 +75,7 @@ const hog = (name: string, mebibytes = 40) => ({
   args: ['sh', '-c', `mkfifo /f; sleep 1000 < /f & exec dd if=/dev/zero of=/f bs=${mebibytes}M count=2`],
 });
 
-it('limits what containers use together, and counts it', async () => {
+it('limits and accounts for the combined usage of its containers', async () => {
   node = await DockerNode.start();
   const test = await node.kubelet();
   const { api } = test;

@@ -147,7 +147,7 @@ interface Refused {
   readonly container?: Partial<Container>;
   readonly event: string;
   readonly words: string;
-  /** What its container waits for. */
+  /** The expected waiting reason of its container. */
   readonly waiting: string;
 }
 
@@ -228,7 +228,7 @@ describe('a container has', () => {
   });
 });
 
-describe('a pod that asks for', () => {
+describe('a pod that requests', () => {
   it.each(refused)('$name waits with the reason', async (one) => {
     const name = nameOf(refused, one, 'refused');
     const waiting = () => containerOf(test.api, name)?.state?.waiting?.reason;
@@ -269,7 +269,7 @@ it('a hook that never ends blocks only its own pod, and only for the grace perio
   expect(api.list('events').map(({ message }) => message)).toContain('PreStopHook failed');
 });
 
-it('a container has the device that it asks for, and the next one has to wait', async () => {
+it('a container gets the device that it requests, and the next one has to wait', async () => {
   const { api, rootDirectory } = test;
   const plugin = await startDevicePlugin(rootDirectory, 'example.com/gpu', { gpu0: 'Healthy' });
   const capacity = () => api.get('nodes', '', 'n1')?.status;
@@ -284,7 +284,7 @@ it('a container has the device that it asks for, and the next one has to wait', 
   plugin.stop();
 });
 
-it('what is mounted later is seen where a container asks for it, in the directions that it asks for', async () => {
+it('later mounts propagate in the directions that a container’s mountPropagation requests', async () => {
   const { api, rootDirectory } = test;
   const folder = join(rootDirectory, 'shared');
   await mkdir(folder);

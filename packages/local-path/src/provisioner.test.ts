@@ -7,7 +7,7 @@ import { Scope, silentLogger, systemClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { Provisioner } from './provisioner.ts';
 
-/** Shows what the test puts in. */
+/** A fake informer that holds the objects that the test puts in. */
 function informerOf<T extends ApiObject>() {
   const objects = new Map<string, T>();
   const handlers: ((change: Change<T>) => void)[] = [];
@@ -24,7 +24,7 @@ function informerOf<T extends ApiObject>() {
   return { informer: informer as unknown as Informer<T>, put };
 }
 
-it('Provisioner makes the volume of a claim that it has heard of before its class', async () => {
+it('Provisioner provisions a claim that it observed before its StorageClass', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-local-path-'));
   const [claims, classes] = [informerOf<PersistentVolumeClaim>(), informerOf<StorageClass>()];
   const made = Promise.withResolvers<PersistentVolume>();

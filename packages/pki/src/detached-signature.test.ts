@@ -16,7 +16,7 @@ it('signs as a JOSE library does with the secret padded to 32 bytes', async () =
   expect(detachedSignature(content, 'abcdef', '0123456789abcdef')).toBe(await reference('0123456789abcdef'));
 });
 
-it('tells other contents, tokens and signatures apart', () => {
+it('distinguishes other contents, tokens and signatures', () => {
   const signature = detachedSignature(content, 'abcdef', '0123456789abcdef');
   expect(isDetachedSignature(signature, content, 'abcdef', '0123456789abcdef')).toBe(true);
   expect(isDetachedSignature(signature, `${content} `, 'abcdef', '0123456789abcdef')).toBe(false);

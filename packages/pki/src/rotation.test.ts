@@ -40,7 +40,7 @@ test('daemons of neighbouring phases accept each other; in the end nothing old i
   expect(await readdir(folder)).toEqual(files);
 });
 
-test("after a crash between an authority's key and its certificate, the same rotation goes on", async () => {
+test("after a crash between a CA's key and its certificate, the rotation resumes", async () => {
   await beginRotation(folder, authorities, nowMs);
   const before = await started();
   const bundle = await read('ca.crt');

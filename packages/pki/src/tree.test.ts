@@ -36,7 +36,7 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 const certificate = async (name: string): Promise<X509Certificate> =>
   new X509Certificate(await readFile(join(folder, `${name}.crt`), 'utf8'));
 
-test('ensureTree makes kubeadm’s files, and a second run makes nothing', async () => {
+test('ensureTree creates kubeadm’s files, and a second run creates nothing', async () => {
   const made = await ensureTree(folder, specs, nowMs);
   expect(made.map((one) => one.name).sort()).toEqual(
     ['ca', 'etcd/ca', 'front-proxy-ca', 'sa', ...specs.map((spec) => spec.name)].sort(),
@@ -46,7 +46,7 @@ test('ensureTree makes kubeadm’s files, and a second run makes nothing', async
   expect(await readFile(join(folder, 'sa.pub'), 'utf8')).toContain('BEGIN PUBLIC KEY');
 });
 
-test('service account tokens are signed in the one way that all OpenID Connect clients know', async () => {
+test('service account tokens use the one signing algorithm that all OpenID Connect clients support', async () => {
   await ensureTree(folder, specs, nowMs);
   const key = createPrivateKey(await readFile(join(folder, 'sa.key'), 'utf8'));
   expect(tokenAlgorithm(key)).toBe('RS256');
@@ -135,7 +135,7 @@ test('a store member on a host of its own has its own pairs, which only the stor
       '127.0.0.1',
       'host-2',
     ]);
-    // Members dial each other with what they serve.
+    // Members use their serving certificates as client certificates with each other.
     expect([...(leaf.keyUsage ?? [])].sort(), door).toEqual(['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']);
   }
 });

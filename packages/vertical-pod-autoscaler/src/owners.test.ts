@@ -11,7 +11,7 @@ const api: Readonly<Record<string, unknown>> = {
     metadata: { uid: 'web-1', ...ownedBy('apps/v1', 'Deployment', 'web') },
   },
   '/apis/apps/v1/namespaces/ns/deployments/web': { metadata: { uid: 'web' }, spec: { replicas: 3 } },
-  // An operator's: its object has no scale, so the StatefulSet is what can be a target.
+  // Owned by an operator whose object has no scale subresource, so the StatefulSet is the target.
   '/apis/apps/v1/namespaces/ns/statefulsets/db': { metadata: { ...ownedBy('example.com/v1', 'Database', 'db') } },
   '/apis/example.com/v1': {
     resources: [
@@ -32,9 +32,9 @@ test.each<[string, Pod['metadata'], string | undefined]>([
   ['its Deployment, over the ReplicaSet', ownedBy('apps/v1', 'ReplicaSet', 'web-1'), 'Deployment/web'],
   ['anything with a scale', ownedBy('example.com/v1', 'Fleet', 'f'), 'Fleet/f'],
   ['the last that can be scaled', ownedBy('apps/v1', 'StatefulSet', 'db'), 'StatefulSet/db'],
-  ['nobody when that one is gone', ownedBy('apps/v1', 'ReplicaSet', 'old'), undefined],
-  ['nobody for a static pod', ownedBy('v1', 'Node', 'n1'), undefined],
-  ['nobody when it stands alone', {}, undefined],
+  ['none when that one is gone', ownedBy('apps/v1', 'ReplicaSet', 'old'), undefined],
+  ['none for a static pod', ownedBy('v1', 'Node', 'n1'), undefined],
+  ['none when it has no owner', {}, undefined],
 ])('the target for a pod is %s', async (_, metadata, expected) => {
   expect(await owners().targetOf({ ...(metadata && { metadata }) }, 'ns')).toBe(expected);
 });
@@ -60,7 +60,7 @@ test.each<[string, string, string, string | undefined]>([
   expect(found?.split(', last error')[0]).toBe(expected);
 });
 
-test('replicasOf knows what was passed on the way to a target', async () => {
+test('replicasOf returns the replicas of the owners between a pod and its target', async () => {
   const asked = owners();
   await asked.targetOf({ metadata: ownedBy('example.com/v1', 'Fleet', 'f') }, 'ns');
   expect([asked.replicasOf('f'), asked.replicasOf('other')]).toEqual([4, undefined]);

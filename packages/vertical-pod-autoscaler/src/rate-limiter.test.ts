@@ -6,7 +6,7 @@ test.each<[Rate, number[]]>([
   [{ perSecond: -1, burst: 1 }, [0, 0, 0, 0]],
   [{ perSecond: 2, burst: 1 }, [0, 500, 1000, 1500]],
   [{ perSecond: 1, burst: 3 }, [0, 0, 0, 1000]],
-])('with %j work goes on after %j ms', async (rate, expected) => {
+])('with %j work resumes after %j ms', async (rate, expected) => {
   const clock = new VirtualClock();
   const rateLimiter = new RateLimiter(rate, clock);
   const times: number[] = [];

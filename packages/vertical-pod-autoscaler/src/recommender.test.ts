@@ -111,7 +111,7 @@ class World {
   }
 }
 
-test('Recommender writes what pods use into the status, and a new one knows what the last one knew', async () => {
+test('Recommender writes recommendations to the status, and a new instance restores the history', async () => {
   const world = new World();
   const stop = world.start();
   await world.clock.advance(30 * minuteMs);
@@ -126,7 +126,7 @@ test('Recommender writes what pods use into the status, and a new one knows what
   expect(world.target()).toEqual({ cpu: '587m', memory: '511772986' });
 });
 
-test('Recommender asks for more memory after an OOM kill', async () => {
+test('Recommender recommends more memory after an OOM kill', async () => {
   const world = new World();
   const stop = world.start();
   await world.clock.advance(2 * minuteMs);

@@ -12,7 +12,7 @@ it('prefers the types in their order, whatever the order of the addresses', () =
   expect(kubeletAddressOf(node, ['ExternalIP', 'InternalIP', 'Hostname'])).toEqual({ host: '10.0.0.1', port: 7 });
 });
 
-it('takes upstream’s port when the node reports none, and no address of another type', () => {
+it('defaults to upstream’s port when the node reports none, and ignores other address types', () => {
   expect(kubeletAddressOf({ status: { addresses } }, ['Hostname'])).toEqual({ host: 'n1', port: 10_250 });
   const daemonEndpoints = { kubeletEndpoint: { Port: 0 } };
   expect(kubeletAddressOf({ status: { addresses, daemonEndpoints } }, ['Hostname'])).toEqual({

@@ -94,7 +94,7 @@ describe('OpenAPI v3', () => {
   });
 });
 
-/** A name that was mistyped would describe nothing. */
+/** A mistyped name would match no field. */
 it('has a field for each description and each list of values', () => {
   const fields = new Set(
     [...facts.definitionNames()].flatMap((name) => {

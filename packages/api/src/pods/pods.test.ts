@@ -32,7 +32,7 @@ describe('podRequests', () => {
     expect(podRequests({ spec })).toEqual({ cpu: 2000, memory: 1024 });
   });
 
-  it('fills what containers do not request, for scoring', () => {
+  it('fills in default requests for scoring', () => {
     const spec = { containers: [asks('100m'), { name: 'd' }] };
     expect(podRequests({ spec }, { missing: { cpu: 100, memory: 200 } })).toEqual({ cpu: 200, memory: 400 });
   });

@@ -11,7 +11,7 @@ function decode(group: string, kind: string, value: unknown, fieldValidation: Fi
 }
 
 describe('facts', () => {
-  it('knows list keys, merge keys and strategies', () => {
+  it('provides list keys, merge keys and patch strategies', () => {
     const containers = facts.definition('io.k8s.api.core.v1.PodSpec');
     if (containers?.node.type !== 'object') throw new Error('PodSpec is no object');
     expect(containers.node.fields.get('containers')).toMatchObject({
@@ -25,7 +25,7 @@ describe('facts', () => {
     expect(containers.node.fields.get('nodeSelector')?.mapType).toBe('atomic');
   });
 
-  it('knows kinds by group and version, and those that exist everywhere', () => {
+  it('finds kinds by group and version, and those that exist in every group', () => {
     expect(facts.ofKind('apps', 'v1', 'Deployment')?.definition).toBe('io.k8s.api.apps.v1.Deployment');
     expect(facts.ofKind('apps', 'v1', 'DeleteOptions')?.definition).toMatch(/meta\.v1\.DeleteOptions$/);
     expect(facts.ofKind('apps', 'v1', 'Pod')).toBeUndefined();
@@ -40,7 +40,7 @@ describe('facts', () => {
     }
   });
 
-  it('follows definitions that contain themselves', () => {
+  it('follows recursive definitions', () => {
     const schema = facts.definition('io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps')?.node;
     if (schema?.type !== 'object') throw new Error('JSONSchemaProps is no object');
     expect(schema.fields.get('not')?.node).toBe(schema);
@@ -48,7 +48,7 @@ describe('facts', () => {
 });
 
 describe('decodeObject', () => {
-  it('leaves out what Go leaves out, and writes what Go always writes', () => {
+  it('omits the fields that Go omits, and writes those that Go always writes', () => {
     const spec = { minReadySeconds: 0, paused: false, replicas: 0, strategy: { type: '' } };
     const { object } = decode('apps', 'Deployment', { spec });
     // replicas is a pointer in Go: 0 differs from unset.
@@ -125,7 +125,7 @@ describe('decodeObject', () => {
     expect(decode('', 'Pod', { Spec: {} }).strictProblems).toEqual(['unknown field "Spec"']);
   });
 
-  it('takes null for absent, and for the empty value inside lists and maps', () => {
+  it('treats null as absent, and as the zero value inside lists and maps', () => {
     const { object } = decode('', 'Pod', {
       metadata: { name: 'a', labels: { x: null }, creationTimestamp: null },
       spec: { nodeName: null, containers: [null], overhead: { cpu: null } },
@@ -157,7 +157,7 @@ describe('decodeObject', () => {
     expect(decode('apps', 'ControllerRevision', { data, revision: 1 }).object).toMatchObject({ data });
   });
 
-  it('refuses bad base64 and bad times with the texts of Go', () => {
+  it('refuses bad base64 and bad times with Go’s messages', () => {
     expect(decode('', 'Secret', { data: { a: 'a-b=' } }).error).toBe('illegal base64 data at input byte 1');
     expect(decode('', 'Pod', { metadata: { creationTimestamp: 'noon' } }).error).toBe(
       'parsing time "noon" as "2006-01-02T15:04:05Z07:00": cannot parse "noon" as "2006"',

@@ -3,7 +3,7 @@ import { canonicalTime } from './time.ts';
 
 const two = (number: number) => String(number).padStart(2, '0');
 
-it.each([2023, 2024, 2100])('takes the days that %i has, and no others', (year) => {
+it.each([2023, 2024, 2100])('accepts exactly the days of the year %i', (year) => {
   for (let month = 0; month <= 13; month++) {
     for (let day = 0; day <= 32; day++) {
       const text = `${year}-${two(month)}-${two(day)}T23:59:59.000000Z`;

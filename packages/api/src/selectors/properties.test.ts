@@ -15,7 +15,7 @@ const selector = fc.record({
   matchExpressions: fc.array(expression, { maxLength: 2 }),
 });
 
-it('a label selector selects the same as its text', () => {
+it('a label selector and its string form select the same objects', () => {
   fc.assert(
     fc.property(selector.map(compileLabelSelector), fc.dictionary(key, value), (filter, labels) => {
       expect(labelsMatch(parseLabelSelector(formatLabelFilter(filter)), labels)).toBe(labelsMatch(filter, labels));
@@ -23,7 +23,7 @@ it('a label selector selects the same as its text', () => {
   );
 });
 
-it('a field selector is read as it was written, whatever its value holds', () => {
+it('a field selector round-trips with any value', () => {
   const text = fc.string({ unit: fc.constantFrom(...'a,=!\\') });
   fc.assert(
     fc.property(fc.constantFrom('=', '!='), text, (operator, wanted) => {

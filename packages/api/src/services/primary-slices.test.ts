@@ -16,8 +16,8 @@ it.each([
     [slice('IPv4'), slice('IPv6', 'fd00::1')],
     ['IPv4', 'IPv6'],
   ],
-  ['all when nobody says', undefined, both, ['IPv4', 'IPv6']],
-])('takes %s', (_, ipFamilies, slices, expected) => {
+  ['all when ipFamilies is unset', undefined, both, ['IPv4', 'IPv6']],
+])('selects %s', (_, ipFamilies, slices, expected) => {
   const service = { spec: ipFamilies === undefined ? {} : { ipFamilies } };
   expect(primarySlices(service, slices).map(({ addressType }) => addressType)).toEqual(expected);
 });

@@ -63,7 +63,7 @@ describe('ResourceQuota', () => {
     expect(await usedOf()).toEqual({ pods: '10', 'count/pods': '10' });
   });
 
-  it('holds when another server writes the same quota meanwhile', async () => {
+  it('is enforced when another server writes the quota concurrently', async () => {
     await makeQuota({ configmaps: '20' }, { configmaps: '0' });
     const meddle = async (): Promise<void> => {
       for (let round = 0; round < 5; round += 1) {
@@ -98,7 +98,7 @@ describe('ResourceQuota', () => {
     );
   });
 
-  it('counts a Service anew when its type changes', async () => {
+  it('recounts a Service when its type changes', async () => {
     await makeQuota({ 'services.nodeports': '1' }, { 'services.nodeports': '0' });
     const service = (type: string, ports: readonly number[]) => ({
       metadata: { name: 's' },
@@ -167,7 +167,7 @@ describe('PodSecurity', () => {
 });
 
 describe('pods', () => {
-  it('get the amounts of the LimitRange, or are refused', async () => {
+  it('get the defaults of the LimitRange, or are refused', async () => {
     const limits = [
       { type: 'Container', max: { cpu: '1' }, defaultRequest: { cpu: '100m' }, default: { cpu: '200m' } },
     ];
@@ -258,7 +258,7 @@ describe('pods', () => {
     expect(bound.json.metadata?.labels).toEqual({ own: 'y', 'topology.kubernetes.io/zone': 'z1' });
   });
 
-  it('use only secrets that their account lists, where it says so', async () => {
+  it('use only the Secrets that their ServiceAccount lists, if it enforces that', async () => {
     const annotations = { 'kubernetes.io/enforce-mountable-secrets': 'true' };
     await post('serviceaccounts', { metadata: { name: 'strict', annotations }, secrets: [{ name: 'ok' }] });
     const using = (secretName: string) =>
@@ -284,7 +284,7 @@ describe('storage and ingresses', () => {
   });
   const defaultOf = (group: string) => ({ [`${group}.kubernetes.io/is-default-class`]: 'true' });
 
-  it('claims get the default class and protection, and grow only if it lets them', async () => {
+  it('claims get the default class and protection, and expand only if the class allows it', async () => {
     const classes = '/apis/storage.k8s.io/v1/storageclasses';
     const annotations = defaultOf('storageclass');
     await api.request('POST', classes, { body: { metadata: { name: 'fixed', annotations }, provisioner: 'x.y/z' } });

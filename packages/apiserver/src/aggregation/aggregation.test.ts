@@ -14,7 +14,7 @@ let folder: string;
 let api: TestServer;
 let scope: Scope;
 let wardle: Server;
-/** PEM of the authority that signed the other server's certificate. */
+/** PEM of the CA that signed the extension server's certificate. */
 let authority: string;
 let isWell = true;
 const seen: IncomingMessage[] = [];
@@ -96,7 +96,7 @@ async function available(name: string): Promise<object | undefined> {
 }
 
 describe('aggregation', () => {
-  it('lists an APIService for each version that this server has, always available', async () => {
+  it('lists an always available APIService for each local version', async () => {
     const expected = {
       type: 'Available',
       status: 'True',
@@ -133,7 +133,7 @@ describe('aggregation', () => {
     const flunders = '/apis/wardle.example.com/v1alpha1/namespaces/default/flunders';
     expect(await api.request('GET', flunders)).toMatchObject({ status: 503, text: 'service unavailable\n' });
 
-    // Endpoints may not be on the loopback network, where this server is.
+    // Endpoints cannot have loopback addresses, and the extension server listens on one.
     const outside = { type: 'ExternalName', externalName: 'localhost' };
     await api.request('POST', '/api/v1/namespaces/default/services', {
       body: { metadata: { name: 'sample-api' }, spec: outside },

@@ -27,13 +27,13 @@ it.each([
   expect(serverAddresses(443, facts)).toEqual([]);
 });
 
-it('leads to ready endpoints, at the port that the service’s port means there', () => {
+it('resolves to ready endpoints, at the target port of the Service’s port', () => {
   const facts = { service, slices: [slice('https', false), slice('https')] };
   expect(checkService(apiService, facts)).toBeUndefined();
   expect(serverAddresses(443, facts)).toEqual([{ host: '10.0.0.1', port: 8443 }]);
 });
 
-it('leads to the name of a service outside of the cluster', () => {
+it('resolves to the name of an ExternalName Service', () => {
   const facts = { service: { spec: { type: 'ExternalName', externalName: 'api.example.com' } }, slices: [] };
   expect(checkService(apiService, facts)).toBeUndefined();
   expect(serverAddresses(443, facts)).toEqual([{ host: 'api.example.com', port: 443 }]);

@@ -42,7 +42,7 @@ test.each<[string, Omit<AuditRule, 'level'>, boolean, boolean]>([
   expect(evaluatePolicy(policy, user, page).level === 'Metadata').toBe(ofPage);
 });
 
-test('parseAuditPolicy names all that is wrong', () => {
+test('parseAuditPolicy reports all errors', () => {
   const head = 'apiVersion: audit.k8s.io/v1\nkind: Policy\n';
   expect(parseAuditPolicy(`${head}rules: [{level: Metadata}]`).rules).toEqual([{ level: 'Metadata' }]);
   expect(() =>
@@ -52,7 +52,7 @@ test('parseAuditPolicy names all that is wrong', () => {
   );
 });
 
-test('an event tells who did what to which object, and the revision that came of it', async () => {
+test('an event records the user, verb, object and resulting revision', async () => {
   const events: Record<string, unknown>[] = [];
   const policy = {
     rules: [
@@ -97,7 +97,7 @@ test('an event tells who did what to which object, and the revision that came of
   expect(events[1]).not.toHaveProperty('requestObject');
 });
 
-test('who acts as somebody else is written down as who he is, also when he may not or is nobody', async () => {
+test('an impersonating request is logged under the real user, also when forbidden or unauthenticated', async () => {
   const events: object[] = [];
   const policy = { rules: [{ level: 'None', users: ['quiet'] }, { level: 'Metadata' }] } as const;
   const auditor = new Auditor(policy, { write: (event) => events.push(event) }, systemClock);
@@ -115,7 +115,7 @@ test('who acts as somebody else is written down as who he is, also when he may n
   ]);
 });
 
-test('a full log is set aside, and no more of them are kept than asked for', async () => {
+test('a full log is rotated, and only the configured number of backups is kept', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-audit-'));
   const path = join(folder, 'audit.log');
   const clock = new VirtualClock();
@@ -140,7 +140,7 @@ test('a full log is set aside, and no more of them are kept than asked for', asy
   await rm(folder, { recursive: true });
 });
 
-test('an eviction is written down with the revision at which its pod began to end', async () => {
+test('an eviction is logged with the revision at which its pod began to terminate', async () => {
   const events: object[] = [];
   const auditor = new Auditor(
     { rules: [{ level: 'Metadata', verbs: ['create'] }] },

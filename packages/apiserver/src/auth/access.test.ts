@@ -31,7 +31,7 @@ describe('authentication', () => {
     expect((await api.request('GET', '/version', { user: user(-1) })).status).toBe(401);
   });
 
-  it('answers 401 to tokens it does not know', async () => {
+  it('answers 401 to unknown tokens', async () => {
     const headers = { authorization: 'Bearer abc' };
     expect((await api.request('GET', '/version', { user: null, headers })).status).toBe(401);
   });
@@ -118,7 +118,7 @@ describe('RBAC', () => {
 describe('nodes', () => {
   const core = '/api/v1/namespaces/default';
 
-  it('read what their pods use and nothing else', async () => {
+  it('read only the objects that their pods use', async () => {
     await api.request('POST', `${core}/secrets`, { body: { metadata: { name: 'used' } } });
     await api.request('POST', `${core}/secrets`, { body: { metadata: { name: 'other' } } });
     const volumes = [{ name: 's', secret: { secretName: 'used' } }];
@@ -135,7 +135,7 @@ describe('nodes', () => {
     expect((await as('/api/v1/services')).status).toBe(200);
   });
 
-  it('write only themselves', async () => {
+  it('write only their own Node', async () => {
     const create = (name: string) =>
       api.request('POST', '/api/v1/nodes', { user: kubelet, body: { metadata: { name } } });
     const own = await create('n1');

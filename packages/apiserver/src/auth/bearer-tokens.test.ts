@@ -31,7 +31,7 @@ describe('--token-auth-file', () => {
 });
 
 describe('the token of a Secret', () => {
-  /** Does what the controller-manager does. */
+  /** Stands in for the controller-manager's token controller. */
   async function secretToken(api: TestServer, name: string, about: object = {}): Promise<string> {
     const account = await api.request('POST', '/api/v1/namespaces/default/serviceaccounts', {
       body: { metadata: { name } },
@@ -60,7 +60,7 @@ describe('the token of a Secret', () => {
     expect(await ask(api, token)).toBe(401);
   });
 
-  it('ends with its account', async () => {
+  it('is invalid once its ServiceAccount is deleted', async () => {
     await using api = await startTestServer();
     const token = await secretToken(api, 'robot');
     await api.request('DELETE', '/api/v1/namespaces/default/serviceaccounts/robot');

@@ -35,7 +35,7 @@ const ask = (token: string) =>
   api.request('POST', who, { user: null, headers: { authorization: `Bearer ${token}` }, body: {} });
 
 describe('a bootstrap token', () => {
-  it('makes its holder a bootstrapper, until it is deleted', async () => {
+  it('authenticates its holder as a bootstrapper, until it is deleted', async () => {
     await store(good);
     const { status, json } = await ask(TOKEN);
     expect([status, json.status]).toEqual([
@@ -85,7 +85,7 @@ describe('a bootstrap token', () => {
     await remove();
   });
 
-  it('ends when its deletion begins', async () => {
+  it('is invalid once its deletion begins', async () => {
     const body = {
       metadata: { name: `bootstrap-token-${ID}`, finalizers: ['example.com/hold'] },
       type: 'bootstrap.kubernetes.io/token',
@@ -101,7 +101,7 @@ describe('cluster-info', () => {
   const path = '/api/v1/namespaces/kube-public/configmaps/cluster-info';
   const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces/kube-public';
 
-  it('is the one object that may be read without credentials, where a Role says so', async () => {
+  it('is the only object that anonymous users may read, if a Role allows it', async () => {
     await api.request('POST', '/api/v1/namespaces/kube-public/configmaps', {
       body: { metadata: { name: 'cluster-info' }, data: { kubeconfig: 'text' } },
     });

@@ -35,7 +35,7 @@ it('a pod’s ConfigMaps are in volumes and the environment', () => {
   expect([...configMapsOf(pod({ containers, volumes }))].sort()).toEqual(['a', 'b', 'c']);
 });
 
-it('a pod’s claims are those that it names and those made for it', () => {
+it('a pod’s claims are those that it names and those generated for it', () => {
   const volumes = [
     { name: 'v', persistentVolumeClaim: { claimName: 'a' } },
     { name: 'w', ephemeral: {} },
@@ -55,8 +55,8 @@ describe('a kubelet needs', () => {
   const csi = { driver: 'd', volumeHandle: 'h' };
   const secret = { name: 's', namespace: 'b' };
   it.each<[string, PersistentVolume, string, boolean]>([
-    ['what it stages a volume with', volume({ csi: { ...csi, nodeStageSecretRef: secret } }), 'b', true],
-    ['what it publishes a volume with', volume({ csi: { ...csi, nodePublishSecretRef: secret } }), 'b', true],
+    ['the secret that stages a volume', volume({ csi: { ...csi, nodeStageSecretRef: secret } }), 'b', true],
+    ['the secret that publishes a volume', volume({ csi: { ...csi, nodePublishSecretRef: secret } }), 'b', true],
     ['nothing of another namespace', volume({ csi: { ...csi, nodePublishSecretRef: secret } }), 'a', false],
     ['nothing that controllers use', volume({ csi: { ...csi, controllerPublishSecretRef: secret } }), 'b', false],
     ['secrets beside the claim', volume({ flexVolume: { driver: 'd', secretRef: { name: 's' } } }), 'a', true],

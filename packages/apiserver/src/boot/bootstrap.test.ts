@@ -14,7 +14,7 @@ const setUp = {
   authorizationModes: ['Node', 'RBAC'],
 };
 
-test('started on another port, the server mends the Service, and keeps what others said of it', async () => {
+test('started on another port, the server updates the kubernetes Service and keeps its annotations', async () => {
   await using api = await startTestServer();
   await api.request('PATCH', target, {
     body: { metadata: { annotations: { note: 'kept' } } },
@@ -29,14 +29,14 @@ test('started on another port, the server mends the Service, and keeps what othe
   expect(json.metadata?.annotations).toEqual({ note: 'kept' });
 });
 
-test('started again as it was, the server writes nothing', async () => {
+test('restarted with unchanged settings, the server writes nothing', async () => {
   await using api = await startTestServer();
   const before = await api.storage.currentRevision();
   await bootstrap(api.server, setUp);
   expect(await api.storage.currentRevision()).toBe(before);
 });
 
-test('requests have upstream’s levels, which a start restores unless somebody says that he meant it', async () => {
+test('upstream’s priority levels exist, and are restored at start unless they opt out of auto-update', async () => {
   await using api = await startTestServer();
   const levels = '/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations';
   const { json } = await api.request('GET', levels);
@@ -54,7 +54,7 @@ test('requests have upstream’s levels, which a start restores unless somebody 
   expect(await shares('node-high')).toMatchObject({ nominalConcurrencyShares: 7 });
 });
 
-test('of servers that begin a cluster at the same moment none is refused what another is writing', async () => {
+test('servers that bootstrap a cluster concurrently do not fail on each other’s writes', async () => {
   const store = () => new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
   for (let round = 0; round < 5; round += 1) {
     const storage = store();

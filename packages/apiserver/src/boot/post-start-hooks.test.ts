@@ -13,7 +13,7 @@ it('is ready when all hooks have finished, and live during the grace period', as
   expect([await status('/livez'), await status('/readyz')]).toEqual([500, 500]);
   hooks.finish('bootstrapped');
   expect([await status('/livez'), await status('/readyz'), await status('/healthz')]).toEqual([200, 200, 200]);
-  // Names that upstream's own test of its health looks for.
+  // The hook names that upstream's health test checks for.
   for (const probe of ['livez', 'readyz', 'healthz']) {
     const { body = '' } = (await health.answer(`/${probe}`, true)) ?? {};
     expect(body).toContain('[+]poststarthook/crd-informer-synced ok\n');

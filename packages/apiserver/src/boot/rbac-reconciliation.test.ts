@@ -16,12 +16,12 @@ describe('a role found at start', () => {
   const cases: readonly (readonly [string, ClusterRole, ClusterRole, ClusterRole | undefined])[] = [
     ['is left when it is as it should be', wanted, wanted, undefined],
     [
-      'gets the missing rule and keeps what was added',
+      'gets the missing rule and keeps added ones',
       { metadata, rules: [write] },
       wanted,
       { metadata, rules: [write, read] },
     ],
-    ['is left when somebody gave it more', { metadata, rules: [write, read] }, wanted, undefined],
+    ['is unchanged when it has extra rules', { metadata, rules: [write, read] }, wanted, undefined],
     [
       'gets missing labels and annotations, and keeps changed ones',
       { metadata: { name: 'r', labels: { ours: 'no', theirs: 'a' } }, rules: [read] },
@@ -35,7 +35,7 @@ describe('a role found at start', () => {
       undefined,
     ],
     [
-      'collects what it should, beside what it was told to',
+      'gets the missing aggregation selector and keeps its own',
       { metadata, aggregationRule: collects('a') },
       { metadata, aggregationRule: collects('b') },
       { metadata, aggregationRule: collects('a', 'b') },

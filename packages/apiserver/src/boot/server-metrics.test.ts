@@ -15,7 +15,7 @@ async function metric(line: string): Promise<number | undefined> {
   return found === undefined ? undefined : Number(found.slice(line.length));
 }
 
-test('a server tells how much it holds, under the older name and the newer one', async () => {
+test('a server reports its object counts, under the old and the new metric name', async () => {
   const body = { metadata: { name: 'a' }, data: { a: 'x'.repeat(1000) } };
   await api.request('POST', '/api/v1/namespaces/default/configmaps', { body });
   const count = (await api.request('GET', '/api/v1/configmaps')).json.items?.length;
@@ -25,7 +25,7 @@ test('a server tells how much it holds, under the older name and the newer one',
   expect(size).toBeGreaterThan(1000);
 });
 
-test('a server tells whose API it cannot reach, and how often that has come to pass', async () => {
+test('a server reports unavailable APIServices, and how often they became so', async () => {
   const services = '/apis/apiregistration.k8s.io/v1/apiservices';
   const name = 'v1.far.example';
   const spec = { group: 'far.example', version: 'v1', groupPriorityMinimum: 100, versionPriority: 10 };
@@ -42,7 +42,7 @@ test('a server tells whose API it cannot reach, and how often that has come to p
   expect(await metric(losses)).toBe(2);
 });
 
-test('a server tells who came, and what watches were sent', async () => {
+test('a server reports authentication attempts and watch events', async () => {
   const configMaps = '/api/v1/namespaces/default/configmaps';
   const sent = 'apiserver_watch_events_total{group="",version="v1",resource="configmaps"}';
   const before = (await metric(sent)) ?? 0;

@@ -11,7 +11,7 @@ describe('encoding', () => {
     );
   });
 
-  it('escapes what Go escapes, so that clients in Go find the bytes they wrote', () => {
+  it('escapes JSON as Go does, so that Go clients get back the bytes that they wrote', () => {
     const marked = { ...object, data: { k: '<&>' } };
     expect(encodeForStorage(encoding, marked).toString()).toContain('"data":{"k":"\\u003c\\u0026\\u003e"}');
   });
@@ -27,7 +27,7 @@ describe('encoding', () => {
   it.each([
     '{"metadata":{"name":"x"},"kind":"ConfigMap","apiVersion":"v1"}',
     '{"kind":"ConfigMap","apiVersion":"v1","metadata":{}}',
-  ])('accepts bytes that others wrote: %s', (text) => {
+  ])('accepts bytes from other writers: %s', (text) => {
     const served = withRevision(encoding, Buffer.from(text), 3);
     expect(JSON.parse(served.toString())).toMatchObject({ kind: 'ConfigMap', metadata: { resourceVersion: '3' } });
   });

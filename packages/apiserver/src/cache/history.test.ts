@@ -13,7 +13,7 @@ function change(revision: number): ChangeEvent {
 }
 
 describe('History', () => {
-  it('finds the first event after a revision, whether that revision is among its own or not', () => {
+  it('finds the first event after a revision, whether or not it holds that revision', () => {
     const history = new History(10);
     for (const revision of [12, 15, 20]) {
       history.append(change(revision), 0);
@@ -28,7 +28,7 @@ describe('History', () => {
     expect(new History(10).positionAfter(9)).toBeUndefined();
   });
 
-  it('keeps what came after a list that is still being read, however old', () => {
+  it('keeps the events after a list that is still being read, however old', () => {
     const history = new History(0);
     for (let revision = 1; revision <= HISTORY_KEPT.events * 2; revision += 1) {
       history.append(change(revision), revision * HISTORY_FRESH_MS, 2_000);
@@ -36,7 +36,7 @@ describe('History', () => {
     expect([history.positionAfter(1), history.positionAfter(2_000)]).toEqual([undefined, 2_000]);
   });
 
-  it('forgets the oldest events beyond its limit and keeps the positions of the others', () => {
+  it('drops the oldest events beyond its limit and keeps the positions of the others', () => {
     const history = new History(0);
     const count = HISTORY_KEPT.events * 2;
     for (let revision = 1; revision <= count; revision += 1) {
@@ -51,7 +51,7 @@ describe('History', () => {
     expect(history.at(history.positionAfter(oldest) ?? -1)?.revision).toBe(oldest + 1);
   });
 
-  it('forgets a burst when it is old, also if nothing comes after it', () => {
+  it('drops an old burst of events, even if no event follows it', () => {
     const history = new History(0);
     for (let revision = 1; revision <= 1_000; revision += 1) history.append(change(revision), 0);
     history.sweep(HISTORY_KEPT_MS);
@@ -76,7 +76,7 @@ describe('History', () => {
     expect(frame).toHaveBeenCalledTimes(2);
   });
 
-  it('keeps more while they are young, but not all', () => {
+  it('keeps recent events beyond its limit, up to a maximum', () => {
     const history = new History(0);
     const appendAll = (from: number, to: number, nowMs: number) => {
       for (let revision = from; revision <= to; revision += 1) history.append(change(revision), nowMs);

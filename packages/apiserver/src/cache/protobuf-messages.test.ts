@@ -29,7 +29,7 @@ function stored(name: string, revision: number, data: unknown = { k: 'x'.repeat(
 }
 
 describe('ProtobufMessages', () => {
-  it('makes a message once', () => {
+  it('encodes a message once', () => {
     const messages = new ProtobufMessages();
     const { entries } = fill(messages, 1);
     const [entry] = entries;
@@ -53,7 +53,7 @@ describe('ProtobufMessages', () => {
     expect(messages.of(first).equals(made[0] ?? Buffer.alloc(0))).toBe(true);
   });
 
-  it('forgets revisions that are replaced or gone', () => {
+  it('drops revisions that are replaced or deleted', () => {
     const messages = new ProtobufMessages();
     const { cache, entries } = fill(messages, 3);
     for (const entry of entries) messages.of(entry);

@@ -13,7 +13,7 @@ it('returns sorted snapshots that later changes do not affect', () => {
     const entries = new SortedEntries();
     const model = new Map<string, Entry>();
     const lent: [readonly Entry[], string[]][] = [];
-    // Enough that changes gather before they are merged.
+    // Enough entries that changes accumulate before they are merged.
     const first = Array.from({ length: 500 }, (_, index) => ['set', String(index)] as const);
     for (const [revision, [verb, name]] of [...first, ...steps].entries()) {
       const entry = entryOf(name, revision);

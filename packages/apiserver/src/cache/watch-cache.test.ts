@@ -14,7 +14,7 @@ interface Listed {
   readonly revision: number;
 }
 
-/** A store without objects that remembers where it was asked to begin. */
+/** An empty store that records the start revisions that it is asked for. */
 class EmptyStorage implements Pick<Storage, 'list' | 'watch' | 'currentRevision'> {
   readonly listedAt: number[] = [];
   readonly watchedFrom: number[] = [];

@@ -16,7 +16,7 @@ describe('bodyType', () => {
   });
 });
 
-describe('bodyType of a kind without messages', () => {
+describe('bodyType of a kind without a protobuf schema', () => {
   it('leaves protobuf out', () => {
     expect(() => bodyType('application/vnd.kubernetes.protobuf', false)).toThrow(
       'accepted media types include: application/json, application/yaml',

@@ -34,7 +34,7 @@ describe('negotiate', () => {
     'application/json;g=meta.k8s.io;v=v1',
     `${protobuf};as=Table;v=v1;g=meta.k8s.io`,
     `${protobuf};stream=other`,
-  ])('cannot make %s', (accept) => {
+  ])('cannot produce %s', (accept) => {
     expect(() => negotiate(accept, false, all)).toThrow(
       expect.objectContaining({
         code: 406,
@@ -43,7 +43,7 @@ describe('negotiate', () => {
     );
   });
 
-  it.each(['application/cbor', 'text/html'])('knows no %s at all', (accept) => {
+  it.each(['application/cbor', 'text/html'])('does not recognize %s', (accept) => {
     const types = `application/json, application/yaml, ${protobuf}`;
     expect(() => negotiate(accept, false, all)).toThrow(
       expect.objectContaining({
@@ -55,12 +55,12 @@ describe('negotiate', () => {
     expect(() => negotiateStream(accept, all)).toThrow(`representations: ${types}, ${streams}`);
   });
 
-  it('writes metadata in the version that was asked for', () => {
+  it('writes metadata in the requested version', () => {
     const accept = 'application/json;as=Table;g=meta.k8s.io;v=v1beta1';
     expect(negotiate(accept, false, all)).toMatchObject({ form: 'table', metaVersion: 'v1beta1' });
   });
 
-  it('has protobuf of kinds without messages for their metadata alone', () => {
+  it('offers protobuf only for the metadata of kinds without a protobuf schema', () => {
     const without = (accept: string) => negotiate(accept, false, all, { hasMessage: false });
     expect(without(`${protobuf},application/json`)).toMatchObject({ encoding: 'json' });
     expect(without(`${protobuf}${metadata}`)).toMatchObject({ encoding: 'protobuf', form: 'partial' });

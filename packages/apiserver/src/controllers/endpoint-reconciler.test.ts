@@ -6,7 +6,7 @@ import { EndpointReconciler } from './endpoint-reconciler.ts';
 
 const target = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes';
 
-test('the slice of the API servers has the family of their addresses, also when that becomes another', async () => {
+test('the API servers’ EndpointSlice has the IP family of their addresses, also after it changes', async () => {
   await using api = await startTestServer();
   const own = (address: string) => new EndpointReconciler(api.server, systemClock, address, 6443);
   const told = async () => {

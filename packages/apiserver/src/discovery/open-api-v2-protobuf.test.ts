@@ -38,7 +38,7 @@ describe('openApiV2Protobuf', () => {
     }),
   );
 
-  it('says what it is', () => expect(textOf(document.get(1)?.[0])).toBe('2.0'));
+  it('identifies itself', () => expect(textOf(document.get(1)?.[0])).toBe('2.0'));
 
   it('holds every definition and path', () => {
     const json = openApiV2Document('v1.35.0') as { definitions: object; paths: object };
@@ -61,7 +61,7 @@ describe('openApiV2Protobuf', () => {
   });
 });
 
-it('the whole document is what its parts say together, in both forms', () => {
+it('the whole document equals the union of its parts, in both encodings', () => {
   const resource: ServedResource = {
     group: 'a.example',
     version: 'v1',

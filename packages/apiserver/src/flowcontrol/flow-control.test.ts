@@ -62,7 +62,7 @@ describe('priority and fairness', () => {
     });
   });
 
-  it('refuses what finds no seat, but never an administrator', async () => {
+  it('rejects requests when no seat is free, but never an administrator’s', async () => {
     await using test = await startTestServer();
     await addLevel(test, { type: 'Reject' });
     const { enter } = controlOf(test);

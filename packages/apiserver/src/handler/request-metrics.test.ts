@@ -44,7 +44,7 @@ test.each([
   ]);
 });
 
-describe('an answered request', () => {
+describe('a completed request', () => {
   it('records its size, and its duration without webhooks', async () => {
     const metrics = createMetrics();
     const requests = new RequestMetrics(metrics);

@@ -32,7 +32,7 @@ describe('an applied configuration', () => {
       },
     ],
     [
-      'merges elements by key, its own first where it says so',
+      'merges list items by key, and keeps the others',
       {
         live: { containers: [c('a', { image: '1' }), c('b', { image: '1' })] },
         config: { containers: [c('b', { image: '2' }), c('d')] },
@@ -90,7 +90,7 @@ describe('an applied configuration', () => {
     );
   });
 
-  it('adds to a set and takes only its own out again', () => {
+  it('adds to a set, and removes only its own members', () => {
     const withFinalizers = (...finalizers: readonly string[]) => pod({ containers: [c('a')] }, { finalizers });
     const world = pods().apply('one', withFinalizers('a/a', 'b/b')).apply('two', withFinalizers('b/b', 'c/c'));
     expect((world.object?.['metadata'] as Fields)['finalizers']).toEqual(['a/a', 'b/b', 'c/c']);
@@ -107,7 +107,7 @@ describe('an applied configuration', () => {
     expect(spec(world)['containers']).toMatchObject([{ name: 'a' }]);
   });
 
-  it('keeps an element of which another owns a part', () => {
+  it('keeps a list item that another manager partly owns', () => {
     const world = pods().apply('one', pod({ containers: [c('a'), c('b', { image: 'i', workingDir: '/' })] }));
     world.apply('two', pod({ containers: [c('b', { image: 'i' })] }));
     world.apply('one', pod({ containers: [c('a')] }));
@@ -115,7 +115,7 @@ describe('an applied configuration', () => {
     expect((spec(world)['containers'] as Fields[])[1]).not.toHaveProperty('workingDir');
   });
 
-  it('removes an element of its own although an updater added to it', () => {
+  it('removes its own list item even if an updater added to it', () => {
     const world = pods().apply('one', pod({ containers: [c('a'), c('b')] }));
     world.update('editor', pod({ containers: [c('a'), c('b', { image: 'added' })] }));
     world.apply('one', pod({ containers: [c('a')] }));
@@ -144,7 +144,7 @@ describe('an applied configuration', () => {
     );
   });
 
-  it('takes all by force, from appliers and updaters', () => {
+  it('takes ownership by force, from appliers and updaters', () => {
     const world = pods().apply('one', pod({ containers: [c('a', { image: 'i' })], hostname: 'x' }));
     world.update('two', pod({ containers: [c('a', { image: 'j' })], hostname: 'x' }));
     expect(() => world.apply('three', pod({ hostname: 'y', containers: [c('a', { image: 'k' })] }))).toThrow(
@@ -176,7 +176,7 @@ describe('an applied configuration', () => {
 });
 
 describe('other writes', () => {
-  it('move the time of an entry only with its fields', () => {
+  it('update the time of an entry only when its fields change', () => {
     const world = new ManagedObject('', 'v1', 'ConfigMap');
     const map = (data: Fields) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'm' }, data });
     world
@@ -192,7 +192,7 @@ describe('other writes', () => {
     expect(world.owners).toEqual({ 'one Update': '{"f:data":{".":{},"f:b":{}}}' });
   });
 
-  it('merge the oldest of more than ten updaters, for each version apart', () => {
+  it('merge the oldest of more than ten updaters, per version', () => {
     const world = new ManagedObject('', 'v1', 'ConfigMap');
     let data: Fields = {};
     for (let index = 0; index < 13; index += 1) {

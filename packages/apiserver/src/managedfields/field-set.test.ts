@@ -61,7 +61,7 @@ describe('sets', () => {
     ['{"f:a":{},"x:unknown":{"f:b":{}}}', '{"f:a":{}}'],
     ['{"v:\\"<\\"":{}}', '{"v:\\"\\\\u003c\\"":{}}'],
     ['{"f:a":{"f:b":{},".":{}}}', '{"f:a":{".":{},"f:b":{}}}'],
-  ])('that others wrote become canonical: %s', (given, canonical) => {
+  ])('from other writers become canonical: %s', (given, canonical) => {
     expect(textOfSet(set(given))).toBe(canonical);
   });
 
@@ -91,7 +91,7 @@ describe('sets', () => {
     expect(textOfSet(operation(set(left), set(right)))).toBe(expected);
   });
 
-  it('share what does not change', () => {
+  it('share unchanged subtrees', () => {
     const left = set(both);
     expect(union(left, set(ab))).toBe(left);
     expect(difference(left, set('{"f:x":{}}'))).toBe(left);

@@ -60,7 +60,7 @@ const pod = fc
   })
   .map((value) => withoutEmpty(JSON.parse(JSON.stringify(value))) as Fields);
 
-/** What is empty is dropped when an object is decoded, which upstream's rules then take for a change. */
+/** Decoding drops empty values, which upstream's rules would then count as a change. */
 function withoutEmpty(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutEmpty);
   if (typeof value !== 'object' || value === null) return value;
@@ -110,7 +110,7 @@ describe('sets', () => {
 });
 
 describe('objects', () => {
-  it('that are new have the set that comparing with nothing finds', () => {
+  it('that are new have the field set of a comparison with an empty object', () => {
     fc.assert(
       fc.property(pod, (object) => {
         const { added, modified } = compareObjects(kind.shape, kind.blank, object);
@@ -119,7 +119,7 @@ describe('objects', () => {
     );
   });
 
-  it('differ in nothing from themselves, and by what was changed from others', () => {
+  it('do not differ from themselves, and differ from others by the changed fields', () => {
     fc.assert(
       fc.property(pod, pod, (before, after) => {
         const { added, modified, removed } = compareObjects(kind.shape, before, after);
@@ -130,7 +130,7 @@ describe('objects', () => {
     );
   });
 
-  it('have in them what is applied', () => {
+  it('contain the applied fields', () => {
     fc.assert(
       fc.property(pod, pod, (live, config) => {
         const merged = mergeObjects(kind.shape, live, config);
@@ -142,16 +142,16 @@ describe('objects', () => {
     );
   });
 
-  it('lose what is removed, and nothing else', () => {
+  it('lose exactly the removed fields', () => {
     fc.assert(
       fc.property(pod, (object) => {
         const all = fieldSetOf(kind.shape, object);
         for (const path of pathsOf(all)) {
-          // Without its keys an element is none.
+          // A list item without its keys is invalid.
           if (path.at(-2)?.startsWith('k:') === true) continue;
           const gone = setOf(path);
           const left = fieldSetOf(kind.shape, removeFields(kind.shape, object, gone));
-          // What lost its last part is null until the object is decoded, and counts as stated.
+          // A value that lost its last field is null until the object is decoded, and counts as set.
           const emptied = difference(left, all);
           expect(difference(left, emptied)).toEqual(recursiveDifference(all, gone));
         }
@@ -189,7 +189,7 @@ describe('apply', () => {
     );
   });
 
-  it('refuses exactly what others own with another value', () => {
+  it('conflicts exactly on the fields that others own with another value', () => {
     fc.assert(
       fc.property(pod, pod, (live, config) => {
         const one = world(live);

@@ -14,11 +14,11 @@ describe('applyJsonPatch', () => {
     ['removes', [{ op: 'remove', path: '/a/b/0' }], { ...document, a: { b: [2, 3] } }],
     ['replaces an escaped name', [{ op: 'replace', path: '/x~1y', value: 5 }], { ...document, 'x/y': 5 }],
     [
-      'replaces what was not there',
+      'replaces a missing field',
       [{ op: 'replace', path: '/a/n', value: 5 }],
       { ...document, a: { b: [1, 2, 3], n: 5 } },
     ],
-    ['copies what was not there as null', [{ op: 'copy', from: '/a/n', path: '/c' }], { ...document, c: null }],
+    ['copies a missing field as null', [{ op: 'copy', from: '/a/n', path: '/c' }], { ...document, c: null }],
     ['moves', [{ op: 'move', from: '/m~0n', path: '/z' }], { a: { b: [1, 2, 3] }, 'x/y': 1, z: 2 }],
     ['copies', [{ op: 'copy', from: '/a/b', path: '/c' }], { ...document, c: [1, 2, 3] }],
     [
@@ -71,7 +71,7 @@ describe('applyJsonPatch', () => {
     expect(() => applyJsonPatch(document, patch)).toThrow(expect.objectContaining({ kind }));
   });
 
-  it('leaves the document as it was', () => {
+  it('does not mutate the document', () => {
     const before = JSON.stringify(document);
     applyJsonPatch(document, [
       { op: 'remove', path: '/a/b/0' },
@@ -85,13 +85,13 @@ describe('applyMergePatch', () => {
   it.each<[string, Json, Json, Json]>([
     ['merges and removes', { a: 'b', c: { d: 'e', f: 'g' } }, { a: 'z', c: { f: null } }, { a: 'z', c: { d: 'e' } }],
     ['replaces lists', { a: [{ b: 'c' }] }, { a: [1] }, { a: [1] }],
-    ['drops nulls of what it adds', {}, { a: { bb: { ccc: null } } }, { a: { bb: {} } }],
+    ['drops nulls from added values', {}, { a: { bb: { ccc: null } } }, { a: { bb: {} } }],
     ['replaces a non-object', ['a'], { b: 1 }, { b: 1 }],
   ])('%s', (_name, target, patch, expected) => {
     expect(applyMergePatch(target, patch)).toEqual(expected);
   });
 
-  it('keeps a field named __proto__ a field', () => {
+  it('treats __proto__ as an ordinary field', () => {
     const patched = applyMergePatch({}, JSON.parse('{"__proto__":{"polluted":true}}') as Json);
     expect(Object.getPrototypeOf(patched)).toBe(Object.prototype);
     expect(Object.hasOwn(patched as object, '__proto__')).toBe(true);

@@ -21,7 +21,7 @@ it('a JSON patch that adds is undone by one that removes', () => {
   );
 });
 
-it('merge patches, strategic or not, lead from any map to any other', () => {
+it('merge patches, strategic or not, can turn any map into any other', () => {
   fc.assert(
     fc.property(object, flat, flat, (rest, from, to) => {
       const patch = { data: { ...Object.fromEntries(Object.keys(from).map((name) => [name, null])), ...to } };

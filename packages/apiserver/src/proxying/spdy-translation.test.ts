@@ -42,7 +42,7 @@ async function inFrontOf(kubelet: Upgraded, kind: 'exec' | 'portforward', path: 
   });
 }
 
-/** As the official kubelet, it refuses the newer WebSocket protocols. */
+/** Like the official kubelet, it refuses the newer WebSocket protocols. */
 const spdyOnly =
   (protocol: string, serve: (socket: Duplex) => unknown): Upgraded =>
   ({ headers }, socket) => {
@@ -54,7 +54,10 @@ const spdyOnly =
     void serve(socket);
   };
 
-/** Copies stdin to stdout; at its end tells its streams and terminal sizes as the status, and resets them all. */
+/**
+ * Copies stdin to stdout. When stdin ends, it reports its streams and terminal sizes as the status, and resets all
+ * streams.
+ */
 async function cat(socket: Duplex): Promise<void> {
   const [frames, headers] = [new FrameReader(), new HeaderReader()];
   const ids = new Map<string, number>();
@@ -78,7 +81,7 @@ async function cat(socket: Duplex): Promise<void> {
   }
 }
 
-/** Sends the messages; resolves with what came on each channel once the server has closed. */
+/** Sends the messages, and resolves with the data of each channel once the server has closed. */
 async function exec(kubelet: Upgraded, query: string, ...messages: Buffer[]) {
   const port = await inFrontOf(kubelet, 'exec', `/exec/n/p/c?${query}`);
   const client = new WebSocket(`ws://127.0.0.1:${port}`, ['v5.channel.k8s.io', 'v4.channel.k8s.io']);
@@ -113,16 +116,16 @@ it('carries the sizes of a terminal, which has no stderr', async () => {
   expect(status).toBe(`error,stdin,stdout,resize ${size}\n`);
 });
 
-it('reports a kubelet that leaves without a status as a failure', async () => {
+it('reports a kubelet that disconnects without a status as a failure', async () => {
   const kubelet = spdyOnly('v4.channel.k8s.io', (socket) => socket.once('data', () => socket.end()));
   expect(JSON.parse((await exec(kubelet, 'output=1')).status ?? '')).toMatchObject({ status: 'Failure', code: 500 });
 });
 
-it('passes on the refusal of a kubelet that takes neither', async () => {
+it('passes on the refusal of a kubelet that supports neither protocol', async () => {
   await expect(exec(spdyOnly('other', cat), 'output=1')).rejects.toThrow('Unexpected server response: 403');
 });
 
-it('leaves the WebSocket to a kubelet that speaks it, and offers it no older protocol', async () => {
+it('proxies the WebSocket to a kubelet that supports it, and offers it no older protocol', async () => {
   const server = new WebSocketServer({ noServer: true });
   const kubelet: Upgraded = (message, socket, head) =>
     server.handleUpgrade(message, socket, head, (client) => {

@@ -4,8 +4,9 @@ import { ProtobufClient } from '../testing/protobuf-client.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 
 /**
- * What upstream's conformance tests ask of a kind ("should support … API operations"), as client-go does it: protobuf in
- * both directions, discovery, three objects, get, lists, a watch, patch, update, the same of its status, delete of one and of all.
+ * The steps of upstream's conformance tests "should support … API operations", in protobuf as client-go sends them:
+ * discovery, three creates, get, lists, a watch, patch and update of the object and of its status, delete and
+ * deletecollection.
  */
 const labels = { app: 'x' };
 const containers = [{ name: 'c', image: 'i' }];
@@ -71,7 +72,7 @@ const objects: Readonly<Record<string, object>> = {
     spec: { type: 'Limited', limited: { nominalConcurrencyShares: 2, limitResponse: { type: 'Reject' } } },
   },
 };
-/** Whose status is written without a look at the metadata beside it. */
+/** Resources whose status writes ignore metadata, with a sample status. */
 const statusAlone: Readonly<Record<string, object>> = {
   flowschemas: { conditions: [{ type: 'E2E', status: 'False', reason: 'e2e' }] },
   prioritylevelconfigurations: { conditions: [{ type: 'E2E', status: 'False', reason: 'e2e' }] },

@@ -6,7 +6,7 @@ const revision = fc.oneof(fc.constant(-1), fc.integer({ min: 1, max: Number.MAX_
 const name = fc.string({ unit: 'binary' }).map((text) => `a${text.replaceAll('/', '')}`);
 const names = fc.array(name, { minLength: 1, maxLength: 2 });
 
-it('a continue token is read as it was written', () => {
+it('a continue token round-trips', () => {
   fc.assert(
     fc.property(fc.record({ revision, start: names.map((parts) => parts.join('/')) }), (token) => {
       expect(decodeContinue(encodeContinue(token))).toEqual(token);
@@ -14,7 +14,7 @@ it('a continue token is read as it was written', () => {
   );
 });
 
-it('no continue token leads out of its resource', () => {
+it('a continue token cannot point outside its resource', () => {
   fc.assert(
     fc.property(names, fc.nat(2), (parts, at) => {
       const start = parts.toSpliced(at, 0, '..').join('/');

@@ -88,7 +88,7 @@ describe('a body', () => {
     expect((await api.request('GET', `${base}/twice`)).json.data).toEqual({ a: 'c' });
   });
 
-  it('of a kind without a namespace may name one', async () => {
+  it('of a cluster-scoped kind may name a namespace', async () => {
     const roles = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
     const made = await api.request('POST', roles, { body: { metadata: { name: 'r', namespace: 'x' } } });
     expect([made.status, made.json.metadata?.namespace]).toEqual([201, undefined]);
@@ -107,7 +107,7 @@ describe('an update', () => {
 });
 
 describe('an update without a resourceVersion', () => {
-  it('is refused where upstream wants one', async () => {
+  it('is refused where upstream requires one', async () => {
     const leases = '/apis/coordination.k8s.io/v1/namespaces/default/leases';
     await api.request('POST', leases, { body: { metadata: { name: 'l' } } });
     expect(await asked('PUT', `${leases}/l`, '{"metadata":{"name":"l"}}', json)).toMatchObject({
@@ -209,7 +209,7 @@ describe('duplicate owner references', () => {
 });
 
 describe('a dry run', () => {
-  it('answers a new object that has no revision', async () => {
+  it('returns the new object without a resourceVersion', async () => {
     const { json: made } = await api.request('POST', `${base}?dryRun=All`, { body: { metadata: { name: 'dry' } } });
     expect(made.metadata).toMatchObject({ name: 'dry', uid: expect.any(String) });
     expect(made.metadata).not.toHaveProperty('resourceVersion');
@@ -248,7 +248,7 @@ it.each([
   }
 });
 
-it('reads YAML as upstream does, by its version 1.1', async () => {
+it('reads YAML 1.1, as upstream does', async () => {
   const rawBody = 'kind: Secret\nmetadata: {name: octal}\nimmutable: yes\nstringData: {a: "0644"}';
   const path = '/api/v1/namespaces/default/secrets';
   expect((await api.request('POST', path, { rawBody, contentType: yaml })).json).toMatchObject({ immutable: true });

@@ -70,7 +70,7 @@ describe.each([
     expect(pruned.text).toContain(`"f:${key}"`);
   });
 
-  it('is no property of a schema that lacks it', async () => {
+  it('is not a property of a schema that lacks it', async () => {
     const items = { type: 'object', properties: { a: { type: 'string' } } };
     const list = { type: 'array', items, 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': [key] };
     const ruled = { ...items, 'x-kubernetes-validations': [{ rule: 'true', fieldPath: `.${key}` }] };
@@ -80,7 +80,7 @@ describe.each([
     expect((await post(definitions, definition('x.example', ruled))).json.message).toContain('must be a valid path');
   });
 
-  it('is no operator, resource or metric type', async () => {
+  it('is not an operator, resource or metric type', async () => {
     const resources = { requests: { [key]: '1' }, limits: { cpu: '1' } };
     expect((await post(`${core}/pods`, pod({}, { resources }))).status).toBe(422);
     const limits = [{ type: 'Container', max: { cpu: '1' }, min: { [key]: '1' } }];

@@ -72,7 +72,7 @@ afterAll(async () => {
 });
 
 describe('an int64 of a custom resource', () => {
-  it('is the same in every form that is served', async () => {
+  it('is identical in every served encoding', async () => {
     const fields = { id: ID, set: [MIN, MAX, MAX - 1n], free: { deep: [-ID] }, ratio: ID, text: 'a' };
     const kept = { spec: { ...fields, preset: ID } };
     expect(await send('POST', counters, { body: counter('a', fields) })).toMatchObject(kept);

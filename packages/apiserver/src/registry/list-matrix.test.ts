@@ -67,7 +67,7 @@ describe('list', () => {
     expect([answered, json.message]).toEqual([status, expect.stringContaining(text)]);
   });
 
-  it('counts what remains only without selectors', async () => {
+  it('sets remainingItemCount only without selectors', async () => {
     const remaining = async (query: string) =>
       (await api.request('GET', `${base}?limit=1${query}`)).json.metadata?.remainingItemCount;
     expect([await remaining(''), await remaining('&labelSelector=n%3Dx')]).toEqual([3, undefined]);

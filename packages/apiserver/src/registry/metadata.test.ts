@@ -41,7 +41,7 @@ describe('metadata of a new object', () => {
       [expect.stringMatching(/^metadata.ownerReferences: .*: \/v1, Kind=Event is disallowed from being an owner$/)],
     ],
     [
-      'finalizers that contradict each other, and one of nobody',
+      'conflicting finalizers, and one without a domain',
       { finalizers: ['orphan', 'foregroundDeletion', 'mine'] },
       [
         'metadata.finalizers: Invalid value: ["orphan","foregroundDeletion","mine"]: finalizer orphan and foregroundDeletion cannot be both set',

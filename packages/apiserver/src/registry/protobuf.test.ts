@@ -14,7 +14,7 @@ let client: ProtobufClient;
 beforeAll(async () => {
   api = await startTestServer();
   client = new ProtobufClient(api);
-  // Pods wait for their account when there is none.
+  // A pod cannot be created until its ServiceAccount exists.
   await api.request('POST', '/api/v1/namespaces/default/serviceaccounts', { body: { metadata: { name: 'default' } } });
 });
 afterAll(async () => {
@@ -29,7 +29,7 @@ const configMap = (name: string, data: Record<string, string> = { key: 'value' }
 });
 
 describe('objects in protobuf', () => {
-  it('go through their whole life', async () => {
+  it('are created, read, updated and deleted', async () => {
     const created = await client.request('POST', base, configMap('life'));
     expect([created.status, created.contentType]).toEqual([201, protobuf]);
     expect(created.object).toMatchObject({ kind: 'ConfigMap', apiVersion: 'v1', data: { key: 'value' } });
@@ -64,7 +64,7 @@ describe('objects in protobuf', () => {
     });
   });
 
-  it('come in the version of the path', async () => {
+  it('are returned in the version of the path', async () => {
     const scaler = {
       apiVersion: 'autoscaling/v1',
       kind: 'HorizontalPodAutoscaler',
@@ -101,7 +101,7 @@ describe('objects in protobuf', () => {
 });
 
 describe('bodies in protobuf', () => {
-  it('may leave their kind to the path', async () => {
+  it('may omit the kind that the path implies', async () => {
     const answer = await api.request('POST', base, {
       rawBody: Buffer.from('k8s\0\x0a\x00\x12\x09\x0a\x07\x0a\x05plain\x1a\x00\x22\x00'),
       contentType: protobuf,
@@ -135,7 +135,7 @@ describe('bodies in protobuf', () => {
     expect([answer.status, answer.json.message]).toEqual([400, message]);
   });
 
-  it('are never more than a bad request, whatever they are', async () => {
+  it('cause at worst a 400, whatever their bytes', async () => {
     const body = encodeObject({
       apiVersion: 'v1',
       kind: 'Pod',
@@ -175,14 +175,14 @@ describe('discovery in protobuf', () => {
     ['/apis', { kind: 'APIGroupList', apiVersion: 'v1' }],
     ['/apis/apps', { kind: 'APIGroup', name: 'apps' }],
     ['/apis/apps/v1', { kind: 'APIResourceList', groupVersion: 'apps/v1' }],
-  ])('%s says what JSON says', async (path, expected) => {
+  ])('%s equals the JSON response', async (path, expected) => {
     const answer = await client.request('GET', path);
     expect([answer.status, answer.contentType]).toEqual([200, protobuf]);
     expect(answer.object).toMatchObject(expected);
     expect(answer.object).toMatchObject(withoutEmpty((await api.request('GET', path)).json) as object);
   });
 
-  it('comes aggregated', async () => {
+  it('is served in aggregated form', async () => {
     const form = ';g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
     const answer = await api.request('GET', '/apis', { headers: { accept: `${protobuf}${form},application/json` } });
     expect(answer.headers['content-type']).toBe(`${protobuf}${form}`);
@@ -190,7 +190,7 @@ describe('discovery in protobuf', () => {
     expect(decodeProtobuf(answer.bytes)).toMatchObject(withoutEmpty(plain.json) as object);
   });
 
-  it('has nothing but JSON for OpenAPI v3', async () => {
+  it('serves OpenAPI v3 only as JSON', async () => {
     expect((await client.request('GET', '/openapi/v3/api/v1')).status).toBe(406);
   });
 });
@@ -213,7 +213,7 @@ describe('lists in protobuf', () => {
     }
   });
 
-  it('say what JSON says, whole and in chunks', async () => {
+  it('equal the JSON lists, whole and in chunks', async () => {
     for (const query of ['', '?limit=3', '?fieldSelector=metadata.name%3Dnone']) {
       const list = await client.request('GET', `${base}${query}`);
       const plain = (await api.request('GET', `${base}${query}`)).json;
@@ -223,7 +223,7 @@ describe('lists in protobuf', () => {
     }
   });
 
-  it('are the same after their messages were evicted', async () => {
+  it('are unchanged after their cached messages were evicted', async () => {
     const before = await client.request('GET', base);
     const { protobuf: messages } = api.server.watchCache;
     const kept = messages.sizeBytes;
@@ -234,7 +234,7 @@ describe('lists in protobuf', () => {
     expect((await client.request('GET', base)).bytes.equals(before.bytes)).toBe(true);
   });
 
-  it('come as metadata alone', async () => {
+  it('are served as metadata only', async () => {
     const list = await client.request('GET', `${base}?limit=2`, undefined, metadataOf('PartialObjectMetadataList'));
     expect([list.contentType, list.object.kind]).toEqual([protobuf, 'PartialObjectMetadataList']);
     expect(list.object.items?.every((item) => item.metadata?.labels?.['a'] === '1' && item.data === undefined)).toBe(
@@ -244,7 +244,7 @@ describe('lists in protobuf', () => {
     expect(single.object).toMatchObject({ kind: 'PartialObjectMetadata', metadata: { name: 'many-000' } });
   });
 
-  it('are no Table where upstream has none', async () => {
+  it('get a 406 for a Table where upstream has none', async () => {
     const review = { spec: { resourceAttributes: { verb: 'get', resource: 'pods' } } };
     const answer = await api.request('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
       body: review,
@@ -253,7 +253,7 @@ describe('lists in protobuf', () => {
     expect([answer.status, answer.json.reason]).toEqual([406, 'NotAcceptable']);
   });
 
-  it('are refused as what they are not', async () => {
+  it('get a 406 when requested as a single object or a Table', async () => {
     const asOne = await client.request('GET', base, undefined, metadataOf('PartialObjectMetadata'));
     expect([asOne.status, asOne.object.message]).toEqual([
       406,
@@ -287,7 +287,7 @@ describe('watches in protobuf', () => {
     watch.close();
   });
 
-  it('begin with what is there and a bookmark', async () => {
+  it('begin with the existing objects and a bookmark', async () => {
     const watch = await client.watch(
       `${base}?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true&fieldSelector=metadata.name%3Dseen`,
     );

@@ -44,12 +44,12 @@ describe('list', () => {
     expect(names((await api.request('GET', `${base}?${query}`)).json.items)).toEqual(expected);
   });
 
-  it('refuses selectors it cannot serve', async () => {
+  it('refuses unsupported selectors', async () => {
     expect((await api.request('GET', `${base}?fieldSelector=data.of%3Da`)).status).toBe(400);
     expect((await api.request('GET', `${base}?labelSelector=a+b`)).status).toBe(400);
   });
 
-  it('pages through one revision, whatever is written meanwhile', async () => {
+  it('pages through one revision despite concurrent writes', async () => {
     const first = (await api.request('GET', `${base}?limit=2`)).json;
     expect([names(first.items), first.metadata?.remainingItemCount]).toEqual([['a', 'b'], 3]);
     await create('aa');
@@ -87,7 +87,7 @@ describe('list', () => {
     expect(decoded).toHaveBeenCalled();
   });
 
-  it('offers to go on without consistency once the revision is compacted', async () => {
+  it('offers an inconsistent continue token once the revision is compacted', async () => {
     const first = (await api.request('GET', `${base}?limit=2`)).json;
     await create('zz');
     await api.storage.compact(await api.storage.currentRevision());
@@ -100,7 +100,7 @@ describe('list', () => {
     await remove('zz');
   });
 
-  it('lets a revision expire also when nothing of its kind has changed since', async () => {
+  it('expires a revision even if no object of its kind has changed since', async () => {
     const { metadata } = (await api.request('GET', `${base}?limit=2`)).json;
     await api.request('POST', '/api/v1/namespaces/default/secrets', { body: { metadata: { name: 'other-kind' } } });
     await api.storage.compact(await api.storage.currentRevision());
@@ -128,7 +128,7 @@ describe('list', () => {
     await remove('later');
   });
 
-  it('takes a limited list at a revision for exactly that revision', async () => {
+  it('treats a list with a limit and a resourceVersion as an exact match', async () => {
     const before = (await api.request('GET', base)).json;
     await create('a-later');
     const exact = await api.request('GET', `${base}?limit=2&resourceVersion=${before.metadata?.resourceVersion}`);
@@ -174,7 +174,7 @@ describe('list', () => {
     expect((await api.request('GET', `${base}?limit=1&resourceVersion=0&continue=${next}`)).status).toBe(200);
   });
 
-  it('makes tables and metadata', async () => {
+  it('serves Tables and partial metadata', async () => {
     const table = await api.request('GET', base, {
       headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' },
     });
@@ -193,7 +193,7 @@ describe('list', () => {
 });
 
 describe('watch', () => {
-  it('starts with what is there, or after a revision', async () => {
+  it('starts with the existing objects, or after a revision', async () => {
     const all = await api.watch(`${base}?watch=1&labelSelector=odd%3Dyes`);
     expect(await types(all, 3)).toEqual(['ADDED a', 'ADDED c', 'ADDED e']);
     const { json } = await api.request('GET', base);
@@ -267,7 +267,7 @@ describe('watch', () => {
     expect(await watch.next()).toBeUndefined();
   });
 
-  it('serves the older paths and single objects', async () => {
+  it('serves the legacy watch paths and single objects', async () => {
     const watch = await api.watch('/api/v1/watch/namespaces/default/configmaps/a');
     expect(await types(watch, 1)).toEqual(['ADDED a']);
     const namespace = await api.watch('/api/v1/watch/namespaces/default');
@@ -276,7 +276,7 @@ describe('watch', () => {
     namespace.close();
   });
 
-  it('begins with what is there where no revision is given, and says where that ends', async () => {
+  it('begins with the existing objects when no revision is given, and marks their end', async () => {
     for (const start of ['', '&resourceVersion=0']) {
       const watch = await api.watch(`${base}?watch=1&allowWatchBookmarks=true&fieldSelector=metadata.name%3Da${start}`);
       expect(await types(watch, 1)).toEqual(['ADDED a']);
@@ -288,7 +288,7 @@ describe('watch', () => {
     }
   });
 
-  it('names the columns of a Table once', async () => {
+  it('sends the columns of a Table once', async () => {
     const watch = await api.watch(`${base}?watch=1&labelSelector=odd%3Dyes`, {
       headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' },
     });
@@ -308,7 +308,7 @@ describe('watch', () => {
     watch.close();
   });
 
-  it('needs no bookmark to begin with what is there', async () => {
+  it('sends the existing objects without requiring bookmarks', async () => {
     const watch = await api.watch(
       `${base}?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&fieldSelector=metadata.name%3Da`,
     );

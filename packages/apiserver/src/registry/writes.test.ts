@@ -15,7 +15,7 @@ const configMap = (name: string, data: Record<string, string> = { a: '1' }) => (
 const create = (body: unknown, query = '') => api.request('POST', `${base}${query}`, { body });
 
 describe('create', () => {
-  it('answers 201 with what only the server sets', async () => {
+  it('answers 201 with the server-set fields', async () => {
     const { status, json } = await create(configMap('new'));
     expect(status).toBe(201);
     expect(json).toMatchObject({
@@ -80,7 +80,7 @@ describe('create', () => {
     expect(json.metadata?.resourceVersion).toMatch(/^\d+$/);
   });
 
-  it('names every unknown and repeated field when asked to be strict, warns by default', async () => {
+  it('names every unknown and duplicate field under strict validation, and warns by default', async () => {
     const rawBody = '{"metadata":{"name":"strict"},"data":{"a":"1","a":"2"},"foo":1}';
     const strict = await api.request('POST', `${base}?fieldValidation=Strict`, { rawBody });
     expect([strict.status, strict.json.message]).toEqual([
@@ -99,14 +99,14 @@ describe('create', () => {
     expect((await api.request('POST', base, { rawBody: Buffer.alloc(3 * 1024 * 1024 + 1, 0x20) })).status).toBe(413);
   });
 
-  it('takes YAML', async () => {
+  it('accepts YAML', async () => {
     const rawBody = 'metadata: {name: yaml}\ndata:\n  a: "1"\n';
     expect((await api.request('POST', base, { rawBody, contentType: 'application/yaml' })).status).toBe(201);
     const bad = await api.request('POST', base, { rawBody: 'a: [', contentType: 'application/yaml' });
     expect(bad.status).toBe(400);
   });
 
-  it('stores nothing in a dry run, but refuses what a real one would', async () => {
+  it('stores nothing in a dry run, but still validates', async () => {
     const { status, json } = await create(configMap('dry'), '?dryRun=All');
     expect([status, json.metadata?.name]).toEqual([201, 'dry']);
     expect((await api.request('GET', `${base}/dry`)).status).toBe(404);
@@ -115,7 +115,7 @@ describe('create', () => {
     expect((await create(configMap('x'), '?dryRun=Some')).status).toBe(422);
   });
 
-  it('refuses namespaces that are missing or going away', async () => {
+  it('refuses missing and terminating namespaces', async () => {
     const missing = await api.request('POST', '/api/v1/namespaces/nowhere/configmaps', { body: configMap('x') });
     expect([missing.status, missing.json.message]).toEqual([404, 'namespaces "nowhere" not found']);
     await api.request('POST', '/api/v1/namespaces', { body: { metadata: { name: 'ending' } } });
@@ -132,7 +132,7 @@ describe('create', () => {
 });
 
 describe('update', () => {
-  it('replaces, refuses an old resourceVersion, and does without one', async () => {
+  it('replaces, refuses a stale resourceVersion, and works without one', async () => {
     const first = (await create(configMap('up'))).json;
     const second = await api.request('PUT', `${base}/up`, { body: { ...first, data: { a: '2' } } });
     expect([second.status, second.json.data]).toEqual([200, { a: '2' }]);
@@ -151,7 +151,7 @@ describe('update', () => {
     expect(again.json.metadata?.resourceVersion).toBe(json.metadata?.resourceVersion);
   });
 
-  it('refuses another uid, another name, and objects that are not there', async () => {
+  it('refuses another uid, another name, and missing objects', async () => {
     await create(configMap('id'));
     const uid = await api.request('PUT', `${base}/id`, { body: { metadata: { name: 'id', uid: 'other' } } });
     expect([uid.status, uid.json.message]).toEqual([
@@ -170,7 +170,7 @@ describe('update', () => {
     expect((await api.request('PUT', `${base}/none`, { body: configMap('none') })).status).toBe(404);
   });
 
-  it('creates what may be created by PUT', async () => {
+  it('creates by PUT where the kind allows it', async () => {
     const body = { metadata: { name: 'l' }, spec: { holderIdentity: 'a', leaseDurationSeconds: 5 } };
     const target = '/apis/coordination.k8s.io/v1/namespaces/default/leases/l';
     const made = await api.request('PUT', target, { body });
@@ -180,7 +180,7 @@ describe('update', () => {
     expect((await api.request('PUT', target, { body })).json.message).toContain('must be specified for an update');
   });
 
-  it('counts generations of the specification only, and keeps status and specification apart', async () => {
+  it('increments the generation only for spec changes, and keeps status and spec apart', async () => {
     const labels = { app: 'g' };
     const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'i' }] } };
     const target = '/apis/apps/v1/namespaces/default/deployments';
@@ -215,7 +215,7 @@ describe('patch', () => {
   const patch = (name: string, body: unknown, type: string) =>
     api.request('PATCH', `${base}/${name}`, { body, contentType: `application/${type}-patch+json` });
 
-  it('knows three kinds beside server-side apply, and no others', async () => {
+  it('supports exactly three patch types besides server-side apply', async () => {
     await create(configMap('p'));
     expect((await patch('p', { data: { b: '2' } }, 'merge')).json.data).toEqual({ a: '1', b: '2' });
     expect((await patch('p', { data: { a: null } }, 'strategic-merge')).json.data).toEqual({ b: '2' });
@@ -234,7 +234,7 @@ describe('patch', () => {
     ]);
   });
 
-  it('answers 422 to a patch that does not fit, 409 to an old resourceVersion', async () => {
+  it('answers 422 to an inapplicable patch, and 409 to a stale resourceVersion', async () => {
     await create(configMap('q'));
     expect((await patch('q', [{ op: 'test', path: '/data/a', value: 'x' }], 'json')).status).toBe(422);
     expect((await patch('q', { metadata: { resourceVersion: '1' } }, 'merge')).status).toBe(409);

@@ -39,7 +39,7 @@ describe('parseRequestInfo', () => {
     '/apis/apps/v1',
     '/healthz',
     '/openapi/v2',
-  ])('%s is no resource', (path) => {
+  ])('%s is not a resource request', (path) => {
     expect(parseRequestInfo('GET', path, new URLSearchParams())).toMatchObject({
       isResourceRequest: false,
       verb: 'get',

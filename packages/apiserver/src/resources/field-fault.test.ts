@@ -22,7 +22,7 @@ it('corrupts one field of one object and nothing else', () => {
   expect(write()).toEqual(pod);
 });
 
-it('reaches the writes and watches of the server that was given the faults', async () => {
+it('affects the writes and watches of the server with the injected faults', async () => {
   const faults = new FaultRegistry(new VirtualClock(), seededRandom(1));
   await using api = await startTestServer({ faults });
   const path = '/api/v1/namespaces/default/configmaps';

@@ -7,12 +7,15 @@ import {
   type ScalarCode,
 } from '../codecs/protobuf/messages.ts';
 
-/** Schemas contain schemas; deeper than this only what must be there is made. */
+/** Schemas are recursive. Below this depth only required fields are generated. */
 const DEPTH_MAX = 5;
 
 type Made = Record<string, unknown>;
 
-/** Objects of a message as Go writes them in JSON: nothing empty where it would be left out, no absent plain values. */
+/**
+ * Arbitrary objects of a message, in Go's JSON form: omitempty fields are never empty, and other plain values are never
+ * absent.
+ */
 export function arbitraryOf(message: Message, depth = 0): fc.Arbitrary<Made> {
   const parts = message.fields.map((field): fc.Arbitrary<Made> => {
     if (field.inline) {

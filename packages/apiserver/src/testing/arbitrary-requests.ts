@@ -187,7 +187,7 @@ function bodyOf(method: string, { resource }: Target, given: Given): RequestOpti
   return { rawBody, contentType: method === 'PATCH' ? given.patchType : given.bodyType };
 }
 
-/** Changes of an object that has all fields: at each step, one of its fields; at the end another value. */
+/** Mutations of a fully populated object: each descends into one field per step, and replaces the value at the end. */
 const changes = fc.array(fc.record({ steps: fc.array(fc.nat(), { minLength: 1, maxLength: 7 }), value: json }), {
   maxLength: 4,
 });
@@ -198,7 +198,7 @@ function almostRight(
   metadata: object,
   wrong: readonly { steps: number[]; value: unknown }[],
 ) {
-  // Schemas contain schemas: there is no object with all of their fields.
+  // Schemas are recursive, so no object has all of their fields.
   const isEndless = resource.kind === 'CustomResourceDefinition';
   const message = isEndless ? undefined : messageOf(groupVersion(resource), resource.kind);
   const object: Record<string, unknown> = { ...(message === undefined ? {} : sampleOf(message)), metadata };

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { systemClock } from '@wherry/daemon';
 
 const HEAP_MEGABYTES_MAX = 512;
-/** Far above what any request takes on a busy machine, and far below what one without a limit takes. */
+/** Far above what any request takes on a busy machine, and far below what an unlimited request takes. */
 export const CAPPED_MS_MAX = 90_000;
 
 export interface CappedRequest {
@@ -25,8 +25,8 @@ export class CappedServer {
   #child: ChildProcess | undefined;
 
   /**
-   * One at a time. After a kill the next request gets a new, empty server.
-   * @param body a text is sent as it is
+   * Sends one request at a time. After a kill the next request gets a new, empty server.
+   * @param body a string is sent unchanged
    */
   async request(
     method: string,

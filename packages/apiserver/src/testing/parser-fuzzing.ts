@@ -1,5 +1,5 @@
-// Whatever a parser is given, it returns or throws its own error. Inputs are sequences of its tokens, which reach
-// further than random characters do.
+// On any input, a parser must return or throw its own error type. Inputs are sequences of its tokens, which reach
+// deeper than random characters do.
 import {
   canonicalQuantity,
   JsonPathSyntaxError,
@@ -23,11 +23,11 @@ import { applyJsonPatch } from '../patch/json-patch.ts';
 import { PatchError } from '../patch/patch-error.ts';
 import { applyStrategicMerge, type PatchMeta } from '../patch/strategic-merge.ts';
 
-/** @param tokens separated by blanks; a blank is one too */
+/** @param tokens separated by spaces; a space is a token too */
 const textOf = (tokens: string): fc.Arbitrary<string> =>
   fc.array(fc.constantFrom(' ', ...tokens.split(' ')), { maxLength: 12 }).map((parts) => parts.join(''));
 
-/** Undefined: it was refused in the proper way. */
+/** Undefined if the parser threw its own error type. */
 function unlessRefused<T>(refusal: new (...given: never[]) => Error, run: () => T): T | undefined {
   try {
     return run();
@@ -151,7 +151,7 @@ export function fuzzParsers(seed: number, numRuns: number): void {
 
   fuzz('JSON patches', fc.tuple(anyJson, fc.array(operation, { maxLength: 3 })), ([document, patch]) => {
     const before = JSON.stringify([document, patch]);
-    // Also throws if the result holds itself.
+    // Also throws if the result is circular.
     JSON.stringify(unlessRefused(PatchError, () => applyJsonPatch(document, patch)));
     expect(JSON.stringify([document, patch])).toBe(before);
   });

@@ -18,7 +18,7 @@ interface ProtobufWatch {
   close(): void;
 }
 
-/** Speaks to a server as client-go does for built-in kinds: protobuf in both directions. */
+/** A client that uses protobuf in both directions, as client-go does for built-in kinds. */
 export class ProtobufClient {
   readonly #server: TestServer;
 
@@ -76,7 +76,7 @@ function bytesOf(message: Buffer, field: number): Buffer {
   throw new Error(`No field ${field} in ${message.toString('hex')}`);
 }
 
-/** Cuts a stream into what its four-byte lengths say. */
+/** Splits a stream into frames by their four-byte length prefixes. */
 class Frames {
   #rest = Buffer.alloc(0);
   readonly #found: Buffer[] = [];

@@ -6,15 +6,15 @@ import {
   type ScalarCode,
 } from '../codecs/protobuf/messages.ts';
 
-/** Fields of `later-fields.json`: upstream's test data was taken before they were there. */
+/** Fields of `later-fields.json`, which are newer than upstream's test data. */
 const laterFields = new Set(['serviceAccountTokenInSecrets']);
 
 /** Any JSON object. */
 export type Sample = Record<string, unknown>;
 
 /**
- * An object with every field of a kind set, by the rule upstream's own test data follows: texts say the field's name,
- * numbers are the field's number.
+ * An object with every field of a kind set, as in upstream's test data: a string holds the field's name, and a number
+ * its field number.
  */
 export function sampleOf(message: Message): Sample {
   const sample: Sample = {};

@@ -16,7 +16,7 @@ import type { ApiRequest, ApiResponse, PeerCertificate, StreamOutput } from '../
 import { ClientStorage } from '../storage/client-storage.ts';
 
 const issuer = 'https://kubernetes.default.svc.cluster.local';
-/** What test servers sign service account tokens with. */
+/** The key with which test servers sign service account tokens. */
 export const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
 
 /** An API server in this process on the memory store, called through `handle`. */

@@ -42,7 +42,7 @@ describe.runIf(process.platform === 'linux')('a server with several listening so
         const client = connect(port, '127.0.0.1').on('data', () => resolve(true));
         client.on('error', () => resolve(false)).on('close', () => resolve(false));
       });
-    // The kernel picks the socket: so many that each gets its two.
+    // The kernel picks the socket, so open enough connections for each socket to get its two.
     const answers = await Promise.all(Array.from({ length: 400 }, isWelcome));
     expect(answers.filter(Boolean)).toHaveLength(32);
     for (const socket of held) socket.destroy();

@@ -128,7 +128,7 @@ async function fakeKubelet(pair: { cert: string; key: string }): Promise<Server>
 
 const forwarding = new WebSocketServer({ noServer: true });
 
-/** As kubelets do it, to the one pod there is. */
+/** Port-forwards to the only pod, as a kubelet does. */
 function forward(socket: WebSocket, isSecure = false): void {
   const { port } = (isSecure ? securePod : pod).address() as { port: number };
   socket.send(Buffer.of(0, 80, 0));
@@ -203,7 +203,7 @@ function http2(session: ClientHttp2Session, path: string): Promise<{ status: num
 }
 
 describe('HttpServer', () => {
-  it('speaks HTTP/1.1 and HTTP/2 on one port, to certificates it trusts', async () => {
+  it('serves HTTP/1.1 and HTTP/2 on one port to trusted client certificates', async () => {
     expect((await http1('/api/v1/namespaces/default', admin)).status).toBe(200);
     expect((await http1('/api/v1/namespaces/default', {})).status).toBe(401);
     const session = connect(`https://127.0.0.1:${server.address.port}`, { ca, ...admin });
@@ -232,7 +232,7 @@ describe('HttpServer', () => {
     ]);
   });
 
-  it('warns in any language, as UTF-8', async () => {
+  it('sends non-ASCII warnings as UTF-8', async () => {
     const headers = { 'content-type': 'application/json' };
     const path = '/api/v1/namespaces/default/configmaps';
     const body = JSON.stringify({ metadata: { generateName: 'w-' }, 日本: 1 });
@@ -310,7 +310,7 @@ describe('a watch over a WebSocket', () => {
   });
 });
 
-describe('protobuf on the wire', () => {
+describe('protobuf over a real connection', () => {
   const protobuf = 'application/vnd.kubernetes.protobuf';
 
   it('passes over HTTP/1.1 byte for byte', async () => {
@@ -332,7 +332,7 @@ describe('protobuf on the wire', () => {
     expect(same.bytes.equals(answer)).toBe(true);
   });
 
-  it('comes in frames over HTTP/2', async () => {
+  it('is framed over HTTP/2', async () => {
     const session = connect(`https://127.0.0.1:${server.address.port}`, { ca, ...admin });
     const stream = session.request({
       ':path': '/api/v1/configmaps?watch=1&fieldSelector=metadata.name%3Dbinary',
@@ -395,7 +395,7 @@ describe('connections to nodes', () => {
     [503, 'an address that is said to be a pod', { addresses: ['192.0.2.1'], targetRef: ofPod }],
     [503, 'pods of another namespace', { targetRef: { kind: 'Pod', namespace: 'other', name: 'p' } }],
     [503, 'any other address', {}],
-  ])('answers %i for a Service that leads to %s', async (status, called, endpoint) => {
+  ])('answers %i for a Service that resolves to %s', async (status, called, endpoint) => {
     const name = called.replaceAll(' ', '-');
     await api.request('POST', '/api/v1/namespaces/default/services', {
       body: { metadata: { name }, spec: { ports: [{ port: 80 }] } },
@@ -438,7 +438,7 @@ describe('connections to nodes', () => {
   it.each([
     ['binary.k8s.io', true, 'line 1\nline 2\n'],
     ['base64.binary.k8s.io', false, Buffer.from('line 1\nline 2\n').toString('base64')],
-  ])('sends a log over a WebSocket that speaks %s', async (protocol, binary, text) => {
+  ])('sends a log over a WebSocket with the protocol %s', async (protocol, binary, text) => {
     const url = `wss://127.0.0.1:${server.address.port}/api/v1/namespaces/default/pods/p/log?container=c`;
     const socket = new WebSocket(url, [protocol], { ca, ...admin });
     let received = '';
@@ -495,7 +495,7 @@ function upgrade(path: string, identity: object, text: string): Promise<string> 
   });
 }
 
-it('knows a client by its certificate', async () => {
+it('authenticates a client by its certificate', async () => {
   const body = JSON.stringify({ kind: 'SelfSubjectReview', apiVersion: 'authentication.k8s.io/v1' });
   const { text } = await http1('/apis/authentication.k8s.io/v1/selfsubjectreviews', admin, 'POST', body);
   const fingerprint = new X509Certificate(admin.cert).fingerprint256.replaceAll(':', '').toLowerCase();

@@ -47,7 +47,7 @@ async function serving(answer: ApiResponse) {
   return { clock, url, session, gone: gone.promise };
 }
 
-it.each(['list', 'watch', 'document'] as const)('a %s that is not read for a minute is broken off', async (name) => {
+it.each(['list', 'watch', 'document'] as const)('a %s that is not read for a minute is aborted', async (name) => {
   const { clock, session } = await serving(answers[name]);
   const stream = session.request();
   await once(stream, 'response');

@@ -20,7 +20,7 @@ it('buffers 1 MiB per response and 8 MiB in total', () => {
   expect(Array.from({ length: 10 }, () => stalled(backlog).ahead)).toEqual([4, 4, 4, 4, 4, 4, 4, 4, 0, 0]);
 });
 
-it.each(['drain', 'close'])('has room again after the %s of one', async (event) => {
+it.each(['drain', 'close'])('frees its budget after the %s of a response', async (event) => {
   const backlog = new WriteBudget(new VirtualClock());
   const { output } = stalled(backlog);
   while (stalled(backlog).ahead > 0);

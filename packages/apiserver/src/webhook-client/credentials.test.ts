@@ -15,7 +15,7 @@ it.each([
   expect(credentialsFor(book, host, port)?.authorization).toBe(name);
 });
 
-it('reads what users of a kubeconfig have', async () => {
+it('reads the credentials of a kubeconfig’s users', async () => {
   const data = (text: string) => Buffer.from(text).toString('base64');
   const users = [
     { name: 'a', user: { 'client-certificate-data': data('C'), 'client-key': 'key.pem' } },

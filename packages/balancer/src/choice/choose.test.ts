@@ -4,7 +4,7 @@ import type { BackendState } from '../health/backend-health.ts';
 import { choose } from './choose.ts';
 
 const states: Readonly<Record<string, BackendState>> = { '+': 'ready', o: 'unready', '-': 'down', '?': 'unknown' };
-/** `+3 -0`: a ready one with three connections, a down one with none. */
+/** `+3 -0`: a ready backend with three connections, and a down one with none. */
 const candidates = (text: string) =>
   text.split(' ').map((word, index) => ({
     index,
@@ -22,11 +22,11 @@ describe('choose', () => {
     ['-0 ?1 o4', true, 1],
     ['-0 o5 ?0', false, undefined],
     ['-0 -1', true, undefined],
-  ])('from %s (fallback %s) takes %s', (text, fallback, expected) => {
+  ])('from %s (fallback %s) picks %s', (text, fallback, expected) => {
     expect(choose(candidates(text), fallback, last)?.index).toBe(expected);
   });
 
-  it('takes none from none', () => expect(choose([], true, last)).toBeUndefined());
+  it('picks nothing without backends', () => expect(choose([], true, last)).toBeUndefined());
 
   it('breaks ties evenly', () => {
     const random = seededRandom(7);

@@ -5,7 +5,7 @@ import { flags, readConfig } from './config.ts';
 const read = (...argv: string[]) => readConfig(parseFlags(flags, ['--backend-ca-file=ca.crt', ...argv]));
 
 describe('readConfig', () => {
-  it('takes several addresses and the defaults', () => {
+  it('accepts several addresses, and applies defaults', () => {
     const config = read('--listen=0.0.0.0:6443', '--listen=[::]:6443', '--backend=a:1', '--backend=b:1');
     expect(config.listen.map(({ text }) => text)).toEqual(['0.0.0.0:6443', '[::]:6443']);
     expect(config.backends.map(({ text }) => text)).toEqual(['a:1', 'b:1']);
@@ -13,12 +13,12 @@ describe('readConfig', () => {
     expect(config.thresholds).toEqual({ healthy: 2, unhealthy: 2 });
   });
 
-  it('keeps a dead or paused backend below a second by default', () => {
+  it('detects a dead or paused backend within a second by default', () => {
     const { intervalMs, timeoutMs } = read('--listen=a:1', '--backend=b:1').check;
     expect(intervalMs + timeoutMs).toBeLessThan(1000);
   });
 
-  it('names every problem at once', () => {
+  it('reports all problems at once', () => {
     const wrong = ['--listen=here', '--backend=a:1', '--backend=a:1', '--shutdown-grace-period=10s'];
     expect(() => read(...wrong, '--health-check-path=readyz', '--health-check-timeout=1ms')).toThrow(
       [
@@ -31,7 +31,7 @@ describe('readConfig', () => {
     );
   });
 
-  it('refuses itself and too many', () => {
+  it('rejects its own address as a backend, and too many backends', () => {
     expect(() => read('--listen=a:1', '--backend=a:1')).toThrow('--backend a:1 is this balancer itself');
     const many = Array.from({ length: 65 }, (_, index) => `--backend=a:${index + 2}`);
     expect(() => read('--listen=a:1', ...many)).toThrow('--backend is given 65 times, at most 64 are served');

@@ -9,7 +9,7 @@ const verdicts: Readonly<Record<string, CheckResult>> = {
   f: { kind: 'failed', why: 'reset' },
 };
 
-/** The state after each verdict; thresholds: 3 good, 2 bad. */
+/** The state after each check result; thresholds: 3 successes, 2 failures. */
 function run(letters: string): string {
   let health = unknownHealth;
   const states: string[] = [];
@@ -40,7 +40,7 @@ describe('nextHealth', () => {
     ['lets an unready one fail', 'uff', 'oo-'],
   ])('%s', (_name, letters, expected) => expect(run(letters)).toBe(expected));
 
-  it('says why', () => {
+  it('gives the reason for its state', () => {
     const thresholds = { healthy: 1, unhealthy: 1 };
     const down = nextHealth(unknownHealth, { kind: 'refused', why: 'nobody' }, thresholds);
     expect(down.why).toBe('nobody');

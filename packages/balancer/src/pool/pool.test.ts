@@ -28,13 +28,13 @@ function world() {
   return { pool, backends, ended: () => ended.map((told) => told.includes(true)) };
 }
 
-test('clients of a silent backend are sent to another', () => {
+test('clients of an unresponsive backend are sent to another', () => {
   const { pool, backends, ended } = world();
   pool.observe(backends[0], silent);
   expect(ended()).toEqual([true, false]);
 });
 
-test('where all are silent, clients keep their connections until one answers', () => {
+test('when all backends are unresponsive, clients keep their connections until one responds', () => {
   const { pool, backends, ended } = world();
   pool.observe(backends[0], { kind: 'unready', why: 'slow' });
   pool.observe(backends[1], silent);
@@ -45,7 +45,7 @@ test('where all are silent, clients keep their connections until one answers', (
   expect(ended()).toEqual([true, true]);
 });
 
-test('a backend that refuses is gone, whatever the others say', () => {
+test('a backend that refuses connections is down, whatever the state of the others', () => {
   const { pool, backends, ended } = world();
   for (const backend of backends) pool.observe(backend, { kind: 'refused', why: 'nobody listens' });
   expect(ended()).toEqual([true, true]);

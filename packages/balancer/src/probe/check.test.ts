@@ -69,7 +69,7 @@ describe('check', () => {
     ],
   ])('recognises %s', async (_name, script, expected) => expect(await run(script)).toEqual(expected));
 
-  it('asks for life only when readiness is slow, and drops what it no longer needs', async () => {
+  it('checks liveness only when readiness is slow, and aborts the request that it no longer needs', async () => {
     await run({ '/readyz': { afterMs: 200, answer: ok } });
     expect(asked).toEqual(['/readyz at 0']);
     expect(clock.pendingTimers).toBe(0);
@@ -81,7 +81,7 @@ describe('check', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('ends with its caller', async () => {
+  it('stops when its signal aborts', async () => {
     const stop = new AbortController();
     const options = { clock, readyPath: '/readyz', livePath: '/livez', timeoutMs: 650, livenessAfterMs: 250 };
     const result = check({ ...options, checker: checker({}) }, stop.signal);

@@ -2,7 +2,7 @@ import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { Prober } from './prober.ts';
 
-it('checks at its interval, sooner when somebody suspects a death, and never in a rush', async () => {
+it('checks at its interval, and sooner after a suspected failure, but with a minimum gap', async () => {
   const clock = new VirtualClock(0);
   const scope = new Scope('test', silentLogger);
   const starts: number[] = [];

@@ -18,7 +18,7 @@ interface Line {
   readonly to?: string;
 }
 
-/** A stream that never ends by itself: which backend talks, and how it ended. */
+/** An endless response: the backend that sends it, and how it ended. */
 interface Watch {
   readonly said: string;
   readonly ended: string | undefined;
@@ -27,7 +27,7 @@ interface Watch {
 /** What takes milliseconds may take seconds on a busy machine. */
 const patience = { timeout: 15_000, interval: 5 };
 
-/** The daemon as a process, two servers as processes: what clients notice when one of these dies. */
+/** Runs the balancer and two backends as processes, to test what clients see when one of them dies. */
 describe('the balancer', () => {
   let authority: TestAuthority;
   let folder: string;
@@ -66,7 +66,7 @@ describe('the balancer', () => {
     opsPort = await freePort();
     const backends = [a, b].map(({ address }) => `--backend=${address}`);
     const file = join(import.meta.dirname, '../main.ts');
-    // On a busy machine a healthy backend may be silent for longer than is usual.
+    // On a busy machine a healthy backend may respond later than usual.
     const patience = '--health-check-timeout=2s';
     const fixed = ['--listen=127.0.0.1:0', `--backend-ca-file=${join(folder, 'ca.crt')}`, patience];
     const ops = `--healthz-bind-address=127.0.0.1:${opsPort}`;
@@ -130,13 +130,13 @@ describe('the balancer', () => {
     expect(text).toContain(`wherry_balancer_backend_up{backend="${b.address}"} 1`);
   });
 
-  it('loses only the streams of a killed backend, and takes it back later', async () => {
+  it('loses only the streams of a killed backend, and uses it again after its restart', async () => {
     await start();
     await bothReady();
     const all = await watches(100);
     expect([of(all, a).length, of(all, b).length]).toEqual([50, 50]);
     await a.kill();
-    // No client fails: refused attempts go on to the other.
+    // No client fails: refused connections are retried on the other backend.
     const answers = await Promise.all(Array.from({ length: 20 }, () => ask('/whoami')));
     expect(new Set(answers)).toEqual(new Set(['b nobody']));
     await expect.poll(() => running(of(all, a)), patience).toBe(0);
@@ -153,11 +153,11 @@ describe('the balancer', () => {
     expect(running(of(all, b))).toBe(50);
   });
 
-  it('gives the clients of a dying backend to the other, also those it has just accepted', async () => {
+  it('moves the clients of a dying backend to the other, including those just accepted', async () => {
     await start();
     await bothReady();
     const asked: Promise<string>[] = [];
-    // Not closed yet when the first arrive, gone when the last do.
+    // The backend is still open when the first clients arrive, and gone when the last do.
     a.pause();
     for (let round = 0; round < 5; round++) asked.push(ask('/whoami'));
     await sleep(30);
@@ -166,12 +166,12 @@ describe('the balancer', () => {
     expect(new Set(await Promise.all(asked))).toEqual(new Set(['b nobody']));
   });
 
-  it('finds a paused backend and ends its streams', async () => {
+  it('detects a paused backend and closes its streams', async () => {
     await start();
     await bothReady();
     const all = await watches(20);
     a.pause();
-    // The kernel accepts for the paused one: those clients are given to the other when it is found out.
+    // The kernel still accepts connections for the paused backend. They move to the other once the pause is detected.
     const caught = Promise.all(Array.from({ length: 10 }, () => ask('/whoami')));
     await expect.poll(() => running(of(all, a)), patience).toBe(0);
     expect(new Set(await caught)).toEqual(new Set(['b nobody']));
@@ -183,7 +183,7 @@ describe('the balancer', () => {
     expect(await ask('/whoami')).toBe('a nobody');
   });
 
-  it('leaves streams of a paused backend alone when told so', async () => {
+  it('keeps the streams of a paused backend if so configured', async () => {
     await start('--end-streams-when-down=false');
     await bothReady();
     const all = await watches(4);
@@ -197,7 +197,7 @@ describe('the balancer', () => {
     expect(running(all)).toBe(4);
   });
 
-  it('avoids a backend that is not ready without breaking it, and uses it when there is no other', async () => {
+  it('avoids an unready backend without closing its streams, and uses it as a last resort', async () => {
     await start();
     await bothReady();
     const all = await watches(10);
@@ -226,7 +226,7 @@ describe('the balancer', () => {
     expect(await ops('/livez')).toBe('ok');
   });
 
-  it('does not trust a backend with a certificate of others', async () => {
+  it('does not trust a backend whose certificate is from another CA', async () => {
     await b.kill();
     await b.start(await testAuthority());
     await start();
@@ -236,11 +236,11 @@ describe('the balancer', () => {
     expect(new Set(answers)).toEqual(new Set(['a nobody']));
   });
 
-  it('blames nobody for having been paused itself', async () => {
+  it('marks no backend down after the balancer itself was paused', async () => {
     await start('--health-check-timeout=650ms');
     await bothReady();
     const all = await watches(10);
-    // Nearly always there is a check under way, whose timers are due when the daemon wakes up.
+    // A check is nearly always in flight, and its timers are overdue when the daemon resumes.
     await Promise.all([a.answerReadyz('slow'), b.answerReadyz('slow')]);
     for (let pauses = 0; pauses < 3; pauses++) {
       await sleep(300 + 50 * pauses);
@@ -255,7 +255,7 @@ describe('the balancer', () => {
     expect(lines.filter(({ to }) => to !== undefined && to !== 'ready')).toEqual([]);
   });
 
-  it('drains after a signal and ends with 0', async () => {
+  it('drains after a signal and exits with 0', async () => {
     await start('--shutdown-grace-period=2s');
     await bothReady();
     const [one] = await watches(1);

@@ -6,7 +6,7 @@ import { createBalancerMetrics } from '../pool/balancer-metrics.ts';
 import { Pool } from '../pool/pool.ts';
 import { Balancer } from '../server/balancer.ts';
 
-/** A plain TCP backend behind a balancer: what happens to each byte and each end. */
+/** A plain TCP backend behind a balancer, to test how data and closes are relayed. */
 describe('a relayed connection', () => {
   let target: Server;
   let pool: Pool;
@@ -62,7 +62,7 @@ describe('a relayed connection', () => {
     clients.push(client);
     const [server]: Socket[] = await arrival;
     if (server === undefined) throw new Error('nobody arrived');
-    // Connected is not yet joined: wait for a byte.
+    // The client connects before the relay reaches the backend, so wait for a byte.
     server.write('!');
     await once(client, 'readable');
     expect(String(client.read())).toBe('!');
@@ -82,7 +82,7 @@ describe('a relayed connection', () => {
     return all;
   };
 
-  it('carries an answer that begins after the client has ended its side', async () => {
+  it('relays a response that starts after the client has half-closed', async () => {
     const { client, server } = await open();
     client.end('question');
     expect(await text(server)).toBe('question');
@@ -93,7 +93,7 @@ describe('a relayed connection', () => {
     await expect.poll(() => balancer.connections).toBe(0);
   });
 
-  it('carries a question that goes on after the server has ended its side', async () => {
+  it('relays a request that continues after the server has half-closed', async () => {
     const { client, server } = await open();
     server.end('bye');
     expect(await text(client)).toBe('bye');
@@ -103,7 +103,7 @@ describe('a relayed connection', () => {
     await expect.poll(() => balancer.connections).toBe(0);
   });
 
-  it('breaks the client when the server breaks, and suspects it', async () => {
+  it('aborts the client when the server aborts, and suspects the backend', async () => {
     const { client, server } = await open();
     const end = ending(client);
     server.resetAndDestroy();
@@ -112,7 +112,7 @@ describe('a relayed connection', () => {
     await expect.poll(() => balancer.connections).toBe(0);
   });
 
-  it('breaks the server when the client breaks, and suspects nobody', async () => {
+  it('aborts the server when the client aborts, and suspects no backend', async () => {
     const { client, server } = await open();
     const end = ending(server);
     client.resetAndDestroy();
@@ -120,7 +120,7 @@ describe('a relayed connection', () => {
     expect(suspected).toEqual([]);
   });
 
-  it('holds back a sender whose receiver does not read', async () => {
+  it('applies backpressure when the receiver does not read', async () => {
     const { client, server } = await open();
     client.pause();
     const chunk = Buffer.alloc(1 << 20);
@@ -142,7 +142,7 @@ describe('a relayed connection', () => {
     await expect.poll(() => received, { timeout: 10_000 }).toBeGreaterThan((total - 2) << 20);
   });
 
-  it('refuses beyond its limit, and only then', async () => {
+  it('is refused only beyond the connection limit', async () => {
     await open();
     await open();
     const { client, server } = await open();
@@ -155,7 +155,7 @@ describe('a relayed connection', () => {
     await open();
   });
 
-  it('ends connections when their backend is declared down', async () => {
+  it('closes connections when their backend is marked down', async () => {
     const { client, server } = await open();
     const ends = Promise.all([ending(client), ending(server)]);
     for (const backend of pool.backends) pool.observe(backend, { kind: 'refused', why: 'nobody' });
@@ -165,7 +165,7 @@ describe('a relayed connection', () => {
     expect(await ending(next)).toBe('ECONNRESET');
   });
 
-  it('lets connections go on after a stop until the deadline', async () => {
+  it('drains connections after a stop until the deadline', async () => {
     const { client, server } = await open();
     const [port = 0] = balancer.ports;
     const closed = balancer.close(300);

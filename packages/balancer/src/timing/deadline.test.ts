@@ -13,7 +13,7 @@ it('fires in time, unless cancelled', async () => {
   expect(fired).toBe(1);
 });
 
-it('starts anew when this process had stood still', async () => {
+it('restarts after this process was paused', async () => {
   const inner = new VirtualClock();
   let stoodStillMs = 0;
   const clock: Clock = {

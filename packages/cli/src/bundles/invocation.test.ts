@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { shippedPath, typedCommand } from './invocation.ts';
 
-test('the command is named as the user can type it again', () => {
+test('the command is named in a form that the user can run again', () => {
   const project = realpathSync(mkdtempSync(join(tmpdir(), 'wherry-typed-')));
   onTestFinished(() => rmSync(project, { recursive: true }));
   const root = join(project, 'node_modules/wherry');

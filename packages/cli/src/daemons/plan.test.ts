@@ -64,7 +64,7 @@ test.each([
   expect(summary(wanted, found)).toEqual(plan);
 });
 
-test('select takes a name, or a kind that is the only one', () => {
+test('select accepts a name, or a kind with only one daemon', () => {
   const specs = [spec('store-1', 'store'), spec('kubelet-node-1'), spec('kubelet-node-2')];
   const layout = { name: 'lab' };
   expect(select(specs, 'kubelet-node-2', layout).name).toBe('kubelet-node-2');

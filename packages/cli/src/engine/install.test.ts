@@ -32,7 +32,7 @@ test('it announces the packages first, and never removes or upgrades one', async
   expect(calls()).toMatch(/--no-remove --no-upgrade install nftables\n$/);
 });
 
-test('the docker command comes with the engine where it is a package of its own', async () => {
+test('the docker command is installed with the engine where it is a separate package', async () => {
   await install(['docker.io']);
   expect(calls()).toMatch(/install docker.io docker-cli\n$/);
   program('docker', '');
@@ -45,7 +45,7 @@ test.each(['', 'n', undefined])('on a terminal the answer %j installs nothing', 
   expect(calls()).toBe('');
 });
 
-test('on a terminal it asks, unless told not to', async () => {
+test('on a terminal it prompts, unless prompting is disabled', async () => {
   expect((await install(['nftables'], { canAsk: true, answer: 'y' }))[0]).toBe('Install nftables with apt-get? [y/N] ');
   expect(await install(['nftables'], { canAsk: true, yes: true })).toHaveLength(1);
 });

@@ -10,7 +10,7 @@ function reservedByAnother(port: number) {
   return JSON.parse(execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' }));
 }
 
-test('a port that was chosen is kept from other processes before anything listens on it', async () => {
+test('a chosen port is reserved against other processes before anything listens on it', async () => {
   const { apiserver } = await choosePorts({
     ...{ stores: 1, schedulers: 1, controllerManagers: 1, dns: 1, hollowNodes: 0 },
     held: new Set(),

@@ -24,7 +24,7 @@ test('a process is followed through pause, resume and end', async () => {
   expect(identify(child.pid ?? 0)).toBeUndefined();
 });
 
-test('another process with the same pid, or the same after a reboot, is not mistaken for it', () => {
+test('another process with the same pid, also after a reboot, is not mistaken for it', () => {
   const own = identify(process.pid) as ProcessIdentity;
   expect(stateOf(own)).toBe('running');
   expect(stateOf({ ...own, startTime: `${own.startTime}1` })).toBe('gone');

@@ -36,7 +36,7 @@ describe('a bootstrap token', () => {
     }
   });
 
-  it('is made at random, of all characters', () => {
+  it('is generated at random from the whole alphabet', () => {
     const random = seededRandom(3);
     const made = Array.from({ length: 100 }, () => newToken(random));
     expect(new Set(made.map(tokenText)).size).toBe(100);
@@ -49,7 +49,7 @@ describe('a bootstrap token', () => {
     expect(() => tokenId('abc')).toThrow('given token "abc" didn\'t match pattern');
   });
 
-  it('is a Secret as kubeadm makes it, and read back from it', () => {
+  it('is stored in kubeadm’s Secret format, and read back from it', () => {
     const secret = tokenToSecret(token);
     expect(secret).toMatchObject({
       metadata: { name: 'bootstrap-token-abcdef', namespace: 'kube-system' },

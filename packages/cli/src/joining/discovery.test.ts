@@ -92,7 +92,7 @@ describe('discovery', () => {
 
   const refusals: readonly (readonly [string, () => typeof answer, () => readonly string[], string])[] = [
     [
-      'somebody who does not know the token',
+      'a server that does not know the token',
       () => () => ({ data: signed(content, 'fedcba9876543210') }),
       () => [pin()],
       "failed to verify JWS signature of received cluster info object, can't trust this API Server",
@@ -159,7 +159,7 @@ describe('discovery', () => {
 });
 
 describe('cluster-info', () => {
-  it('is read as it is written, and as kubeadm writes it', () => {
+  it('round-trips, and is read in kubeadm’s format', () => {
     const info = { server: 'https://192.0.2.1:6443', authority };
     expect(parseClusterInfo(renderClusterInfo(info))).toEqual(info);
     expect(parseClusterInfo('apiVersion: v1\nclusters: null\n')).toBeUndefined();

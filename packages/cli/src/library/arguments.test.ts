@@ -3,7 +3,7 @@ import { faultNames } from '@wherry/lab';
 import { expect, test } from 'vitest';
 import { faultArgs, startRequest } from './arguments.ts';
 
-test('a cluster is on loopback and has no real nodes unless they are asked for', () => {
+test('a cluster is on loopback and has no real nodes by default', () => {
   expect(startRequest({}, '/p').upArgs).toEqual(['--bind-address=127.0.0.1', '--nodes=0', '--profile=upstream']);
   expect(startRequest({ nodes: 1, controllerManagers: 2, stores: undefined, upArgs: ['--dns=2'] }, '/p')).toMatchObject(
     {

@@ -41,7 +41,7 @@ test.each([1, 2])('a cluster with %d API servers that is bound to loopback liste
   expect(addresses.filter((address) => !address.startsWith('127.'))).toEqual([]);
 });
 
-test('a published NodePort leads to every node, another port to the ingress controller', () => {
+test('a published NodePort is forwarded to every node, another port to the ingress controller', () => {
   const published = [
     { port: 8080, target: 30_080, health: 1 },
     { port: 8000, target: 80, health: 2 },

@@ -14,7 +14,7 @@ const node: JoinedNode = {
   proxyArgs: ['--v=4'],
 };
 
-it('runs a kubelet that asks for its certificates, and a proxy with the same credentials', () => {
+it('runs a kubelet that requests its certificates, and a proxy with the same credentials', () => {
   const [kubelet, proxy] = joinedSpecs(node, layout);
   expect(kubelet?.flags).toEqual(
     expect.arrayContaining([

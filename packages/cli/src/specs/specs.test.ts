@@ -40,7 +40,7 @@ test('daemonSpecs names every process once, in order', () => {
   expect(specs.map((spec) => spec.order)).toEqual([...specs.map((spec) => spec.order)].sort((a, b) => a - b));
 });
 
-test('only the API server is told where the store is, and given a key to it', () => {
+test('only the API server gets the store’s address and credentials', () => {
   for (const spec of specsOf()) {
     const text = spec.flags.join(' ');
     const opensStore = text.includes('etcd') || text.includes(`:${defaultPorts.stores[0]?.client}`);
@@ -48,7 +48,7 @@ test('only the API server is told where the store is, and given a key to it', ()
   }
 });
 
-test('with an etcd there is no store, and the API server is told where it is', () => {
+test('with an external etcd no store runs, and the API server gets etcd’s address', () => {
   const etcd = { servers: ['https://a:2379', 'https://b:2379'], prefix: '/lab', cafile: '/etcd/ca.crt' };
   const specs = specsOf({ etcd });
   expect(specs.map(({ kind }) => kind)).not.toContain('store');
@@ -160,7 +160,7 @@ test('the metrics-server runs if there are nodes, and scrapes large clusters les
   ).toBe('127.0.0.1');
 });
 
-test('a vertical pod autoscaler runs where it is asked for, and only this host reaches it', () => {
+test('a vertical pod autoscaler runs only if enabled, and only this host reaches it', () => {
   const ports = { ...config.ports, verticalPodAutoscaler: 20_800 };
   const found = (changed: Partial<ClusterConfig>) =>
     specsOf({ ports, ...changed }).find(({ kind }) => kind === 'vertical-pod-autoscaler');
@@ -238,7 +238,7 @@ describe('a replicated control plane', () => {
     ]);
   });
 
-  test('members of the store know each other, and API servers know them all', () => {
+  test('store members list each other, and API servers list them all', () => {
     const specs = specsOf(several);
     const peers = 'store-1=https://127.0.0.1:2101,store-2=https://127.0.0.1:2102,store-3=https://127.0.0.1:2103';
     for (const spec of specs.filter(({ kind }) => kind === 'store')) {

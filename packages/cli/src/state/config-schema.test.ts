@@ -20,7 +20,7 @@ describe('readCheckedConfig', () => {
   });
   afterEach(() => rmSync(home, { recursive: true }));
 
-  it('reads what a cluster was made with', () => {
+  it('reads the configuration that a cluster was created with', () => {
     store({ ...good, subnet: { cidr: '172.30.0.0/24', gateway: '172.30.0.1' } });
     expect(readCheckedConfig(layout)?.subnet?.gateway).toBe('172.30.0.1');
   });
@@ -42,7 +42,7 @@ describe('readCheckedConfig', () => {
     );
   });
 
-  it('refuses what is not even JSON', () => {
+  it('refuses a file that is not JSON', () => {
     writeFileSync(layout.config, '{"name":');
     expect(() => readCheckedConfig(layout)).toThrow('Cannot read');
   });

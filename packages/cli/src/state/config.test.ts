@@ -48,7 +48,7 @@ test('checkFlags accepts unchanged values, and more nodes', () => {
   checkFlags({ nodes: 0, stores: 5, runtime: 'hollow' }, undefined);
 });
 
-test('configure keeps what is recorded and changes what flags say', async () => {
+test('configure keeps recorded values and applies the flags', async () => {
   const config = await configure(
     'default',
     { nodes: 4, port: 7443, runtime: 'hollow' },
@@ -67,7 +67,7 @@ test('configure keeps what is recorded and changes what flags say', async () => 
   });
 });
 
-test('configure asks for no engine when there are no nodes', async () => {
+test('configure needs no engine when there are no nodes', async () => {
   const engine = () => Promise.reject(new Error('must not be asked'));
   expect(await configure('default', { nodes: 0 }, undefined, known, engine)).toMatchObject({
     nodes: 0,
@@ -75,7 +75,7 @@ test('configure asks for no engine when there are no nodes', async () => {
   });
 });
 
-test('configure falls back to hollow nodes, and says why, unless Docker was asked for', async () => {
+test('configure falls back to hollow nodes with a reason, unless Docker was requested', async () => {
   expect(await configure('default', {}, undefined, known, noEngine)).toMatchObject({
     runtime: 'hollow',
     hollowReason: 'this is darwin',
@@ -100,7 +100,7 @@ test('configure gives hollow nodes their own process and a wide pod CIDR, which 
   expect(none).toMatchObject({ clusterCidr: '10.192.0.0/10', ports: { hollowProcess: many.ports.hollowProcess } });
 });
 
-test('configure keeps the vertical pod autoscaler until it is told otherwise', async () => {
+test('configure keeps the vertical pod autoscaler until it is disabled', async () => {
   const before = await configure('default', { nodes: 0 }, undefined, known, noEngine);
   expect(before.ports).not.toHaveProperty('verticalPodAutoscaler');
   const on = await configure('default', { verticalPodAutoscaler: true }, before, known, noEngine);

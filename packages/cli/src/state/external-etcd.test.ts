@@ -30,7 +30,7 @@ test.each<{ flags: EtcdFlags & { stores?: number }; recorded: ClusterConfig | un
   expect(() => chooseEtcd(flags, recorded, running)).toThrow(refused);
 });
 
-test('keeps what is recorded and changes what flags say', () => {
+test('keeps recorded values and applies the flags', () => {
   expect(chooseEtcd({}, undefined, running)).toBeUndefined();
   expect(chooseEtcd({ stores: 1 }, ownStore, running)).toBeUndefined();
   expect(chooseEtcd({}, inEtcd, running)).toEqual(etcd);

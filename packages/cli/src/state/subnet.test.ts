@@ -13,21 +13,21 @@ test.each([
   expect(subnet).toEqual({ cidr, gateway: cidr.replace('0/24', '1') });
 });
 
-test('chooseSubnet says when nothing is left', () => {
+test('chooseSubnet fails when no subnet is free', () => {
   expect(() => chooseSubnet(['172.30.0.0/16', '10.90.0.0/16'])).toThrow(/Cannot find a free network/);
 });
 
 test.each([
   { name: 'looks like the IPv4 one', taken: ['fd00::2/64', '172.30.4.0/24', '::/0'], cidr: 'fd00:172:30:4::/64' },
   { name: 'gives way to others', taken: ['fd00:172:30:4::1/64', 'fd00:172:30::/64'], cidr: 'fd00:172:30:1::/64' },
-  { name: 'is written as everybody writes it', taken: ['fd00:172:30:4::1/64'], cidr: 'fd00:172:30::/64' },
+  { name: 'is written in canonical form', taken: ['fd00:172:30:4::1/64'], cidr: 'fd00:172:30::/64' },
 ])('chooseIpv6Subnet $name', ({ taken, cidr }) => {
   const subnet = chooseIpv6Subnet(taken, { cidr: '172.30.4.0/24', gateway: '172.30.4.1' });
   expect(subnet).toEqual({ cidr, gateway: cidr.replace('/64', '1') });
   expect(nodeAddress(subnet, 2)).toBe(cidr.replace('/64', '13'));
 });
 
-test('chooseIpv6Subnet says when nothing is left', () => {
+test('chooseIpv6Subnet fails when no subnet is free', () => {
   expect(() => chooseIpv6Subnet(['fd00::/8'], chooseSubnet([]))).toThrow(/Cannot find a free IPv6 network/);
 });
 

@@ -48,7 +48,7 @@ it('the newest has the highest term before the highest index', () => {
   expect(newestSurvivor(findSurvivors(remainsOf(data(2, 90), data(3, 10), data(3, 11))))?.name).toBe('store-3');
 });
 
-it('says whether acknowledged writes can be missing', () => {
+it('reports whether acknowledged writes can be missing', () => {
   const one = findSurvivors(remainsOf(data(1, 1), nothing, nothing));
   const two = findSurvivors(remainsOf(data(1, 1), data(1, 1), nothing));
   const [newest] = one;

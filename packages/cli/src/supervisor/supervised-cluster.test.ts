@@ -46,7 +46,7 @@ test('processes of a cluster inside a container are left to "down"', async () =>
   expect(calls()).toEqual(['up', 'down']);
 });
 
-test('a removal that fails says how to repeat it, and leaves its reason in the folder', async () => {
+test('a failed removal explains how to retry, and leaves its reason in the folder', async () => {
   const { cluster, read } = withCommands('no', 'echo engine is gone >&2; exit 1');
   await expect(cluster.serve(start)).rejects.toThrow('no');
   await expect(cluster.remove()).rejects.toThrow(`wherry down --delete --name ${name}`);

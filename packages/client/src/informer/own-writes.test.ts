@@ -16,7 +16,7 @@ const pod = (uid: string, deletionTimestamp?: string): Pod => ({
 });
 
 describe('OwnWrites', () => {
-  it('is settled until something was written', () => {
+  it('is settled until the first write', () => {
     const { writes } = setUp();
     expect(writes.settled('owner')).toBe(true);
   });
@@ -34,7 +34,7 @@ describe('OwnWrites', () => {
     expect(writes.settled('owner')).toBe(true);
   });
 
-  it('does not wait for what the cache has shown already', () => {
+  it('does not wait for a version that the cache already has', () => {
     const { writes, cache } = setUp();
     cache.progress('20');
     writes.wrote('owner', cache, '10');

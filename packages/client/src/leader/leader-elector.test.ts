@@ -5,7 +5,7 @@ import { ApiClient } from '../api/api-client.ts';
 import { json, ScriptedTransport } from '../testing/scripted-transport.ts';
 import { LeaderElector } from './leader-elector.ts';
 
-/** One Lease with optimistic concurrency; `down` refuses connections, `silent` takes requests and does not answer. */
+/** One Lease with optimistic concurrency. `down` refuses connections; `silent` accepts requests but never responds. */
 class LeaseServer {
   lease: Lease | undefined;
   down = false;

@@ -16,8 +16,8 @@ const stored: EndpointSlice = { ...wanted, metadata: { ...wanted.metadata, uid: 
 
 describe('planPublication', () => {
   it.each<[string, EndpointSlice | undefined, string]>([
-    ['creates what is missing', undefined, 'create'],
-    ['leaves alone what is right', stored, 'none'],
+    ['creates a missing slice', undefined, 'create'],
+    ['leaves a current slice alone', stored, 'none'],
     [
       'ignores labels of others',
       { ...stored, metadata: { ...stored.metadata, labels: { ...stored.metadata?.labels, team: 'a' } } },

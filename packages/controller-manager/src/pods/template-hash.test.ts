@@ -3,7 +3,7 @@ import { canonicalJson, templateHash } from './template-hash.ts';
 
 const template = { metadata: { labels: { a: 'b' } }, spec: { containers: [{ name: 'c', image: 'v1' }] } };
 
-it('is stable, whatever the order of keys and however emptiness is written', () => {
+it('does not depend on key order or on how empty values are written', () => {
   const same = {
     spec: { volumes: [], containers: [{ image: 'v1', name: 'c', env: [] }] },
     metadata: { labels: { a: 'b' }, annotations: {} },
@@ -24,6 +24,6 @@ it('differs by content and by collision', () => {
   expect(hashes.every((hash) => /^[bcdfghjklmnpqrstvwxz2456789]{1,10}$/.test(hash))).toBe(true);
 });
 
-it('keeps what means something: false, zero and the empty text', () => {
+it('keeps meaningful values: false, zero and the empty string', () => {
   expect(canonicalJson({ a: false, b: 0, c: '', d: null, e: undefined, f: [] })).toBe('{"a":false,"b":0,"c":""}');
 });

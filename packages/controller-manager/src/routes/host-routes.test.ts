@@ -8,7 +8,7 @@ it('routeCommands changes only what differs', () => {
   );
 });
 
-it('parseRoutes leaves out what leads to no gateway', () => {
+it('parseRoutes omits routes without a gateway', () => {
   expect(parseRoutes('')).toEqual([]);
   expect(parseRoutes('[{"dst":"10.1.0.0/24","gateway":"10.0.0.1"},{"dst":"10.2.0.0/24","dev":"eth0"}]')).toEqual([
     { destination: '10.1.0.0/24', via: '10.0.0.1' },
@@ -21,7 +21,7 @@ it.each([
   [['10.0.0.1'], 'IPv6', undefined],
   [['127.128.0.1'], 'IPv4', undefined],
   [['::1'], 'IPv6', undefined],
-] as const)('of %j nodeAddress takes for %s %s', (addresses, family, expected) => {
+] as const)('of %j nodeAddress picks for %s %s', (addresses, family, expected) => {
   const status = { addresses: addresses.map((address) => ({ type: 'InternalIP', address })) };
   expect(nodeAddress(status, family)).toBe(expected);
 });

@@ -35,7 +35,7 @@ describe('actOnEach', () => {
     await expect(acting).rejects.toThrow('two');
     expect(done).toEqual([1, 3]);
   });
-  it('never has more than 32 under way', async () => {
+  it('never has more than 32 calls in flight', async () => {
     let now = 0;
     let most = 0;
     await forEachConcurrently(Array.from({ length: 200 }), async () => {

@@ -18,7 +18,7 @@ describe('VirtualClock', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('lets sleeping code run on between timers', async () => {
+  it('resumes sleeping code between timers', async () => {
     const clock = new VirtualClock(0);
     const woke: number[] = [];
     const sleeper = (async () => {

@@ -25,7 +25,7 @@ test('a fault ends by itself, unless it is renewed', async () => {
   expect(registry.renew(id, 1000)).toBe(false);
 });
 
-test('a clock that runs at another rate and is off comes back to the right time', async () => {
+test('a clock with an injected rate and offset returns to the correct time', async () => {
   const { clock, registry } = world();
   const faulty = faultyClock(clock, registry);
   await clock.advance(100);
@@ -41,12 +41,12 @@ test('a clock that runs at another rate and is off comes back to the right time'
   expect(faulty.now() - clock.now()).toBe(3_600_000 + 500);
   registry.clear(id);
   expect(faulty.now()).toBe(clock.now());
-  // Monotonic time keeps what it has, and never goes back.
+  // Monotonic time keeps its offset, since it must never go back.
   await clock.advance(10);
   expect(faulty.monotonicMs() - startMs).toBe(1010);
 });
 
-test('a cut lane keeps everything in order until it is healed; the other direction goes on', async () => {
+test('a cut direction buffers data in order until it is healed, while the other direction continues', async () => {
   const { clock, registry } = world();
   const lane = (direction: 'in' | 'out') => new DelayQueue(registry, 'a:1', direction, clock, seededRandom(2));
   const [incoming, outgoing] = [lane('in'), lane('out')];
@@ -62,7 +62,7 @@ test('a cut lane keeps everything in order until it is healed; the other directi
   expect(seen).toEqual(['in', 'first out', 'second out']);
 });
 
-test('a delay holds for each piece, and nothing overtakes', async () => {
+test('a delay applies to each chunk, and preserves their order', async () => {
   const { clock, registry } = world();
   const lane = new DelayQueue(registry, 'a:1', 'out', clock, seededRandom(2));
   const seen: number[] = [];
@@ -74,7 +74,7 @@ test('a delay holds for each piece, and nothing overtakes', async () => {
   expect(seen).toEqual([0, 1, 2, 3, 4]);
 });
 
-/** How long each of some pieces takes, sent one after the other. */
+/** The latency of each of several chunks that are sent in sequence. */
 async function tookMs(clock: VirtualClock, lane: DelayQueue): Promise<readonly number[]> {
   const times: number[] = [];
   for (let i = 0; i < 200; i++) {
@@ -88,7 +88,7 @@ async function tookMs(clock: VirtualClock, lane: DelayQueue): Promise<readonly n
 test.each([
   ['jitter', { effect: 'delay', delayMs: 0, jitterMs: 200 }, 0.5],
   ['drop', { effect: 'drop', percent: 25 }, 0.25],
-] as const)('%s holds up its share of the pieces, and none afterwards', async (_name, effect, share) => {
+] as const)('%s delays its share of the chunks, and none afterwards', async (_name, effect, share) => {
   const { clock, registry } = world();
   const lane = new DelayQueue(registry, 'a:1', 'out', clock, seededRandom(2));
   const id = registry.add({ ...cut, ...effect }, 'a test', 3_600_000);
@@ -98,7 +98,7 @@ test.each([
   expect(new Set(await tookMs(clock, lane))).toEqual(new Set([0]));
 });
 
-test('what waits for a fault goes on when that ends, and holds up nothing after it', () => {
+test('data held by a fault is released when it ends, and delays no later data', () => {
   const { clock, registry } = world();
   const lane = new DelayQueue(registry, 'a:1', 'out', clock, seededRandom(2));
   const seen: string[] = [];

@@ -45,7 +45,7 @@ async function startServer() {
 
 const fault = { kind: 'clock', skewMs: 5, rate: 1 };
 
-test('faults are made, listed, renewed and cleared through a socket that only its owner can open', async () => {
+test('faults are created, listed, renewed and cleared through a socket that only its owner can open', async () => {
   const { ask, socket } = await startServer();
   expect((await stat(socket)).mode & 0o777).toBe(0o600);
   const made = await ask('POST', '/faults', { fault, owner: 'a test', forMs: 60_000 });
@@ -57,7 +57,7 @@ test('faults are made, listed, renewed and cleared through a socket that only it
   expect((await ask('GET', '/faults')).body).toEqual([]);
 });
 
-test('what a daemon cannot do, and a fault without an end, are refused', async () => {
+test('unsupported faults and faults without an end are refused', async () => {
   const { ask } = await startServer();
   const disk = await ask('POST', '/faults', { fault: { kind: 'disk', effect: 'full' }, forMs: 1000 });
   expect(disk).toEqual({
@@ -67,7 +67,7 @@ test('what a daemon cannot do, and a fault without an end, are refused', async (
   expect((await ask('POST', '/faults', { fault })).body.message).toContain('every fault has an end');
 });
 
-test('a connection made through faults is silent while its link is cut, and whole afterwards', async () => {
+test('a connection stalls while its link is cut, and loses no data afterwards', async () => {
   const { registry, socket: sockets } = await startServer();
   const faults = createFaultInjector(registry, sockets, systemClock, systemRandom);
   const accepted: Socket[] = [];

@@ -13,7 +13,7 @@ const spec = {
 } as const;
 
 describe('parseFlags', () => {
-  it('takes both spellings, repeated lists, bare booleans and defaults', () => {
+  it('accepts both spellings, repeated lists, bare booleans and defaults', () => {
     const flags = parseFlags(spec, [
       '--name',
       'n',

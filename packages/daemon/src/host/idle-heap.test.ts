@@ -13,7 +13,7 @@ afterEach(() => {
 });
 let utilization = 0;
 
-it('collects after the start, then only what has become worth it, and only while idle', () => {
+it('collects after the start, then only after enough growth, and only while idle', () => {
   const collect = vi.fn(() => {
     usedBytes = 10 << 20;
   });

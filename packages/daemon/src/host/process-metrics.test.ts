@@ -18,7 +18,7 @@ describe('addProcessMetrics', () => {
     const used = read(first, 'process_cpu_seconds_total');
     const { user, system } = process.cpuUsage();
     expect(used).toBeGreaterThan(0);
-    // Once more: a counter that added what it had counted before would have doubled.
+    // A second scrape: a counter that added its total again would have doubled.
     const again = read(await registry.metrics(), 'process_cpu_seconds_total');
     expect(again).toBeGreaterThanOrEqual(used);
     expect(again).toBeLessThan((user + system) / 1e6 + 1);

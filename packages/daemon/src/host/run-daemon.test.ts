@@ -13,7 +13,7 @@ const start = async ({ count }, host) => {
 runDaemon({ name: 'phoenix', flags: { count: { kind: 'integer', default: 0, help: 'lives so far' } }, start });
 `;
 
-it('a daemon that begins anew is the same process, without what it knew', async () => {
+it('a daemon that restarts in place keeps its process but loses its state', async () => {
   const options = { env: { ...process.env, WHERRY_COUNT: '1' } };
   const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', program], options);
   const lines = stdout

@@ -17,7 +17,7 @@ COMMIT
 `;
 const nat = (chains, jumps) => new Map([['nat', { chains: new Map(Object.entries(chains)), jumps }]]);
 
-it('writes only what differs, and nothing of other owners', () => {
+it('writes only the differences, and leaves rules of other owners alone', () => {
   const wanted = nat({ 'OURS-KEPT': ['-j RETURN'], 'OURS-NEW': ['-j DROP'] }, [
     'OUTPUT -j OURS-KEPT',
     'INPUT -j OURS-NEW',

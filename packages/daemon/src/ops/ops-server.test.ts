@@ -35,7 +35,7 @@ describe('startOpsServer', () => {
     expect(await get('/livez')).toBe('200 ok');
   });
 
-  it('counts what its checks said', async () => {
+  it('counts the results of its checks', async () => {
     await get('/livez');
     problem = 'no leader';
     await get('/readyz');

@@ -18,7 +18,7 @@ quick_seconds_count{verb="get"} 4
 `);
 });
 
-it('has the texts of its bounds from Go', async () => {
+it('formats its bucket bounds as Go does', async () => {
   const { registry } = createMetrics();
   new QuickHistogram(registry, 'size_bytes', 'how much', [1000, 604_800, 2_592_000, 1e9]).labels({}).observe(1);
   const bounds = [...(await registry.metrics()).matchAll(/le="(.*?)"/g)].map(([, bound]) => bound);

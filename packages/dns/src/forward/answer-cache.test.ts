@@ -42,7 +42,7 @@ describe('AnswerCache', () => {
     expect(cache.get('key')).toBeUndefined();
   });
 
-  it('makes room by what was used longest ago', () => {
+  it('evicts the least recently used entry', () => {
     const cache = new AnswerCache(new VirtualClock(), 2);
     cache.put('a', response({ answers: [a(10)] }));
     cache.put('b', response({ answers: [a(10)] }));

@@ -15,7 +15,7 @@ it.each([
   ['a.b.DEV.acme.local', '1.2.3.5:5353 fd00::1:53'],
   ['notacme.local', '8.8.8.8:53'],
   ['example.com', '8.8.8.8:53'],
-])('%s is asked of %s', (name, expected) => {
+])('%s is forwarded to %s', (name, expected) => {
   expect(
     serversFor(name, config, host)
       .map(({ address, port }) => `${address}:${port}`)
@@ -23,7 +23,7 @@ it.each([
   ).toBe(expected);
 });
 
-it('says what it cannot use, and goes on with the rest', () => {
+it('reports unusable settings, and applies the rest', () => {
   expect(config.problems).toEqual(['upstreamNameservers: "not an address" is not the address of a name server']);
   const broken = readDnsConfig({ data: { stubDomains: '{', upstreamNameservers: '[]' } });
   expect(broken.problems).toHaveLength(1);

@@ -11,7 +11,7 @@ const slice = (name: string, port: number): EndpointSlice => {
   return { ...made, metadata: { ...made.metadata, uid: name } };
 };
 
-it('takes out a name server that is silent, and no other', { timeout: 30_000 }, async () => {
+it('removes only the name server that does not respond', { timeout: 30_000 }, async () => {
   const alive = await startFakeUpstream(() => ({}));
   const dead = await startFakeUpstream(() => undefined);
   const slices = new InformerCache<EndpointSlice>({}, (object) => object);

@@ -73,14 +73,14 @@ describe('DNS over sockets', () => {
 
   const ask = async (...asked: Parameters<typeof question>) => summary(await askUdp(server.port, question(...asked)));
 
-  describe("the cluster's names", () => {
-    it('answers over UDP, in the case of the question', async () => {
+  describe('cluster names', () => {
+    it('answers over UDP, preserving the letter case of the query', async () => {
       const response = decode(await askUdp(server.port, question('A', 'WEB.shop.svc.cluster.LOCAL')));
       expect(response.questions?.[0]?.name).toBe('WEB.shop.svc.cluster.LOCAL');
       expect(response.answers).toMatchObject([{ name: 'WEB.shop.svc.cluster.LOCAL', data: '10.96.0.20' }]);
     });
 
-    it('answers over TCP, several questions on one connection', async () => {
+    it('answers several queries on one TCP connection', async () => {
       const requests = [question('A', WEB), question('A', 'gone.shop.svc.cluster.local', { id: 7 })];
       const responses = await askTcp(server.port, ...requests);
       expect(responses.map(summary).sort()).toEqual([
@@ -89,13 +89,13 @@ describe('DNS over sockets', () => {
       ]);
     });
 
-    it('tells NODATA from NXDOMAIN', async () => {
+    it('distinguishes NODATA from NXDOMAIN', async () => {
       expect(await ask('AAAA', WEB)).toBe(`NOERROR aa rd ra |  | ${SOA_30}`);
       expect(await ask('AAAA', 'gone.shop.svc.cluster.local')).toBe(`NXDOMAIN aa rd ra |  | ${SOA_30}`);
       expect(upstream.asked).toEqual([]);
     });
 
-    it('fails while it does not know the cluster, but forwards', async () => {
+    it('fails for cluster names until its caches have synced, but still forwards', async () => {
       await server.close();
       cluster = emptyCluster();
       await start();
@@ -142,7 +142,7 @@ describe('DNS over sockets', () => {
       expect(response.additionals?.map(({ type }) => type)).toEqual(offered === undefined ? [] : ['OPT']);
     });
 
-    it('gives all over TCP', async () => {
+    it('returns all records over TCP', async () => {
       const [bytes = Buffer.alloc(12)] = await askTcp(server.port, question('A', 'many.shop.svc.cluster.local'));
       const response = decode(bytes);
       expect([response.flag_tc, response.answers?.length]).toEqual([false, 200]);
@@ -150,7 +150,7 @@ describe('DNS over sockets', () => {
   });
 
   describe('other names', () => {
-    it('forwards, remembers, and counts the time down', async () => {
+    it('forwards, caches, and counts the TTL down', async () => {
       expect(await ask('A', 'example.com')).toBe('NOERROR rd ra | A 20 192.0.2.1 | ');
       expect(await ask('A', 'EXAMPLE.com', { id: 9 })).toBe('#9 NOERROR rd ra | A 20 192.0.2.1 | ');
       expect(upstream.asked).toEqual(['udp A example.com']);
@@ -160,18 +160,18 @@ describe('DNS over sockets', () => {
       expect(text).toMatch(/coredns_dns_requests_total\{server="dns:\/\/:53",zone=".",proto="udp",type="A"\} 2/);
     });
 
-    it('asks once for equal questions under way', async () => {
+    it('sends one upstream query for identical concurrent queries', async () => {
       await Promise.all(Array.from({ length: 20 }, () => ask('A', 'example.com')));
       expect(upstream.asked.length).toBe(1);
     });
 
-    it('fetches over TCP what does not fit', async () => {
+    it('retries a truncated response over TCP', async () => {
       upstream.answer = (packet, protocol) => (protocol === 'udp' ? { flags: 0x0380 } : answerA(packet, protocol));
       expect(await ask('A', 'example.com')).toBe('NOERROR rd ra | A 20 192.0.2.1 | ');
       expect(upstream.asked).toEqual(['udp A example.com', 'tcp A example.com']);
     });
 
-    it('goes on to the next upstream, and then asks the silent one last', async () => {
+    it('falls back to the next upstream, and then tries the unresponsive one last', async () => {
       const silent = await startFakeUpstream(() => undefined);
       upstreams = [silent, upstream];
       expect(await ask('A', 'a.example.com')).toBe('NOERROR rd ra | A 20 192.0.2.1 | ');
@@ -180,7 +180,7 @@ describe('DNS over sockets', () => {
       await silent.close();
     });
 
-    it('goes on when an upstream fails, and says so when all do', async () => {
+    it('falls back when an upstream fails, and reports when all do', async () => {
       const failing = await startFakeUpstream(() => ({ flags: 0x0182 }));
       upstreams = [failing, upstream];
       expect(await ask('A', 'example.com')).toBe('NOERROR rd ra | A 20 192.0.2.1 | ');
@@ -196,12 +196,12 @@ describe('DNS over sockets', () => {
       expect(await ask('A', 'example.com')).toBe('SERVFAIL rd ra |  | ');
     });
 
-    it('ignores answers to other questions', async () => {
+    it('ignores responses to other queries', async () => {
       upstream.answer = (packet, protocol) => ({ ...answerA(packet, protocol), id: ((packet.id ?? 0) + 1) & 0xffff });
       expect(await ask('A', 'example.com')).toBe('SERVFAIL rd ra |  | ');
     });
 
-    it('refuses more than it can ask at once', async () => {
+    it('refuses queries beyond its concurrency limit', async () => {
       await server.close();
       await start(1);
       upstream.answer = () => undefined;
@@ -217,7 +217,7 @@ describe('DNS over sockets', () => {
       expect(await ask('CNAME', name)).toBe('NOERROR aa rd ra | CNAME 30 api.example.com | ');
     });
 
-    it("asks upstream for addresses that are not the cluster's", async () => {
+    it('forwards reverse lookups of addresses outside the cluster', async () => {
       upstream.answer = () => ({ flags: 0x0183 });
       expect(await ask('PTR', '1.2.0.192.in-addr.arpa')).toBe('NXDOMAIN rd ra |  | ');
       expect(await ask('PTR', '20.0.96.10.in-addr.arpa')).toBe(`NOERROR aa rd ra | PTR 30 ${WEB} | `);
@@ -225,7 +225,7 @@ describe('DNS over sockets', () => {
     });
   });
 
-  it('refuses what it does not do', async () => {
+  it('refuses unsupported queries', async () => {
     expect(await ask('AXFR', 'cluster.local')).toBe('REFUSED rd |  | ');
     expect(await ask('A', WEB, { flags: 0x2800 })).toBe('NOTIMP  |  | ');
     const badVersion = decode(await askUdp(server.port, question('A', WEB, { additionals: [opt(1232, 1)] })));

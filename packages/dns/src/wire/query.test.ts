@@ -18,7 +18,7 @@ describe('parseQuery', () => {
   it.each<[string, Buffer, string]>([
     ['an ordinary question', question('A', 'Web.Shop'), 'query web.shop 1'],
     ['the root', hex(`${HEADER} 00 0002 0001`), 'query  2'],
-    ['a type nobody knows', hex(`${HEADER} 00 fde8 0001`), 'query  65000'],
+    ['an unknown type', hex(`${HEADER} 00 fde8 0001`), 'query  65000'],
     ['a message shorter than a header', hex('1267 0100 0001'), 'ignored'],
     ['a response', changed(2, 0x8100), 'ignored'],
     ['a notification', changed(2, 0x2000), `refused ${RCODE.NOTIMP}`],
@@ -48,7 +48,7 @@ describe('parseQuery', () => {
     expect(text).toBe(expected);
   });
 
-  it('survives any bytes', () => {
+  it('handles arbitrary bytes', () => {
     const whole = question('A', 'web.shop', { additionals: [opt(1232)] });
     for (let length = 0; length < whole.length; length++)
       expect(() => parseQuery(whole.subarray(0, length))).not.toThrow();

@@ -13,7 +13,7 @@ function queryOf(bytes: Buffer): Query {
 const record = (ttl: number): Answer => ({ type: 'A', name: 'example.com', ttl, data: '192.0.2.1' });
 
 describe('relayed', () => {
-  it('takes the age off each TTL, under the question as this client wrote it', () => {
+  it('subtracts the age from each TTL, and echoes the client’s question', () => {
     const stored = encode({
       type: 'response',
       questions: [{ type: 'A', name: 'example.com' }],
@@ -33,14 +33,14 @@ describe('finish', () => {
     additionals: Array.from({ length: 40 }, () => record(20)),
   });
 
-  it('drops additional records without saying so', () => {
+  it('drops additional records without setting TC', () => {
     const query = queryOf(question('A', 'example.com'));
     const response = decode(finish(bulk, query, query, 'udp'));
     expect([response.flag_tc, response.answers?.length]).toEqual([false, 1]);
     expect(response.additionals?.length).toBeLessThan(40);
   });
 
-  it('leaves room for the EDNS0 record', () => {
+  it('reserves space for the EDNS0 record', () => {
     const query = queryOf(question('A', 'example.com', { additionals: [opt(512)] }));
     const bytes = finish(bulk, query, query, 'udp');
     expect(bytes.length).toBeLessThanOrEqual(512);

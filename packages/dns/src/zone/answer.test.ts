@@ -12,7 +12,7 @@ function recordText(record: ZoneRecord): string {
   return `${name} ${ttl} ${type} ${typeof data === 'string' ? data : JSON.stringify(data)}`;
 }
 
-/** One line per record; aliases come with where they lead. */
+/** One line per record; aliases include their targets. */
 function text(answer: ZoneAnswer): readonly string[] {
   switch (answer.kind) {
     case 'elsewhere':
@@ -61,7 +61,7 @@ describe('answerQuestion', () => {
     ['a pod of a StatefulSet', 'A', `db-0.${db}`, [`db-0.${db} 30 A 10.244.1.5`]],
     ['a pod that is not ready', 'A', `db-2.${db}`, ['noName']],
     ['an endpoint without hostname', 'A', `10-244-3-6.${db}`, [`10-244-3-6.${db} 30 A 10.244.3.6`]],
-    ['nobody ready', 'A', svc('idle.shop'), ['noName']],
+    ['no ready endpoints', 'A', svc('idle.shop'), ['noName']],
     ['publishNotReadyAddresses', 'A', svc('early.shop'), [`${svc('early.shop')} 30 A 10.244.1.9`]],
     ['SRV without ports', 'SRV', svc('early.shop'), ['noData']],
     [
@@ -144,7 +144,7 @@ describe('answerQuestion', () => {
     ],
   ])('%s', (_, type, name, expected) => expect(text(ask(type, name))).toEqual(expected));
 
-  it('says how long to remember that there is nothing', () => {
+  it('gives negative responses a TTL', () => {
     const answer = ask('A', svc('gone.shop'));
     expect(answer.kind === 'noName' && answer.soa).toEqual({
       type: 'SOA',
@@ -163,7 +163,7 @@ describe('answerQuestion', () => {
     expect(ask('SOA', 'cluster.local')).toMatchObject({ kind: 'records', answers: [{ type: 'SOA' }] });
   });
 
-  it('ends chains of aliases', () => {
+  it('limits CNAME chains', () => {
     const cluster = fixtureCluster();
     for (let link = 0; link < 20; link++) {
       cluster.services.upsert({

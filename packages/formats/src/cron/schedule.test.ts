@@ -31,7 +31,7 @@ describe('parseSchedule', () => {
   it.each(cases)('%s after %s', (text, after, expected) => {
     expect(rfc3339(parseSchedule(text).next(at(after)) ?? 0)).toBe(expected);
   });
-  it('either day is enough when both are given', () => {
+  it('matches either day field when both are restricted', () => {
     expect(rfc3339(parseSchedule('0 0 13 * fri').next(at('2025-01-04T00:00:00Z')) ?? 0)).toBe('2025-01-10T00:00:00Z');
     expect(rfc3339(parseSchedule('0 0 13 * fri').next(at('2025-01-10T00:00:00Z')) ?? 0)).toBe('2025-01-13T00:00:00Z');
   });

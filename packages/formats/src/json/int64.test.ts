@@ -13,7 +13,7 @@ describe('parseJson', () => {
     ['12345678901234567.5', 12345678901234568],
     ['"9007199254740993"', '9007199254740993'],
     ['" 9007199254740993,"', ' 9007199254740993,'],
-  ])('reads %s wherever it stands', (text, value) => {
+  ])('reads %s at any position', (text, value) => {
     expect(parseJson(text)).toBe(value);
     expect(parseJson(`[${text}]`)).toEqual([value]);
     expect(parseJson(`[0.5,${text},1]`)).toEqual([0.5, value, 1]);
@@ -31,7 +31,7 @@ describe('parseJson', () => {
     expect(parsed[2]).toBe(9007199254740993n);
   });
 
-  it('gives values that are written with the same digits', () => {
+  it('round-trips values digit for digit', () => {
     const text = '{"__proto__":9223372036854775807,"a":[-1234567890123456789,1.5]}';
     expect(JSON.stringify(parseJson(text))).toBe(text);
     expect(goJson(parseJson(text))).toBe(text);
@@ -46,7 +46,7 @@ it('jsonInteger has one form for each integer', () => {
   ]);
 });
 
-it('isInt64 refuses what was rounded into the range', () => {
+it('isInt64 rejects numbers that were rounded into the range', () => {
   const texts = ['-9223372036854775809', '-9223372036854775808', '9223372036854775807', '9223372036854775808', '0.5'];
   expect(texts.map(parseJson).map(isInt64)).toEqual([false, true, true, false, false]);
 });

@@ -6,7 +6,7 @@ import { varintLength } from './varint.ts';
 import { MalformedBytes } from './wire-reader.ts';
 
 describe('ByteWriter and ByteReader', () => {
-  it('give back every safe integer, negative ones too', () => {
+  it('round-trip every safe integer, including negative ones', () => {
     fc.assert(
       fc.property(fc.maxSafeInteger(), (value) => {
         const writer = new ByteWriter(1);
@@ -20,7 +20,7 @@ describe('ByteWriter and ByteReader', () => {
     );
   });
 
-  it('give back every integer of 64 bits as wide ones, numbers where these are exact', () => {
+  it('round-trip every 64-bit integer, as a number where that is exact', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
         const safe = Number.isSafeInteger(Number(value));
@@ -33,7 +33,7 @@ describe('ByteWriter and ByteReader', () => {
     );
   });
 
-  it('refuse to take a wide integer for a number, unless its end will do', () => {
+  it('refuse to read an unsafe integer as a number, unless clamping is requested', () => {
     const writer = new ByteWriter();
     writer.varint(2n ** 63n - 1n);
     writer.varint(-(2n ** 63n));
@@ -42,7 +42,7 @@ describe('ByteWriter and ByteReader', () => {
     expect([reader.varint(true), reader.varint(true)]).toEqual([Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER]);
   });
 
-  it.each([0, 1, 127, 128, 16_383, 16_384])('size a part of %i bytes afterwards', (size) => {
+  it.each([0, 1, 127, 128, 16_383, 16_384])('fill in the length prefix of a %i-byte part', (size) => {
     const writer = new ByteWriter(4);
     const start = writer.beginSized();
     writer.bytes(Buffer.alloc(size, 7));
@@ -53,7 +53,7 @@ describe('ByteWriter and ByteReader', () => {
     expect(reader.u8()).toBe(9);
   });
 
-  it('refuse to read past the end or a size beyond what is there', () => {
+  it('refuse to read past the end, or a length beyond the buffer', () => {
     expect(() => new ByteReader(Buffer.from([1]), 1).u8()).toThrow(MalformedBytes);
     expect(() => new ByteReader(Buffer.from([200, 1, 0])).sizedBytes()).toThrow(MalformedBytes);
     expect(() => new ByteReader(Buffer.alloc(11, 0xff)).varint()).toThrow(MalformedBytes);

@@ -17,7 +17,7 @@ function framed(payload: Uint8Array): Buffer {
 }
 
 describe('GrpcMessageReader', () => {
-  it('finds the same messages however the bytes are cut', () => {
+  it('finds the same messages across any chunk boundaries', () => {
     fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 50 })),
@@ -38,7 +38,7 @@ describe('GrpcMessageReader', () => {
     );
   });
 
-  it('refuses what is compressed, too large, or no message', () => {
+  it('rejects compressed, oversized and malformed messages', () => {
     const push = (bytes: Buffer) => () => new GrpcMessageReader(10).push(bytes, () => undefined);
     expect(push(Buffer.from([1, 0, 0, 0, 1, 0]))).toThrow(RefusedGrpcMessage);
     expect(push(framed(Buffer.alloc(11)))).toThrow('grpc: received message larger than max (11 vs. 10)');
@@ -51,7 +51,7 @@ describe('a status', () => {
     ['plain text: 1 < 2', 'plain text: 1 < 2'],
     ['100%', '100%25'],
     ['Zeile\nä', 'Zeile%0A%C3%A4'],
-  ])('message %j travels as %j', (message, encoded) => {
+  ])('message %j is encoded as %j', (message, encoded) => {
     expect(encodeGrpcStatusText(message)).toBe(encoded);
     expect(decodeGrpcStatusText(encoded)).toBe(message);
   });

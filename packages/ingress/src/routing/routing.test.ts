@@ -82,7 +82,7 @@ describe('matchRequest', () => {
     ['other.org', '/', 'default'],
   ])('%s%s → %s', (host, path, service) => expect(serviceFor(table, host, path)).toBe(service));
 
-  it('finds nothing where nobody is the default', () => {
+  it('matches nothing without a default backend', () => {
     expect(serviceFor(planRoutes([]), 'a.b', '/')).toBeUndefined();
   });
 });
@@ -120,7 +120,7 @@ describe('destinationOf', () => {
     ports: [{ name: 'http', port: 8080 }],
     endpoints: endpoints.map(([ip, ready, serving]) => ({ addresses: [ip], conditions: { ready, serving } })),
   });
-  it('takes ready endpoints, else those that still serve', () => {
+  it('uses ready endpoints, or else serving ones', () => {
     const of = (...endpoints: [string, boolean, boolean][]) => destinationOf(backend, service, [slice(...endpoints)]);
     expect(of(['10.0.0.1', true, true], ['10.0.0.2', false, true])).toEqual({
       kind: 'endpoints',
@@ -129,7 +129,7 @@ describe('destinationOf', () => {
     expect(of(['10.0.0.2', false, true])).toMatchObject({ origins: ['http://10.0.0.2:8080'] });
     expect(of(['10.0.0.2', false, false])).toMatchObject({ why: 'service ns/web has no endpoints' });
   });
-  it('says what is wrong', () => {
+  it('reports why a backend is unusable', () => {
     expect(destinationOf(backend, undefined, [])).toMatchObject({ why: 'service ns/web does not exist' });
     expect(destinationOf({ ...backend, port: 81 }, service, [])).toMatchObject({
       why: 'service ns/web has no port 81',

@@ -36,7 +36,7 @@ describe('locationOf', () => {
   });
 });
 
-it('chooseBackend gives each its share', () => {
+it('chooseBackend distributes requests by weight', () => {
   const backend = (service: string) => ({ namespace: 'ns', service, port: 80, ingress: '' });
   const shares = [
     { weight: 1, backend: backend('a') },

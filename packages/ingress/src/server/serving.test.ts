@@ -19,7 +19,7 @@ const metrics = createMetrics();
 
 beforeEach(async ({ task }) => {
   backends = [];
-  // Short only where it is waited for: a busy machine may take long over any answer.
+  // Short only in the test that waits for this timeout, because any response may be slow on a busy machine.
   connections = openConnections(task.name === 'no answer' ? 300 : 30_000);
   const limits = { requestMs: 300, attemptMs: Number.POSITIVE_INFINITY };
   const handling = {
@@ -111,7 +111,7 @@ const closedPort = async () => {
 };
 
 describe('requests', () => {
-  it('arrive whole, with who asked, and answers return whole', async () => {
+  it('arrive intact with the client’s address, and responses return intact', async () => {
     const origin = await backend(async (incoming, response) => {
       let body = '';
       for await (const chunk of incoming) body += String(chunk);
@@ -140,7 +140,7 @@ describe('requests', () => {
     }
   });
 
-  it('are answered as always when they offer HTTP/2', async () => {
+  it('are served normally when they offer an HTTP/2 upgrade', async () => {
     destination = { kind: 'endpoints', origins: [await backend((incoming, response) => void incoming.pipe(response))] };
     const headers = { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' };
     expect(await ask('/', { method: 'POST', body: 'hello', headers })).toMatchObject({ status: 200, text: 'hello' });
@@ -149,14 +149,17 @@ describe('requests', () => {
   it.each<[string, () => Promise<Destination>, string, number]>([
     ['no Ingress', async () => ({ kind: 'unavailable', why: '' }), 'b.test', 404],
     ['no endpoint', async () => ({ kind: 'unavailable', why: 'none' }), 'a.test', 503],
-    ['nobody listens', async () => ({ kind: 'endpoints', origins: [await closedPort()] }), 'a.test', 502],
+    ['a closed port', async () => ({ kind: 'endpoints', origins: [await closedPort()] }), 'a.test', 502],
     ['no answer', async () => ({ kind: 'endpoints', origins: [await backend(() => undefined)] }), 'a.test', 504],
   ])('%s', async (_, make, host, status) => {
     destination = await make();
     expect((await ask('/', { host })).status).toBe(status);
   });
 
-  it.each(['GET', 'POST'])('%s beyond its route’s limit is answered, before an answer has begun', async (method) => {
+  it.each([
+    'GET',
+    'POST',
+  ])('%s gets a 504 when its route’s timeout expires before the response starts', async (method) => {
     const origin = await backend((incoming) => void incoming.resume());
     destination = { kind: 'endpoints', origins: [origin, origin] };
     const body = method === 'POST' ? 'hello' : undefined;
@@ -165,12 +168,12 @@ describe('requests', () => {
     });
   });
 
-  it('an answer that goes on beyond its route’s limit breaks off', async () => {
+  it('a response that exceeds its route’s timeout is aborted', async () => {
     destination = { kind: 'endpoints', origins: [await backend((_, response) => void response.write('half'))] };
     await expect(ask('/', { host: 'limited.test' })).rejects.toThrow();
   });
 
-  it('an answer that breaks off breaks off for the client too', async () => {
+  it('a response that the backend aborts is aborted for the client too', async () => {
     const origin = await backend((_, response) => {
       response.writeHead(200, { 'content-length': '100' });
       response.write('half', () => response.destroy());
@@ -179,7 +182,7 @@ describe('requests', () => {
     await expect(ask('/')).rejects.toThrow();
   });
 
-  it('a stream is passed on as it comes', async () => {
+  it('a streamed response is forwarded without buffering', async () => {
     let finish = () => {};
     const origin = await backend((_, response) => {
       response.write('first');
@@ -194,7 +197,7 @@ describe('requests', () => {
   });
 });
 
-it('after a silence a request is given up, and a WebSocket goes on', async () => {
+it('after a silence a request times out, but a WebSocket stays open', async () => {
   const origin = await backend((incoming) => incoming.resume());
   const sockets = new WebSocketServer({ noServer: true });
   backends[0]?.on('upgrade', (incoming, socket, head) => {
@@ -218,7 +221,7 @@ it('after a silence a request is given up, and a WebSocket goes on', async () =>
   talk.terminate();
 });
 
-it('WebSockets are joined, and refused ones get the backend’s answer', async () => {
+it('WebSockets are proxied, and refused ones get the backend’s response', async () => {
   const origin = await backend((_, response) => void response.writeHead(403).end());
   const sockets = new WebSocketServer({ noServer: true });
   backends[0]?.on('upgrade', (incoming, socket, head) => {
@@ -243,7 +246,7 @@ it('WebSockets are joined, and refused ones get the backend’s answer', async (
   await Promise.all([once(last, 'close'), listeners.close(0)]);
 });
 
-it('a backend that stays with HTTP and breaks off breaks off for the client too', async () => {
+it('a backend that declines the upgrade and then aborts also aborts the client', async () => {
   const origin = await backend(() => undefined);
   backends[0]?.on('upgrade', (_, socket) => {
     socket.write('HTTP/1.1 200 OK\r\ncontent-length: 100\r\n\r\nhalf', () => socket.destroy());

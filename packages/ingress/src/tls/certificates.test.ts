@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { planCertificates } from './certificates.ts';
 
-it('planCertificates knows hosts, wildcards and the hosts of the rules; the first has a host', () => {
+it('planCertificates maps TLS hosts, wildcards and rule hosts; the first Ingress wins a host', () => {
   const table = planCertificates([
     { metadata: { namespace: 'a' }, spec: { tls: [{ hosts: ['X.test', '*.y.test'], secretName: 's' }] } },
     {

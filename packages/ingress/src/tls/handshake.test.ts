@@ -40,7 +40,7 @@ async function serve(defaultSecret: string | undefined): Promise<void> {
 }
 afterEach(() => listeners.close(0));
 
-/** Whose certificate a client is shown that asks for that host; '' asks for none. */
+/** Identifies the certificate that is served for this SNI name; '' sends no SNI. */
 function shown(servername: string, agent = new Agent()): Promise<string> {
   return new Promise((resolve, reject) => {
     const options = { host: '127.0.0.1', port: listeners.ports[1], servername, agent, rejectUnauthorized: false };
@@ -61,7 +61,7 @@ it('clients see the certificate of their host, and a new one without losing a co
   agent.destroy();
 });
 
-it('clients that name no host see the default certificate, and the next one once that has changed', async () => {
+it('clients without SNI get the default certificate, and its replacement after a change', async () => {
   await serve('ns/default');
   expect(await shown('')).toBe('default');
   secrets.set('ns/default', await secretFor('renewed'));

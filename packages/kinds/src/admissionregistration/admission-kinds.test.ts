@@ -90,7 +90,7 @@ describe('a webhook', () => {
       ['admissionReviewVersions: Required value: must specify one of v1, v1beta1'],
     ],
     [
-      'a URL that says too much',
+      'a URL with forbidden parts',
       { clientConfig: { url: 'http://me@a.example/x?y=1#z' } },
       [
         `clientConfig.url: Invalid value: "http": 'https' is the only allowed URL scheme; ${desired}`,

@@ -88,7 +88,7 @@ describe('a Deployment', () => {
       ['spec.strategy.rollingUpdate.maxUnavailable: Invalid value: "120%": must not be greater than 100%'],
     ],
     [
-      'steps for what is done at once',
+      'rollingUpdate under the Recreate strategy',
       { strategy: { type: 'Recreate', rollingUpdate: { maxSurge: 1 } } },
       ["spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is 'Recreate'"],
     ],

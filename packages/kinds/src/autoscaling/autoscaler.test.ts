@@ -102,7 +102,7 @@ describe('an autoscaler', () => {
     expect(updateErrors(autoscalerStrategy, resting, { ...resting, metadata: { name: 'web' } })).toEqual([]);
   });
 
-  it('is shown with its metrics', () => {
+  it('prints its metrics', () => {
     const status = {
       currentReplicas: 2,
       desiredReplicas: 2,

@@ -248,7 +248,7 @@ describe('the status of a Job', () => {
     ]);
   });
 
-  it('is shown', () => {
+  it('prints its Table row', () => {
     const status = { startTime: '2026-01-02T03:00:00Z', succeeded: 1 };
     expect(row(jobStrategy, job({ parallelism: 3 }, status))).toMatchObject({
       Status: 'Running',
@@ -335,7 +335,7 @@ describe('a CronJob', () => {
     ]);
   });
 
-  it('is shown with its schedule', () => {
+  it('prints its schedule', () => {
     const object = {
       ...cronJob({ suspend: false }),
       status: { active: [{}], lastScheduleTime: '2026-01-02T03:00:00Z' },

@@ -14,7 +14,7 @@ it.each([
   ['one authority', pem(), []],
   ['text around it', `About it:\n${pem()}\nThe end`, []],
   ['nothing', '', ['at least one trust anchor must be provided']],
-  ['what is no PEM', 'x', ['at least one trust anchor must be provided']],
+  ['text that is not PEM', 'x', ['at least one trust anchor must be provided']],
   ['one authority twice', pem() + pem(), ['duplicate trust anchor (indices [0 1])']],
   ['a key', pem('PRIVATE KEY'), ['entry 0 has bad block type: PRIVATE KEY']],
   ['headers', pem('CERTIFICATE', `a: b\n\n${body}`), ['entry 0 has PEM block headers']],

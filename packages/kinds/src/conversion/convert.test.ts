@@ -59,7 +59,7 @@ describe('autoscalers', () => {
     ]);
   });
 
-  it('carry what v1 does not know in annotations, as upstream writes them', () => {
+  it('keep fields that v1 lacks in annotations, as upstream does', () => {
     const v2: HorizontalPodAutoscaler = {
       apiVersion: 'autoscaling/v2',
       kind: 'HorizontalPodAutoscaler',

@@ -124,7 +124,7 @@ describe('a Node', () => {
     expect(createErrors(nodeStrategy, { ...node, ...change })).toEqual(expectedErrors);
   });
 
-  it('keeps its pod CIDR and its provider', () => {
+  it('has an immutable pod CIDR and provider ID', () => {
     const old = created(nodeStrategy, { ...node, spec: { podCIDR: '10.244.0.0/24', providerID: 'a://1' } });
     const next = { ...old, spec: { podCIDR: '10.244.1.0/24', podCIDRs: ['10.244.1.0/24'], providerID: 'a://2' } };
     expect(updateErrors(nodeStrategy, old, next)).toEqual([

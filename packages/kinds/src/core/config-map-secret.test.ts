@@ -34,7 +34,7 @@ describe('a ConfigMap', () => {
     expect(createErrors(configMapStrategy, configMap(change))).toEqual(expectedErrors);
   });
 
-  it('stays as it is once it is immutable', () => {
+  it('cannot change once it is immutable', () => {
     const old = created(configMapStrategy, configMap({ immutable: true, data: { a: '1' } }));
     expect(updateErrors(configMapStrategy, old, { ...old, data: { a: '2' } })).toEqual([`data: Forbidden: ${frozen}`]);
     expect(updateErrors(configMapStrategy, old, { ...old, immutable: false })).toEqual([

@@ -50,7 +50,7 @@ describe('a ResourceQuota', () => {
       ['spec.scopes: Invalid value: ["BestEffort","NotBestEffort"]: conflicting scopes'],
     ],
     [
-      'a scope that says nothing about its resource',
+      'a scope that does not apply to its resource',
       { hard: { services: '1' }, scopes: ['Terminating'] },
       ['spec.scopes: Invalid value: ["Terminating"]: unsupported scope applied to resource'],
     ],
@@ -66,7 +66,7 @@ describe('a ResourceQuota', () => {
     expect(createErrors(resourceQuotaStrategy, quota(spec))).toEqual(expectedErrors);
   });
 
-  it('keeps its scopes', () => {
+  it('has immutable scopes', () => {
     const old = created(resourceQuotaStrategy, quota({ hard: { pods: '1' }, scopes: ['BestEffort'] }));
     expect(updateErrors(resourceQuotaStrategy, old, quota({ hard: { pods: '1' }, scopes: ['Terminating'] }))).toEqual([
       'spec.scopes: Invalid value: ["Terminating"]: field is immutable',

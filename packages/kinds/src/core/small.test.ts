@@ -71,7 +71,7 @@ describe('Endpoints', () => {
     expect(createErrors(endpointsStrategy, endpoints(subset))).toEqual(expectedErrors);
   });
 
-  it('are shown up to three', () => {
+  it('print at most three addresses', () => {
     const ips = [1, 2, 3, 4, 5].map((n) => ({ ip: `10.0.0.${n}` }));
     expect(row(endpointsStrategy, endpoints({ addresses: ips, ports: [{ port: 80 }] }))).toMatchObject({
       Endpoints: '10.0.0.1:80,10.0.0.2:80,10.0.0.3:80 + 2 more...',
@@ -156,7 +156,7 @@ describe('an Event', () => {
     expect(select('type')).toBe('Normal');
   });
 
-  it('is shown with its ages', () => {
+  it('prints its ages', () => {
     expect(row(eventStrategy, event)).toEqual({
       'Last Seen': '60s',
       Type: 'Normal',

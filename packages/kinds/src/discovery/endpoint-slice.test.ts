@@ -62,7 +62,7 @@ describe('an EndpointSlice', () => {
     expect(createErrors(endpointSliceStrategy, slice(change))).toEqual(expectedErrors);
   });
 
-  it('keeps the type of its addresses', () => {
+  it('has an immutable address type', () => {
     expect(updateErrors(endpointSliceStrategy, slice(), slice({ addressType: 'FQDN', endpoints: [] }))).toEqual([
       'addressType: Invalid value: "FQDN": field is immutable',
     ]);

@@ -71,7 +71,7 @@ describe('an Ingress', () => {
     expect(createErrors(ingressStrategy, ingress(spec))).toEqual(expectedErrors);
   });
 
-  it('has one class, not two', () => {
+  it('cannot have two classes', () => {
     const object = (annotated: string) =>
       ingress({ ...withHost('a.b'), ingressClassName: 'x' }, { 'kubernetes.io/ingress.class': annotated });
     expect(createErrors(ingressStrategy, object('x'))).toEqual([]);
@@ -80,7 +80,7 @@ describe('an Ingress', () => {
     ]);
   });
 
-  it('is shown with its hosts', () => {
+  it('prints its hosts', () => {
     const rules = ['a', 'b', 'c', 'd'].map((host) => ({ host: `${host}.example` }));
     const status = { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } };
     expect(row(ingressStrategy, { ...ingress({ rules, tls: [{}] }), status })).toMatchObject({
@@ -121,7 +121,7 @@ describe('an IngressClass', () => {
     expect(createErrors(ingressClassStrategy, ingressClass(spec))).toEqual(expectedErrors);
   });
 
-  it('keeps its controller', () => {
+  it('has an immutable controller', () => {
     expect(
       updateErrors(ingressClassStrategy, ingressClass({ controller: 'a.b/c' }), ingressClass({ controller: 'a.b/d' })),
     ).toEqual(['spec.controller: Invalid value: "a.b/d": field is immutable']);

@@ -49,7 +49,7 @@ describe('a PodDisruptionBudget', () => {
     ]);
   });
 
-  it('is shown with its bounds', () => {
+  it('prints its bounds', () => {
     expect(row(disruptionBudgetStrategy, budget({ maxUnavailable: '10%' }))).toMatchObject({
       'Min Available': 'N/A',
       'Max Unavailable': '10%',

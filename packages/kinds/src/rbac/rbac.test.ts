@@ -95,7 +95,7 @@ describe('a binding', () => {
     expect(createErrors(roleBindingStrategy, object)).toEqual(expectedErrors);
   });
 
-  it('keeps its role', () => {
+  it('has an immutable roleRef', () => {
     expect(updateErrors(roleBindingStrategy, binding({}), binding({ name: 'other' }))).toEqual([
       'roleRef: Invalid value: {"apiGroup":"rbac.authorization.k8s.io","kind":"Role","name":"other"}: cannot change roleRef',
     ]);

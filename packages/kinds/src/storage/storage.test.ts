@@ -78,7 +78,7 @@ describe('a StorageClass', () => {
     ]);
   });
 
-  it('says when it is the default', () => {
+  it('prints whether it is the default', () => {
     const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
     const object = received(storageClass({ metadata: { ...metadata, annotations } }));
     expect(row(storageClassStrategy, object)).toMatchObject({

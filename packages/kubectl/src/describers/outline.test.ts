@@ -15,7 +15,7 @@ describe('Outline', () => {
     expect(outline.text()).toBe('Containers:\n  web:\n    Image:  a\n    Ready:  true\n');
   });
 
-  it('draws tables, or says that there is nothing', () => {
+  it('prints tables, or a placeholder for an empty one', () => {
     const outline = new Outline().table('Empty', ['A'], []).table('Some', ['Type', 'Status'], [['Ready', 'True']]);
     expect(outline.text()).toBe('Empty:  <none>\nSome:\n  Type   Status\n  ----   ------\n  Ready  True\n');
   });

@@ -24,7 +24,7 @@ describe('alignColumns', () => {
     ).toEqual(['NAME   APP', 'a      ']);
   });
 
-  it('takes rows of different lengths', () => {
+  it('accepts rows of different lengths', () => {
     expect(alignColumns([['a'], ['b', 'c']])).toEqual(['a', 'b     c']);
   });
 });

@@ -37,7 +37,7 @@ describe('fillTemplate', () => {
 });
 
 describe('valuesAt', () => {
-  it('takes bare and braced paths', () => {
+  it('accepts bare and braced paths', () => {
     expect(valuesAt('.kind', list)).toEqual(['List']);
     expect(valuesAt('{.items[*].metadata.name}', list)).toEqual(['a', 'b']);
     expect(valuesAt('kind', list)).toEqual(['List']);

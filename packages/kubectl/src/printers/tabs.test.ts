@@ -20,7 +20,7 @@ describe('alignTabs', () => {
     expect(align('a\t\tb')).toBe('a    b');
   });
 
-  it('leaves what follows the last tab as it is', () => {
+  it('leaves the text after the last tab unchanged', () => {
     expect(align('a\tb \nlonger\tc')).toBe('a       b \nlonger  c');
   });
 

@@ -21,7 +21,7 @@ const chosen = (environment: Record<string, string>): string =>
     {},
   ).slice(home.length);
 
-it('takes the kubeconfig that is named, then the named cluster, then the default one', () => {
+it('prefers the given kubeconfig, then the named cluster, then the default one', () => {
   expect(chosen({})).toBe('/default/kubeconfig');
   expect(chosen({ WHERRY_CLUSTER: 'other' })).toBe('/other/kubeconfig');
   expect(chosen({ WHERRY_CLUSTER: 'other', KUBECONFIG: join(home, 'default/kubeconfig') })).toBe('/default/kubeconfig');

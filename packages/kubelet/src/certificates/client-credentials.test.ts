@@ -121,7 +121,7 @@ it('rotates the certificate of a kubeconfig, and prefers the rotated one', async
   const { newRequest } = await import('./generate.ts');
   const template = { commonName: 'system:node:n1', organization: 'system:nodes', ipAddresses: [] };
   const { request, key } = await newRequest(template);
-  // Nine tenths of its life are over.
+  // Nine tenths of its lifetime have passed.
   const cert = await authority.sign(request, nowMs - 95_000, nowMs + 5_000);
   const data = (text: string) => Buffer.from(text).toString('base64');
   await mkdir(join(folder, 'conf'));

@@ -65,6 +65,6 @@ it('gives systemd and the kernel the same CPU quota, so that a reload changes no
   expect(groups.oomFolders('kubepods-podu.slice', 'f00')).toEqual({ pod, container: `${pod}/docker-f00.scope` });
 });
 
-it.runIf(process.platform === 'linux')('pageBytes is what getconf says', () => {
+it.runIf(process.platform === 'linux')('pageBytes matches getconf', () => {
   expect(pageBytes()).toBe(Number(execFileSync('getconf', ['PAGESIZE'])));
 });

@@ -109,7 +109,7 @@ it('rejects plugins of another version with upstream’s message', async () => {
   await expect(startPlugin({}, 'v1alpha')).rejects.toThrow('requested API version v1alpha is not supported by kubelet');
 });
 
-it('does without plugins where the path is too long for a socket', async () => {
+it('disables plugins when the path is too long for a socket', async () => {
   const folder = join(rootDirectory, 'x'.repeat(120));
   const options = { isOver: () => false, clock: systemClock, logger: silentLogger, scope };
   const devices = new DeviceManager({ ...options, rootDirectory: folder });

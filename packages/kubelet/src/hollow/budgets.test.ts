@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { RateLimitedEvents } from './rate-limited-events.ts';
 import { rateLimitedLogger } from './rate-limited-logger.ts';
 
-it('RateLimitedEvents lets a burst pass, then so many a second, and counts the rest', async () => {
+it('RateLimitedEvents allows a burst, then a fixed rate, and counts the dropped events', async () => {
   const clock = new VirtualClock();
   const metrics = createMetrics();
   const sent: string[] = [];

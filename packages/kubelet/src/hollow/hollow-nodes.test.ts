@@ -60,7 +60,7 @@ describe('startHollowNodes', () => {
   });
   afterEach(() => scope.close());
 
-  it('registers each node, with an address of its own, and says when all are Ready', async () => {
+  it('registers each node with its own address, and reports when all are Ready', async () => {
     const nodes = start();
     await until('the first is registered', () => nodeOf('hollow-1'));
     expect(await isWell(nodes)).toBe(false);
@@ -79,7 +79,7 @@ describe('startHollowNodes', () => {
     expect(nodes.servedAt('127.0.0.1')).toBeUndefined();
   });
 
-  it('renews every lease, and does every write in the name of its node', async () => {
+  it('renews every lease, and impersonates the node in every write', async () => {
     start();
     await giveCidrs();
     for (const name of three) {
@@ -98,7 +98,7 @@ describe('startHollowNodes', () => {
     expect([...api.actors]).toContain('system:node:hollow-2 PATCH /api/v1/namespaces/default/pods/a/status');
   });
 
-  it('runs the pods of its own nodes, with addresses of theirs, and no others', async () => {
+  it('runs only the pods of its own nodes, with addresses of those nodes', async () => {
     start();
     await giveCidrs();
     putPod(api, { name: 'a', spec: { nodeName: 'hollow-1' } });

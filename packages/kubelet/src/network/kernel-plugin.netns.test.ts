@@ -6,7 +6,7 @@ import { KernelNetworkPlugin } from './kernel-plugin.ts';
 import { podRange } from './plan/ipam.ts';
 import { vethName } from './plan/pod-links.ts';
 
-/** Two nodes on links of their own, joined by a router that knows nothing of pods. */
+/** Two nodes on separate links, joined by a router that has no routes to pods. */
 const places = ['one', 'router', 'two'] as const;
 const namespace = (place: string) => `wo${process.pid}-${place}`;
 const ip = (...argv: string[]) => execFileSync('ip', argv, { stdio: ['ignore', 'pipe', 'pipe'] }).toString();
@@ -63,7 +63,7 @@ afterEach(() => {
   for (const child of children.splice(0)) child.kill('SIGKILL');
 });
 
-/** More than fits one packet, so that a wrong size of packets would show. */
+/** Larger than one packet, so that a wrong MTU would show. */
 async function serve(place: string, address: string): Promise<void> {
   const script = `require('net').createServer((s) => s.end('x'.repeat(100000))).listen(8080, '${address}', () => process.stdout.write('up'))`;
   const server = spawn('ip', ['netns', 'exec', namespace(place), process.execPath, '-e', script], { stdio: 'pipe' });
@@ -78,7 +78,7 @@ const runIn =
 const rangeOf = (cidr: string) => podRange(cidr) ?? expect.unreachable(cidr);
 
 describe.each(families)('$name', ({ one, two }) => {
-  it('pods of nodes that share no link reach each other, and the tunnel goes with the last such node', async () => {
+  it('pods of nodes that share no link reach each other, and the tunnel is removed with the last such node', async () => {
     const wirings = { one: new KernelNetworkPlugin(runIn('one')), two: new KernelNetworkPlugin(runIn('two')) };
     await wirings.one.setRoutes([{ cidr: two.cidr, via: two.address }], rangeOf(one.cidr));
     await wirings.two.setRoutes([{ cidr: one.cidr, via: one.address }], rangeOf(two.cidr));
@@ -94,7 +94,7 @@ describe.each(families)('$name', ({ one, two }) => {
   });
 });
 
-it('a host that begins to forward IPv6 goes on listening to routers, where it did', async () => {
+it('a host that starts forwarding IPv6 keeps accepting router advertisements where it did', async () => {
   const settings = '/proc/sys/net/ipv6/conf';
   const read = (path: string) => inside('two', 'cat', `${settings}/${path}`).trim();
   inside('two', 'sysctl', '-qw', 'net.ipv6.conf.all.forwarding=0', 'net.ipv6.conf.eth0.accept_ra=1');
@@ -127,7 +127,7 @@ it('reattaches only the running pod that lost its link with the node’s former 
   const before = ownLinks()
     .split('\n')
     .find((line) => line.includes(vethName(kept.id)));
-  // The pod's end stays where a process still holds the namespace of the other.
+  // The pod's end of the veth pair stays while a process still holds the other end's namespace.
   inside('one', 'ip', 'link', 'set', vethName(lost.id), 'netns', namespace('router'));
   for (const address of lost.ips) expect(knock(address)).not.toBe('ECONNREFUSED');
   await networkPlugin.reattach(pods, ranges);

@@ -17,7 +17,7 @@ function firewall(stderr: string) {
   return { wall: new NodeFirewall(run, { ...silentLogger, warn }), deleted, warn };
 }
 
-it('deletes the flows of UDP host ports that come and go, and no others', async () => {
+it('deletes only the flows of UDP host ports that are added or removed', async () => {
   const { wall, deleted, warn } = firewall('conntrack v1.4.7 (conntrack-tools): 0 flow entries have been deleted.');
   const bound = { ...port, hostIp: '192.0.2.1', hostPort: 53 };
   await wall.set(rules(port));

@@ -11,7 +11,7 @@ const node = (name: string, podCIDR: string, address: string): Node => ({
   status: { addresses: [{ type: 'InternalIP', address }] },
 });
 
-it('PodNetwork leaves routes alone until it knows the nodes: those of a former kubelet are in use', async () => {
+it('PodNetwork keeps a former kubelet’s routes, which are in use, until it has listed the nodes', async () => {
   const told: (readonly NodeRoute[])[] = [];
   const networkPlugin: NetworkPlugin = {
     prepare: async () => {},

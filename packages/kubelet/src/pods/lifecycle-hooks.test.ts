@@ -20,7 +20,7 @@ it.each<readonly [string, LifecycleHandler, string]>([
     'done after 0 ms LifecycleHTTPFallback',
   ],
   [
-    'nobody answers',
+    'a refused connection',
     { httpGet: { port: 'web', path: '/nobody' } },
     `HTTP lifecycle hook (/nobody) ${failed} connect ECONNREFUSED`,
   ],

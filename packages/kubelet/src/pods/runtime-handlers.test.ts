@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { FakeApi } from '../testing/fake-api.ts';
 import { runtimeHandlers } from './runtime-handlers.ts';
 
-it('a RuntimeClass that was missing is asked for again', async () => {
+it('a RuntimeClass that was missing is fetched again', async () => {
   const api = new FakeApi();
   const clock = new VirtualClock();
   const handlerOf = runtimeHandlers(new ApiClient(api), clock);

@@ -62,7 +62,7 @@ describe('SyncQueue', () => {
     expect(looks).toHaveLength(3);
   });
 
-  it('tries again after a failure, more and more slowly', async () => {
+  it('retries after a failure, with back-off', async () => {
     const fail = () => Promise.reject(new Error('no'));
     answers = [fail, fail, fail];
     open().wake('a');

@@ -52,7 +52,7 @@ const of = (container: Partial<Container>, more: Partial<EnvironmentInputs> = {}
   Object.fromEntries(containerEnvironment({ name: 'c', ...container }, { ...inputs, ...more }));
 
 describe('containerEnvironment', () => {
-  it('takes from fields, resources, config maps and secrets', () => {
+  it('reads values from fields, resources, ConfigMaps and Secrets', () => {
     const result = of({
       resources: { limits: { cpu: '1500m' }, requests: { memory: '64Mi' } },
       env: [
@@ -92,7 +92,7 @@ describe('containerEnvironment', () => {
     expect(of({ env }, { secret, services: [] })).toEqual({ MARKED: '\ufeffx', LABEL: '' });
   });
 
-  it('refuses values that double each other beyond what a process can have', () => {
+  it('refuses values whose expansion doubles beyond a process’s limit', () => {
     const env = [{ name: 'A', value: 'x' }, ...Array(40).fill({ name: 'A', value: '$(A)$(A)' })];
     expect(() => of({ env })).toThrow(ContainerConfigError);
   });
@@ -177,7 +177,7 @@ describe('containerEnvironment', () => {
       { env: [{ name: 'X', valueFrom: { fileKeyRef: { volumeName: 'v', path: 'f', key: 'k' } } }] },
       'environment variable key "k" not found in file "f"',
     ],
-  ])('says what is missing (%#)', (container, message) => {
+  ])('reports the missing reference (%#)', (container, message) => {
     expect(() => of(container)).toThrow(new ContainerConfigError(message));
   });
 });

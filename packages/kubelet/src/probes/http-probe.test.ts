@@ -58,13 +58,13 @@ it('an HTTP probe reads 10 KiB of a body and 1 MiB of headers', async () => {
   expect(await probe((socket) => socket.write(`${ok}A: ${long}`))).toContain('headers exceeded 1048576 bytes');
 });
 
-it('an HTTP probe fails without an answer in time', async () => {
+it('an HTTP probe fails on a timeout', async () => {
   expect(await probe((_, clock) => clock.advance(1_000))).toBe(
     'failure: context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
   );
 });
 
-it('an HTTPS probe says when the server has no TLS', async () => {
+it('an HTTPS probe reports a server without TLS', async () => {
   expect(await probe((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'), 'HTTPS')).toBe(
     'failure: http: server gave HTTP response to HTTPS client',
   );

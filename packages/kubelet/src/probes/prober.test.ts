@@ -48,7 +48,7 @@ it('an HTTPS probe sends its headers, and accepts any certificate', async () => 
   server.close();
 });
 
-it('an HTTP probe that is sent elsewhere passes with a warning', async () => {
+it('an HTTP probe that is redirected to another host passes with a warning', async () => {
   const server = createHttpServer((_request, response) => {
     response.writeHead(302, { location: 'http://0.0.0.0/' }).end('<a href="http://0.0.0.0/">Found</a>.');
   });
@@ -99,14 +99,14 @@ describe('gRPC probes', () => {
     expect(nobody).toEqual({ kind: 'failure', output });
   });
 
-  it('takes a message that is not encoded as it comes', async () => {
+  it('accepts a status message that is not percent-encoded', async () => {
     const port = await serve([], 13, 'disk is 100% full');
     expect(await run({ grpc: { port } })).toMatchObject({
       output: expect.stringContaining('desc = disk is 100% full'),
     });
   });
 
-  it('fails when the answer takes too long', async () => {
+  it('fails on a timeout', async () => {
     const server = createServer();
     servers.push(server);
     const port = await new Promise<number>((resolve) =>

@@ -174,7 +174,7 @@ function speak(
       const channel = (data[0] ?? -1) - (isText ? 0x30 : 0);
       const payload = isText ? Buffer.from(data.toString('latin1', 1), 'base64') : data.subarray(1);
       channels.set(channel, (channels.get(channel) ?? '') + payload.toString('latin1'));
-      // The greeting of port forwarding; an echo that came back is all that is wanted.
+      // A port-forward never ends by itself, so close it once the echo has arrived.
       if (protocols[0] === 'portforward.k8s.io' && channels.get(0)?.endsWith('ping') === true) socket.close();
     });
     socket.on('close', () => resolve({ channels, protocol: socket.protocol }));
@@ -183,7 +183,7 @@ function speak(
   });
 }
 
-/** Asks for SPDY/3.1 and, once it is granted, speaks it. */
+/** Upgrades a connection to SPDY/3.1. */
 function upgradeToSpdy(path: string, protocol: string): Promise<SpdyTestClient> {
   return new Promise((resolve, reject) => {
     const headers = { connection: 'Upgrade', upgrade: 'SPDY/3.1', 'x-stream-protocol-version': protocol };
@@ -198,7 +198,9 @@ function upgradeToSpdy(path: string, protocol: string): Promise<SpdyTestClient> 
   });
 }
 
-/** The same inside a WebSocket, by hand: clients in npm refuse the slash in the protocol's name. */
+/**
+ * SPDY inside a WebSocket. The handshake is written here because npm's clients refuse the slash in the protocol's name.
+ */
 function tunnelSpdy(path: string, protocol: string): Promise<SpdyTestClient> {
   return new Promise((resolve, reject) => {
     const headers = {
@@ -290,7 +292,7 @@ describe('KubeletServer', () => {
     expect((await get('/pods', await authority.issue('admin', 'system:masters'))).status).toBe(200);
   });
 
-  it('lets bearers of tokens do what the API server allows them', async () => {
+  it('delegates the authorization of bearer tokens to the API server', async () => {
     const as = (token: string, path: string) => get(path, { cert: '', key: '' }, { authorization: `Bearer ${token}` });
     expect((await as('scrape', '/metrics/resource')).status).toBe(200);
     expect((await as('scrape', '/healthz')).status).toBe(200);
@@ -322,7 +324,7 @@ describe('KubeletServer', () => {
     });
   });
 
-  it('serves logs of this run and of the one before', async () => {
+  it('serves the logs of the current and the previous run', async () => {
     expect((await get('/containerLogs/default/web/c?tailLines=3&timestamps=true&sinceSeconds=60')).body).toBe(
       'log of second\n',
     );
@@ -337,7 +339,7 @@ describe('KubeletServer', () => {
     }
   });
 
-  it("serves the host's own logs, and nothing beside them", async () => {
+  it("serves the host's own logs, and no files outside them", async () => {
     const listed = (await get('/logs/')).body;
     expect(listed).toContain('<pre>\n<a href="a%23b.log">a#b.log</a>\n<a href="pods/">pods/</a>\n</pre>');
     expect((await get('/logs/a%23b.log')).body).toBe('something happened\n');
@@ -377,7 +379,7 @@ describe('KubeletServer', () => {
     ['', 'command terminated with non-zero exit code: exit code 3'],
     ['v4.base64.channel.k8s.io', undefined],
     ['base64.channel.k8s.io', 'command terminated with non-zero exit code: exit code 3'],
-  ])('speaks the older protocol "%s"', async (protocol, words) => {
+  ])('supports the older protocol "%s"', async (protocol, words) => {
     const isText = protocol.includes('base64');
     const stdin = isText ? Buffer.from(`0${Buffer.from('hello').toString('base64')}`) : message(0, 'hello');
     const path = '/exec/default/web/c?command=head&command=3&input=1&output=1';
@@ -412,7 +414,7 @@ describe('KubeletServer', () => {
     expect(runtime.sizes).toEqual(['120x40']);
   });
 
-  it('refuses an unknown protocol and a container that is not there before the upgrade', async () => {
+  it('refuses an unknown protocol and a missing container before the upgrade', async () => {
     await expect(speak('/exec/default/web/c?command=x', ['v1.unknown'], [])).rejects.toThrow('status 400');
     await expect(speak('/exec/default/web/late?command=x', ['v5.channel.k8s.io'], [])).rejects.toThrow('status 404');
     await expect(speak('/portForward/default/web', ['portforward.k8s.io'], [])).rejects.toThrow('status 400');
@@ -448,7 +450,7 @@ describe('KubeletServer', () => {
     expect(runtime.sizes).toEqual(['80x24', '90x25']);
   });
 
-  it('refuses a protocol of SPDY that it does not know', async () => {
+  it('refuses an unknown SPDY protocol', async () => {
     await expect(upgradeToSpdy('/exec/default/web/c?command=x', 'v1.unknown')).rejects.toThrow('status 403');
     await expect(upgradeToSpdy('/portForward/default/web', 'v4.channel.k8s.io')).rejects.toThrow('status 403');
   });

@@ -8,7 +8,7 @@ it.each([
   [{ phase: 'Pending' }, 'is waiting to start: ContainerCreating'],
   [{ phase: 'Failed' }, 'is not available'],
   [{ phase: 'Failed', containerStatuses: [terminated] }, 'is terminated'],
-])('loggedContainer says why a container that never ran has no log: %j', (status, why) => {
+])('loggedContainer explains why a container that never ran has no log: %j', (status, why) => {
   const found = {
     pod: { metadata: { name: 'p' }, status },
     spec: { name: 'c' },

@@ -27,7 +27,7 @@ async function forwarded(port: number): Promise<readonly string[]> {
   return texts;
 }
 
-test('a port that nobody listens on is said on the error channel', async () => {
+test('a closed port is reported on the error channel', async () => {
   const message = 'error forwarding port 1 to pod: connect ECONNREFUSED 127.0.0.1:1';
   expect(await forwarded(1)).toEqual(['0 \u0001\0', '1 \u0001\0', `1 ${message}`]);
 });

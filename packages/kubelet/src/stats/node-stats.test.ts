@@ -23,7 +23,7 @@ function usage(atMs: number, cpuSeconds: number, bytes: number, limitBytes?: num
   return { atMs, cpuNanos: cpuSeconds * second, memory, processes: 1 };
 }
 
-/** Containers use what the test says. */
+/** The test sets the usage of the containers. */
 class ToldRuntime extends HollowRuntime {
   readonly told = new Map<string, ResourceUsage>();
   override usage(id: string): ResourceUsage | undefined {
@@ -51,7 +51,7 @@ const pod: Pod = {
   metadata: { name: 'web', namespace: 'default', uid: 'u' },
   spec: { containers: [], volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'web-data' } }] },
 };
-/** Its claim is this very folder. */
+/** The pod's claim is backed by the directory `volumePath`. */
 const persistent = () => new Map([['data', { path: volumePath, kind: 'files' as const, readOnly: false }]]);
 const sandbox = { id: 's', podUid: 'u', attempt: 0, ready: true, createdAtMs: 0, hostNetwork: false, pid: 7 };
 
@@ -103,7 +103,7 @@ describe('NodeMeter', () => {
     expect(await rateAfter(9_000, 15)).toBe(second);
   });
 
-  it('counts for a virtual node what its pods and its kubelet use, pods that have gone included', () => {
+  it('counts the usage of a virtual node’s pods and kubelet, including deleted pods', () => {
     const meter = meterOf();
     runtime.told.set('a', usage(0, 5, 100)).set('b', usage(0, 7, 200));
     expect(meter.measure().total.usage).toMatchObject({ cpuNanos: 13 * second, memory: { usageBytes: 310 } });
@@ -171,7 +171,7 @@ describe('NodeStats', () => {
     expect(JSON.parse((await answer('/stats/summary?only_cpu_and_memory=true')) ?? '')).not.toHaveProperty('node.fs');
   });
 
-  it('serves what autoscalers read, with the time of each reading', async () => {
+  it('serves the resource metrics for autoscalers, with the time of each reading', async () => {
     const text = await answer('/metrics/resource');
     expect(text).toContain('\ncontainer_cpu_usage_seconds_total{container="a",namespace="default",pod="web"} 5 2000\n');
     expect(text).toContain('\npod_memory_working_set_bytes{namespace="default",pod="web"} 300 2000\n');
@@ -186,7 +186,7 @@ describe('NodeStats', () => {
     expect(text).toContain('\nmachine_cpu_cores 2\n');
   });
 
-  it('says how full the volumes of claims are', async () => {
+  it('reports the usage of claimed volumes', async () => {
     const text = await statsOf().volumes();
     expect(text).toMatch(
       /^kubelet_volume_stats_used_bytes{namespace="default",persistentvolumeclaim="web-data"} [1-9]\d+$/m,
@@ -202,5 +202,5 @@ describe('NodeStats', () => {
     expect(await statsOf().volumes()).not.toContain('web-data');
   });
 
-  it('leaves other paths to others', async () => expect(await answer('/metrics')).toBeUndefined());
+  it('does not handle other paths', async () => expect(await answer('/metrics')).toBeUndefined());
 });

@@ -12,8 +12,8 @@ export interface DevicePlugin {
 }
 
 /**
- * A plugin as others write them: gRPC's own server, and its client to register.
- * @param devices health by id. Each is nothing at all to its container, under a name of its own
+ * A device plugin built like third-party ones, on the gRPC library's server and client.
+ * @param devices health by id. A container gets each as a dummy device with its own name
  */
 export async function startDevicePlugin(
   rootDirectory: string,

@@ -18,7 +18,7 @@ export const busybox = 'wherry-test/busybox:1';
 async function makeBusybox(): Promise<void> {
   const docker = new Docker();
   if ((await docker.listImages({ filters: { reference: [busybox] } })).length > 0) return;
-  // Looked for before the pipe, which would hide its absence behind an empty image.
+  // Checked before the pipe, which would hide a missing file by producing an empty image.
   const archive = 'set -e; path=$(command -v busybox); tar -C "$(dirname "$path")" -ch busybox';
   const change = '--change \'ENTRYPOINT ["/busybox"]\'';
   await runCommand('sh', ['-c', `${archive} | docker import ${change} - ${busybox}`]);
@@ -39,7 +39,10 @@ async function engineEndpoint(): Promise<string> {
 
 export interface DockerNodeOptions {
   readonly podPidsMax?: number;
-  /** Of all pods. @default 4 GiB */
+  /**
+   * The memory of all pods together.
+   * @default 4 GiB
+   */
   readonly memoryBytes?: number;
   readonly logger?: Logger;
 }

@@ -3,7 +3,7 @@ import type { ContainerSpec, PodIdentity, Runtime, RuntimeHint, SandboxSpec } fr
 
 export interface CaseContext {
   readonly runtime: Runtime;
-  /** An image that is there or can be had, whose process runs until it is stopped. */
+  /** An image that is present or can be pulled, whose process runs until it is stopped. */
   readonly image: string;
   readonly args: readonly string[];
   readonly newUid: () => string;
@@ -12,7 +12,7 @@ export interface CaseContext {
 
 export interface RuntimeCase {
   readonly name: string;
-  /** @throws Error that says what was expected */
+  /** @throws Error that describes the failed expectation */
   readonly run: (context: CaseContext) => Promise<void>;
 }
 
@@ -137,7 +137,7 @@ export const runtimeCases: readonly RuntimeCase[] = [
     },
   },
   {
-    name: 'stops a container within its grace period and tells how it ended',
+    name: 'stops a container within its grace period and reports how it ended',
     run: async (context) => {
       const pod = identityOf(context);
       const { container } = await startPod(context, pod);
@@ -168,7 +168,7 @@ export const runtimeCases: readonly RuntimeCase[] = [
     },
   },
   {
-    name: 'shows a stopped sandbox as not ready, and forgets what was removed',
+    name: 'shows a stopped sandbox as not ready, and does not list a removed one',
     run: async (context) => {
       const pod = identityOf(context);
       const { sandbox } = await startPod(context, pod);
@@ -219,7 +219,7 @@ export const runtimeCases: readonly RuntimeCase[] = [
     },
   },
   {
-    name: 'knows images by name, and says when there is none',
+    name: 'finds images by name, and reports a missing one',
     run: async (context) => {
       const image = await context.runtime.image(context.image);
       expectThat(image !== undefined && image.sizeBytes > 0, 'the image is known');

@@ -1,4 +1,4 @@
-// An API that knows certificate signing requests and nothing else, and decides on them as a test says.
+// A fake API that serves only CertificateSigningRequests, and approves or denies them as the test directs.
 import { type CertificateSigningRequest, type Status, unauthorized } from '@wherry/api';
 import { ApiClient, type ApiRequest, type ApiResponse, type Transport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';

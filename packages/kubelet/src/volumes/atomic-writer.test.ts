@@ -61,7 +61,7 @@ describe('writeAtomically', () => {
     expect(await readFile(join(directory, 'a'), 'utf8')).toBe('1');
   });
 
-  it('knows of no version before the first', async () => {
+  it('reports no version before the first write', async () => {
     expect(await currentVersion(directory)).toBeUndefined();
   });
 });

@@ -11,7 +11,7 @@ const bound: PersistentVolumeClaim = {
   status: { phase: 'Bound' },
 };
 
-it('PersistentVolumes has a volume grow with its claim, and leaves it to the pod when the claim is to go', async () => {
+it('PersistentVolumes expands a volume with its claim, and keeps it for the pod while the claim is being deleted', async () => {
   let claim = bound;
   const persistent: PersistentVolume = { metadata: { name: 'pv' }, spec: { claimRef: { uid: 'c' } } };
   const there = { path: '/v', kind: 'files', readOnly: false, grows: true } as const;

@@ -18,7 +18,7 @@ const inCompose = (asked: Asked) => planInCompose({ forMs: 1000, ...asked }, mem
 const onHost = (asked: Asked) => planOnHost({ forMs: 1000, ...asked }, members, 'f');
 const lose = (member: string, loss: object) => ({ act: 'lose', member, loss: { fault: 'f', ...loss } });
 
-test('containers lose packets where they arrive', () => {
+test('containers drop packets on ingress', () => {
   expect(inCompose({ kind: 'drop', targets: ['store-leader', 'store'], percent: 5 })).toEqual([
     lose('store-1', { from: ['store-2'], percent: 5 }),
     lose('store-2', { from: ['store-1'], percent: 5 }),

@@ -7,7 +7,7 @@ import { NumberedWriter } from './numbered-writer.ts';
 /** In-memory ConfigMaps with injectable failures. */
 class Memory {
   readonly objects = new Map<string, ConfigMap>();
-  /** Called before each write is answered; what it throws is the answer. */
+  /** Called before each write is answered; an error that it throws becomes the response. */
   beforeAnswer: (count: number) => void = () => {};
   #revision = 0;
 

@@ -4,7 +4,7 @@ import { systemClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { Reader } from './reader.ts';
 
-/** Reads from a server that gives these answers, a get first, while 3 is acknowledged and 4 is being written. */
+/** Reads from a server with these responses, a get first, while 3 is acknowledged and 4 is being written. */
 async function read(answers: (number | Error)[], revisions = [10, 11]): Promise<Reader> {
   const get = async () => {
     const answer = answers.shift() ?? new Error('no more');
@@ -30,7 +30,7 @@ test.each([
   ['no answer', [new Error('timed out'), 3], []],
   ['a stale cache', [3, 2], ['a read of a found 2, must be 3 to 4']],
   ['a write that shows, and then does not', [4, 3], ['a read of a found 3, must be 4 to 4']],
-  ['what nobody wrote', [5], ['a read of a found 5, must be 3 to 4']],
+  ['a value that was never written', [5], ['a read of a found 5, must be 3 to 4']],
   ['a lost object', [notFound(resources.configmaps, 'a')], ['a read of a found nothing, must be 3 to 4']],
 ])('a reader that sees %s', async (_, answers, problems) => {
   const reader = await read(answers);

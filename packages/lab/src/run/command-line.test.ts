@@ -6,7 +6,7 @@ test('quotes keep the words of a command together', () => {
   expect(splitArguments(`exec -- node -e "say('hello')"`)).toEqual(['exec', '--', 'node', '-e', "say('hello')"]);
 });
 
-test('what was remembered is filled in, and nothing else', () => {
+test('only stored variables are substituted', () => {
   const remembered = new Map([['token', 'abc']]);
   expect(substituteVariables('get x={{token}}&y={{token}}', remembered)).toBe('get x=abc&y=abc');
   expect(() => substituteVariables('{{tokken}}', remembered)).toThrow('nothing is remembered as "tokken"');

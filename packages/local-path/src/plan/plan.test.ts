@@ -17,7 +17,7 @@ interface Wish {
   readonly spec?: PersistentVolumeClaim['spec'];
 }
 
-/** A claim for 1Gi that waits for us. */
+/** A 1Gi claim that waits for this provisioner. */
 function claim({ node, by = provisioner, spec = {} }: Wish = {}): PersistentVolumeClaim {
   const annotations = {
     'volume.kubernetes.io/storage-provisioner': by,
@@ -43,27 +43,27 @@ describe('a claim', () => {
   it.each<readonly [string, PersistentVolumeClaim, StorageClass | undefined, string]>([
     ['gets a volume once its pod has a node', claim({ node: 'n1' }), late, 'provision'],
     ['waits for its pod', claim(), late, 'none'],
-    ['is left to who serves its node', claim({ node: 'elsewhere' }), late, 'none'],
-    ['of another provisioner is none of ours', claim({ node: 'n1', by: 'other' }), late, 'none'],
+    ['is left to the provisioner of its node', claim({ node: 'elsewhere' }), late, 'none'],
+    ['of another provisioner is ignored', claim({ node: 'n1', by: 'other' }), late, 'none'],
     ['needs its class', claim({ node: 'n1' }), undefined, 'none'],
     ['without a node is refused', claim(), { ...late, volumeBindingMode: 'Immediate' }, 'refuse'],
     ['for several nodes is refused', claim({ node: 'n1', spec: { accessModes: ['ReadWriteMany'] } }), late, 'refuse'],
     ['for a device is refused', claim({ node: 'n1', spec: { volumeMode: 'Block' } }), late, 'refuse'],
     ['grows', bound('2Gi', '1Gi'), late, 'grow'],
-    ['has what it wants', bound('1Gi', '1Gi'), late, 'none'],
+    ['already has its requested size', bound('1Gi', '1Gi'), late, 'none'],
   ])('%s', (_, one, storageClass, expected) => {
     const serves = (node: string) => node === 'n1';
     const volume = one.spec?.volumeName === undefined ? undefined : made('1Gi');
     expect(planClaim({ claim: one, volume, storageClass, provisioner, serves }).kind).toBe(expected);
   });
 
-  it('names its directory, however long the names are', () => {
+  it('gets a valid directory name, however long its names are', () => {
     expect(directoryName(claim())).toBe('pvc-u_ns_c');
     const long = { metadata: { namespace: 'n'.repeat(63), name: 'c'.repeat(253), uid: 'u' } };
     expect(directoryName(long).length).toBeLessThan(256);
   });
 
-  it('ties its volume to the node, by the label that nodes are known by', () => {
+  it('pins its volume to the node by the node’s label', () => {
     const node = { metadata: { name: 'n1', labels: { 'kubernetes.io/hostname': 'host-1' } } };
     const { metadata, spec } = newVolume(claim(), late, node, '/data/x', provisioner);
     expect(metadata).toMatchObject({ name: 'pvc-u', finalizers: [FINALIZER] });
@@ -91,7 +91,7 @@ describe('the directory of a volume', () => {
     ['is not ours outside our folder', volume('Released', { local: { path: '/etc' } }), 'none'],
     ['is not ours further below', volume('Released', { local: { path: '/data/pvc-x/../../etc' } }), 'none'],
     ['is not the whole folder', volume('Released', { local: { path: '/data/' } }), 'none'],
-    ['of another provisioner is none of ours', volume('Released', {}, { annotations: {} }), 'none'],
+    ['of another provisioner is ignored', volume('Released', {}, { annotations: {} }), 'none'],
   ])('%s', (_, one, expected) => {
     expect(planVolume({ volume: one, provisioner, folder: '/data' }).kind).toBe(expected);
   });

@@ -8,7 +8,7 @@ import { parsePoints } from '../usage/points.ts';
 import { Readings } from '../usage/readings.ts';
 import { MetricsServer } from './server.ts';
 
-/** What a kubelet says at a time, of containers that use half a CPU. */
+/** A kubelet's metrics at a given time, for containers that use half a CPU. */
 function said(seconds: number): string {
   const container = (name: string) => `
 container_cpu_usage_seconds_total{container="${name}",namespace="shop",pod="web"} ${seconds / 2} ${seconds * 1000}
@@ -21,7 +21,7 @@ node_memory_working_set_bytes 2097152`;
 const nodes = new InformerCache<Node>({}, (node) => node);
 const pods = new InformerCache<Pod>({ namespace: ({ metadata }) => [metadata?.namespace ?? ''] }, (pod) => pod);
 const readings = new Readings(15_000);
-/** May see pods of the shop, and nothing else. */
+/** May read only the pods of the namespace `shop`. */
 const access: Access = {
   authenticate: (token) => Promise.resolve(token === 'clerk' ? { name: 'clerk', groups: [] } : undefined),
   permit: ({ name, groups }, { resourceAttributes }) => {
@@ -61,7 +61,7 @@ beforeAll(async () => {
   server.trust({
     clients: clients.cert,
     frontProxy: {
-      // As while it is being replaced: the one that signed is not the first.
+      // As during a CA rotation: the signing CA is not the first in the bundle.
       authority: `${(await testAuthority('successor')).cert}\n${proxies.cert}`,
       allowedNames: ['front-proxy-client'],
       userHeaders: ['X-Remote-User'],
@@ -96,7 +96,7 @@ const asAdmin = (path: string, headers = {}) =>
   get(path, { 'x-remote-user': 'admin', 'x-remote-group': 'system:masters', ...headers }, aggregator);
 
 describe('MetricsServer', () => {
-  it('tells what nodes use, of those that it can tell about', async () => {
+  it('serves the usage of the nodes that have metrics', async () => {
     const expected = {
       kind: 'NodeMetrics',
       apiVersion: 'metrics.k8s.io/v1beta1',
@@ -113,7 +113,7 @@ describe('MetricsServer', () => {
     });
   });
 
-  it('tells what pods use, by namespace and selector, and as a table', async () => {
+  it('serves the usage of pods, by namespace and selector, and as a Table', async () => {
     const usage = { cpu: '500000000n', memory: '1024Ki' };
     const containers = [
       { name: 'a', usage },
@@ -137,11 +137,11 @@ describe('MetricsServer', () => {
       rows: [{ cells: ['web', '1', '2Mi', '10s'] }],
     });
     expect(await asAdmin(`${root}/pods?watch=true`)).toMatchObject({ status: 405 });
-    // Also where there is nothing to choose from.
+    // An invalid selector is rejected even in an empty namespace.
     expect(await asAdmin(`${root}/namespaces/other/pods?labelSelector=app%3D%3D%3D`)).toMatchObject({ status: 400 });
   });
 
-  it('believes the API server who calls, and nobody else', async () => {
+  it('trusts identity headers only from the API server’s front proxy', async () => {
     const pretended = { 'x-remote-user': 'admin', 'x-remote-group': 'system:masters' };
     expect((await get(`${root}/nodes`, pretended)).status).toBe(401);
     expect((await get(`${root}/nodes`, pretended, await proxies.issue('CN=somebody'))).status).toBe(401);
@@ -151,13 +151,13 @@ describe('MetricsServer', () => {
     });
   });
 
-  it('lets others do what the API server allows them', async () => {
+  it('delegates the authorization of other callers to the API server', async () => {
     const authorization = 'Bearer clerk';
     expect((await get(`${root}/namespaces/shop/pods`, { authorization })).status).toBe(200);
     expect((await get(`${root}/pods`, { authorization })).status).toBe(403);
   });
 
-  it('says what it serves', async () => {
+  it('serves discovery', async () => {
     expect((await asAdmin('/apis/metrics.k8s.io/v1beta1')).json).toMatchObject({
       kind: 'APIResourceList',
       resources: [{ name: 'nodes' }, { name: 'pods', namespaced: true }],

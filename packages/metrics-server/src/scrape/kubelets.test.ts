@@ -8,7 +8,7 @@ import { Kubelets } from './kubelets.ts';
 
 const ours = await testAuthority('ours');
 
-/** Asks a kubelet whose certificate names 127.0.0.1. */
+/** Scrapes a kubelet whose certificate names 127.0.0.1. */
 async function ask(address: string, authority: string | undefined): Promise<string> {
   const tls = { ...(await ours.issue('CN=node')), ca: ours.cert, requestCert: true };
   const server = createServer(tls, (_, response) => response.end('figures'));
@@ -21,12 +21,12 @@ async function ask(address: string, authority: string | undefined): Promise<stri
   return kubelets.resourceMetrics({ status }, new AbortController().signal);
 }
 
-it('believes a kubelet by its authority, or without one when told to', async () => {
+it('verifies a kubelet against its CA, unless verification is disabled', async () => {
   expect(await ask('127.0.0.1', ours.cert)).toBe('figures');
   expect(await ask('127.0.0.1', undefined)).toBe('figures');
   await expect(ask('127.0.0.1', (await testAuthority('other')).cert)).rejects.toThrow('certificate');
 });
 
-it.runIf(process.platform === 'linux')('does not believe one at another address', async () => {
+it.runIf(process.platform === 'linux')('rejects a certificate for another address', async () => {
   await expect(ask('127.0.0.10', ours.cert)).rejects.toThrow("is not in the cert's list");
 });

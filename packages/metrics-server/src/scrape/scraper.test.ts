@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { Readings } from '../usage/readings.ts';
 import { Scraper } from './scraper.ts';
 
-it('asks new nodes twice soon, and all in rounds', async () => {
+it('scrapes new nodes twice in quick succession, and all nodes periodically', async () => {
   const clock = new VirtualClock(0);
   const nodes = new InformerCache<Node>({}, (node) => node);
   const asked: string[] = [];

@@ -21,7 +21,7 @@ node_cpu_usage_seconds_total 7
 node_memory_working_set_bytes 100
 something_else{a="b"} 1
 `;
-  it('takes what it needs, and no container that lacks a figure', () => {
+  it('reads the metrics that it needs, and skips containers that lack one', () => {
     const { node, pods } = parsePoints(text, 5_000);
     expect(node).toEqual({ atMs: 5_000, cpuSeconds: 7, memoryBytes: 100, startedAtMs: undefined });
     expect([...(pods.get('n/p') ?? [])]).toEqual([
@@ -36,14 +36,14 @@ describe('usageBetween', () => {
     ['nothing of one reading', point(0, 1), point(0, 1), undefined],
     ['nothing of a counter that went back', point(0, 5), point(second, 1), undefined],
     ['nothing of a container that was restarted', point(0, 1, 0), point(second, 5, 500), undefined],
-  ])('tells %s', (_, before, last, expected) => expect(usageBetween(before, last)?.cpuNanoCores).toBe(expected));
+  ])('reports %s', (_, before, last, expected) => expect(usageBetween(before, last)?.cpuNanoCores).toBe(expected));
 });
 
 describe('podUsage', () => {
   const usageOf = (before: Record<string, Point> | undefined, last: Record<string, Point>) =>
     podUsage(before && new Map(Object.entries(before)), new Map(Object.entries(last)), 15 * second);
 
-  it('is that of all containers, of the oldest reading', () => {
+  it('covers all containers, with the time of the oldest reading', () => {
     const last = { a: point(11 * second, 2), b: point(10 * second, 1) };
     expect(usageOf({ a: point(1 * second, 1), b: point(0, 1) }, last)).toMatchObject({
       atMs: 10 * second,
@@ -56,9 +56,9 @@ describe('podUsage', () => {
   });
 
   it.each([
-    ['is not told with a container that has only begun', 95 * second, undefined],
-    ['is told since the start of a young container', 88 * second, 83_333_333],
-    ['is not told of an old container that was never read before', 0, undefined],
+    ['is not reported with a container that has only just started', 95 * second, undefined],
+    ['is reported since the start of a young container', 88 * second, 83_333_333],
+    ['is not reported for an old container without an earlier reading', 0, undefined],
   ])('%s', (_, startedAtMs, expected) => {
     const last = { a: point(100 * second, 1, startedAtMs) };
     expect(usageOf(undefined, last)?.containers[0]?.cpuNanoCores).toBe(expected);
@@ -68,7 +68,7 @@ describe('podUsage', () => {
 describe('Readings', () => {
   const read = (atMs: number, cpuSeconds: number): NodePoints => ({ node: point(atMs, cpuSeconds), pods: new Map() });
 
-  it('keeps two of each node, and is not misled by one that says the same again', () => {
+  it('keeps two readings per node, and ignores a repeated one', () => {
     const readings = new Readings(15 * second);
     readings.add('n', read(0, 0), 0);
     expect(readings.node('n')).toBeUndefined();
@@ -77,7 +77,7 @@ describe('Readings', () => {
     expect(readings.node('n')?.cpuNanoCores).toBe(500_000_000);
   });
 
-  it('forgets nodes that are gone, or silent for three rounds', () => {
+  it('drops nodes that are deleted, or unresponsive for three scrapes', () => {
     const readings = new Readings(15 * second);
     for (const name of ['gone', 'silent', 'there']) readings.add(name, read(0, 0), name === 'silent' ? 0 : 40 * second);
     readings.keepOnly(new Set(['silent', 'there']), 46 * second);

@@ -6,7 +6,7 @@ import type { ServiceRule, Target } from '../plan/service-rules.ts';
 import { ADDRESSES, DATAPLANES, NetnsWorld, type Place, type Pod } from '../testing/netns-world.ts';
 import { ruleTo } from '../testing/service-rule.ts';
 
-/** Where the services of these tests are. */
+/** The addresses of the Services in these tests. */
 const SERVED = {
   IPv4: { clusterIp: '10.96.7.7', externalIp: '198.51.100.7', balancerIp: '198.51.100.99', elsewhere: '192.0.2.0/24' },
   IPv6: {
@@ -18,7 +18,7 @@ const SERVED = {
 } as const;
 const SERVICE_CIDRS = ['10.96.0.0/12', 'fd00:10:96::/112'];
 
-/** Makes rules of one family. */
+/** Builds Service rules for one IP family. */
 class Rules {
   readonly #family: IpFamily;
   constructor(family: IpFamily) {
@@ -46,11 +46,11 @@ interface Case {
   readonly from: Place;
   readonly host: string;
   readonly port: number;
-  /** Who answers, sorted; an error code when nobody does. */
+  /** The pods that respond, sorted; an error code if none does. */
   readonly answers: readonly string[];
-  /** The client's address as the kernel's rules leave it; user space always shows the node's. */
+  /** The source address that the endpoint sees in kernel modes. In userspace mode it is always the node's. */
   readonly seenAs?: readonly string[];
-  /** What user space does instead. */
+  /** The expected responses in userspace mode, where they differ. */
   readonly userspaceAnswers?: readonly string[];
 }
 
@@ -351,7 +351,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
       expect(left).toContain(second[0]);
     });
 
-    it('leaves a connection alone when its endpoint goes, and sends new ones elsewhere', async () => {
+    it('keeps an open connection when its endpoint is removed, and sends new ones elsewhere', async () => {
       const before = rule(to('pod1'));
       await world.call('resync', [before]);
       const script = `const s = require('net').connect(80, '${clusterIp}'); s.on('data', (d) => process.stdout.write(d)); process.stdin.on('data', (d) => s.write(d));`;
@@ -370,7 +370,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
     });
 
     it.runIf(mode !== 'userspace')(
-      'leads a connection elsewhere that a dead endpoint never answered',
+      'redirects a connection that a dead endpoint never answered',
       async () => {
         const dead = family === 'IPv4' ? '192.0.2.9' : '2001:db8:2::9';
         const before = rule({ kind: 'forward', endpoints: [{ ip: dead, port: 8080 }] });
@@ -386,7 +386,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
       15_000,
     );
 
-    it('moves a UDP client that keeps its port when its endpoint goes, comes or changes its port, not while it serves', async () => {
+    it('moves a UDP flow when its endpoint is removed, added or changes its port, but not while it is serving', async () => {
       const moved = endpointsOf(to('pod1')).map(({ ip }) => ({ ip, port: 8081 }));
       const step = [
         rule(to('pod1'), { protocol: 'udp' }),
@@ -422,9 +422,9 @@ describe.each(DATAPLANES)('%s', (mode) => {
       expect(heard).toEqual(['pod1', 'pod2', 'silence', 'pod1', 'pod1:8081', 'pod1:8081', 'pod2']);
     });
 
-    it.runIf(mode !== 'userspace')('drops what goes to addresses that no service has', async () => {
+    it.runIf(mode !== 'userspace')('drops packets to unallocated cluster IPs', async () => {
       const unused = family === 'IPv4' ? '10.96.9.9' : 'fd00:10:96::909';
-      // Somebody out there has it and would refuse.
+      // The outside host has this address too, and would refuse the connection.
       execFileSync('ip', ['-n', world.namespace('outside'), 'addr', 'add', unused, 'dev', 'lo']);
       await world.call('resync', [rule(to('pod1'))]);
       for (const from of ['pod2', 'node'] as const) {
@@ -459,7 +459,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
     });
   });
 
-  it.each(FLUSHES[mode] ?? FLUSHES['nftables'] ?? [])('notices `%s`, and restores its rules', async (flush) => {
+  it.each(FLUSHES[mode] ?? FLUSHES['nftables'] ?? [])('detects `%s`, and restores its rules', async (flush) => {
     const { rule, to } = new Rules('IPv4');
     const rules = [
       rule(to('pod1'), { affinitySeconds: 60 }),

@@ -34,7 +34,7 @@ describe.each(['nftables', 'iptables', 'userspace'] as const)('%s', (mode) => {
   });
   afterAll(() => world.tearDown());
 
-  it('pays for the second family from its first service on', async () => {
+  it('creates rules for the second IP family only once it has a Service', async () => {
     await world.call('resync', [first]);
     if (mode === 'nftables') expect(tables()).toEqual(['table ip wherry-proxy']);
     await world.call('apply', ruleChanges([first], [first, second]));
@@ -42,14 +42,14 @@ describe.each(['nftables', 'iptables', 'userspace'] as const)('%s', (mode) => {
     if (mode === 'nftables') expect(tables()).toEqual(['table ip wherry-proxy', 'table ip6 wherry-proxy']);
   });
 
-  it('takes away what an earlier run had for a family that has no services any more', async () => {
+  it('removes an earlier run’s rules for an IP family that no longer has Services', async () => {
     await world.call('resync', [second]);
     await world.call('resync', [first]);
     if (mode === 'nftables') expect(tables()).toEqual(['table ip wherry-proxy']);
     expect((await answers())[0]).toBe('pod1');
   });
 
-  it('serves the one family where the other is switched off', async () => {
+  it('serves one IP family when the other is disabled', async () => {
     world.configure('node', 'net.ipv6.conf.all.disable_ipv6=1');
     await world.call('resync', [first, second]);
     expect((await answers())[0]).toBe('pod1');

@@ -13,7 +13,7 @@ it.each<[string, string[], string[]]>([
   ['::/0', ['8000::/1'], ['::-7fff:ffff:ffff:ffff:ffff:ffff:ffff:ffff']],
 ])('%s without %j', (cidr, except, elements) => expect(blockElements(cidr, except)).toEqual(elements));
 
-it('blockContains knows exceptions', () => {
+it('blockContains honours except ranges', () => {
   expect(blockContains('10.0.0.1', '10.0.0.0/8', ['10.1.0.0/16'])).toBe(true);
   expect(blockContains('10.1.0.1', '10.0.0.0/8', ['10.1.0.0/16'])).toBe(false);
   expect(blockContains('fd00:1::1', 'fd00::/16', ['fd00:2::/32'])).toBe(true);

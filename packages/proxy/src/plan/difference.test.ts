@@ -11,7 +11,7 @@ function rule(key: string, ips: readonly string[]): ServiceRule {
 describe('ruleChanges', () => {
   it('is empty for equal rules', () => expect(ruleChanges([rule('a', ['1'])], [rule('a', ['1'])])).toEqual([]));
 
-  it('removes first, and says why of each change', () => {
+  it('lists removals first, and gives a reason for each change', () => {
     const changes = ruleChanges([rule('a', ['1', '2']), rule('b', [])], [rule('a', ['2', '3']), rule('c', [])]);
     expect(changes.map(({ kind, why }) => `${kind}: ${why}`)).toEqual([
       'remove: service port b is gone',
@@ -20,7 +20,7 @@ describe('ruleChanges', () => {
     ]);
   });
 
-  it('sees reject become drop', () => {
+  it('detects a change from reject to drop', () => {
     const refused = { ...rule('a', []), internal: { kind: 'reject' } } as const;
     const changes = ruleChanges([refused], [{ ...refused, internal: { kind: 'drop' } }]);
     expect(changes.map(({ why }) => why)).toEqual(['reject becomes drop']);

@@ -56,7 +56,7 @@ describe('staleFlows', () => {
     expect(staleFlows([flow], [{ ...rule, ...more }], local)).toEqual(stale ? [flow] : []);
   });
 
-  it('tells the families of one node port apart', () => {
+  it('distinguishes the IP families of one node port', () => {
     const internal = { kind: 'forward', endpoints: [{ ip: 'fd00::1', port: 10053 }] } as const;
     const rules = [rule, { ...rule, clusterIp: 'fd00:96::a', internal, external: internal }];
     const flows = [

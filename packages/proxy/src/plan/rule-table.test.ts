@@ -23,7 +23,7 @@ function steps(...rules: (ServiceRule | undefined)[]): string[][] {
 }
 
 describe('RuleTable', () => {
-  it('changes only elements when an endpoint goes, and its chain by number of endpoints', () => {
+  it('changes only elements when an endpoint is removed, and picks the chain by endpoint count', () => {
     const [, second] = steps(rule(to('10.244.0.1', '10.244.0.2', '10.244.0.3')), rule(to('10.244.0.2', '10.244.0.3')));
     expect(second).toEqual([
       'add chain service-tcp-2',
@@ -49,14 +49,14 @@ describe('RuleTable', () => {
     expect(third?.filter((command) => command.includes('chain'))).toEqual([]);
   });
 
-  it('drops what goes to addresses that no service has', () => {
+  it('drops packets to unallocated cluster IPs', () => {
     const commands = new RuleTable({ ...options, serviceCidrs: ['10.96.0.0/12'] }, new VirtualClock(0)).take();
     expect(commands).toContain('add element ip wherry-proxy service-cidrs { 10.96.0.0/12 }');
     expect(commands.filter((command) => command.endsWith('@service-cidrs drop'))).toHaveLength(2);
     expect(new RuleTable(options, new VirtualClock(0)).take().join()).not.toContain('service-cidrs');
   });
 
-  it('speaks of IPv6 addresses in a table of their own', () => {
+  it('puts IPv6 addresses in a separate table', () => {
     const family = 'IPv6';
     const table = new RuleTable({ ...options, family, clusterCidrs: ['fd00:10::/56'] }, new VirtualClock(0));
     const affine = rule(to('fd00::1'), { clusterIp: 'fd00::5', affinitySeconds: 60 });
@@ -67,7 +67,7 @@ describe('RuleTable', () => {
     expect(commands.filter((command) => command.endsWith('dnat ip6 to [fd00::1]:8080'))).toHaveLength(1);
   });
 
-  it('says nothing for an unchanged rule', () => {
+  it('emits no commands for an unchanged rule', () => {
     expect(steps(rule(to('10.244.0.1')), rule(to('10.244.0.1')))[1]).toEqual([]);
   });
 
@@ -109,7 +109,7 @@ describe('RuleTable', () => {
     expect(commands?.filter((command) => !ignored.test(command))).toEqual(expected);
   });
 
-  it('gives a service with affinity a memory per endpoint, and takes it away with the endpoint', () => {
+  it('gives a Service with affinity one set per endpoint, and deletes it with the endpoint', () => {
     const [first, second] = steps(
       rule(to('10.244.0.1', '10.244.0.2'), { affinitySeconds: 60 }),
       rule(to('10.244.0.1'), { affinitySeconds: 60 }),
@@ -119,7 +119,7 @@ describe('RuleTable', () => {
     expect(second?.at(-1)).toMatch(/^delete set affinity-/);
   });
 
-  it('keeps the hairpin of a pod that is no endpoint any more for a while: packets to it may be on their way', async () => {
+  it('keeps the hairpin entry of a former endpoint for a while, since packets may be in flight', async () => {
     const clock = new VirtualClock(0);
     const table = new RuleTable(options, clock);
     const hairpinsAfter = (...ips: string[]) => {
@@ -136,7 +136,7 @@ describe('RuleTable', () => {
     ]);
   });
 
-  it('keeps what another rule still needs', () => {
+  it('keeps entries that another rule still needs', () => {
     const table = new RuleTable(options, new VirtualClock(0));
     table.take();
     table.replace('a', contributionOf(rule(to('10.244.0.1')), options));
@@ -148,7 +148,7 @@ describe('RuleTable', () => {
     expect(commands).toContain('delete element ip wherry-proxy services { 10.96.0.5 . tcp . 80 }');
   });
 
-  it('lets the first of two rules that claim one address have it, then the other', () => {
+  it('gives a contested address to the first of two rules, then to the other', () => {
     const table = new RuleTable(options, new VirtualClock(0));
     table.take();
     const claim = (owner: string, ip: string) =>

@@ -36,7 +36,7 @@ const ips = (target: Target | undefined): string =>
   target?.kind === 'forward' ? target.endpoints.map(endpointKey).join(' ') : (target?.kind ?? 'none');
 
 describe('planService', () => {
-  it('knows for UDP which endpoints still serve, and that is a change of its own', () => {
+  it('tracks the serving endpoints of a UDP port, and treats a change of them as a rule change', () => {
     const ports = [{ name: 'dns', port: 53, protocol: 'UDP' }];
     const plan = (serving: boolean) => {
       const endpoints = [{ ip: '10.0.0.1' }, { ip: '10.0.0.2', ready: false, serving, terminating: true }];
@@ -155,7 +155,7 @@ describe('planService', () => {
     });
   });
 
-  it('knows a load balancer’s addresses and who may use them', () => {
+  it('includes a load balancer’s addresses and source ranges', () => {
     const balanced = (spec: Service['spec'], ingress: object[]): Service => ({
       ...service({ type: 'LoadBalancer', ...spec }),
       status: { loadBalancer: { ingress } },
@@ -185,7 +185,7 @@ describe('planService', () => {
     expect(byAnnotation('10.0.0.0/8 } accept; x')).toEqual(['255.255.255.255/32']);
   });
 
-  it('gives addresses their usual form, and leaves out what is none: nft would refuse all rules for one of them', () => {
+  it('normalizes addresses and omits invalid ones, which would make nft reject all rules', () => {
     const spec = { externalIPs: ['008.010.1.2', '1.2.3.4.5', '1.2.3.999'] };
     const [rule] = planService(service(spec), [slice([{ ip: '010.0.0.009' }, { ip: 'x' }])], node);
     expect([rule?.externalIps, ips(rule?.internal)]).toEqual([['8.10.1.2'], '10.0.0.9:8080']);
@@ -201,7 +201,7 @@ describe('planService', () => {
     expect(ips(rule?.internal)).toBe('10.0.0.1:8080');
   });
 
-  it('knows ClientIP affinity and upstream’s default timeout', () => {
+  it('supports ClientIP affinity with upstream’s default timeout', () => {
     expect(planService(service({ sessionAffinity: 'ClientIP' }), [], node)[0]?.affinitySeconds).toBe(10_800);
     const short = { sessionAffinity: 'ClientIP', sessionAffinityConfig: { clientIP: { timeoutSeconds: 5 } } };
     expect(planService(service(short), [], node)[0]?.affinitySeconds).toBe(5);

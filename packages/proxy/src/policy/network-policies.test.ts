@@ -69,7 +69,7 @@ const pod = (resourceVersion: string, ip: string): Pod => ({
 });
 const isolated = () => [...(applied.at(-1)?.sets.get('ingress')?.elements.keys() ?? [])];
 
-it('looks at pods from the first policy on, and only at what concerns policies', async () => {
+it('watches pods only once a policy exists, and ignores changes that affect no policy', async () => {
   caches.get(resources.networkpolicies.resource)?.replace([], '1');
   await clock.advance(0);
   expect([applied.length, applied[0]?.sets.size, caches.has('pods')]).toEqual([1, 0, false]);
@@ -87,7 +87,7 @@ it('looks at pods from the first policy on, and only at what concerns policies',
   expect(isolated()).toEqual(['10.0.0.2']);
 });
 
-it('tries again after a failure', async () => {
+it('retries after a failure', async () => {
   failures = 1;
   caches.get('networkpolicies')?.replace([], '1');
   await clock.advance(0);

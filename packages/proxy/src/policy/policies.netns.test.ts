@@ -46,7 +46,10 @@ async function reached(from: Place, waitMs: number, ...targets: string[]): Promi
     .filter((target) => target !== '');
 }
 
-/** What is closed stays so however long one waits; what is open may be slow on a busy machine. */
+/**
+ * A blocked target never responds, but an allowed one may be slow on a busy machine, so a mismatch is retried with a
+ * longer wait.
+ */
 async function eventuallyEqual(expected: readonly string[], look: (waitMs: number) => Promise<readonly string[]>) {
   const first = await look(250);
   expect(first.length === expected.length ? first : await look(5_000)).toEqual(expected);
@@ -78,7 +81,7 @@ const blockWithout = (family: IpFamily, pod: (typeof PODS)[number]) => ({
 });
 const fromPod = (pod: string) => ({ podSelector: { matchLabels: { pod } } });
 
-/** Who reaches port 8080 of pod1. */
+/** The clients that reach port 8080 of pod1. */
 const ingressCases = (family: IpFamily): readonly [string, Specs, readonly string[]][] => [
   ['no policy', [], ['pod1', 'pod2', 'pod3', 'outside', 'node']],
   ['one for another pod', [{ podSelector: { matchLabels: { pod: 'pod2' } } }], [...everybody]],
@@ -122,7 +125,7 @@ describe.each(IP_FAMILIES)('ingress by %s', (family) => {
   });
 });
 
-/** What pod1 reaches. */
+/** The targets that pod1 reaches. */
 const placesIn = (family: IpFamily) => {
   const { pod2, pod3, outside, node } = ADDRESSES[family];
   return {
@@ -170,7 +173,7 @@ describe.each(IP_FAMILIES)('egress by %s', (family) => {
   });
 });
 
-it('lets no pod with policies reach its node by addresses of their link, where it goes on finding it', async () => {
+it('blocks an isolated pod from its node’s link-local address, but allows neighbour discovery', async () => {
   const link = await run(['ip', '-6', '-o', 'addr', 'show', 'dev', 'whpod1', 'scope', 'link']);
   const target = `tcp/${/fe80:[^/]+/.exec(link.stdout)?.[0]}%eth0/9090`;
   await tables.apply(planPolicies(view()));
@@ -182,7 +185,7 @@ it('lets no pod with policies reach its node by addresses of their link, where i
   expect(await reached('pod1', 5_000, pod2)).toEqual([pod2]);
 });
 
-it('a policy that comes later ends what it forbids, and what it allows goes on', async () => {
+it('a new policy cuts the connections that it forbids, and keeps those that it allows', async () => {
   const talk = (to: string) => {
     const client = world.spawn(
       'pod1',
@@ -206,7 +209,7 @@ it('a policy that comes later ends what it forbids, and what it allows goes on',
 
 it.each(
   IP_FAMILIES,
-)('a pod whose %s address is not known yet is closed, unless it is known that no policy selects it', async (family) => {
+)('a pod whose %s address is not known yet is blocked, unless no policy selects it', async (family) => {
   const isOpen = async (policies: Specs, known: readonly PolicyPod[], waitMs: number) => {
     await tables.apply(planPolicies({ ...view(...policies), pods: known }));
     return (await reached('outside', waitMs, `tcp/${ADDRESSES[family].pod1}/8080`)).length === 1;
@@ -218,7 +221,7 @@ it.each(
   expect(await isOpen(forOthers, awaited, 5_000)).toBe(true);
 });
 
-it('stops nothing without policies, notices when its table is gone, and removes it when told to', async () => {
+it('blocks nothing without policies, detects a deleted table, and removes its table on request', async () => {
   for (const name of Object.values(POLICY_TABLES)) {
     for (const damage of [`delete table ${name}`, `flush table ${name}`, `flush map ${name} ingress`]) {
       await tables.apply(planPolicies(view({ podSelector: {} })));

@@ -22,7 +22,7 @@ describe('startHealthServer', () => {
     expect((await fetch(`http://127.0.0.1:${server.address.port}${path}`)).status).toBe(status);
   });
 
-  it('says when rules were last brought up to date', async () => {
+  it('reports when the rules were last synced', async () => {
     const response = await fetch(`http://127.0.0.1:${server.address.port}/healthz`);
     expect(await response.json()).toEqual({ lastUpdated: 'a', currentTime: 'b', nodeEligible: true });
   });

@@ -7,7 +7,7 @@ let healthy = true;
 const health = new ServiceHealth(() => healthy, silentLogger);
 afterEach(() => health.close());
 
-it('says how many endpoints are here, and closes the port with its service', async () => {
+it('reports the number of local endpoints, and closes the port when its Service is deleted', async () => {
   const port = await freePort();
   const tell = (IPv4: number, IPv6 = 0) =>
     health.update('a/b', { port, namespace: 'a', name: 'b', localEndpoints: { IPv4, IPv6 } });

@@ -92,7 +92,7 @@ describe('ServiceProxy', () => {
     await clock.advance(0);
   };
 
-  it('touches nothing before it knows everything, then makes all rules', async () => {
+  it('writes nothing before its caches have synced, then writes all rules', async () => {
     services.replace([service], '1');
     await clock.advance(1000);
     expect(calls).toEqual([]);
@@ -103,7 +103,7 @@ describe('ServiceProxy', () => {
     expect(proxy.lastUpdatedMs).toBe(clock.now());
   });
 
-  it('passes a change on at once, as a difference, and nothing for what changes no rule', async () => {
+  it('applies a change at once as a diff, and ignores changes that affect no rule', async () => {
     await start();
     slices.upsert(slice('a', '10.244.0.2'));
     await clock.advance(0);
@@ -117,7 +117,7 @@ describe('ServiceProxy', () => {
     ]);
   });
 
-  it('makes everything anew after a failure, with growing waits', async () => {
+  it('resyncs after a failure, with back-off', async () => {
     await start();
     failures = 2;
     slices.upsert(slice('a', '10.244.0.2'));
@@ -129,7 +129,7 @@ describe('ServiceProxy', () => {
     expect(proxy.oldestWaitMs).toBe(0);
   });
 
-  it('names the problem while even a resync fails', async () => {
+  it('reports the error while resyncs fail too', async () => {
     await start();
     failures = 2;
     slices.upsert(slice('a', '10.244.0.2'));
@@ -141,7 +141,7 @@ describe('ServiceProxy', () => {
     expect(problems).toEqual([undefined, 'nft says no', undefined]);
   });
 
-  it('makes everything anew when asked, also while it is doing so', async () => {
+  it('resyncs on request, also during a resync', async () => {
     services.replace([service], '1');
     slices.replace([slice('a', '10.244.0.1')], '1');
     during = () => proxy.requestResync();
@@ -149,7 +149,7 @@ describe('ServiceProxy', () => {
     expect(calls).toEqual(['resync 1', 'resync 1']);
   });
 
-  it('makes rules again that somebody flushed', async () => {
+  it('restores rules that another program flushed', async () => {
     await start();
     await clock.advance(30_000);
     expect(calls).toHaveLength(1);
@@ -158,7 +158,7 @@ describe('ServiceProxy', () => {
     expect(calls).toEqual(['resync 1', 'resync 1']);
   });
 
-  it('follows hints for zones once the node is in one', async () => {
+  it('follows zone hints once the node has a zone', async () => {
     services.replace([service], '1');
     const inZone = (ip: string, zone: string) => ({ addresses: [ip], hints: { forZones: [{ name: zone }] } });
     slices.replace([{ ...slice('a'), endpoints: [inZone('10.244.0.1', 'a'), inZone('10.244.0.2', 'b')] }], '1');
@@ -168,7 +168,7 @@ describe('ServiceProxy', () => {
     expect(calls).toEqual(['resync 1', 'endpoint 10.244.0.1:8080 removed']);
   });
 
-  it('tells load balancers how many endpoints are here', async () => {
+  it('reports the number of local endpoints to load balancers', async () => {
     const spec = { type: 'LoadBalancer', externalTrafficPolicy: 'Local', healthCheckNodePort: 30999 };
     services.replace([{ ...service, spec: { ...service.spec, ...spec } }], '1');
     slices.replace([{ ...slice('a'), endpoints: [{ addresses: ['10.244.0.1'], nodeName: 'node-1' }] }], '1');

@@ -18,6 +18,6 @@ it.each([
   ['shrinks', resized('500m', '1'), '1'],
   ['can never grow', resized('64', '1', [infeasible]), '1'],
   ['stays', resized('1', '1'), '1'],
-])('a pod that %s holds the larger share', (_, given, cpu) => {
+])('a pod that %s is counted with the larger request', (_, given, cpu) => {
   expect(withEffectiveRequests(given).spec?.containers[0]?.resources?.requests).toEqual({ cpu });
 });

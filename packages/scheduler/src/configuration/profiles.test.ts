@@ -31,7 +31,7 @@ describe('makeProfile', () => {
     ]);
   });
 
-  it('keeps a default’s place when it is enabled anew, and gives it the new weight', () => {
+  it('keeps a default plugin’s position when it is re-enabled, and gives it the new weight', () => {
     const multiPoint = { enabled: [{ name: 'NodeAffinity', weight: 9 }], disabled: [{ name: 'ImageLocality' }] };
     expect(scoresOf({ plugins: { multiPoint } }).slice(0, 3)).toEqual([
       'TaintToleration 3',
@@ -41,7 +41,7 @@ describe('makeProfile', () => {
     expect(scoresOf({ plugins: { multiPoint } })).not.toContain('ImageLocality 1');
   });
 
-  it('puts first what a point and the defaults both name, and last what only the point does', () => {
+  it('orders plugins in both an extension point and the defaults first, and the point’s others last', () => {
     const multiPoint = { disabled: [{ name: 'ImageLocality' }] };
     const score = { enabled: [{ name: 'ImageLocality', weight: 4 }, { name: 'InterPodAffinity' }] };
     const scores = scoresOf({ plugins: { multiPoint, score } });

@@ -45,7 +45,7 @@ profiles:
     expect(boundWithin(`profiles: [{ plugins: ${plugins} }]`)).toBeUndefined();
   });
 
-  it('names every mistake at once', () => {
+  it('reports all errors at once', () => {
     const text = `${head}
 podMaxBackoffSeconds: 0
 shiny: true

@@ -66,7 +66,7 @@ it('sends and parses upstream’s extender protocol', async () => {
   expect(asked['/scheduler/bind']).toEqual({ PodName: 'one', PodNamespace: 'ns', PodUID: 'u', Node: 'b' });
 });
 
-it('sends whole nodes to whom does not know them', async () => {
+it('sends whole nodes to an extender that is not nodeCacheCapable', async () => {
   answers['/scheduler/filter'] = { Nodes: { items: [node('a')] } };
   expect((await connect().filter(one, [node('a')], signal)).size).toBe(0);
   expect(asked['/scheduler/filter']).toMatchObject({ Nodes: { items: [node('a')] }, NodeNames: null });

@@ -26,7 +26,7 @@ async function outcome(answers: Readonly<Record<string, unknown>>, more = {}): P
 }
 
 describe('Extender', () => {
-  it('refuses nodes and prefers others', async () => {
+  it('filters nodes and prioritizes others', async () => {
     const filter = { NodeNames: ['b', 'c'], FailedNodes: { a: 'too warm' } };
     const prioritize = [
       { Host: 'b', Score: 1 },
@@ -40,7 +40,7 @@ describe('Extender', () => {
     expect(await outcome({ filter })).toBe('0/3 nodes are available: 1 too cold, 2 too warm.');
   });
 
-  it('must answer, unless it may be ignored', async () => {
+  it('must respond, unless it is ignorable', async () => {
     await expect(outcome({})).rejects.toThrow('extender http://x failed: Error: no filter today');
     expect(await outcome({}, { ignorable: true })).toBe('a');
   });

@@ -26,7 +26,7 @@ describe('SchedulingCycle', () => {
     expect(second).toMatchObject({ nodeName: 'n100' });
   });
 
-  it('lets chance choose among the best', () => {
+  it('breaks ties between the best nodes at random', () => {
     const view = viewOf([node('a'), node('b'), node('c')]);
     const chosen = new SchedulingCycle(defaultProfile, (count) => count - 1).attempt(newPodInfo(pod('p')), view);
     expect(chosen).toMatchObject({ nodeName: 'c' });

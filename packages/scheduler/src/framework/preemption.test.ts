@@ -33,7 +33,7 @@ function plan(
   if (refused.kind !== 'refused') throw new Error('the pod fits');
   const info = newPodInfo(subject);
   const result = planPreemption({ pod: info, refused, view, filters, budgets, limits, startOf: () => 0 });
-  // Trying out must leave the table as it was.
+  // The dry run must leave the table unchanged.
   expect(JSON.stringify([...view.table.requested.cpu])).toBe(before);
   if (result.kind === 'none') return result.message;
   return `${result.nodeName}: ${result.victims.map((victim) => victim.pod.metadata?.name).join(' ')}`;
@@ -105,13 +105,13 @@ describe('planPreemption', () => {
     );
   });
 
-  it('does nothing for a pod that is not to preempt', () => {
+  it('does nothing for a pod that may not preempt', () => {
     const subject = sized('p', 100, '3');
     const never = { ...subject, spec: { containers: [], ...subject.spec, preemptionPolicy: 'Never' } };
     expect(plan({ n: [sized('a', 0, '2')] }, never)).toBe(`${none}not eligible due to preemptionPolicy=Never.`);
   });
 
-  it('waits for those it has evicted already', () => {
+  it('waits for the victims that it has already evicted', () => {
     const going = sized('a', 0, '2');
     const victim = asStored<Pod>({
       ...going,

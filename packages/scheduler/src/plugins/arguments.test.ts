@@ -11,7 +11,7 @@ import type { PluginArguments } from './arguments.ts';
 
 type PluginConfig = { readonly [Name in keyof PluginArguments]?: PluginArguments[Name] };
 
-/** Where the pod goes, or why nowhere, when one plugin alone scores; of equal nodes it takes the first. */
+/** The chosen node, or the reason why none fits, with a single score plugin. Ties go to the first node. */
 function outcome(subject: Stored<Pod>, view: ClusterView, config: PluginConfig, scoredBy?: string): string {
   const pluginConfig = Object.entries(config).map(([name, args]) => ({ name, args }));
   const enabled = scoredBy === undefined ? [] : [{ name: scoredBy }];

@@ -167,7 +167,7 @@ describe('filters, with upstream’s messages', () => {
       'b1',
     ],
     [
-      'near nobody',
+      'affinity that no pod matches',
       pod('p', { spec: { affinity: near('web') } }),
       zones,
       {},

@@ -22,7 +22,7 @@ const webs = (...names: string[]) => names.map((name) => pod(name, { labels: web
 const withWorkload: Partial<ClusterView> = { workloadSelector: (): LabelFilter => labelFilterOf(web) };
 
 describe('scores', () => {
-  it('least allocated: upstream’s example of 3 of 10 cores and half the memory asked of', () => {
+  it('least allocated: upstream’s example with 3 of 10 cores and half the memory requested', () => {
     const view = viewOf([
       node('n', { allocatable: { cpu: '4', memory: '10000' } }),
       node('m', { allocatable: { cpu: '6', memory: '10000' } }),
@@ -68,7 +68,7 @@ describe('scores', () => {
     expect(scores(balancedAllocation(), pod('p'), view)).toEqual([0, 0]);
   });
 
-  it('taints to be avoided', () => {
+  it('PreferNoSchedule taints', () => {
     const avoided = { spec: { taints: [{ key: 'k', effect: 'PreferNoSchedule' }] } };
     expect(scores(taintTolerationScore, pod('p'), viewOf([node('n', avoided), node('m')]))).toEqual([0, 100]);
   });
@@ -89,7 +89,7 @@ describe('scores', () => {
     expect(scores(nodeAffinityScore(), subject, view)).toEqual([50, 100, 0]);
   });
 
-  it('images a node has, worth more the more nodes have them', () => {
+  it('image locality counts more the more nodes have the image', () => {
     const image = { 'app:1': 500 * 1024 * 1024 };
     expect(scores(imageLocality, pod('p'), viewOf([node('n', { images: image }), node('m')]))).toEqual([23, 0]);
     expect(
@@ -97,7 +97,7 @@ describe('scores', () => {
     ).toEqual([48, 48]);
   });
 
-  it('spreads the pods of a workload over nodes without being asked', () => {
+  it('spreads the pods of a workload over nodes by default', () => {
     const view = viewOf([node('n'), node('m')], { n: webs('a', 'b'), m: webs('c') }, withWorkload);
     const [n = 0, m = 0] = scores(podTopologySpreadScore(), pod('p', { labels: web }), view);
     expect(m).toBeGreaterThan(n);

@@ -58,13 +58,13 @@ describe('a pod with claims', () => {
     ],
     ['goes where its volume is', podWith('c'), { claims: [boundClaim('c', 'v')], volumes: [volume('v', 'b')] }, 'b'],
     [
-      'says that its volume is out of reach',
+      'reports that no node can reach its volume',
       podWith('c'),
       { claims: [boundClaim('c', 'v')], volumes: [volume('v', 'elsewhere')] },
       '0/2 nodes are available: 2 node(s) had volume node affinity conflict.',
     ],
     [
-      'says that its volume is gone',
+      'reports that its volume is gone',
       podWith('c'),
       { claims: [boundClaim('c', 'v')] },
       '0/2 nodes are available: 2 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).',
@@ -114,7 +114,7 @@ describe('a pod with claims', () => {
     expect(place(one, storageOf(storage))).toBe(expected);
   });
 
-  it('is not placed beside another that has a claim for one pod only', () => {
+  it('is not placed while another pod uses its ReadWriteOncePod claim', () => {
     const storage = storageOf({ claims: [boundClaim('c', 'v', 'ReadWriteOncePod')], volumes: [volume('v')] });
     const other = { ...podWith('c'), metadata: { name: 'other', namespace: 'default' } };
     expect(place(podWith('c'), storage)).toBe('a');

@@ -20,7 +20,7 @@ function popped(queue: SchedulingQueue, nowMs: number): QueuedPod {
 const fit = new Set(['NodeResourcesFit']);
 
 describe('SchedulingQueue', () => {
-  it('gives the most important first, then the oldest', () => {
+  it('pops the highest priority first, then the oldest', () => {
     const queue = newQueue();
     queue.add(info('late'), 2);
     queue.add(info('early'), 1);
@@ -29,7 +29,7 @@ describe('SchedulingQueue', () => {
     expect(queue.pop(5)).toBeUndefined();
   });
 
-  it('keeps a refused pod until something helps, and flushes it after five minutes', () => {
+  it('keeps an unschedulable pod until a relevant event, and flushes it after five minutes', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     queue.refused(popped(queue, 0), fit, 0);
@@ -65,7 +65,7 @@ describe('SchedulingQueue', () => {
     expect(queue.pop(nowMs - 1)).toBeUndefined();
   });
 
-  it('tries a helped pod at once when idle, after its back-off when not', () => {
+  it('retries a requeued pod at once when idle, and after its back-off otherwise', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     queue.refused(popped(queue, 0), fit, 0);
@@ -75,7 +75,7 @@ describe('SchedulingQueue', () => {
     expect(popped(queue, 2).info.pod.metadata?.name).toBe('p');
   });
 
-  it('does not hurry a pod whose attempt broke off', () => {
+  it('keeps the full back-off of a pod whose attempt ended in an error', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     queue.failed(popped(queue, 0), 0);
@@ -83,7 +83,7 @@ describe('SchedulingQueue', () => {
     expect(queue.pop(1000)).toBeDefined();
   });
 
-  it('tries a refused pod again when its spec changes, not when only its status changes', () => {
+  it('retries an unschedulable pod when its spec changes, but not when only its status changes', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     queue.refused(popped(queue, 0), fit, 0);
@@ -104,7 +104,7 @@ describe('SchedulingQueue', () => {
 });
 
 describe('Heap', () => {
-  it('sorts, whatever is taken out of the middle', () => {
+  it('stays sorted when items are removed from the middle', () => {
     fc.assert(
       fc.property(fc.array(fc.record({ value: fc.integer(), taken: fc.boolean() })), (items) => {
         const heap = new Heap<{ value: number; taken: boolean }>((a, b) => a.value < b.value);

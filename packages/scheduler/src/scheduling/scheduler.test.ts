@@ -32,7 +32,7 @@ describe('Scheduler', () => {
   /** A summary of the requests to the API server. */
   let told: string[];
   let refuseBinding: boolean;
-  /** So many are carried out without an answer, and the next question is not answered either. */
+  /** This many requests take effect but lose their response, and the next read gets no response either. */
   let bindingsLost: number;
   let attempts: AttemptLog;
   let extenders: Extender[];
@@ -163,14 +163,14 @@ describe('Scheduler', () => {
     });
     const bindings = () => told.filter((line) => line.startsWith('bind'));
 
-    it('a pod is tried again after what happened meanwhile', async () => {
+    it('a pod is retried after events that occurred during its attempt', async () => {
       await clock.advance(500);
       pods.remove('default/a');
       await clock.advance(10_000);
       expect(bindings()).toEqual(['bind b to n']);
     });
 
-    it('a pod that is deleted meanwhile is let be', async () => {
+    it('a pod that is deleted during its attempt is dropped', async () => {
       await clock.advance(500);
       pods.remove('default/a');
       pods.remove('default/b');
@@ -180,7 +180,7 @@ describe('Scheduler', () => {
     });
   });
 
-  it('tries a refused pod again as soon as resources are freed, and not before', async () => {
+  it('retries an unschedulable pod as soon as resources are freed, and not before', async () => {
     nodes.upsert(node('n'));
     pods.upsert(placed(large('a'), 'n'));
     pods.upsert(large('b'));
@@ -215,7 +215,7 @@ describe('Scheduler', () => {
     expect(told).toContain('event Scheduled: Successfully assigned default/a to n');
   });
 
-  it('lets a plugin hold a pod back on its node, and refuse it, while others go on', async () => {
+  it('lets a plugin delay and then reject a pod on its node, while other pods are scheduled', async () => {
     let released = 0;
     reserve = ({ key }) =>
       key === 'default/held'
@@ -241,7 +241,7 @@ describe('Scheduler', () => {
     expect(told.filter((line) => line.startsWith('bind'))).toEqual(['bind other to n', 'bind held to n']);
   });
 
-  it('leaves gated pods, pods of others and pods that are going alone', async () => {
+  it('ignores gated pods, pods of other schedulers and terminating pods', async () => {
     nodes.upsert(node('n'));
     pods.upsert(pod('gated', { spec: { schedulingGates: [{ name: 'g' }] } }));
     pods.upsert(pod('foreign', { spec: { schedulerName: 'other' } }));
@@ -263,7 +263,7 @@ describe('Scheduler', () => {
     expect(told.filter((line) => line.startsWith('Unschedulable'))).toHaveLength(2);
   });
 
-  it('evicts a lesser pod, and takes its place when it has gone', async () => {
+  it('preempts a lower-priority pod, and takes its place when it is gone', async () => {
     nodes.upsert(node('n'));
     pods.upsert(placed(large('lesser'), 'n'));
     const vip = asStored<Pod>({ ...large('vip'), spec: { containers: [], ...large('vip').spec, priority: 10 } });

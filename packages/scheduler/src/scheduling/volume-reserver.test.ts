@@ -52,7 +52,7 @@ const { signal } = new AbortController();
 const pod = newPodInfo(podWith('c'));
 const limits = { bindTimeoutMs: 60_000 };
 
-it('has a volume made on the node and waits for it', async () => {
+it('has a volume provisioned on the node and waits for it', async () => {
   claims.upsert(claim('c'));
   const reservation = reserver.reserve(pod, 'n', limits);
   let settled = false;
@@ -70,7 +70,7 @@ it('has a volume made on the node and waits for it', async () => {
   await done;
 });
 
-it('keeps a volume from the next pod until it is given back', async () => {
+it('withholds a reserved volume from the next pod until it is released', async () => {
   claims.upsert(claim('c'));
   claims.upsert(claim('d'));
   volumes.upsert(volume('v', 'n'));
@@ -106,7 +106,7 @@ it.each([
     },
     'binding volumes: pod does not exist any more',
   ],
-  ['nobody makes a volume', () => undefined, 'binding volumes: context deadline exceeded'],
+  ['no volume is provisioned', () => undefined, 'binding volumes: context deadline exceeded'],
 ])('gives up when %s', async (_, happen, message) => {
   claims.upsert(claim('c'));
   const reservation = reserver.reserve(pod, 'n', limits);

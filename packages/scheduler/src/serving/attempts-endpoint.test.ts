@@ -47,4 +47,5 @@ it('serves the latest attempts to authorized callers', async () => {
   });
 });
 
-it('forgets the oldest', async () => expect((await get('/attempts?pod=default/first')).body.attempts).toEqual([]));
+it('drops the oldest attempts', async () =>
+  expect((await get('/attempts?pod=default/first')).body.attempts).toEqual([]));

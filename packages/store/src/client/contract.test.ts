@@ -79,7 +79,7 @@ describe.each<Protocol>(['frames', 'grpc'])('a client over %s', (protocol) => {
     expect(await seen).toEqual(['2 put /0 ', '3 put /1 ', '4 put /2 ', '5 put /3 ']);
   });
 
-  it('waits for a member that is not there yet, and says so if it does not come', async () => {
+  it('waits for a member that is not up yet, and fails if it never starts', async () => {
     const member = new Member();
     const store = clientOf(member, protocol, 200);
     await expect(store.put({ key: '/a', value: '' })).rejects.toMatchObject({ kind: 'unavailable', outcome: 'none' });
@@ -89,7 +89,7 @@ describe.each<Protocol>(['frames', 'grpc'])('a client over %s', (protocol) => {
     expect((await waiting).count).toBe(0);
   });
 
-  it('repeats reads, but never a write whose outcome it does not know', async () => {
+  it('retries reads, but never a write whose outcome is unknown', async () => {
     const member = await running();
     const store = clientOf(member, protocol);
     await store.status();
@@ -123,7 +123,7 @@ describe('the framed protocol', () => {
     expect(await store.put({ key: '/a', value: '' })).toEqual({ revision: 2 });
   });
 
-  it('refuses garbage, unknown requests and what is too large, and goes on', async () => {
+  it('refuses garbage, unknown and oversized requests, and keeps serving', async () => {
     const member = await running();
     const stranger = member.connect();
     const heard: Buffer[] = [];

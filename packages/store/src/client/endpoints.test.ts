@@ -63,7 +63,7 @@ describe('a store client with several endpoints', () => {
     expect(Date.now() - startMs).toBeLessThan(SOON_MS);
   });
 
-  it('leaves one that went silent, and its watches go on elsewhere without a gap', async () => {
+  it('leaves an unresponsive member, and resumes its watches elsewhere without a gap', async () => {
     let muted = false;
     let connections = 0;
     const mutable = (): Duplex => {

@@ -39,7 +39,7 @@ describe('createMemoryStore', () => {
     expect(seen).toEqual(['2 put /a/0 -', '3 put /a/0 ', '3 put /a/1 -', '4 delete /a/0 new', '4 delete /a/1 x']);
   });
 
-  it('ends a watch whose history is gone with a typed error', async () => {
+  it('ends a watch whose history is compacted with a typed error', async () => {
     const store = createMemoryStore({ clock: new VirtualClock() });
     for (const value of ['1', '2', '3']) await store.put({ key: '/a/0', value });
     await store.compact(4);

@@ -23,7 +23,7 @@ function characters(four: number): string {
   return String.fromCharCode(four & 255, (four >>> 8) & 255, (four >>> 16) & 255, four >>> 24);
 }
 
-/** Names of eight characters with one hash: the second half undoes what the first has done. */
+/** Eight-character keys with colliding hashes: the second half cancels the first. */
 function collidingNames(count: number): string[] {
   const lengths = 4 ^ 8;
   return Array.from({ length: count }, (_, i) => {
@@ -33,7 +33,7 @@ function collidingNames(count: number): string[] {
 }
 
 describe('KeyIndex', () => {
-  it('holds what a sorted list would', () => {
+  it('behaves like a sorted list', () => {
     const name = fc.string({ unit: fc.constantFrom('a', 'b', 'ÿ', '\0'), maxLength: 6 });
     const step = fc.record({ name, remove: fc.boolean() });
     fc.assert(

@@ -133,7 +133,7 @@ describe('a transaction', () => {
 });
 
 describe('leases', () => {
-  it('take their keys along, in one revision', () => {
+  it('delete their keys with them, in one revision', () => {
     const mvcc = new Mvcc();
     grantLease(mvcc, lease(5), 10);
     expect(grantLease(mvcc, lease(5), 10)).toEqual({ refused: 'leaseExists' });
@@ -149,7 +149,7 @@ describe('leases', () => {
 });
 
 describe('compaction', () => {
-  it('keeps what is visible at and after its revision', () => {
+  it('keeps the versions that are visible at and after its revision', () => {
     const mvcc = new Mvcc();
     for (const value of ['1', '2', '3']) put(mvcc, { key: 'a', value });
     put(mvcc, { key: 'b', value: '1' });
@@ -168,7 +168,7 @@ describe('compaction', () => {
     expect(read(mvcc, { key: 'b' })).toBe('b=2@8/8/1 (1)');
   });
 
-  it('moves survivors out of nearly empty slabs', () => {
+  it('moves live values out of nearly empty slabs', () => {
     const mvcc = new Mvcc();
     const value = Buffer.alloc(10_000, 1);
     for (let i = 0; i < 500; i++) put(mvcc, { key: i === 100 ? 'kept' : 'a', value });
@@ -201,7 +201,7 @@ describe('watch', () => {
     expect(events(mvcc, watcher)).toEqual(['3 put a']);
   });
 
-  it('sends a reader that is too slow to history, and loses nothing', () => {
+  it('serves a slow reader from history, and loses nothing', () => {
     const mvcc = new Mvcc();
     const watcher = mvcc.watches.add(everything, () => undefined);
     const total = WATCHER_PENDING_MAX + 500;
@@ -211,7 +211,7 @@ describe('watch', () => {
     expect(watcher.state).toBe('synced');
   });
 
-  it('gives large values that were not taken in several batches', () => {
+  it('splits large undelivered values into several batches', () => {
     const mvcc = new Mvcc();
     const watcher = mvcc.watches.add(everything, () => undefined);
     const value = Buffer.alloc(400_000);
@@ -238,7 +238,7 @@ describe('watch', () => {
     for (const [i, [first]] of ends.entries()) if (i > 0) expect(first).toBe((ends[i - 1]?.[1] ?? 0) + 1);
   });
 
-  it('is ended by a compaction it is behind of', () => {
+  it('is ended by a compaction of revisions that it still needs', () => {
     const mvcc = new Mvcc();
     for (const value of ['1', '2', '3']) put(mvcc, { key: 'a', value });
     mvcc.compact(3);
@@ -252,7 +252,7 @@ describe('watch', () => {
     expect(watch(3)).toEqual(['3 put a', '4 put a']);
   });
 
-  it('goes on over a snapshot', () => {
+  it('continues across a snapshot', () => {
     const mvcc = new Mvcc();
     put(mvcc, { key: 'a', value: '1' });
     const watcher = mvcc.watches.add({ key: 'a' }, () => undefined);
@@ -299,7 +299,7 @@ describe('any history', () => {
             store.watches.add(from, () => undefined),
           );
         expect(watch(twin)).toEqual(watch(mvcc));
-        // A tombstone below a newer version may outlive a compaction here, until the next one; no longer.
+        // A tombstone below a newer version may survive one compaction, but not the next.
         for (const store of [mvcc, twin]) store.compact(store.revision);
         expect(pruned(twin).sizeBytes).toBe(pruned(mvcc).sizeBytes);
         expect(twin.index.size).toBe(mvcc.index.size);

@@ -44,7 +44,7 @@ it('17780: the revision does not go back when the newest change, a deletion, is 
   expect(put(restarted, { key: 'c', value: '' })).toEqual({ revision: 5 });
 });
 
-it('18089: a watch from a compacted deletion on still gets it, also after a restart', () => {
+it('18089: a watch that starts at a compacted deletion still gets it, also after a restart', () => {
   const mvcc = new Mvcc();
   put(mvcc, { key: 'a', value: '' });
   deleteRange(mvcc, { key: 'a' });
@@ -55,7 +55,7 @@ it('18089: a watch from a compacted deletion on still gets it, also after a rest
   }
 });
 
-it('17529: a watcher that was too slow for a compaction is told, and skips nothing in silence', () => {
+it('17529: a watcher that falls behind a compaction gets an error, and skips nothing silently', () => {
   const mvcc = new Mvcc();
   const watcher = mvcc.watches.add(everything, () => undefined);
   for (let i = 0; i < 10_000; i++) put(mvcc, { key: `${i % 7}`, value: '' });
@@ -84,7 +84,7 @@ it('18274: members hash alike whether a compaction is due, done, or was done bef
   }
 });
 
-it('a key that changes all the time goes through a snapshot in parts, with its lease', () => {
+it('a frequently changed key is split across a snapshot’s parts, and keeps its lease', () => {
   const mvcc = new Mvcc();
   for (const id of [1, 2]) grantLease(mvcc, id as LeaseId, 10);
   for (let i = 0; i < 50; i++) put(mvcc, { key: 'a', value: 'x'.repeat(30), lease: i < 49 ? 1 : 2 });

@@ -47,7 +47,7 @@ function run(mvcc: Mvcc, acts: readonly Act[]): void {
 function walked(mvcc: Mvcc, during?: () => void): string[] {
   using walk = new RevisionWalk(mvcc);
   while (!walk.collect(3)) during?.();
-  // What is compacted now stays readable by its row.
+  // A version that is compacted now stays readable by its row.
   during?.();
   mvcc.compact(mvcc.revision);
   while (!mvcc.prune(100));
@@ -82,7 +82,7 @@ function filled(acts: readonly Act[]): Mvcc {
 }
 
 describe('RevisionWalk', () => {
-  it('gives every version that is kept, in order of revision, whatever is written meanwhile', () => {
+  it('yields every retained version in revision order, despite concurrent writes', () => {
     fc.assert(
       fc.property(fc.array(act, { maxLength: 40 }), fc.array(act, { minLength: 1, maxLength: 5 }), (before, during) => {
         const quiet = walked(filled(before));
@@ -95,7 +95,7 @@ describe('RevisionWalk', () => {
     );
   });
 
-  it('lets history be pruned once it has gathered all, or is given up', () => {
+  it('lets history be pruned once it has finished or is abandoned', () => {
     const mvcc = filled([]);
     for (let i = 0; i < 20; i++) put(mvcc, { key: 'a', value: String(i) });
     mvcc.compact(mvcc.revision);
@@ -109,13 +109,13 @@ describe('RevisionWalk', () => {
 });
 
 describe('Rebuild', () => {
-  it('makes a state that reads alike at every kept revision', () => {
+  it('restores a state that reads identically at every retained revision', () => {
     fc.assert(
       fc.property(fc.array(act, { maxLength: 40 }), (acts) => {
         const before = filled(acts);
         const after = rebuilt(before);
         expect(after.compactRevision).toBe(before.compactRevision);
-        // Deletions may be what was newest: the backup does not say how far an empty end reached.
+        // The newest changes may be deletions, and the backup does not record trailing revisions without data.
         for (let revision = 0; revision <= after.revision; revision++) {
           expect(readAt(after, revision)).toBe(readAt(before, revision));
         }
@@ -124,7 +124,7 @@ describe('Rebuild', () => {
     );
   });
 
-  it('bumps the revision and has everything before compacted', () => {
+  it('bumps the revision and marks all earlier ones as compacted', () => {
     const before = filled([{ kind: 'put', keys: [1, 2], lease: false }]);
     const after = rebuilt(before, 1000);
     expect(after.revision).toBe(before.revision + 1000);
@@ -135,7 +135,7 @@ describe('Rebuild', () => {
 
   it.each([
     ['changes out of order', [3, 2], {}],
-    ['a change that says it is another', [2], { modRevision: 5 }],
+    ['a change whose modRevision is another revision', [2], { modRevision: 5 }],
     ['a key of no version', [2], { version: 0 }],
     ['a change without a key', [2], { key: Buffer.alloc(0) }],
     ['a key made after its change', [2], { createRevision: 9 }],

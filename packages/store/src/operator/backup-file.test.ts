@@ -83,7 +83,7 @@ describe('a backup', () => {
     await expect(restored(file)).rejects.toThrow(/Cannot trust .*damaged/);
   });
 
-  it('is refused when it has no checksum, unless that is wanted', async () => {
+  it('is refused without a checksum, unless the check is skipped', async () => {
     const file = await saved(sample());
     const bytes = readFileSync(file);
     writeFileSync(file, bytes.subarray(0, bytes.length - 32));
@@ -131,7 +131,7 @@ describe('hashKv', () => {
     expect(await hashOf(mvcc, mvcc.revision - 1)).toBe(await hashOf(other, other.revision - 1));
   });
 
-  it('refuses what is compacted or to come', async () => {
+  it('refuses compacted and future revisions', async () => {
     expect(await hashKv(sample(), 100, turn)).toMatchObject({ refused: 'compacted' });
     expect(await hashKv(sample(), 9999, turn)).toMatchObject({ refused: 'futureRevision' });
   });

@@ -36,7 +36,7 @@ const messages: readonly Message[] = [
   { ...head, kind: 'readIndexReply', context: 1, index: index(4) },
 ];
 
-it.each(messages.map((message) => [message.kind, message] as const))('%s comes back as it went', (_kind, message) => {
+it.each(messages.map((message) => [message.kind, message] as const))('%s round-trips', (_kind, message) => {
   const writer = new ByteWriter();
   writeMessage(writer, message);
   expect(readMessage(new ByteReader(writer.finish()))).toEqual(message);

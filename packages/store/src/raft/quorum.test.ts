@@ -13,8 +13,8 @@ describe('quorums', () => {
     ['three members', votersOnly(ids(1, 2, 3)), { 1: 5, 2: 3, 3: 1 }, 3],
     ['four members', votersOnly(ids(1, 2, 3, 4)), { 1: 5, 2: 4, 3: 2, 4: 1 }, 2],
     ['both halves of a joint one', joint(ids(1, 2, 3), ids(3, 4, 5)), { 1: 9, 2: 9, 3: 9, 4: 2, 5: 1 }, 2],
-    ['halves that share nobody', joint(ids(1), ids(2)), { 1: 9, 2: 4 }, 4],
-  ])('commit what a majority of %s has', (_name, configuration, matches, index) => {
+    ['disjoint halves', joint(ids(1), ids(2)), { 1: 9, 2: 4 }, 4],
+  ])('commit the index that a majority of %s has', (_name, configuration, matches, index) => {
     expect(quorumIndex(configuration, (id) => (matches[id] ?? 0) as LogIndex)).toBe(index);
   });
 
@@ -37,7 +37,7 @@ describe('quorums', () => {
     Array.from({ length: 2 ** list.length }, (_, bits) => list.filter((_id, i) => (bits >> i) % 2 === 1));
   const majorities = (list: readonly NodeId[]) => subsets(list).filter((some) => 2 * some.length > list.length);
 
-  it('agree with trying every majority', () => {
+  it('agree with a brute-force search of all majorities', () => {
     const index = fc.integer({ min: 0, max: 5 });
     fc.assert(
       fc.property(someVoters, someIds, fc.array(index, { minLength: 8, maxLength: 8 }), (voters, outgoing, matches) => {
@@ -53,7 +53,7 @@ describe('quorums', () => {
     );
   });
 
-  it('of a configuration and the next one always meet, also by way of joint ones', () => {
+  it('of consecutive configurations always intersect, including joint ones', () => {
     const change = fc.record<ConfigurationChange>({
       transition: fc.constantFrom('auto', 'jointImplicit', 'jointExplicit'),
       changes: fc.array(

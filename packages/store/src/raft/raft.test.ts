@@ -167,7 +167,7 @@ describe('election', () => {
     expect(cluster.appliedText(2)).toBe('a');
   });
 
-  it('does not wait for timers when members that have just started meet', () => {
+  it('does not wait for timers when newly started members connect', () => {
     const cluster = new TestCluster([1, 2, 3]);
     meet(cluster, 1, 3);
     expect(cluster.member(1).role).toBe('leader');
@@ -209,7 +209,7 @@ describe('election', () => {
     expect(cluster.member(2).role).toBe('leader');
   });
 
-  it('hands leadership over without a timeout', () => {
+  it('transfers leadership without a timeout', () => {
     const cluster = ledByOne();
     cluster.propose(1, 'a');
     cluster.input(1, { kind: 'transfer', to: id(3) });
@@ -222,7 +222,7 @@ describe('election', () => {
 });
 
 describe('replication', () => {
-  it('commits with a quorum, the own disk being one vote of it', () => {
+  it('commits with a quorum, in which its own disk counts as one member', () => {
     const cluster = ledByOne();
     cluster.slowDisk.add(id(1));
     cluster.cut.add(id(3));
@@ -238,7 +238,7 @@ describe('replication', () => {
     expect(cluster.appliedText(1)).toBe('a');
   });
 
-  it('overwrites what an old leader could not commit', () => {
+  it('overwrites entries that an old leader could not commit', () => {
     const cluster = ledByOne();
     cluster.cut.add(id(1));
     cluster.propose(1, 'lost', 'lost');
@@ -278,7 +278,7 @@ describe('replication', () => {
     expect(cluster.reads).toEqual(['1: 1 at 1', '1: 2 at 1']);
   });
 
-  it('sends a snapshot to a follower whose entries are gone, then goes on', () => {
+  it('sends a snapshot to a follower whose entries are compacted, then resumes replication', () => {
     const cluster = ledByOne();
     cluster.cut.add(id(3));
     cluster.propose(1, 'a', 'b');
@@ -297,7 +297,7 @@ describe('replication', () => {
     expect(cluster.member(3).committed).toBe(4);
   });
 
-  it('stops a follower that has lost what it had acknowledged', () => {
+  it('stops a follower that has lost acknowledged entries', () => {
     const cluster = ledByOne();
     cluster.propose(1, 'a', 'b');
     cluster.settle();
@@ -311,7 +311,7 @@ describe('replication', () => {
     }).toThrow('Entries 2 to 3 were acknowledged and are lost');
   });
 
-  it('refuses its own proposals also when others come in the same turn', () => {
+  it('reports its own proposals as refused, also when forwarded ones arrive in the same batch', () => {
     const cluster = ledByOne();
     const leader = cluster.member(1);
     leader.step({ kind: 'transfer', to: id(2) });

@@ -8,7 +8,7 @@ const folder = join(import.meta.dirname, 'testdata');
 const write = process.env['WHERRY_WRITE_TRANSCRIPTS'] === '1';
 
 describe.each(readdirSync(folder).sort())('transcript %s', (name) => {
-  it('is what happens', () => {
+  it('matches the actual output', () => {
     const path = join(folder, name);
     const text = readFileSync(path, 'utf8');
     const actual = replay(text);
@@ -17,7 +17,7 @@ describe.each(readdirSync(folder).sort())('transcript %s', (name) => {
   });
 });
 
-/** The file with the answers that its commands get now; comments and empty lines stay. */
+/** The file with the current output of its commands. Comments and empty lines are kept. */
 function replay(text: string): string {
   const script = new Script();
   const lines: string[] = [];

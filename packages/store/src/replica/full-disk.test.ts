@@ -88,12 +88,12 @@ it('a full disk blocks only writes that add data, until there is space and the a
   expect(member.failures).toEqual([]);
 });
 
-it('a member ends when the reserve of its log is used up too, and has lost nothing', async () => {
+it('a member exits when its log’s reserve is used up too, and loses nothing', async () => {
   const member = new Member();
   await member.start();
   member.disk.capacityBytes = 2 * MIB;
   let acknowledged = 0;
-  // Even a deletion takes room in the log.
+  // Even a deletion takes space in the log.
   for (let i = 0; i < 100; i++) {
     const outcome = i < 10 ? await member.put(`key-${i}`) : await member.delete(`key-${i}`.padEnd(20 << 10));
     if (!isRefusal(outcome)) acknowledged++;
@@ -130,10 +130,10 @@ it('a snapshot is abandoned on a full disk and taken once there is space', async
 it.each([
   ['the snapshot', /\.snap$/, /the snapshot before it is missing/],
   ['the log', /\.wal$/, /missing/],
-])('a directory that has lost %s is refused, not begun anew', async (_name, lost, problem) => {
+])('a directory that has lost %s is refused, not reinitialized', async (_name, lost, problem) => {
   const member = new Member();
   await member.start({ snapshotCount: 2 });
-  // Enough for a second segment, and for the first one to go.
+  // Enough to start a second segment and delete the first.
   for (const key of ['a', 'b', 'c']) await member.put(key, 'x'.repeat(700 << 10));
   await member.clock.advance(1000);
   expect(await member.disk.list()).not.toContain(segmentName(1));

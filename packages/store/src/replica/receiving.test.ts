@@ -53,7 +53,7 @@ async function* chunks(asked: () => void = () => undefined): AsyncIterable<Buffe
 
 const temporary = async () => (await disk.list()).filter((name) => name.endsWith('.tmp'));
 
-it('a snapshot takes the place of the state, and each chunk is on disk before the next is asked for', async () => {
+it('a snapshot replaces the state, and each chunk is on disk before the next is requested', async () => {
   const sizes: number[] = [];
   const written = async () => {
     const file = (await disk.list()).includes('received.tmp') ? await disk.open('received.tmp') : undefined;
@@ -68,7 +68,7 @@ it('a snapshot takes the place of the state, and each chunk is on disk before th
   expect(sizes.slice(1).every((size, i) => size > (sizes[i] ?? 0))).toBe(true);
 });
 
-it('a snapshot that breaks off leaves nothing behind, and the next one is taken', async () => {
+it('an interrupted snapshot leaves nothing behind, and the next one is accepted', async () => {
   const half = async function* () {
     let sent = 0;
     for await (const chunk of chunks()) {
@@ -83,7 +83,7 @@ it('a snapshot that breaks off leaves nothing behind, and the next one is taken'
   expect(replica.mvcc.revision).toBe(21);
 });
 
-it('a disk that fails while a snapshot arrives ends the member', async () => {
+it('a disk failure while a snapshot arrives stops the member', async () => {
   broken = Object.assign(new Error('EIO: i/o error, fsync'), { code: 'EIO' });
   await expect(events?.snapshot(message, chunks())).rejects.toThrow('EIO');
   expect(failures).toEqual([broken]);

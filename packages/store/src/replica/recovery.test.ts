@@ -25,7 +25,7 @@ const log = async (disk: SimulatedDisk, ...entries: readonly Entry[]) => {
   return persisted.entries.filter(({ index }) => index > persisted.snapshot.index).map(({ data }) => data.toString());
 };
 
-/** A snapshot as a leader sent it, durable, while the log has not been told. */
+/** A snapshot from a leader that is durable, but not yet recorded in the log. */
 async function receive(disk: SimulatedDisk, index: number, term: number): Promise<void> {
   const meta = { index: index as LogIndex, term: term as Term, configuration: votersOnly([1 as NodeId]) };
   const writer = new SnapshotWriter(disk, identity, meta);
@@ -35,11 +35,11 @@ async function receive(disk: SimulatedDisk, index: number, term: number): Promis
   await writer.finish();
 }
 
-describe('a member that died between storing a snapshot and noting it in its log', () => {
+describe('a member that died between storing a snapshot and recording it in its log', () => {
   it.each([
     ['ends before the snapshot', 5],
-    ['tells another history', 12],
-  ])('goes on from the snapshot when the log %s, also after further restarts', async (_what, length) => {
+    ['has another history', 12],
+  ])('resumes from the snapshot when the log %s, also after further restarts', async (_what, length) => {
     const disk = new SimulatedDisk({ random: () => 0 });
     await log(disk, ...Array.from({ length }, (_, i) => entry(i + 1, 1)));
     await receive(disk, 10, 2);
@@ -48,7 +48,7 @@ describe('a member that died between storing a snapshot and noting it in its log
     expect(await log(disk)).toEqual(['2/11', '2/12']);
   });
 
-  it('keeps what follows the snapshot in a log of the same history', async () => {
+  it('keeps the entries after the snapshot if the log has the same history', async () => {
     const disk = new SimulatedDisk({ random: () => 0 });
     await log(disk, ...Array.from({ length: 12 }, (_, i) => entry(i + 1, 1)));
     await receive(disk, 10, 1);

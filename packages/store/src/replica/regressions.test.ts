@@ -107,7 +107,7 @@ it('13766: no crash makes an entry be applied twice, or not at all', async () =>
     await new Promise((resolve) => again.read(resolve));
     const found = range(again.mvcc, { key: 'a' });
     const [head] = isRefusal(found) ? [] : found.kvs;
-    // A version is counted up by each write, so that one too many or too few would show.
+    // Each write increments the key's version, so a repeated or missing write would show.
     expect([head?.version ?? 0, again.mvcc.revision]).toEqual([written, written + 1]);
   }
 });
@@ -138,14 +138,14 @@ describe('progress of a watch', () => {
     expect(seen).toEqual(['2', 'progress 3', '4', 'progress 4']);
   });
 
-  it('20221: is not told of a watch that begins in the future', async () => {
+  it('20221: is not reported for a watch that begins in the future', async () => {
     const { clock, seen, put } = await watched(4);
     await put('a');
     await clock.advance(6000);
     await put('a');
     await put('a');
     await clock.advance(6000);
-    // What was asked for before is answered as soon as there is something to tell.
+    // The earlier progress request is answered as soon as there is progress to report.
     expect(seen).toEqual(['4', 'progress 4', 'progress 4']);
   });
 });

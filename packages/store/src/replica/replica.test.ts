@@ -38,7 +38,7 @@ function keys(replica: Replica): string {
 
 const newDisk = () => new SimulatedDisk({ random: () => 0 });
 
-describe('a member alone', () => {
+describe('a single member', () => {
   it('keeps acknowledged writes over a crash', async () => {
     const disk = newDisk();
     const clock = new VirtualClock();
@@ -52,7 +52,7 @@ describe('a member alone', () => {
     expect(await put(again, 'd')).toEqual({ revision: 5 });
   });
 
-  it('starts from a snapshot and the log behind it', async () => {
+  it('starts from a snapshot and the log after it', async () => {
     const disk = newDisk();
     const clock = new VirtualClock();
     const replica = await start(disk, clock, { snapshotCount: 10 });
@@ -72,7 +72,7 @@ describe('a member alone', () => {
     expect(again.mvcc.revision).toBe(27);
   });
 
-  it('ends leases in time, and gives them their full time again after a restart', async () => {
+  it('expires leases on time, and resets their TTL after a restart', async () => {
     const disk = newDisk();
     const clock = new VirtualClock();
     const replica = await start(disk, clock);
@@ -103,14 +103,14 @@ describe('a member alone', () => {
     expect(await put(replica, 'b', 'x')).toEqual({ revision: 4 });
   });
 
-  it('answers what is in flight when it stops', async () => {
+  it('answers in-flight requests when it stops', async () => {
     const replica = await start(newDisk(), new VirtualClock());
     const answer = put(replica, 'a');
     await replica.close();
     expect(await answer).toEqual({ refused: 'stopped' });
   });
 
-  it('stops for good when the disk fails', async () => {
+  it('stops permanently when the disk fails', async () => {
     let broken = false;
     const delay = async () => {
       if (broken) throw new Error('EIO');

@@ -29,7 +29,7 @@ describe('messages on the wire', () => {
     expect(response.toString('hex')).toBe('0a08080110021807200418012009');
   });
 
-  it('come back as they went', () => {
+  it('round-trip', () => {
     const request: TxnRequest = {
       compare: [
         { key: Buffer.from('a'), result: 'equal', target: 'mod', modRevision: 0 },
@@ -64,14 +64,14 @@ describe('messages on the wire', () => {
     expect(decode(leaseTimeToLiveResponse, encode(leaseTimeToLiveResponse, gone))).toEqual(gone);
   });
 
-  it('take repeated numbers packed, as other encoders write them', () => {
+  it('accept packed repeated numbers, as other encoders write them', () => {
     const filters = (hex: string) => decode(watchRequest, Buffer.from(hex, 'hex')).filters;
     expect(filters('28002801')).toEqual(['noPut', 'noDelete']);
     expect(filters('2a020001')).toEqual(['noPut', 'noDelete']);
     expect(filters('28012a0100')).toEqual(['noDelete', 'noPut']);
   });
 
-  it('take bounds of any size and leases of 64 bits', () => {
+  it('accept bounds of any size and 64-bit lease IDs', () => {
     const forever = decode(rangeRequest, encode(rangeRequest, { key: 'k' }));
     expect(decode(rangeRequest, Buffer.from('0a016b58ffffffffffffffff7f', 'hex'))).toEqual({
       ...forever,

@@ -48,7 +48,7 @@ async function answersTo(frames: readonly Frame[]): Promise<ReadonlyMap<number, 
   return heard;
 }
 
-it('answers whatever stands in a frame, and goes on', async () => {
+it('responds to any frame content, and keeps serving', async () => {
   const frame = fc.record<Frame>({
     kind: fc.nat(20),
     id: fc.nat(20),
@@ -62,13 +62,13 @@ it('answers whatever stands in a frame, and goes on', async () => {
   );
 });
 
-it('refuses a request that is too large, and takes the next', async () => {
+it('refuses an oversized request, and accepts the next', async () => {
   const large = { kind: requests.put, id: 1, payload: Buffer.alloc(REQUEST_BYTES_MAX + 1) };
   const heard = await answersTo([large]);
   expect([heard.get(1), heard.get(ASKED_LAST)]).toEqual([responses.error, responses.ok]);
 });
 
-it('cuts frames alike however they come, and refuses a length that cannot be', () => {
+it('splits frames across any chunk boundaries, and refuses an impossible length', () => {
   const frames = fc.array(
     fc.record<Frame>({ kind: fc.nat(255), id: fc.nat(), payload: fc.uint8Array({ maxLength: 40 }) }),
   );

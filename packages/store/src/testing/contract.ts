@@ -52,7 +52,7 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
       expect(await store.range({ ...all, revision: 2 })).toMatchObject({ revision: 4, count: 1 });
     });
 
-    it('decides transactions', async () => {
+    it('evaluates transactions', async () => {
       const store = await make();
       const create = (value: string) =>
         store.txn({
@@ -122,7 +122,7 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
       await expect(watching).rejects.toMatchObject({ kind: 'compacted', compactRevision: 4 });
     });
 
-    it('reports progress on request, after everything before', async () => {
+    it('reports progress on request, after all earlier events', async () => {
       const store = await make();
       // Progress arrives as a notification or, from an old etcd, as the progress key's event. Either follows all
       // earlier events.
@@ -139,7 +139,7 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
       expect(seen).toEqual(['2 /a']);
     });
 
-    it('hands over each revision whole, however large', async () => {
+    it('delivers each revision whole, however large', async () => {
       const store = await make();
       const value = Buffer.alloc(300_000);
       const total = 5;

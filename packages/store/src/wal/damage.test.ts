@@ -15,7 +15,7 @@ const entry = (index: number, text: string): Entry => ({
   data: Buffer.from(text),
 });
 
-/** Three batches in the first segment, and what `more` adds. */
+/** Three batches in the first segment, plus those that `more` adds. */
 async function writtenLog(more: readonly Entry[] = []): Promise<SimulatedDisk> {
   const disk = new SimulatedDisk({ random: () => 0 });
   const wal = await Wal.open(disk, identity, await recover(disk, identity));
@@ -50,7 +50,7 @@ describe('a log in which a bit has changed', () => {
     );
   });
 
-  it('in a segment that was left stops the member, also at its end', async () => {
+  it('in an earlier segment stops the member, also at its end', async () => {
     const disk = await writtenLog([entry(4, 'x'.repeat(2 << 20)), entry(5, 'later')]);
     expect((await recover(disk, identity)).segments.length).toBe(2);
     await flip(disk, segmentName(1), 'third');
@@ -75,7 +75,9 @@ describe('a log of which a part is missing', () => {
     );
   });
 
-  it.each([1, 4, 12, 14, 19])('at its end, beyond %i bytes of the last write, is cut off and said', async (kept) => {
+  it.each([
+    1, 4, 12, 14, 19,
+  ])('at its end, beyond %i bytes of the last write, is truncated and reported', async (kept) => {
     const disk = await writtenLog();
     const bytes = await disk.read(segmentName(1));
     const start = bytes.indexOf('third') - 15;
@@ -88,7 +90,7 @@ describe('a log of which a part is missing', () => {
     expect((await recover(disk, identity)).torn).toBeUndefined();
   });
 
-  it('in a sector of the last write is cut off and said', async () => {
+  it('in a sector of the last write is truncated and reported', async () => {
     const disk = await writtenLog([entry(4, 'y'.repeat(4000))]);
     const file = await disk.open(segmentName(1));
     await file.write(Buffer.alloc(512), 2048);
@@ -135,7 +137,7 @@ describe('a snapshot', () => {
     expect(await refusalOf(read(disk))).toContain('is corrupt at byte 0: checksum mismatch');
   });
 
-  it('is refused when its end is missing, or when there is more', async () => {
+  it('is refused when it is truncated or has trailing data', async () => {
     const disk = await written();
     const file = await disk.open(name);
     const sizeBytes = await file.size();

@@ -13,7 +13,7 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 
 const holder = async (): Promise<string> => readlink(join(folder, 'LOCK'));
 
-test('a living holder keeps others out, and may let go', async () => {
+test('a running holder excludes others, and can release the lock', async () => {
   const release = await lockDirectory(folder, process.ppid);
   await expect(lockDirectory(folder, process.pid)).rejects.toThrow(`process ${process.ppid} is using it`);
   await release();
@@ -21,7 +21,7 @@ test('a living holder keeps others out, and may let go', async () => {
   expect(await holder()).toMatch(new RegExp(`^${process.pid} \\d+$`));
 });
 
-test('a holder that has ended is replaced, also while its parent has not taken notice', async () => {
+test('a holder that has exited is replaced, even as a zombie', async () => {
   // The shell execs a program that never reaps its child, which stays a zombie.
   const parent = spawn('sh', ['-c', 'sleep 0.3 & echo $!; exec sleep 60']);
   const child = Number(
@@ -36,7 +36,7 @@ test('a holder that has ended is replaced, also while its parent has not taken n
   parent.kill('SIGKILL');
 });
 
-test('a lock that an earlier version left is a lock', async () => {
+test('a lock from an earlier version is honoured', async () => {
   const stat = await readFile(`/proc/${process.ppid}/stat`, 'utf8');
   const startTime = stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19];
   await writeFile(join(folder, 'LOCK'), `${process.ppid} ${startTime}`);

@@ -24,7 +24,7 @@ afterEach(async () => {
 const begin = (effect: 'full' | 'fsync' | 'torn' | 'corrupt') =>
   registry.add({ kind: 'disk', effect }, 'a test', 60_000);
 
-test('a failing sync fails, and the disk is well again afterwards', async () => {
+test('an injected sync failure fails the sync, and the disk recovers afterwards', async () => {
   const file = await disk.open('log');
   const id = begin('fsync');
   await expect(file.writeDurably(Buffer.from('abcd'), 0)).rejects.toMatchObject({ code: 'EIO' });
@@ -34,7 +34,7 @@ test('a failing sync fails, and the disk is well again afterwards', async () => 
   await file.close();
 });
 
-test('a torn write leaves half of itself', async () => {
+test('a torn write stores half of its data', async () => {
   const file = await disk.open('log');
   begin('torn');
   await expect(file.writeDurably(Buffer.from('abcd'), 0)).rejects.toThrow('the power went off');
@@ -42,7 +42,7 @@ test('a torn write leaves half of itself', async () => {
   await file.close();
 });
 
-test('corruption changes what was written last, and nothing after its end', async () => {
+test('corruption changes the last write, and nothing after its end', async () => {
   const file = await disk.open('log');
   await file.writeDurably(Buffer.from('abcd'), 0);
   const id = begin('corrupt');
@@ -62,7 +62,7 @@ test('a full disk rejects new files but not writes to existing ones', async () =
   await file.close();
 });
 
-test('a slow disk is slow', async () => {
+test('a slow disk delays its operations', async () => {
   const file = await disk.open('log');
   registry.add({ kind: 'disk', effect: 'slow', delayMs: 100 }, 'a test', 60_000);
   let done = false;

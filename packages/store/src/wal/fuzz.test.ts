@@ -9,7 +9,7 @@ import { ForeignData } from './recovery.ts';
 import { SnapshotWriter, snapshotName } from './snapshot-file.ts';
 import { SnapshotReader } from './snapshot-reader.ts';
 
-/** Whatever happens to bytes on a disk is noticed. */
+/** Any corruption of bytes on disk must be detected. */
 
 const index = 300 as LogIndex;
 const term = 4 as Term;
@@ -23,7 +23,7 @@ const records: readonly WalRecord[] = [
   { kind: 'genesis', data },
 ];
 
-/** Other bytes in place of some, from a position on. */
+/** Overwrites bytes from a position on. */
 const damage = fc.record({ at: fc.nat(), bytes: fc.uint8Array({ minLength: 1, maxLength: 12 }) });
 
 function damaged(bytes: Buffer, { at, bytes: others }: { readonly at: number; readonly bytes: Uint8Array }): Buffer {
@@ -32,7 +32,7 @@ function damaged(bytes: Buffer, { at, bytes: others }: { readonly at: number; re
   return copy;
 }
 
-it('no record is taken that is not as it was written', () => {
+it('an altered record is never accepted', () => {
   fc.assert(
     fc.property(fc.constantFrom(...records), damage, (record, harm) => {
       const writer = new ByteWriter();
@@ -46,7 +46,7 @@ it('no record is taken that is not as it was written', () => {
   );
 });
 
-it('garbage is no record', () => {
+it('garbage is not accepted as a record', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       expect(scanRecord(Buffer.from(bytes), 0).kind).not.toBe('record');
@@ -55,7 +55,7 @@ it('garbage is no record', () => {
   );
 });
 
-it('no snapshot is taken that is not as it was written, or not whole', async () => {
+it('an altered or truncated snapshot is never accepted', async () => {
   const disk = new SimulatedDisk({ random: () => 0 });
   const identity = { clusterId: 7, memberId: 1 };
   const writer = new SnapshotWriter(disk, identity, { index, term, configuration: votersOnly([1 as NodeId]) });

@@ -33,7 +33,7 @@ async function expectWritten(length: number, sizeBytes: number): Promise<void> {
   expect(found.subarray(length).equals(Buffer.alloc(sizeBytes - length))).toBe(true);
 }
 
-test('writes that follow each other leave what was there, whatever blocks they end in', async () => {
+test('consecutive writes preserve earlier data at any block alignment', async () => {
   let position = 0;
   for (const length of [1, 330, 3765, 4096, 5, 4091, 12_000, 4095, 1, 7000]) {
     await file.writeDurably(pattern(position, length), position);
@@ -42,7 +42,7 @@ test('writes that follow each other leave what was there, whatever blocks they e
   }
 });
 
-test('a file that is opened again is written on from the middle of a block', async () => {
+test('a reopened file is appended to from the middle of a block', async () => {
   await file.writeDurably(pattern(0, 5000), 0);
   await file.close();
   file = await disk.open('log');
@@ -50,7 +50,7 @@ test('a file that is opened again is written on from the middle of a block', asy
   await expectWritten(5100, FILE_BYTES);
 });
 
-test('a write beyond the end makes the file as long as it must be, and no longer', async () => {
+test('a write beyond the end extends the file exactly as needed', async () => {
   await file.writeDurably(pattern(0, FILE_BYTES - 10), 0);
   await file.writeDurably(pattern(FILE_BYTES - 10, 30), FILE_BYTES - 10);
   await expectWritten(FILE_BYTES + 20, FILE_BYTES + 20);
@@ -58,7 +58,7 @@ test('a write beyond the end makes the file as long as it must be, and no longer
   await expectWritten(FILE_BYTES + 50, FILE_BYTES + 50);
 });
 
-test('long and short writes, and those that need not be durable, do not undo each other', async () => {
+test('long, short and non-durable writes do not overwrite each other', async () => {
   await file.write(Buffer.alloc(1 << 20), 0);
   let position = 0;
   for (const [index, length] of [100, 300_000, 100, 50, 100].entries()) {

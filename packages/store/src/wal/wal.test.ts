@@ -42,7 +42,7 @@ async function openWal(disk: Disk): Promise<Wal> {
   return Wal.open(disk, identity, await recover(disk, identity));
 }
 
-it('crc32c gives the published check value, wherever the bytes lie', () => {
+it('crc32c gives the published check value at any buffer offset', () => {
   expect(crc32c(Buffer.from('123456789')).toString(16)).toBe('e3069283');
   const bytes = Buffer.from(Array.from({ length: 100 }, (_, i) => (i * 151) & 255));
   for (let start = 0; start < 12; start++) {
@@ -55,7 +55,7 @@ it('crc32c gives the published check value, wherever the bytes lie', () => {
 });
 
 describe.each(Object.entries(disks))('wal on a %s', (_name, make) => {
-  it('gives back what was appended, newer entries in place of older ones', async () => {
+  it('reads back appended entries, with newer ones replacing older ones', async () => {
     const disk = await make();
     const wal = await openWal(disk);
     await wal.append(batch([entry(1), entry(2), entry(3)], state(1)));
@@ -67,7 +67,7 @@ describe.each(Object.entries(disks))('wal on a %s', (_name, make) => {
     expect(recovered.torn).toBeUndefined();
   });
 
-  it('goes on in new segments and drops those a snapshot covers', async () => {
+  it('rotates to new segments and drops those that a snapshot covers', async () => {
     const disk = await make();
     const wal = await openWal(disk);
     await wal.append(batch([entry(1)], state(1)));
@@ -112,7 +112,7 @@ describe('a crash', () => {
     expect(texts(last.entries).endsWith('after')).toBe(true);
   });
 
-  it('of the machine takes nothing that a restarted member has counted on', async () => {
+  it('of the machine loses nothing that a restarted member has relied on', async () => {
     let stuck = false;
     const delay = () => (stuck ? new Promise<void>(() => undefined) : Promise.resolve());
     const disk = new SimulatedDisk({ random: () => 0, delay });
@@ -127,7 +127,7 @@ describe('a crash', () => {
     expect(texts((await recover(disk, identity)).entries)).toBe('written, not synced');
   });
 
-  it('in the write that follows a torn one is not taken for corruption', async () => {
+  it('in the write after a torn one is not mistaken for corruption', async () => {
     let dice: number[] = [];
     let stuck = false;
     const delay = () => (stuck ? new Promise<void>(() => undefined) : Promise.resolve());
@@ -155,7 +155,7 @@ describe('a crash', () => {
     expect((await recover(disk, identity)).entries.length).toBe(2);
   });
 
-  it('is told apart from corruption, which stops the member with file and offset', async () => {
+  it('is distinguished from corruption, which stops the member with file and offset', async () => {
     const disk = new SimulatedDisk({ random: () => 0 });
     const wal = await openWal(disk);
     await wal.append(batch([entry(1, 'first')], state(1)));

@@ -5,7 +5,7 @@ import { mergeLimitRanges } from '../recommendation/limits.ts';
 import { admissionPatches } from './pod-patches.ts';
 import { validateAutoscaler } from './validation.ts';
 
-test('a new pod gets the recommended requests and limits, and notes of it', () => {
+test('a new pod gets the recommended requests and limits, and annotations that record this', () => {
   const pod: Pod = {
     metadata: { annotations: { own: 'yes' } },
     spec: {

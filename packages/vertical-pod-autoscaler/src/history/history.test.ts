@@ -58,14 +58,14 @@ describe('DecayingHistogram', () => {
     }
   });
 
-  test('subtract takes a sample back', () => {
+  test('subtract removes a sample', () => {
     const histogram = new DecayingHistogram(memoryBuckets, dayMs);
     histogram.add(500 * MiB, 1, startMs);
     histogram.subtract(500 * MiB, 1, startMs);
     expect(histogram.percentile(0.9)).toBe(0);
   });
 
-  test('a checkpoint brings everything back, and goes on', () => {
+  test('a checkpoint restores the whole history, which then accepts new samples', () => {
     const histogram = new DecayingHistogram(cpuBuckets, dayMs);
     for (let index = 1; index <= 20; index++) histogram.add(index / 10, 0.1, startMs + index * 60_000);
     const restored = new DecayingHistogram(cpuBuckets, dayMs, JSON.parse(JSON.stringify(histogram.checkpoint())));
@@ -105,7 +105,7 @@ describe('RunningContainer', () => {
     expect(found).toBeLessThan(expected * 1.06);
   });
 
-  test('a second kill adds nothing to the guess of the first', () => {
+  test('a second OOM kill does not raise the estimate of the first', () => {
     const found = peak((container, history) => {
       container.add(history, usage(100, 0));
       for (const minute of [1, 2]) container.addOom(history, 100 * MiB, startMs + minute * 60_000);

@@ -34,7 +34,7 @@ const recommendFor = (minutes: number, ...policies: ContainerPolicy[]) =>
   recommend(autoscaler(...policies), new Map([['main', historyOf(minutes)]]), settings.estimate)[0];
 
 describe('recommend', () => {
-  test('adds a margin to the usage, in bounds that close in on it', () => {
+  test('adds a margin to the usage, with bounds that converge on it', () => {
     const day = recommendFor(24 * 60);
     expect(day).toEqual({
       containerName: 'main',
@@ -56,7 +56,7 @@ describe('recommend', () => {
     expect(recommendFor(24 * 60, policy)?.target).toEqual(target);
   });
 
-  test('leaves out containers that are switched off, and shares the least of a pod among the others', () => {
+  test('omits disabled containers, and divides the pod’s minimum among the others', () => {
     const idle = () => {
       const history = new ContainerHistory(settings.history);
       history.addCpu(0, startMs);
@@ -101,7 +101,7 @@ describe('fit', () => {
       [{ cpu: '500m', memory: '1000' }, { cpu: '500m' }, []],
     ],
     [
-      'leaves limits alone when told, and stays below them',
+      'leaves limits alone with RequestsOnly, and stays below them',
       [{ limits: { cpu: '200m' } }, { containerName: '*', controlledValues: 'RequestsOnly' }],
       [{ cpu: '200m', memory: '1000' }, {}, ['cpu capped to container limit']],
     ],
@@ -135,7 +135,7 @@ describe('fit', () => {
   });
 });
 
-test('statusAfter tells what upstream tells, and keeps times as long as nothing changes', () => {
+test('statusAfter reports upstream’s status, and keeps timestamps while nothing changes', () => {
   const nothing = { recommendations: [], hasPods: false, unsupported: 'Cannot read targetRef' };
   const first = statusAfter(undefined, nothing, 'then');
   const noPods = { reason: 'NoPodsMatched', message: 'No pods match this VPA object', lastTransitionTime: 'then' };
@@ -154,7 +154,7 @@ test('statusAfter tells what upstream tells, and keeps times as long as nothing 
   expect(statusAfter(second, found, 'later')).toEqual(second);
 });
 
-test('of two autoscalers with one target the older is in charge', () => {
+test('of two autoscalers with one target, the older one controls it', () => {
   const named = (name: string, creationTimestamp: string, target = 'web') =>
     asStored<VerticalPodAutoscaler>({
       metadata: { name, creationTimestamp },

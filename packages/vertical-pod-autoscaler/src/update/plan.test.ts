@@ -94,7 +94,11 @@ describe('planUpdates', () => {
       ['evict c', 'evict a'],
     ],
     ['none while others are missing', [pod('a'), pod('b', { phase: 'Pending', cpu: '500m' })], []],
-    ['who serves nobody yet costs nothing', [pod('a', { phase: 'Pending' }), pod('b', { cpu: '500m' })], ['evict a']],
+    [
+      'evicting a pending pod is not counted as a disruption',
+      [pod('a', { phase: 'Pending' }), pod('b', { cpu: '500m' })],
+      ['evict a'],
+    ],
     ['requests within the bounds are fine', [pod('a', { cpu: '600m' }), pod('b', { cpu: '600m' })], []],
     [
       'for half a day',
@@ -115,7 +119,7 @@ describe('planUpdates', () => {
     expect(planned({ autoscaler: autoscaler('Recreate'), pods })).toEqual(expected);
   });
 
-  test('one of one may go when the autoscaler says so', () => {
+  test('the only replica may be evicted if the autoscaler allows it', () => {
     expect(planned({ autoscaler: autoscaler('Recreate', { minReplicas: 1 }), pods: [pod('a')] })).toEqual(['evict a']);
   });
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Reinvocation } from './reinvocation.ts';
 
-it('reinvokes those with IfNeeded after a later change', () => {
+it('reinvokes IfNeeded plugins after a later change', () => {
   const reinvocation = new Reinvocation();
   reinvocation.invoked('first', true, true);
   expect(reinvocation.isDue('first')).toBe(false);

@@ -61,7 +61,7 @@ describe('the configuration file', () => {
 });
 
 describe('plugins', () => {
-  it('are switched on and off by name', async () => {
+  it('are enabled and disabled by name', async () => {
     await using api = await startTestServer({
       admission: { enable: ['ExtendedResourceToleration'], disable: ['ServiceAccount'] },
     });

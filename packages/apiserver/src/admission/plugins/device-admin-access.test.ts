@@ -5,7 +5,7 @@ const devices = { requests: [{ name: 'r', exactly: { deviceClassName: 'c', admin
 const needed =
   'admin access to devices requires the `resource.kubernetes.io/admin-access: true` label on the containing namespace';
 
-test('admin access to devices takes a namespace that is marked for it', async () => {
+test('admin access to devices requires a namespace that is labelled for it', async () => {
   await using api = await startTestServer();
   const marked = { name: 'marked', labels: { 'resource.kubernetes.io/admin-access': 'true' } };
   for (const metadata of [{ name: 'plain' }, marked]) {

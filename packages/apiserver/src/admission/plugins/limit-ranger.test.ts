@@ -11,7 +11,7 @@ const container = (item: Omit<LimitRangeItem, 'type'>): LimitRange => range({ ty
 
 describe('defaults', () => {
   const defaults = container({ default: { cpu: '500m', memory: '1Gi' }, defaultRequest: { cpu: '100m' } });
-  it('are set where a container says nothing, and noted', () => {
+  it('are set where a container has none, and recorded in an annotation', () => {
     const { metadata, spec } = withLimitDefaults(pod({}, { limits: { cpu: '2' }, requests: { cpu: '1' } }), defaults);
     expect(spec?.containers.map(({ resources }) => resources)).toEqual([
       { requests: { cpu: '100m' }, limits: { cpu: '500m', memory: '1Gi' } },

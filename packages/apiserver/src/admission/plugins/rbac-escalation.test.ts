@@ -40,7 +40,7 @@ afterAll(() => api[Symbol.asyncDispose]());
 
 describe('create', () => {
   const cases: readonly (readonly [string, string, object, number, string])[] = [
-    ['a role with what one holds', 'clusterroles', { rules: [held] }, 201, ''],
+    ['a role with permissions that the user holds', 'clusterroles', { rules: [held] }, 201, ''],
     [
       'a role with more',
       'clusterroles',
@@ -62,8 +62,8 @@ describe('create', () => {
       403,
       `clusterroles.${group} "x" is forbidden: must have cluster-admin privileges to use the aggregationRule`,
     ],
-    ['a binding to what one may bind', 'clusterrolebindings', { roleRef: roleRef('view') }, 201, ''],
-    ['a binding to what one does not hold', 'clusterrolebindings', { roleRef: roleRef('fixed') }, 403, who],
+    ['a binding to a role that the user may bind', 'clusterrolebindings', { roleRef: roleRef('view') }, 201, ''],
+    ['a binding to permissions that the user lacks', 'clusterrolebindings', { roleRef: roleRef('fixed') }, 403, who],
     [
       'a binding to nothing',
       'clusterrolebindings',

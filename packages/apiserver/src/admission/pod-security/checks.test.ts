@@ -201,7 +201,7 @@ describe('restricted forbids', () => {
 describe('restricted allows', () => {
   it.each<readonly [string, PodSpec]>([
     [
-      'what the pod says for all',
+      'pod-level settings that cover all containers',
       {
         containers: [
           { ...good, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } },

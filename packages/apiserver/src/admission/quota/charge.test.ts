@@ -25,7 +25,7 @@ const usedAfter = (quotas: readonly ResourceQuota[], asked: QuotaRequest) => {
   return charge.kind === 'fits' ? charge.changed.map((index) => charge.quotas[index]?.status?.used) : charge.reason;
 };
 
-describe('what fits is added', () => {
+describe('usage that fits is added', () => {
   it.each<readonly [string, ResourceQuota, QuotaRequest, unknown]>([
     ['pods', quota({ pods: '2' }, { pods: '1' }), request(pod()), [{ pods: '2' }]],
     [
@@ -121,7 +121,7 @@ describe('refusals', () => {
       'exceeded quota: q, requested: pods=1, used: pods=2, limited: pods=2',
     ],
     [
-      'only what is exceeded is told',
+      'only exceeded resources are reported',
       quota(
         { pods: '9', 'limits.cpu': '1', 'requests.cpu': '1' },
         { pods: '1', 'limits.cpu': '800m', 'requests.cpu': '900m' },
@@ -145,7 +145,7 @@ describe('refusals', () => {
     expect(usedAfter([given], asked)).toBe(expected);
   });
 
-  it('one quota that is full spares the others', () => {
+  it('no quota is charged when one is exhausted', () => {
     const full = quota({ pods: '0' }, { pods: '0' });
     expect(usedAfter([quota({ pods: '5' }, { pods: '1' }), full], request(pod()))).toContain('exceeded quota');
   });
@@ -205,7 +205,7 @@ describe('scopes', () => {
   });
 });
 
-it('what is limited by configuration needs a quota that covers it', () => {
+it('a resource in limitedResources needs a quota that covers it', () => {
   const limited: LimitedResource[] = [
     {
       resource: '/pods',

@@ -14,7 +14,7 @@ const request: QuotaRequest = {
   old: undefined,
 };
 
-it('several servers together reserve no more than there is', async () => {
+it('several servers together reserve no more than the hard limit', async () => {
   await using api = await startTestServer();
   const { reader, objects } = api.server.registry;
   const { storedKind: quotas } = api.server.kinds.storedVersion('', 'resourcequotas');

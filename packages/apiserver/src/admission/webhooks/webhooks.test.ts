@@ -77,7 +77,7 @@ const asked = () => hooks.seen.map(({ path, review: { request } }) => `${request
 const add = (path: string, value: string | number) => ({ op: 'add', path, value });
 
 describe('mutating webhooks', () => {
-  it('change an object one after the other, by the order of their configurations', async () => {
+  it('run sequentially, in the order of their configurations', async () => {
     await configure('mutating', { third: {} }, 'b');
     await configure('mutating', { first: {}, second: {} }, 'a');
     say('first', patching({ op: 'add', path: '/data', value: { a: '1' } }));
@@ -99,7 +99,7 @@ describe('mutating webhooks', () => {
     expect(asked()).toEqual(['CREATE /eager', 'CREATE /calm', 'CREATE /last', 'CREATE /eager']);
   });
 
-  it('cannot change what only the server sets', async () => {
+  it('cannot change server-set fields', async () => {
     await configure('mutating', { hook: {} });
     say('hook', patching(add('/metadata/uid', 'mine'), add('/metadata/managedFields/0/operation', 'Guess')));
     const { json, headers } = await make({ metadata: { generateName: 'c-' }, data: { a: 'b' } });
@@ -110,7 +110,7 @@ describe('mutating webhooks', () => {
     expect(headers['warning']).toEqual([expect.stringContaining('operation must be `Apply` or `Update`')]);
   });
 
-  it('may not name an owner twice', async () => {
+  it('cannot add a duplicate owner reference', async () => {
     await configure('mutating', { hook: {} });
     const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u' };
     say('hook', patching({ op: 'add', path: '/metadata/ownerReferences', value: [owner, owner] }));
@@ -119,7 +119,7 @@ describe('mutating webhooks', () => {
     expect(headers['warning']).toEqual([expect.stringContaining('duplicate entries after mutating admission happens')]);
   });
 
-  it('change how many replicas a scale asks for', async () => {
+  it('change the replicas of a Scale', async () => {
     const template = { metadata: { labels: { a: 'b' } }, spec: { containers: [{ name: 'c', image: 'i' }] } };
     const deployments = '/apis/apps/v1/namespaces/default/deployments';
     const spec = { selector: { matchLabels: { a: 'b' } }, template };
@@ -136,7 +136,7 @@ describe('mutating webhooks', () => {
     });
   });
 
-  it('may refuse a deletion, but change nothing of it', async () => {
+  it('may deny a deletion, but not mutate it', async () => {
     await make({ metadata: { name: 'c' } });
     await configure('mutating', { hook: {} });
     say('hook', patching(add('/metadata/name', 'x')));
@@ -166,7 +166,7 @@ describe('validating webhooks', () => {
     ['another review', { uid: 'x' }, 'received invalid webhook response: expected response.uid='],
     ['a patch', patching(), 'received invalid webhook response: validating webhook may not return response.patch'],
     ['nonsense', { allowed: 'yes' }, 'failed to call webhook: json: cannot unmarshal string into Go struct field'],
-  ])('that answer %s count as failed', async (_name, answer, why) => {
+  ])('that respond with %s count as failed', async (_name, answer, why) => {
     await configure('validating', { strict: {} });
     say('strict', answer);
     const { status, json } = await make({ metadata: { name: 'c' } });
@@ -181,7 +181,7 @@ describe('validating webhooks', () => {
     expect((await make({ metadata: { name: 'c' } })).status).toBe(201);
   });
 
-  it('have no more time than the request', async () => {
+  it('are bounded by the request’s timeout', async () => {
     await configure('validating', { hook: {} });
     say('hook', () => new Promise(() => {}));
     const { status, json } = await make({ metadata: { name: 'c' } }, '?timeout=100ms');
@@ -294,7 +294,7 @@ describe('matching', () => {
     expect(hooks.seen[0]?.review.request.object).toMatchObject({ apiVersion: 'stones.example.com/v1', shape: 'round' });
   });
 
-  it('looks at labels of the namespace, and at those of the object before and after', async () => {
+  it('matches labels of the namespace, and of the old and the new object', async () => {
     const label = (of: string) => ({ matchLabels: { [of]: 'yes' } });
     await configure('validating', {
       elsewhere: { namespaceSelector: label('other') },

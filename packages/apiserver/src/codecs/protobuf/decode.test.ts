@@ -9,7 +9,7 @@ const body = (apiVersion: string, kind: string, raw: Buffer): Buffer =>
   Buffer.concat([Buffer.from('k8s\0'), text(1, Buffer.concat([text(1, apiVersion), text(2, kind)])), text(2, raw)]);
 
 describe('decodeProtobuf', () => {
-  it('reads names, maps and fields it does not know', () => {
+  it('reads names and maps, and skips unknown fields', () => {
     const metadata = Buffer.concat([
       text(1, 'x'),
       text(11, Buffer.concat([text(1, 'app'), text(2, 'web')])),
@@ -29,7 +29,7 @@ describe('decodeProtobuf', () => {
     expect(decodeProtobuf(body('apps/v1', 'DeleteOptions', raw))).toMatchObject({ gracePeriodSeconds: 30 });
   });
 
-  it('reads lists of numbers, packed or not, and steps over groups', () => {
+  it('reads lists of numbers, packed or not, and skips groups', () => {
     const packed = text(4, Buffer.of(1, 0x96, 1));
     const plain = Buffer.of(0x20, 7);
     const group = Buffer.of(0x9b, 6, 8, 1, 0x9c, 6);
@@ -61,7 +61,7 @@ describe('decodeProtobuf', () => {
       nested(1, 8)(Buffer.from([8, ...Array(7).fill(0xff), 0x7f])),
       'outside the years',
     ],
-  ])("refuses %s in upstream's words", (_name, raw, message) => {
+  ])("refuses %s with upstream's message", (_name, raw, message) => {
     expect(() => decodeProtobuf(body('v1', 'ConfigMap', raw))).toThrow(message);
   });
 

@@ -16,10 +16,10 @@ const hex = (apiVersion: string, kind: string, value: object): string =>
 const text = (value: string): string => Buffer.from(value).toString('hex');
 
 describe('encodeBody', () => {
-  it.each(upstreamChecksums)('makes the bytes that upstream makes of a %s %s', (apiVersion, kind, checksum) => {
+  it.each(upstreamChecksums)('produces upstream’s bytes for a %s %s', (apiVersion, kind, checksum) => {
     const found = message(apiVersion, kind);
     const sample = sampleOf(found);
-    // A WatchEvent is no object: it names no kind.
+    // A WatchEvent is not an API object, so it names no kind.
     const bytes =
       kind === 'WatchEvent' ? encodeBody(found, '', '', sample) : encodeObject({ apiVersion, kind, ...sample });
     expect(createHash('sha256').update(bytes).digest('hex').slice(0, 16)).toBe(checksum);
@@ -53,7 +53,7 @@ describe('encodeMessage', () => {
       '0a050a016112000a060a0162120131',
     ],
     ['quantities', 'v1', 'ResourceFieldSelector', { divisor: '1Mi' }, '0a0012001a050a03314d69'],
-    ['a quantity that nobody gave', 'v1', 'ResourceFieldSelector', {}, '0a0012001a030a0130'],
+    ['an unset quantity', 'v1', 'ResourceFieldSelector', {}, '0a0012001a030a0130'],
     ['a number for a port', 'v1', 'TCPSocketAction', { port: 8080 }, '0a07080010903f1a001200'],
     ['a name for a port', 'v1', 'TCPSocketAction', { port: 'http' }, `0a0a080110001a04${text('http')}1200`],
     [
@@ -70,7 +70,7 @@ describe('encodeMessage', () => {
       { startedAt: '1969-12-31T23:59:59Z' },
       '0a0d08ffffffffffffffffff011000',
     ],
-    ['a time that nobody gave', 'v1', 'ContainerStateRunning', {}, '0a00'],
+    ['an unset time', 'v1', 'ContainerStateRunning', {}, '0a00'],
     [
       'microseconds',
       'coordination.k8s.io/v1',
@@ -121,7 +121,7 @@ describe('encodeMessage', () => {
     expect(hex('v1', 'LocalObjectReference', {})).toBe('0a00');
   });
 
-  it('has no form for a Table', () => {
+  it('has no encoding for a Table', () => {
     expect(() => encodeObject({ apiVersion: 'meta.k8s.io/v1', kind: 'Table' })).toThrow(
       'object *v1.Table does not implement the protobuf marshalling interface and cannot be encoded to a protobuf message',
     );
@@ -129,7 +129,7 @@ describe('encodeMessage', () => {
 });
 
 describe('the parts of lists and watches', () => {
-  it('join to what is written in one piece', () => {
+  it('concatenate to the encoding of the whole', () => {
     const metadata = { resourceVersion: '7' };
     const item = { metadata: { name: 'a' }, data: { k: 'v' } };
     const whole = encodeObject({ apiVersion: 'v1', kind: 'ConfigMapList', metadata, items: [item] });

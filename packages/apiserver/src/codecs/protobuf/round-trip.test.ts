@@ -6,7 +6,9 @@ import { decodeProtobuf } from './decode.ts';
 import { encodeObject } from './encode.ts';
 import { messageOfKind } from './messages.ts';
 
-/** Every kind that a path can carry, the bodies of subresources among them; not the queries of exec and its likes. */
+/**
+ * Every kind that a path can carry, including the bodies of subresources, but not query options such as those of exec.
+ */
 const kinds = new Map(
   resourceTable
     .flatMap((resource) => [resource, ...resource.subresources])
@@ -30,7 +32,7 @@ describe('JSON → protobuf → JSON', () => {
     );
   });
 
-  it.each([...kinds])('has the fields of %s that the API documents have', (_name, { group, version, kind }) => {
+  it.each([...kinds])('has the fields of %s that the OpenAPI documents have', (_name, { group, version, kind }) => {
     const message = messageOfKind(group, version, kind);
     const node = facts.ofKind(group, version, kind);
     if (message === undefined || node === undefined) throw new Error('is unknown');

@@ -27,7 +27,7 @@ describe('seatsOf', () => {
     });
   });
 
-  it('limits borrowing where that is asked for', () => {
+  it('limits borrowing where that is configured', () => {
     const seats = seatsOf(new Map([['a', { shares: 1, lendablePercent: 50, borrowingLimitPercent: 20 }]]), 10);
     expect(seats.get('a')).toEqual({ nominal: 10, min: 5, max: 12 });
   });
@@ -43,11 +43,11 @@ describe('lendSeats', () => {
   });
 
   it.each<[string, Record<string, Demand>, Record<string, number>]>([
-    ['nobody wants anything', { a: level(0), b: level(0) }, { a: 10, b: 10 }],
+    ['no level has demand', { a: level(0), b: level(0) }, { a: 10, b: 10 }],
     ['the busy one borrows what the idle one lends', { a: level(30), b: level(0) }, { a: 15, b: 5 }],
     ['two that want the same get the same', { a: level(40), b: level(40) }, { a: 10, b: 10 }],
-    ['nobody gives up what it needs', { a: level(40), b: level(8) }, { a: 12, b: 8 }],
-    ['nobody borrows beyond its limit', { a: level(40, { max: 12 }), b: level(0) }, { a: 12, b: 8 }],
+    ['no level lends seats that it needs', { a: level(40), b: level(8) }, { a: 12, b: 8 }],
+    ['no level borrows beyond its limit', { a: level(40, { max: 12 }), b: level(0) }, { a: 12, b: 8 }],
   ])('%s', (_name, levels, expected) => {
     expect(Object.fromEntries(lendSeats(new Map(Object.entries(levels))))).toEqual(expected);
   });

@@ -18,7 +18,7 @@ const dns = user('system:serviceaccount:kube-system:dns', 'system:serviceaccount
 const app = user('system:serviceaccount:shop:web', 'system:serviceaccounts');
 const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/x';
 
-describe('a request falls under', () => {
+describe('the FlowSchema of a request', () => {
   it.each<[UserInfo, string, string, string, string]>([
     [admin, 'GET', '/api/v1/pods', 'exempt', ''],
     [node, 'GET', '/healthz', 'probes', ''],
@@ -39,7 +39,7 @@ describe('a request falls under', () => {
     expect(found === undefined ? undefined : distinguisherOf(found, who, info)).toBe(flow);
   });
 
-  it('none if it is in no namespace and the rule has only namespaces', () => {
+  it('none if it is cluster-scoped and the rule has only namespaces', () => {
     const [lease] = suggestedSchemas.filter(({ metadata }) => metadata?.name === 'system-leader-election');
     const info = parseRequestInfo('GET', '/apis/coordination.k8s.io/v1/leases', new URLSearchParams());
     expect(schemaFor(lease === undefined ? [] : [lease], scheduler, info)).toBeUndefined();

@@ -5,7 +5,7 @@ import { QueueSet, type Ticket } from './queue-set.ts';
 const info = parseRequestInfo('GET', '/version', new URLSearchParams());
 const queuing = { queues: 16, handSize: 4, queueLengthLimit: 10 };
 
-/** A level in use: requests are named, those that run are noted in order. */
+/** A priority level under test. Requests have names, and dispatched ones are recorded in order. */
 class Play {
   readonly set: QueueSet;
   readonly started: string[] = [];
@@ -33,7 +33,7 @@ class Play {
 }
 
 describe('QueueSet', () => {
-  it('lets requests run while there are seats, and the next when one is over', () => {
+  it('dispatches requests while seats are free, and the next when one finishes', () => {
     const play = new Play(2);
     expect(['a', 'b', 'c', 'd'].map((name) => play.arrive(name, 'one'))).toEqual(['runs', 'runs', 'waits', 'waits']);
     play.finish('b');
@@ -51,7 +51,7 @@ describe('QueueSet', () => {
     expect(outcomes.filter((outcome) => outcome === 'refused')).toHaveLength(60 - 41);
   });
 
-  it('serves a modest flow soon though another one floods the level', () => {
+  it('serves a light flow promptly while another floods the level', () => {
     const play = new Play(2);
     for (let i = 0; i < 40; i++) play.arrive(`flood-${i}`, 'flood');
     play.arrive('modest', 'modest');
@@ -63,7 +63,7 @@ describe('QueueSet', () => {
     }
   });
 
-  it('gives flows equal parts of the seats, whatever each request takes', () => {
+  it('gives flows equal shares of the seats, whatever their requests cost', () => {
     const play = new Play(4, { queues: 64, handSize: 1, queueLengthLimit: 500 });
     const flows = ['narrow', 'wide'];
     for (let i = 0; i < 400; i++) for (const flow of flows) play.arrive(`${flow}-${i}`, flow, flow === 'wide' ? 4 : 1);

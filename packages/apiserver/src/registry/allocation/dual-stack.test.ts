@@ -21,7 +21,7 @@ const change = async (api: TestServer, name: string, spec: object) => {
   if (status !== 200) throw new Error(json.message);
   return (json as Service).spec;
 };
-/** Of one Service, by family. */
+/** The cluster IPs of one Service, by IP family. */
 const taken = async (api: TestServer, name: string) => {
   const { json } = await api.request('GET', '/apis/networking.k8s.io/v1/ipaddresses');
   const own = (json.items ?? []).filter(({ spec }) => (spec?.['parentRef'] as { name: string }).name === name);
@@ -30,7 +30,7 @@ const taken = async (api: TestServer, name: string) => {
   );
 };
 
-it('a Service takes its second address and gives it back', async () => {
+it('a Service allocates its second address and releases it', async () => {
   await using api = await startTestServer({ serviceRange });
   const single = await create(api, 'web', {});
   expect(single).toMatchObject({ ipFamilies: ['IPv4'], ipFamilyPolicy: 'SingleStack' });
@@ -48,7 +48,7 @@ it('a Service takes its second address and gives it back', async () => {
   expect(await taken(api, 'web')).toEqual({});
 });
 
-it('a repair knows addresses of both families', async () => {
+it('a repair covers addresses of both families', async () => {
   await using api = await startTestServer({ serviceRange });
   const spec = await create(api, 'web', { ipFamilyPolicy: 'RequireDualStack', ipFamilies: ['IPv6'] });
   const [first = '', second = ''] = spec?.clusterIPs ?? [];
@@ -64,7 +64,7 @@ it('Services default to the first family', async () => {
   expect(json.spec).toMatchObject({ clusterIPs: ['fd00:10:96::1'], ipFamilyPolicy: 'SingleStack' });
 });
 
-it('a cluster gets its second family later; then old Services stay as they are', async () => {
+it('a cluster can add a second family, which leaves existing Services unchanged', async () => {
   await using before = await startTestServer({ serviceRange: '10.96.0.0/16' });
   await create(before, 'old', { ipFamilyPolicy: 'PreferDualStack' });
   await using api = await startTestServer({ serviceRange, storage: before.storage });

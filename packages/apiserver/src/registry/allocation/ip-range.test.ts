@@ -10,7 +10,7 @@ function rangeOf(cidr: string): IpRange {
 const range = rangeOf('10.96.0.0/24');
 
 describe('ip range', () => {
-  it('knows which addresses a Service may have', () => {
+  it('determines which addresses a Service may have', () => {
     expect(['10.96.0.1', '10.96.0.254'].map((address) => isUsable(range, address))).toEqual([true, true]);
     expect(['10.96.0.0', '10.96.0.255', '10.97.0.1', 'x'].map((address) => isUsable(range, address))).toEqual([
       false,
@@ -21,7 +21,7 @@ describe('ip range', () => {
     expect(addressAt(range, 10)).toBe('10.96.0.10');
   });
 
-  it('gives from above the static band first, then from below, then nothing', () => {
+  it('allocates above the static band first, then within it, until it is exhausted', () => {
     const taken = new Set<string>();
     const given: number[] = [];
     for (;;) {
@@ -42,7 +42,7 @@ describe('ip range', () => {
     expect(Math.max(...given.slice(254 - band))).toBe(band);
   });
 
-  it('knows IPv6, which has no address for broadcasts', () => {
+  it('supports IPv6, which has no broadcast address', () => {
     const range6 = rangeOf('fd00:10:96::/112');
     const addresses = ['fd00:10:96::', 'fd00:10:96::1', 'FD00:10:96:0::ffff', 'fd00:10:96::1:0', '10.96.0.1'];
     expect(addresses.map((address) => isUsable(range6, address))).toEqual([false, true, true, false, false]);

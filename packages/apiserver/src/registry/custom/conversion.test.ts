@@ -30,7 +30,7 @@ const v2 = (storage: boolean) => ({
   selectableFields: [{ jsonPath: '.spec.address' }],
 });
 
-/** v1 has a host and a port, v2 an address of both. */
+/** v1 has a host and a port; v2 joins them into one address. */
 function convert({ request }: SeenReview): ApiObject[] {
   const { objects, desiredAPIVersion } = request as unknown as { objects: ApiObject[]; desiredAPIVersion: string };
   return objects.map((object) => {
@@ -109,7 +109,7 @@ describe('a conversion webhook', () => {
     expect((await api.request('GET', `${path('v1')}/c`)).json.spec).toEqual({ host: 'c', port: '3', note: 'old' });
   });
 
-  it('holds up the watch that needs it', async () => {
+  it('blocks the watch that needs it', async () => {
     const watch = await api.watch(`${path('v2')}?watch=1`);
     await api.request('POST', path('v1'), { body: place('a', 'v1', { host: 'a', port: '1' }) });
     await api.request('DELETE', `${path('v1')}/a`);

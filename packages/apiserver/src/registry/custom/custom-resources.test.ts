@@ -1,4 +1,4 @@
-// Custom resources through the whole server: what a definition makes of them.
+// Custom resources and their definitions, through the whole server.
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion, JSONSchemaProps } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -68,7 +68,7 @@ const object = (kind: string, name: string, fields: object = {}) => ({
 });
 
 describe('a CustomResourceDefinition', () => {
-  it('gets its names, unless another has them', async () => {
+  it('gets its names accepted, unless they conflict with another’s', async () => {
     await define(definition('hats'));
     const rival = definition('caps');
     const body = { ...rival, spec: { ...rival.spec, names: { plural: 'caps', kind: 'Hat', shortNames: ['hats'] } } };
@@ -152,7 +152,7 @@ describe('a custom resource', () => {
     expect(json.message).toContain(why);
   });
 
-  it('has a status, a scale, columns and fields to select by', async () => {
+  it('has status and scale subresources, printer columns and selectable fields', async () => {
     const merge = { contentType: 'application/merge-patch+json' };
     await api.request('POST', path('boxes'), { body: object('Boxe', 'parts', { color: 'blue' }) });
     const status = { status: { size: 2 }, spec: { size: 8 } };
@@ -177,13 +177,13 @@ describe('a custom resource', () => {
     expect((await apply('two', 'b')).json.spec).toMatchObject({ parts: [{ name: 'a' }, { name: 'b' }] });
   });
 
-  it('takes no strategic merge', async () => {
+  it('rejects a strategic merge patch', async () => {
     const contentType = 'application/strategic-merge-patch+json';
     expect((await api.request('PATCH', `${path('boxes')}/parts`, { body: {}, contentType })).status).toBe(415);
   });
 });
 
-it('a watch goes on at a server that started since', async () => {
+it('a watch resumes at a server that started later', async () => {
   await define(definition('pens'));
   const { json } = await api.request('POST', path('pens'), { body: object('Pen', 'a') });
   await api.request('POST', path('pens'), { body: object('Pen', 'b') });
@@ -193,8 +193,8 @@ it('a watch goes on at a server that started since', async () => {
   watch.close();
 });
 
-describe('another schema', () => {
-  it('shows in objects that are there already, and ends watches', async () => {
+describe('a changed schema', () => {
+  it('applies to existing objects, and ends watches', async () => {
     await define(definition('toys'));
     await api.request('POST', path('toys'), { body: object('Toy', 'a') });
     const watch = await api.watch(`${path('toys')}?watch=1`);
@@ -213,7 +213,7 @@ describe('another schema', () => {
     expect(await watch.next()).toMatchObject({ type: 'ERROR', object: { code: 410 } });
   });
 
-  it('of another version prunes what that version has not', async () => {
+  it('of another version prunes the fields that this version lacks', async () => {
     const small = schemaOf({ type: 'object', properties: { size: { type: 'integer' } } });
     const old = { name: 'v1beta1', served: true, storage: false, deprecated: true, schema: { openAPIV3Schema: small } };
     await define(definition('maps', {}, [old]));

@@ -23,7 +23,7 @@ function conditionsOf({ status }: Peek): readonly { readonly type: string }[] {
 }
 
 /** The steps of upstream's "should support CSR API operations". */
-it('requests for certificates are made, decided, signed and deleted', async () => {
+it('CertificateSigningRequests are created, approved, signed and deleted', async () => {
   const spec = {
     request: pem('CERTIFICATE REQUEST'),
     signerName: 'example.com/e2e',

@@ -63,7 +63,7 @@ describe('pods', () => {
     expect(list.json.items).toHaveLength(1);
   });
 
-  it('end after their grace period when they run, at once when they never ran', async () => {
+  it('are deleted after their grace period if they run, and at once if they never ran', async () => {
     await createPod('unbound');
     await api.request('DELETE', `${core}/pods/unbound`);
     expect((await api.request('GET', `${core}/pods/unbound`)).status).toBe(404);
@@ -94,7 +94,7 @@ describe('pods', () => {
     const body = { metadata: { name: 'e1' } };
     const early = await api.request('POST', `${core}/pods/e1/eviction`, { body });
     expect([early.status, early.json.reason]).toEqual([429, 'TooManyRequests']);
-    // kubectl up to 1.21 drains nodes in this version, which is served no more but for evictions.
+    // kubectl up to 1.21 drains nodes with this version, which is now served only for evictions.
     const former = { ...body, kind: 'Eviction', apiVersion: 'policy/v1beta1' };
     expect((await api.request('POST', `${core}/pods/e1/eviction`, { body: former })).status).toBe(429);
     const allowed = {
@@ -118,7 +118,10 @@ describe('pods', () => {
     expect(spent.json).toMatchObject({ status: { disruptionsAllowed: 0 } });
   });
 
-  it.each(['Pending', 'Running'])('that become ready while they are evicted count after all (%s)', async (phase) => {
+  it.each([
+    'Pending',
+    'Running',
+  ])('that become ready during their eviction count against the budget (%s)', async (phase) => {
     const name = `late-${phase.toLowerCase()}`;
     const patch = (target: string, status: object) =>
       api.request('PATCH', `${target}/status`, { body: { status }, contentType: 'application/merge-patch+json' });
@@ -174,7 +177,7 @@ describe('scale', () => {
   });
 });
 
-it('a Scale that names nothing changes nothing', async () => {
+it('an empty Scale changes nothing', async () => {
   const path = '/apis/apps/v1/namespaces/default/replicasets';
   const template = { metadata: { labels: { a: 'b' } }, spec: { containers: [{ name: 'c', image: 'i' }] } };
   const spec = { replicas: 3, selector: { matchLabels: { a: 'b' } }, template };
@@ -191,7 +194,7 @@ describe('services', () => {
   const service = (name: string, spec: object) =>
     api.request('POST', `${core}/services`, { body: { metadata: { name }, spec: { ports: [{ port: 80 }], ...spec } } });
 
-  it('get addresses and ports of their own, and give them back', async () => {
+  it('get unique addresses and ports, and release them', async () => {
     const one = await service('one', { type: 'NodePort' });
     const spec = one.json.spec as { clusterIP: string; ports: readonly { nodePort: number }[] };
     expect(spec.clusterIP).toMatch(/^10\.(9[6-9]|10\d|11[01])\./);
@@ -218,7 +221,7 @@ describe('services', () => {
     expect(again.status).toBe(201);
   });
 
-  it('find the first and the tenth address taken at start', async () => {
+  it('find the first and the tenth address reserved at start', async () => {
     const { json } = await api.request('GET', `${core}/services/kubernetes`);
     expect(json.spec).toMatchObject({ clusterIP: '10.96.0.1' });
     expect((await service('first', { clusterIP: '10.96.0.1' })).status).toBe(422);
@@ -226,7 +229,7 @@ describe('services', () => {
 });
 
 describe('tokens', () => {
-  it('are bound to an account that lives', async () => {
+  it('are bound to an existing ServiceAccount', async () => {
     await api.request('POST', `${core}/serviceaccounts`, { body: { metadata: { name: 'bob' } } });
     const made = await api.request('POST', `${core}/serviceaccounts/bob/token`, {
       body: { spec: { expirationSeconds: 600 } },
@@ -260,7 +263,7 @@ describe('tokens', () => {
 });
 
 describe('deletecollection', () => {
-  it('deletes what is selected', async () => {
+  it('deletes the selected objects', async () => {
     for (const name of ['x1', 'x2', 'y1']) {
       await api.request('POST', `${core}/configmaps`, {
         body: { metadata: { name, labels: { of: name.slice(0, 1) } } },

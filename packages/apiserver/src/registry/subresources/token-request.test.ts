@@ -48,7 +48,7 @@ describe('a requested token', () => {
     ],
     ['of a node', { boundObjectRef: { ...toPod, kind: 'Node', name: 'n1' } }, () => ({ node: named('n1') })],
   ];
-  it.each(cases)('%s says so', async (_name, spec, bound) => {
+  it.each(cases)('%s has the matching claims', async (_name, spec, bound) => {
     const claims = decodeJwt(tokenOf(await ask(spec)));
     expect(claims).toMatchObject({ iss: issuer, aud: [issuer], sub: 'system:serviceaccount:default:robot' });
     const account = { namespace: 'default', serviceaccount: named('robot') };
@@ -60,7 +60,7 @@ describe('a requested token', () => {
     ['as asked, without a pod', { expirationSeconds: 3607 }, 3607],
     ['as asked, for others', { boundObjectRef: toPod, expirationSeconds: 3607, audiences: ['vault'] }, 3607],
     ['an hour otherwise', {}, 3600],
-  ])('counts %s', async (_name, spec, seconds) => {
+  ])('is valid for %s', async (_name, spec, seconds) => {
     const { exp = 0, iat = 0 } = decodeJwt(tokenOf(await ask(spec)));
     expect(exp - iat).toBe(seconds);
   });
@@ -104,7 +104,7 @@ describe('a requested token', () => {
       'cannot bind token to object of type /v1, Kind=ConfigMap',
     ],
   ];
-  it.each(refusals)('is not given %s', async (_name, spec, metadata, status, message) => {
+  it.each(refusals)('is refused %s', async (_name, spec, metadata, status, message) => {
     const answer = await ask(spec, metadata);
     expect([answer.status, answer.json.message]).toEqual([status, message]);
   });
@@ -134,7 +134,7 @@ describe('a requested token', () => {
     expect(await signed({ exp: now - 100 })).toEqual({ user: {}, error });
   });
 
-  it('dies with what it is bound to', async () => {
+  it('is invalid once its bound object is deleted', async () => {
     const token = tokenOf(await ask({ boundObjectRef: { ...toPod, kind: 'Secret', name: 'secret' } }));
     await api.request('DELETE', `${core}/secrets/secret`);
     const error = '[invalid bearer token, service account token has been invalidated]';

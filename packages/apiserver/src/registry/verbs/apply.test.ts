@@ -54,7 +54,7 @@ const owners = (object: Peek) =>
 const managers = (object: Peek) => owners(object).map(([who]) => who);
 
 describe('managedFields after writes other than apply', () => {
-  it('a create gives all fields to the program that sent it, or to whom it names', async () => {
+  it('a create assigns all fields to the user agent, or to the given fieldManager', async () => {
     const made = await api.request('POST', `${core}/configmaps`, {
       body: configMap('made', { a: '1' }, { labels: { x: 'y' } }),
       headers: { 'user-agent': 'kubectl/v1.35.0 (linux/amd64)' },
@@ -77,7 +77,7 @@ describe('managedFields after writes other than apply', () => {
     expect(managers(unnamed.json)).toEqual(['unknown Update']);
   });
 
-  it('a pod’s creator owns what it gave and what was defaulted, not what admission added', async () => {
+  it('a pod’s creator owns the submitted and defaulted fields, but not those that admission added', async () => {
     const made = await api.request('POST', `${core}/pods?fieldManager=m`, {
       body: { metadata: { name: 'p' }, spec: { containers: [{ name: 'c', image: 'i' }] } },
     });
@@ -115,7 +115,7 @@ describe('managedFields after writes other than apply', () => {
     expect(owners(json)).toEqual([['m Update', '{"f:secrets":{".":{}}}']]);
   });
 
-  it('status and object have writers of their own', async () => {
+  it('status and object have separate managers', async () => {
     await api.request('POST', `${deployments}?fieldManager=m`, { body: deployment('apart') });
     const status = await patch(`${deployments}/apart/status?fieldManager=c`, {
       metadata: { labels: { no: 'body' } },
@@ -123,7 +123,7 @@ describe('managedFields after writes other than apply', () => {
       status: { replicas: 1 },
     });
     expect(owners(status.json)).toContainEqual(['c Update status', '{"f:status":{"f:replicas":{}}}']);
-    // They are ordered by time, which has seconds: both orders are right.
+    // Entries are sorted by time in whole seconds, so both orders are valid.
     expect(managers(status.json).toSorted()).toEqual(['c Update status', 'm Update']);
   });
 
@@ -141,7 +141,7 @@ describe('managedFields after writes other than apply', () => {
     expect(same.json.metadata?.resourceVersion).toBe(removed.json.metadata?.resourceVersion);
   });
 
-  it('remembers ten updaters, and the oldest as one', async () => {
+  it('keeps ten updaters, and merges the oldest into one', async () => {
     await api.request('POST', `${core}/configmaps?fieldManager=m0`, { body: configMap('many', { k0: 'v' }) });
     let json: Peek = {};
     for (let index = 1; index < 13; index += 1) {
@@ -165,7 +165,7 @@ describe('managedFields after writes other than apply', () => {
     expect(managers(applied.json)).toEqual(['test Apply', 'before-first-apply Update']);
   });
 
-  it('takes entries that clients rewrite, in order and without what it does not know', async () => {
+  it('accepts entries that clients rewrite, sorts them and drops unknown parts', async () => {
     const { json } = await apply(`${core}/configmaps/rewritten`, configMap('rewritten', { a: '1', b: '2' }));
     const [entry] = entries(json);
     const fieldsV1 = { 'f:data': { 'f:b': {}, 'f:a': {} }, 'x:new': {} };
@@ -208,7 +208,7 @@ describe('server-side apply', () => {
     });
   });
 
-  it('refuses to take one field from another, in upstream’s words, and takes it by force', async () => {
+  it('reports a conflict with upstream’s message, and takes the field by force', async () => {
     const target = `${deployments}/taken`;
     await api.request('POST', `${deployments}?fieldManager=kubectl-client-side-apply`, { body: deployment('taken') });
     const config = { ...deployment('taken'), spec: { replicas: 3 } };
@@ -391,7 +391,7 @@ describe('server-side apply', () => {
     expect((await api.request('GET', target)).status).toBe(404);
   });
 
-  it('needs the right to create what is not there', async () => {
+  it('needs the create permission for a missing object', async () => {
     const user = { name: 'patcher', groups: [] };
     await api.request('POST', `/apis/rbac.authorization.k8s.io/v1/namespaces/default/roles`, {
       body: {
@@ -475,7 +475,7 @@ describe('server-side apply', () => {
     );
   });
 
-  it('keeps force for apply', async () => {
+  it('allows force only for apply', async () => {
     const { status, json } = await patch(`${core}/configmaps/c?force=true`, {});
     expect([status, json.message]).toEqual([422, expect.stringContaining('may not be specified for non-apply patch')]);
   });

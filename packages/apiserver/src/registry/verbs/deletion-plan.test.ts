@@ -44,7 +44,7 @@ describe('planDeletion', () => {
     expect(plan(object({ finalizers: ['orphan'] }), plain, { propagation: 'Background' })).toEqual({ kind: 'remove' });
   });
 
-  it('orphans by default where the kind says so', () => {
+  it('orphans by default where that is the kind’s policy', () => {
     expect(plan(object({}), { ...plain, defaultDeletion: 'orphan' })).toMatchObject({ kind: 'mark' });
   });
 

@@ -28,7 +28,7 @@ describe('an access review', () => {
   const selectors = 'spec.resourceAttributes.fieldSelector';
   const refusals: readonly (readonly [string, string, object, string])[] = [
     [
-      'of nobody',
+      'without a user or group',
       'subjectaccessreviews',
       { resourceAttributes: pods },
       'spec.user: Invalid value: "": at least one of user or group must be specified',
@@ -115,7 +115,7 @@ describe('an access review', () => {
       { allowed: true },
     ],
     [
-      'what is left of a selector that newer clients send',
+      'the supported part of a selector from a newer client',
       { ...own, ...fieldSelector(onNode, { key: 'a', operator: 'Like', values: ['b'] }) },
       { allowed: true, evaluationError: `${selectors} partially ignored due to parse error` },
     ],
@@ -174,7 +174,7 @@ describe('impersonation', () => {
       { username: 'bob', groups: ['dev', 'system:authenticated'] },
     ],
     [
-      'nobody in particular',
+      'a user in system:unauthenticated',
       { [named]: 'bob', [inGroup]: ['system:masters', 'system:unauthenticated'] },
       { username: 'bob', groups: ['system:masters', 'system:unauthenticated'] },
     ],

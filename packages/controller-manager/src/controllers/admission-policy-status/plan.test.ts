@@ -34,7 +34,7 @@ it('checks the resources that a policy names without wildcards', () => {
   expect(kindsToCheck([kind, pod, kind])).toEqual([pod, kind]);
 });
 
-it('finds nothing wrong with expressions that fit', () => {
+it('reports no warnings for well-typed expressions', () => {
   const expression =
     "object.spec.replicas > 1 && object.spec.template.spec.containers.all(c, c.image != '') && object.spec.strategy.rollingUpdate.maxSurge == 1 && object.metadata.labels['a'] == 'b'";
   expect(check(policy([{ expression }]))).toEqual([]);

@@ -41,16 +41,16 @@ function plan(given: Partial<AttachInput>): string {
 const used = [{ pod: pod(), volume: disk }];
 
 it.each<readonly [string, Partial<AttachInput>, string]>([
-  ['attaches what a pod needs', { uses: used }, 'attach pv on n'],
+  ['attaches a volume that a pod needs', { uses: used }, 'attach pv on n'],
   ['waits for the attacher', { uses: used, attachments: [attachment('n', false)] }, ''],
   [
-    'tells node and pod that it is there',
+    'reports an attached volume on the node and the pod',
     { uses: used, attachments: [attachment('n', true)] },
     'tell 1, AttachVolume.Attach succeeded for volume "pv"',
   ],
   ['is content then', { uses: used, attachments: [attachment('n', true)], node: node(told) }, ''],
   [
-    'tells why it cannot be attached',
+    'reports why a volume cannot be attached',
     { uses: used, attachments: [attachment('n', false, 'no slot')] },
     'AttachVolume.Attach failed for volume "pv" : no slot',
   ],
@@ -68,7 +68,11 @@ it.each<readonly [string, Partial<AttachInput>, string]>([
     },
     'Multi-Attach error for volume "pv" Volume is already used by pod(s) first',
   ],
-  ['detaches what nobody needs', { attachments: [attachment('n', true)], node: node(told) }, 'detach pv on n, tell 0'],
+  [
+    'detaches a volume that no pod needs',
+    { attachments: [attachment('n', true)], node: node(told) },
+    'detach pv on n, tell 0',
+  ],
   [
     'detaches from a pod that has ended',
     { uses: [{ pod: pod('Succeeded'), volume: disk }], attachments: [attachment('n', true)] },
@@ -95,7 +99,7 @@ it.each<readonly [string, Partial<AttachInput>, string]>([
     },
     'detach pv on n',
   ],
-  ['leaves what others have attached', { attachments: [foreign] }, ''],
+  ['leaves attachments of other controllers alone', { attachments: [foreign] }, ''],
 ])('%s', (_, given, expected) => {
   expect(plan(given)).toBe(expected);
 });

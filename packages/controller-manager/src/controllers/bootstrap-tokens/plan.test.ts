@@ -45,7 +45,7 @@ describe('planSignatures', () => {
     });
   });
 
-  it('changes nothing that is right', () => {
+  it('changes nothing when the signatures are current', () => {
     expect(
       plan({ kubeconfig: 'k', 'jws-kubeconfig-aaaaaa': 'k/aaaaaa/saaaaaa' }, [token('aaaaaa')]).data,
     ).toBeUndefined();

@@ -41,7 +41,7 @@ it('distinguishes renewals from bootstrap requests', () => {
   expect(kubeletRequests(requestOf(), subjectOf({ organizations: ['system:masters'] }))).toEqual([]);
 });
 
-describe('a request of a kubelet to serve', () => {
+describe('a kubelet serving request', () => {
   const serving = { signerName: 'kubernetes.io/kubelet-serving', usages: ['digital signature', 'server auth'] };
   const known = { own: ['10.0.0.1', '10.0.0.9'], others: new Set(['10.0.0.9']) };
   const cases: readonly (readonly [
@@ -84,10 +84,10 @@ it('keeps requests for a while', () => {
 it.each([
   ['as long as can be', undefined, 86_400, 86_400],
   ['ten minutes at least', 60, 86_400, 600],
-  ['what it asks for', 3600, 86_400, 3600],
+  ['the requested time', 3600, 86_400, 3600],
   ['no more than can be', 10 ** 9, 86_400, 86_400],
-  ['less than ten minutes where the cluster says so', 60, 30, 30],
-])('a certificate lives %s', (_, expirationSeconds, secondsMax, expected) => {
+  ['less than ten minutes if the cluster’s maximum is lower', 60, 30, 30],
+])('a certificate is valid for %s', (_, expirationSeconds, secondsMax, expected) => {
   const request = requestOf(expirationSeconds === undefined ? {} : { expirationSeconds });
   expect(durationMs(request, secondsMax * 1000)).toBe(expected * 1000);
 });
@@ -104,7 +104,12 @@ describe('a signer rejects, with upstream’s message,', () => {
     ['clients of another name', {}, { commonName: 'admin' }, 'subject common name does not begin with system:node:'],
     ['other groups', serving, { ...own, organizations: ['dev'] }, 'subject organization is not system:nodes'],
     ['servers without address', serving, {}, 'DNS or IP subjectAltName is required'],
-    ['people as nodes', serving, { ...own, commonName: 'me' }, 'subject common name does not begin with system:node:'],
+    [
+      'a user name as the subject',
+      serving,
+      { ...own, commonName: 'me' },
+      'subject common name does not begin with system:node:',
+    ],
     [
       'other usages of kubelets',
       { ...serving, usages: ['server auth'] },

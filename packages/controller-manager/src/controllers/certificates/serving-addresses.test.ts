@@ -9,7 +9,7 @@ const node = (name: string, ...addresses: readonly string[]): Node => ({
   },
 });
 
-it('knows a node’s own addresses, and those that others are known by', () => {
+it('separates a node’s own addresses from those of other nodes and the cluster', () => {
   const facts = {
     nodes: [
       node('n1', '192.0.2.1', '127.0.0.1', '10.96.0.1', '10.244.3.4', 'kubernetes', 'fd00:30::b', 'fd00:10:96::1'),

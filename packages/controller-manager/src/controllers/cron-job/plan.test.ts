@@ -51,7 +51,7 @@ describe('planCronJob', () => {
     ['0 9 * * 1-5', '2025-01-06T09:00:00Z', '2025-01-12T12:00:00Z', '2025-01-10T09:00:00Z'],
     ['* 9 * * *', '2025-01-06T09:00:00Z', '2025-01-12T08:00:00Z', '2025-01-11T09:59:00Z'],
     ['@every 7m', '2025-01-06T09:00:00Z', '2025-01-06T09:30:00Z', '2025-01-06T09:28:00Z'],
-  ])('%s, last at %s: at %s makes up for %s', (schedule, lastScheduleTime, now, expected) => {
+  ])('%s, last at %s: at %s catches up on %s', (schedule, lastScheduleTime, now, expected) => {
     const { scheduledMs } = plan(cronJobOf({ schedule }, { lastScheduleTime }), now);
     expect(rfc3339(scheduledMs ?? 0)).toBe(expected);
     expect(plan(cronJobOf({ schedule }, { lastScheduleTime: expected }), now).create).toBeUndefined();
@@ -78,7 +78,10 @@ describe('planCronJob', () => {
     ]);
     expect([result.replace.length, result.create !== undefined]).toEqual([1, true]);
   });
-  it.each(['Replace', 'Forbid'])('with %s, neither deletes nor waits for a Job made by hand', (concurrencyPolicy) => {
+  it.each([
+    'Replace',
+    'Forbid',
+  ])('with %s, neither deletes nor waits for a manually created Job', (concurrencyPolicy) => {
     const result = plan(cronJobOf({ concurrencyPolicy }), '2025-01-01T00:05:00Z', [jobOf('by-hand')]);
     expect(result).toMatchObject({ replace: [], create: { kind: 'Job' } });
     expect([result.status, reasons(result)]).toEqual([{}, ['UnexpectedJob']]);
@@ -95,7 +98,7 @@ describe('planCronJob', () => {
   it.each([
     ['Asia/Kolkata', '2025-01-01T05:35:00+05:30'],
     ['America/New_York', '2024-12-31T19:05:00-05:00'],
-  ])('notes the scheduled time in the zone %s', (timeZone, expected) => {
+  ])('records the scheduled time in the zone %s', (timeZone, expected) => {
     const { create } = plan(cronJobOf({ timeZone }), '2025-01-01T00:05:00Z');
     expect(Object.values(create?.metadata?.annotations ?? {})).toEqual([expected]);
   });

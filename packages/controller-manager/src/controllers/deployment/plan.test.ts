@@ -211,7 +211,7 @@ describe('planDeployment, rolling update', () => {
     });
   });
 
-  it('counts on from the revision of an adopted ReplicaSet, however large', () => {
+  it('continues from the revision of an adopted ReplicaSet, however large', () => {
     const [action] = plan(deploymentOf({ image: 'v2' }), [
       { image: 'v1', size: 1, revision: 3546343826724305832n },
     ]).actions;

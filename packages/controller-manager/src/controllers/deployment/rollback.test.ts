@@ -32,5 +32,5 @@ describe('planRollback', () => {
     expect(rollback?.deployment.metadata?.annotations).toEqual({});
   });
 
-  it('does nothing unasked', () => expect(planRollback(deployment(), sets)).toBeUndefined());
+  it('does nothing unless a rollback is requested', () => expect(planRollback(deployment(), sets)).toBeUndefined());
 });

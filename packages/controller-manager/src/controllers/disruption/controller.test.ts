@@ -20,7 +20,7 @@ async function statusWith(owner: { apiVersion: string; kind: string; name: strin
 
 it('reads the scale subresource of a custom owner', async () => {
   world = new World('disruption-controller');
-  // No pod of a Deployment is its own: to the controller it is a kind like any that is custom.
+  // A Deployment never owns pods directly, so the controller treats it like a custom owner.
   const metadata = { name: 'web', namespace: 'ns' };
   const template = { spec: { containers: [] } };
   const stored = await world.client.create(resources.deployments, {
@@ -32,7 +32,7 @@ it('reads the scale subresource of a custom owner', async () => {
   expect(status).toMatchObject({ expectedPods: 2, desiredHealthy: 1, disruptionsAllowed: 1 });
 });
 
-it('allows nothing when the owner has none', async () => {
+it('allows no disruptions when the owner has no scale subresource', async () => {
   world = new World('disruption-controller');
   const status = await statusWith({ apiVersion: 'batch/v1', kind: 'Job', name: 'work', uid: 'j' });
   expect(status).toMatchObject({
@@ -41,7 +41,7 @@ it('allows nothing when the owner has none', async () => {
   });
 });
 
-it('allows nothing when the owner is gone', async () => {
+it('allows no disruptions when the owner is gone', async () => {
   world = new World('disruption-controller');
   const status = await statusWith({ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'gone', uid: 'r' });
   expect(status?.conditions).toMatchObject([{ reason: 'SyncFailed', message: 'found no controllers for pod "a"' }]);

@@ -54,7 +54,7 @@ describe('planDisruption', () => {
     });
     expect(plan(budgetOf({ minAvailable: 3 }, status)).status).toBeUndefined();
   });
-  it('allows nothing where nothing is expected', () => {
+  it('allows no disruptions when no pods are expected', () => {
     expect(plan(budgetOf({ maxUnavailable: 1 }), [], 0).status).toMatchObject({
       expectedPods: 0,
       disruptionsAllowed: 0,

@@ -48,7 +48,12 @@ it.each([
   ['hand-made Endpoints', endpointsOf(), service, true],
   ['not with a selector', endpointsOf(), { spec: { selector: { a: 'b' } } }, false],
   ['not without a Service', endpointsOf(), undefined, false],
-  ['not when told so', endpointsOf({ labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } }), service, false],
+  [
+    'nothing with the skip-mirror label',
+    endpointsOf({ labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } }),
+    service,
+    false,
+  ],
   [
     'not leader locks',
     endpointsOf({ annotations: { 'control-plane.alpha.kubernetes.io/leader': '{}' } }),

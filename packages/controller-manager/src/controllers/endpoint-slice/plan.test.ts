@@ -66,7 +66,7 @@ const plan = (service: Stored<Service>, pods: readonly Stored<Pod>[], slices: re
         ['z2', 0.5],
       ]),
   });
-/** What was planned, as it comes back from the server. */
+/** The planned slices, as the API server would return them. */
 const stored = (result: SlicePlan): EndpointSlice[] =>
   [...result.create, ...result.update].map((slice, index) => ({
     ...slice,
@@ -124,7 +124,7 @@ describe('planSlices', () => {
     expect(counts(plan(serviceOf(), [podOf('a', shape)], stored(result)))).toEqual([0, 0, 0]);
   });
 
-  it('has a slice for each family of the Service, and none for one that it gives back', () => {
+  it('has a slice for each IP family of the Service, and none for one that it drops', () => {
     const pod = podOf('a');
     const both = { ...pod, status: { ...pod.status, podIPs: [{ ip: '10.244.1.2' }, { ip: 'fd00::2' }] } };
     const dual = plan(serviceOf({ ipFamilies: ['IPv6', 'IPv4'] }), [both, podOf('b')]);
@@ -197,7 +197,7 @@ describe('planSlices', () => {
     expect(counts(plan(reborn, [podOf('a')], first))).toEqual([1, 0, 1]);
   });
 
-  it('hints zones when traffic should stay close', () => {
+  it('adds zone hints when traffic distribution prefers close endpoints', () => {
     const [slice] = plan(serviceOf({ trafficDistribution: 'PreferClose' }), [podOf('a')]).create;
     expect(slice?.endpoints[0]?.hints).toEqual({ forZones: [{ name: 'z1' }] });
   });

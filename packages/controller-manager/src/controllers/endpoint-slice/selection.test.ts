@@ -15,7 +15,7 @@ it.each([
   expect(isSelecting(service)).toBe(expected);
 });
 
-it('needs all labels, and some', () => {
+it('needs a non-empty selector, and all of its labels to match', () => {
   expect(selects(serviceOf({ a: 'b', c: 'd' }), { a: 'b', c: 'd', e: 'f' })).toBe(true);
   expect(selects(serviceOf({ a: 'b', c: 'd' }), { a: 'b' })).toBe(false);
   expect(selects(serviceOf(), { a: 'b' })).toBe(false);

@@ -47,7 +47,7 @@ describe('zoneHints', () => {
     ['a', 0.5],
     ['b', 0.5],
   ]);
-  /** Zones of endpoints, each a letter; behind a colon the zones that they are meant for. */
+  /** The zone of each endpoint as a letter, followed by a colon and its hinted zones. */
   const hintsOf = (text: string, shares: ZoneShares): string => {
     const [zones = '', hints = ''] = text.split(':');
     const endpoints = [...zones].map((zone, index) => ({ zone: zone === '-' ? undefined : zone, hint: hints[index] }));

@@ -124,7 +124,7 @@ describe('planCollection', () => {
       { kind: 'await-dependents', toDelete: ['d0'] },
     ],
     [
-      'waits for nobody',
+      'has no blocking dependent to wait for',
       { deleting: true, finalizers: ['foregroundDeletion'] },
       [{ owners: [refOf('n', { blockOwnerDeletion: false })] }],
       {},

@@ -11,7 +11,7 @@ const hits = { name: 'hits', selector: { matchLabels: { verb: 'GET' } } };
 const service = { apiVersion: 'v1', kind: 'Service', name: 'web' };
 const ingress = { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', name: 'main' };
 
-/** A figure for each pod there is; `app` uses so much, whatever is beside it the tenth part. */
+/** Metrics for every pod. The sidecar uses a tenth of the CPU of the main container. */
 const usages = () => ({
   items: world.api.list(resources.pods).map(({ metadata }) => ({
     metadata: { name: metadata?.name },

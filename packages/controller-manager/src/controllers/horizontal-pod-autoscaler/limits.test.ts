@@ -17,7 +17,7 @@ const input = (current: number, wanted: number, history = none, bounds = { min: 
 
 describe('limitPlainly', () => {
   it.each<[string, ReturnType<typeof input>, number, string, string]>([
-    ['does what is asked for', input(3, 5), 5, 'ReadyForNewScale', 'DesiredWithinRange'],
+    ['scales to the desired size', input(3, 5), 5, 'ReadyForNewScale', 'DesiredWithinRange'],
     ['doubles at most', input(5, 50), 10, 'ReadyForNewScale', 'ScaleUpLimit'],
     ['grows to four at least', input(1, 50), 4, 'ReadyForNewScale', 'ScaleUpLimit'],
     ['ends at the maximum', input(5, 9, none, { min: 1, max: 7 }), 7, 'ReadyForNewScale', 'TooManyReplicas'],
@@ -63,7 +63,7 @@ describe('limitByBehavior', () => {
     ['takes the larger step', rules('Max', pods(4), percent(100)), 10, 20, 'ScaleUpLimit'],
     ['takes the smaller step', rules('Min', pods(4), percent(100)), 10, 14, 'ScaleUpLimit'],
     ['adds nothing', rules('Disabled', pods(4)), 10, 10, 'ScaleUpLimit'],
-  ])('upwards it %s', (_what, scaleUp, current, replicas, reason) => {
+  ])('scaling up, it %s', (_what, scaleUp, current, replicas, reason) => {
     const found = limitByBehavior(input(current, 50), { scaleUp, scaleDown: free });
     expect(found).toMatchObject({ replicas, limited: { status: 'True', reason } });
   });
@@ -75,12 +75,12 @@ describe('limitByBehavior', () => {
     ['takes the smaller step', rules('Min', pods(4), percent(10)), 9, 'ScaleDownLimit'],
     ['takes nothing', rules('Disabled', pods(4)), 10, 'ScaleDownLimit'],
     ['goes down to the minimum', rules('Max', percent(100)), 2, 'TooFewReplicas'],
-  ])('downwards it %s', (_what, scaleDown, replicas, reason) => {
+  ])('scaling down, it %s', (_what, scaleDown, replicas, reason) => {
     const found = limitByBehavior(input(10, 1, none, { min: 2, max: 50 }), { scaleUp: free, scaleDown });
     expect(found).toMatchObject({ replicas, limited: { status: 'True', reason } });
   });
 
-  it('counts what was done within a policy’s period', () => {
+  it('counts earlier scale events within a policy’s period', () => {
     const behavior = { scaleUp: rules('Max', pods(4)), scaleDown: free };
     const lately = scaled(none, 5, 8, 60 * second, nowMs - 30 * second);
     expect(limitByBehavior(input(8, 50, lately), behavior).replicas).toBe(9);
@@ -88,7 +88,7 @@ describe('limitByBehavior', () => {
     expect(limitByBehavior(input(8, 50, longAgo), behavior).replicas).toBe(12);
   });
 
-  it('waits for its windows: the lowest of late counts upwards, the highest downwards', () => {
+  it('stabilizes on the lowest recent recommendation when scaling up, and the highest when scaling down', () => {
     const recommendations = [3, 7].map((replicas) => ({ replicas, atMs: nowMs - 20 * second }));
     const waiting = { ...free, stabilizationWindowSeconds: 30 };
     const behavior = { scaleUp: waiting, scaleDown: waiting };
@@ -103,7 +103,7 @@ describe('limitByBehavior', () => {
     });
   });
 
-  it('takes the usual window downwards where none is given', () => {
+  it('uses the default scale-down window when none is set', () => {
     const { stabilizationWindowSeconds: _, ...open } = free;
     expect(
       limitByBehavior(input(5, 1, newHistory(5, nowMs - 299 * second)), { scaleUp: free, scaleDown: open }).replicas,

@@ -10,7 +10,10 @@ const nowMs = Date.parse('2026-01-01T12:00:00Z');
 const minuteMs = 60_000;
 const at = (ms: number) => new Date(ms).toISOString();
 
-/** `+` ready, `-` unready, `h` ready and hot (it has only begun), `H` the same unready, `p` pending, `f` failed, `d` being deleted. */
+/**
+ * `+` ready, `-` unready, `h` ready and hot (just started), `H` unready and hot, `p` pending, `f` failed, `d` being
+ * deleted.
+ */
 type Kinds = string;
 
 function podsOf(kinds: Kinds, cpu = '1'): readonly Stored<Pod>[] {
@@ -25,7 +28,7 @@ function podsOf(kinds: Kinds, cpu = '1'): readonly Stored<Pod>[] {
       status: {
         phase,
         startTime: at(startedMs),
-        // Never ready when unready; the samples of hot ones predate their readiness.
+        // An unready pod has never been ready. The samples of hot pods predate their readiness.
         conditions: [{ type: 'Ready', status, lastTransitionTime: at(isHot ? nowMs - 5_000 : startedMs) }],
       },
     });
@@ -52,7 +55,7 @@ const state = (currentReplicas: number, kinds: Kinds, more: Partial<ReplicaInput
 describe('byUtilization', () => {
   const _ = undefined;
   it.each<[string, number, Kinds, (number | undefined)[], number, number, number]>([
-    // what, replicas now, pods, CPU of each, target, replicas then, utilization
+    // name, current replicas, pods, CPU of each, target, desired replicas, utilization
     ['scales up', 3, '+++', [300, 500, 700], 30, 5, 50],
     ['scales up less with an unready pod', 3, '-++', [300, 500, 700], 30, 4, 60],
     ['scales up less with a hot pod', 3, 'h++', [300, 500, 700], 30, 4, 60],
@@ -81,7 +84,7 @@ describe('byUtilization', () => {
     expect(with40({ up: 0.25, down: 0.1 })).toBe(2);
   });
 
-  it('counts one container alone when that is asked for', () => {
+  it('counts a single container when the metric names one', () => {
     const containers = ['app', 'side'].map((name) => ({
       name,
       resources: { requests: { cpu: name === 'app' ? '1' : '9' } },
@@ -120,7 +123,7 @@ describe('byUsage', () => {
   });
 });
 
-describe('one value for all', () => {
+describe('a single value for all pods', () => {
   it.each<[string, number, Kinds, number, number, number]>([
     ['scales up', 3, '+++', 20_000, 15_000, 4],
     ['counts ready pods only', 3, '-+-', 50_000, 10_000, 5],

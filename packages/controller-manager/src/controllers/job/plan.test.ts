@@ -90,7 +90,7 @@ describe('planJob, pods', () => {
       2,
       0,
     ],
-    ['removes what is too much', jobOf({ parallelism: 1, completions: 9 }), running(3), 0, 2],
+    ['removes surplus pods', jobOf({ parallelism: 1, completions: 9 }), running(3), 0, 2],
     ['without completions fills parallelism', withoutCompletions(jobOf({ parallelism: 2 })), [], 2, 0],
     ['suspended: removes all', jobOf({ parallelism: 2, completions: 9, suspend: true }), running(2), 0, 2],
     [
@@ -133,7 +133,7 @@ describe('planJob, pods', () => {
 });
 
 describe('planJob, counting', () => {
-  it('stores the uid, then frees the pod, then counts it, then completes', () => {
+  it('stores the uid, removes the finalizer, counts the pod, then completes', () => {
     const succeeded = podOf('a', 'Succeeded');
     const first = plan(jobOf({}), [succeeded]);
     expect(first.status).toMatchObject({ uncountedTerminatedPods: { succeeded: ['a'] } });
@@ -152,12 +152,12 @@ describe('planJob, counting', () => {
     expect(second.events).toEqual([{ type: 'Normal', reason: 'Completed', message: 'Job completed' }]);
   });
 
-  it('counts a pod that vanished after it was named', () => {
+  it('counts a pod that vanished after its uid was stored', () => {
     const status = { startTime: EARLIER, uncountedTerminatedPods: { failed: ['gone'] } };
     expect(plan(jobOf({}, status), []).status).toMatchObject({ failed: 1 });
   });
 
-  it('does not count a freed pod again', () => {
+  it('does not recount a pod whose finalizer is removed', () => {
     const status = { startTime: EARLIER, failed: 1, ready: 0, terminating: 0, uncountedTerminatedPods: {} };
     const result = plan(jobOf({}, status), [podOf('a', 'Failed', { tracked: false, finished: NOW })]);
     expect(result.status).toBeUndefined();
@@ -179,7 +179,7 @@ describe('planJob, counting', () => {
     expect(last.events[0]).toMatchObject({ type: 'Warning', reason: 'BackoffLimitExceeded' });
   });
 
-  it('fails after the active deadline and comes back for it', () => {
+  it('fails after the active deadline, and requeues for it', () => {
     expect(reasons(plan(jobOf({ activeDeadlineSeconds: 60 }), []))).toEqual([
       'FailureTarget:DeadlineExceeded',
       'Failed:DeadlineExceeded',
@@ -211,7 +211,7 @@ describe('planJob, indexed', () => {
       spec: { hostname: 'j-1', containers: [{ env: [{ name: 'JOB_COMPLETION_INDEX' }] }] },
     });
   });
-  it('remembers indexes instead of uids', () => {
+  it('records indexes instead of uids', () => {
     const result = plan(jobOf(spec), [podOf('a', 'Succeeded', { index: 1 }), podOf('b', 'Running', { index: 0 })]);
     expect(result.status).toMatchObject({
       completedIndexes: '1',
@@ -244,7 +244,7 @@ describe('planJob, indexed', () => {
   });
 });
 
-describe('planJob, indexes that fail for good', () => {
+describe('planJob, permanently failed indexes', () => {
   const spec: Partial<JobSpec> = { completionMode: 'Indexed', completions: 3, parallelism: 3, backoffLimitPerIndex: 0 };
   const [bad, worse] = [podOf('bad', 'Failed', { index: 0 }), podOf('worse', 'Failed', { index: 1 })];
   const [good, running] = [podOf('good', 'Succeeded', { index: 2 }), podOf('running', 'Running', { index: 2 })];
@@ -274,7 +274,7 @@ describe('planJob, indexes that fail for good', () => {
     const result = plan(job, [podOf('a', 'Failed', { index: 0, exitCode: 42 }), podOf('b', 'Failed', { index: 1 })]);
     expect(result.status?.failedIndexes).toBe('0');
   });
-  it('a success policy may be content with all that succeeded so far, or with all', () => {
+  it('a success policy may be met by the indexes that have succeeded so far, or by all', () => {
     const done = [0, 1, 2].map((index) => podOf(`p${index}`, 'Succeeded', { index }));
     const outcomeOf = (rule: object, pods: readonly Stored<Pod>[]) =>
       reasons(plan(jobOf({ ...spec, successPolicy: { rules: [rule] } }), pods)) ?? [];
@@ -295,7 +295,7 @@ describe('pod failure policy', () => {
       message: 'Container c for pod ns/a failed with exit code 42 matching FailJob rule at index 0',
     });
   });
-  it('a disruption may be no failure', () => {
+  it('a disruption need not count as a failure', () => {
     const podFailurePolicy = {
       rules: [{ action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }] }],
     };

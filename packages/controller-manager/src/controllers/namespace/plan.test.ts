@@ -50,7 +50,7 @@ describe('planNamespace', () => {
       ],
     ]);
   });
-  it('repeats nothing', () => {
+  it('does not rewrite an unchanged status', () => {
     const conditions = planNamespace({}, { ...empty, discoveryFailures: ['metrics/v1'] }, 'now').conditions ?? [];
     expect(conditions[0]).toMatchObject({ status: 'True', reason: 'DiscoveryFailed' });
     expect(

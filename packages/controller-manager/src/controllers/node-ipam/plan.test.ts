@@ -17,10 +17,10 @@ it('gives each node without a range the next free one', () => {
   const nodes = [nodeOf('a'), nodeOf('b', '10.244.0.0/24'), nodeOf('c'), nodeOf('d', '10.244.2.0/24')];
   expect(told(nodes)).toEqual(['10.244.1.0/24', '10.244.3.0/24']);
 });
-it('respects ranges cut differently before', () => {
+it('respects existing ranges with another mask size', () => {
   expect(told([nodeOf('a'), nodeOf('b', '10.244.0.0/23'), nodeOf('c', '10.244.2.128/25')])).toEqual(['10.244.3.0/24']);
 });
-it('leaves the addresses of Services alone', () => {
+it('skips the Service CIDR', () => {
   const allocations = planAllocations([nodeOf('a')], parseClusterRanges('10.96.0.0/14', sizes(16)), ['10.96.0.0/15']);
   expect(allocations[0]?.podCIDRs).toEqual(['10.98.0.0/16']);
 });
@@ -35,7 +35,7 @@ it('gives one of each family', () => {
 });
 it.each([
   ['smaller than one node needs', '10.0.0.0/26'],
-  ['of more ranges than anybody counts', 'fd00::/32'],
+  ['with too many node CIDRs', 'fd00::/32'],
   ['of one family twice', '10.0.0.0/16,10.1.0.0/16'],
 ])('refuses a range %s', (_, clusterCidr) => {
   expect(() => parseClusterRanges(clusterCidr, sizes(24))).toThrow(/Cannot/);

@@ -149,10 +149,10 @@ describe('zones', () => {
     const zones = assessZones(nodes, limits);
     expect([zones.states.get(':a'), zones.rates.get(':a'), zones.allDown]).toEqual([state, rate, allDown]);
   });
-  it('one zone of two down is not all', () => {
+  it('does not treat one failed zone of two as a full outage', () => {
     expect(assessZones([...zone(0, 3), ...zone(1, 0, 'b')], limits).allDown).toBe(false);
   });
-  it('lets one node pass, the next after ten seconds', () => {
+  it('admits one node at once, and the next after ten seconds', () => {
     const first = takeToken(undefined, 0.1, 0);
     const second = takeToken(first.next, 0.1, 5_000);
     const third = takeToken(second.next, 0.1, 10_000);

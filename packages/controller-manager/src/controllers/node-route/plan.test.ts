@@ -8,7 +8,7 @@ const node = (podCIDR: string, address: string): Node => ({
   status: { addresses: [{ type: 'InternalIP', address }] },
 });
 
-it('leads to each node’s pods, and leaves other clusters’ routes and load balancers alone', () => {
+it('routes to each node’s pods, and leaves other clusters’ routes and load balancers alone', () => {
   const nodes = [node('10.244.0.0/24', '172.30.0.11'), node('10.244.1.0/24', '172.30.0.12'), node('', '172.30.0.13')];
   const present = [
     { destination: '10.244.1.0/24', via: '172.30.9.12' },
@@ -23,7 +23,7 @@ it('leads to each node’s pods, and leaves other clusters’ routes and load ba
   });
 });
 
-it('leads to the pods of each family through the node’s address of that family', () => {
+it('routes each family’s pod CIDR through the node’s address of that family', () => {
   const dual: Node = {
     metadata: { name: 'dual' },
     spec: { podCIDR: '10.244.0.0/24', podCIDRs: ['10.244.0.0/24', 'fd00:10:244::/64'] },

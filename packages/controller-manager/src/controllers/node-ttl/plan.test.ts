@@ -5,7 +5,7 @@ it.each([
   [1, 0, '0'],
   [100, 0, '0'],
   [101, 0, '15'],
-  // On the way down a step holds a little longer than on the way up.
+  // Hysteresis: a shrinking cluster keeps a step a little longer than a growing one.
   [95, 1, '15'],
   [89, 1, '0'],
   [5_000, 0, '300'],

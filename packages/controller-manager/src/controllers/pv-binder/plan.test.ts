@@ -79,7 +79,7 @@ describe('a claim', () => {
       'bind kept',
     ],
     [
-      'leaves what is kept for others, too small, of another mode, class or access',
+      'skips volumes that are reserved for others, too small, or of another mode, class or access mode',
       claim('c'),
       {
         volumes: [
@@ -103,14 +103,14 @@ describe('a claim', () => {
       'bind fast',
     ],
     [
-      'says why the volume it asks for will not do',
+      'reports why the requested volume does not match',
       claim('c', { volumeName: 'v' }),
       { volumes: [volume('v', size('1Mi'))] },
       'wait VolumeMismatch Cannot bind to requested volume "v": requested PV is too small',
     ],
     ['waits for the volume it asks for', claim('c', { volumeName: 'v' }), {}, 'wait'],
     [
-      'does not take what another has',
+      'does not take a volume that is bound to another claim',
       claim('c', { volumeName: 'v' }),
       { volumes: [volume('v', owner('other', 'x'))] },
       'wait FailedBinding volume "v" already bound to a different claim.',
@@ -122,7 +122,7 @@ describe('a claim', () => {
       'class now',
     ],
     [
-      'wants no class when it says so',
+      'gets no default class when its class is empty',
       claim('c'),
       { defaultClass: 'now' },
       'wait FailedBinding no persistent volumes available for this claim and no storage class is',
@@ -152,7 +152,7 @@ describe('a claim', () => {
       'provision ExternalProvisioning Waiting for a volume to be created either by the external provisioner ',
     ],
     [
-      'waits for people where nobody makes volumes',
+      'waits for a static volume when the class has no provisioner',
       claim('c', { storageClassName: 'static' }),
       {},
       'wait ProvisioningFailed no volume plugin matched name: kubernetes.io/no-provisioner',
@@ -196,7 +196,7 @@ describe('a volume', () => {
   it.each<readonly [string, Stored<PersistentVolume>, PersistentVolumeClaim | undefined, string]>([
     ['is free without a claim', volume('v'), undefined, 'Available'],
     ['is free while it is only kept for one', volume('v', owner('c')), undefined, 'Available'],
-    ['is bound once the claim says so too', owned('Retain'), claim('c', { volumeName: 'v' }), 'Bound'],
+    ['is bound once the claim names it too', owned('Retain'), claim('c', { volumeName: 'v' }), 'Bound'],
     ['waits for its claim', owned('Retain'), claim('c'), 'sync-claim'],
     ['is given back when the claim has another', owned('Retain'), claim('c', { volumeName: 'w' }), 'unbind'],
     [
@@ -207,7 +207,7 @@ describe('a volume', () => {
     ],
     ['is kept when its claim is gone', owned('Retain'), undefined, 'Released'],
     ['is left to its provisioner', owned('Delete', 'example.com/p'), undefined, 'Released'],
-    ['fails where nobody can delete it', owned('Delete'), undefined, 'Failed VolumeFailedDelete'],
+    ['fails when no plugin can delete it', owned('Delete'), undefined, 'Failed VolumeFailedDelete'],
     ['is not recycled', owned('Recycle'), undefined, 'Failed VolumeFailedRecycle'],
     ['does not suit a claim of another mode', owned('Retain'), claim('c', { volumeMode: 'Block' }), 'mismatch'],
   ])('%s', (_name, one, by, expected) => {

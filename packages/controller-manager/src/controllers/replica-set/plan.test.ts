@@ -62,9 +62,9 @@ const names = (pods: readonly Stored<Pod>[]) => pods.map((pod) => pod.metadata?.
 
 describe('planReplicas', () => {
   const cases: readonly (readonly [string, ReplicaTarget, readonly Stored<Pod>[], number, number])[] = [
-    ['creates what is missing', targetOf(3), [podOf('a')], 2, 0],
+    ['creates missing pods', targetOf(3), [podOf('a')], 2, 0],
     ['at most 500 at once', targetOf(900), [], 500, 0],
-    ['deletes what is too much', targetOf(1), [podOf('a'), podOf('b'), podOf('c')], 0, 2],
+    ['deletes surplus pods', targetOf(1), [podOf('a'), podOf('b'), podOf('c')], 0, 2],
     [
       'ended and terminating pods do not count',
       targetOf(1),
@@ -164,7 +164,7 @@ describe('planReplicas', () => {
     expect(names(plan.delete)).toEqual([expected]);
   });
 
-  it('counts availability by minReadySeconds and comes back for it', () => {
+  it('counts availability by minReadySeconds, and requeues for it', () => {
     const pods = [
       podOf('a', { ready: '2025-01-01T00:59:50Z' }),
       podOf('b', { ready: '2025-01-01T00:00:00Z' }),

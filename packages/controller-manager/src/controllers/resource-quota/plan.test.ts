@@ -39,7 +39,7 @@ describe('countedResources', () => {
 });
 
 describe('planQuota', () => {
-  it('counts resources that others have defined', () => {
+  it('counts custom resources', () => {
     const group = { group: 'example.com', version: 'v1' };
     const unicorns = { ...group, resource: 'unicorns', kind: 'Unicorn', namespaced: true };
     const given = quota({ 'count/unicorns.example.com': '2' });
@@ -60,7 +60,7 @@ describe('planQuota', () => {
     });
   });
 
-  it('changes nothing that is right, whatever way it is written', () => {
+  it('changes nothing when the status is current, whatever its format', () => {
     const status = { hard: { pods: '5' }, used: { pods: '1' } };
     expect(planQuota(quota({ pods: '5' }, { status }), among({ pods: [pod({})] }), 0)).toBeUndefined();
     expect(planQuota(quota({ pods: '6' }, { status }), among({ pods: [pod({})] }), 0)?.hard).toEqual({ pods: '6' });

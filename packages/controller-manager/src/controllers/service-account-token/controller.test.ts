@@ -13,7 +13,7 @@ const account = { metadata: { name: 'robot', namespace: 'ns' } };
 const stored = () => world.api.list(resources.secrets)[0];
 
 describe('the Secret of a service account', () => {
-  it('gets a token, the CA and the namespace, and keeps what it has', async () => {
+  it('gets a token, the CA and the namespace, and keeps its existing data', async () => {
     world = new World('serviceaccount-token-controller');
     const { metadata } = await world.client.create(resources.serviceaccounts, account);
     await world.client.create(resources.secrets, tokenSecret);
@@ -46,7 +46,7 @@ describe('the Secret of a service account', () => {
     expect(stored()).toBeUndefined();
   });
 
-  it('is taken off the list of its account when it is deleted', async () => {
+  it('is removed from its ServiceAccount’s secrets when it is deleted', async () => {
     world = new World('serviceaccount-token-controller');
     await world.client.create(resources.serviceaccounts, {
       ...account,
@@ -59,7 +59,7 @@ describe('the Secret of a service account', () => {
     expect(world.api.list(resources.serviceaccounts)[0]?.secrets).toEqual([{ name: 'other' }]);
   });
 
-  it('is not kept without an account', async () => {
+  it('is deleted if its ServiceAccount does not exist', async () => {
     world = new World('serviceaccount-token-controller');
     await world.client.create(resources.secrets, tokenSecret);
     await world.run(1_000);

@@ -43,7 +43,7 @@ it('a LoadBalancer gets an address and a route, and releases both before it is d
   ]);
 });
 
-it('Services that want one address at the same moment do not both get it', async () => {
+it('Services that request one address concurrently do not both get it', async () => {
   world = new World('service-lb-controller');
   const spec = { type: 'LoadBalancer', loadBalancerIP: '192.0.2.9', ports: [{ port: 80 }] } as const;
   for (const name of ['a', 'b']) {

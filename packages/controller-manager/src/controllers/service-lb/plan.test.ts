@@ -19,7 +19,7 @@ describe('planBalancer', () => {
     ['gives the next free address', balancer(), ensure('192.0.2.9')],
     ['leaves one that has its address', balancer({}, '192.0.2.8'), undefined],
     ['takes back an address that is another’s', balancer({}, '192.0.2.10'), ensure('192.0.2.9')],
-    ['replaces one that is nobody’s here', balancer({}, '203.0.113.1'), ensure('192.0.2.9')],
+    ['replaces an address outside its ranges', balancer({}, '203.0.113.1'), ensure('192.0.2.9')],
     ['gives the address asked for', balancer({ loadBalancerIP: '192.0.2.32' }), ensure('192.0.2.32')],
     [
       'refuses one that is taken',
@@ -33,7 +33,7 @@ describe('planBalancer', () => {
     ],
     ['leaves classes to their providers', balancer({ loadBalancerClass: 'example.com/vip' }), undefined],
     [
-      'takes the address back from what is no balancer any more',
+      'releases the address of a Service that is no longer a LoadBalancer',
       balancer({ type: 'ClusterIP' }, '192.0.2.8'),
       { kind: 'release', finalizers: [], why: 'the type is no longer LoadBalancer' },
     ],
@@ -67,7 +67,7 @@ describe('planBalancer with ranges of both families', () => {
     const plan = planBalancer({ service, ranges: both, isTaken: () => false, lastAllocated });
     expect(plan?.kind === 'ensure' ? plan.addresses : plan).toEqual(expected);
   });
-  it('refuses a family that it has not', () => {
+  it('refuses an IP family for which it has no range', () => {
     const service = balancer({ ipFamilies: ['IPv6'] });
     const plan = planBalancer({ service, ranges, isTaken: () => false, lastAllocated });
     expect(plan).toEqual({ kind: 'refuse', why: 'this provider has no IPv6 addresses' });

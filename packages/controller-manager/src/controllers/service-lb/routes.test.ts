@@ -26,7 +26,7 @@ describe('planRoutes', () => {
     );
   });
 
-  it('leads to a node with endpoints where the Service wants it, and nowhere when there is none', () => {
+  it('routes to a node with local endpoints if the Service requires it, and nowhere without one', () => {
     expect(planRoutes([service('1', ['n3'])], nodes, [{ destination: '192.0.2.1', via: '10.0.0.1' }])).toEqual([
       { destination: '192.0.2.1', via: '10.0.0.3' },
     ]);
@@ -34,7 +34,7 @@ describe('planRoutes', () => {
   });
 });
 
-it('balancingNodes leaves out nodes that are not ready, excluded, going or simulated', () => {
+it('balancingNodes omits nodes that are not ready, excluded, being deleted or simulated', () => {
   const node = (name: string, ready: string, address: string, metadata: Node['metadata'] = {}) =>
     asStored<Node>({
       metadata: { name, ...metadata },

@@ -136,13 +136,13 @@ describe('planStatefulSet, update', () => {
       [podOf(0, 'starting'), podOf(1, 'starting'), podOf(2)],
       ['-db-1', '-db-0'],
     ],
-    ['only when somebody deletes', { updateStrategy: { type: 'OnDelete' } }, all, []],
+    ['only on deletion with OnDelete', { updateStrategy: { type: 'OnDelete' } }, all, []],
   ];
   it.each(cases)('%s', (_, spec, pods, expected) => {
     expect(told(plan(setOf({ image: 'v2', ...spec }, status), pods, [v1, v2]))).toEqual(expected);
   });
 
-  it('pods below the partition come back old', () => {
+  it('pods below the partition are recreated at the old revision', () => {
     const set = setOf(
       { image: 'v2', updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 2 } } },
       status,
@@ -150,7 +150,7 @@ describe('planStatefulSet, update', () => {
     expect(plan(set, [podOf(1), podOf(2, 'ready', v2)], [v1, v2]).create[0]?.spec?.containers[0]?.image).toBe('v1');
   });
 
-  it('keeps revisions: new, again newest, and not too many', () => {
+  it('creates revisions, reuses an earlier one as the newest, and limits their number', () => {
     expect(plan(setOf({ image: 'v2' }, status), all, [v1]).revision).toMatchObject({
       kind: 'create',
       of: { revision: 2 },
@@ -242,7 +242,7 @@ describe('planStatefulSet, claims', () => {
     expect(result.claimOwners[0]?.ownerReferences).toEqual(expected);
     expect(result.claimConflicts).toEqual(conflicts ? ['data-db-0'] : []);
   });
-  it('takes no claim while it is being deleted', () => {
+  it('does not use a claim that is being deleted', () => {
     const set = setOf({ ...claims, persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } });
     const input = { set, pods: [podOf(0)], revisions: [v1], claimOf: () => claimOf(0), nowMs: 0 };
     expect(planStatefulSet({ ...input, owner: { ...owner, deleting: true } }).claimOwners).toEqual([]);

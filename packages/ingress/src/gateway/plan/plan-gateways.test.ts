@@ -52,7 +52,7 @@ const routeStatus = (planned: Planned, key: string) => {
   const told = planned.statuses.routes.get(key)?.status(route('r'), now) as { parents: { conditions: Condition[] }[] };
   return told.parents.map(({ conditions }) => said(conditions));
 };
-/** The Service that a request goes to. */
+/** The Service that a request is routed to. */
 const leads = ({ claims }: Planned, scheme: 'http' | 'https', host: string, path = '/', head: object = {}) =>
   matchRequest(planRoutes([], claims[scheme]), host, path, { headers: {}, ...head })?.shares[0]?.backend?.service;
 
@@ -89,7 +89,7 @@ describe('listeners', () => {
     expect(said(status?.conditions ?? [])).toMatchObject(expected);
   });
 
-  it('of one Gateway that collide are all refused, of several the oldest is served', () => {
+  it('that conflict are all refused within a Gateway; across Gateways the oldest is served', () => {
     const http = [
       listener('a'),
       listener('b', { protocol: 'HTTPS' }),
@@ -117,7 +117,7 @@ it.each<[string, Partial<Gateway['spec']>, Record<string, string>, number]>([
   ['another', { addresses: [{ value: '192.0.2.9' }] }, { Programmed: 'False AddressNotUsable' }, 0],
   ['a name', { addresses: [{ type: 'Hostname', value: 'a.test' }] }, { Accepted: 'False UnsupportedAddress' }, 0],
   ['parameters', { infrastructure: { parametersRef: {} } }, { Accepted: 'False InvalidParameters' }, 0],
-])('a Gateway that asks for the address: %s', (_, spec, expected, addresses) => {
+])('a Gateway that requests the address: %s', (_, spec, expected, addresses) => {
   const planned = plan({ gateways: [gateway('gw', [listener('a')], spec)], routes: [route('r')] });
   expect(said(gatewayStatus(planned).conditions)).toMatchObject(expected);
   expect(gatewayStatus(planned).addresses).toHaveLength(addresses);
@@ -155,7 +155,7 @@ describe('routes', () => {
     expect(attached > 0).toBe(accepted === 'True Accepted');
   });
 
-  it('get requests of their listener’s hosts alone', () => {
+  it('get requests only for their listener’s hostnames', () => {
     const planned = plan({
       gateways,
       routes: [
@@ -176,7 +176,7 @@ describe('routes', () => {
     expect(leads(planned, 'https', 'w.test')).toBeUndefined();
   });
 
-  it('a name as long as the wildcard beside it is closer, too', () => {
+  it('an exact hostname wins over a wildcard of equal length', () => {
     const wild = listener('wild', { hostname: '*.x.test' });
     const planned = plan({
       gateways: [gateway('gw', [wild, listener('a', { hostname: 'a.x.test' })])],
@@ -214,12 +214,12 @@ describe('routes', () => {
       { matches: [{ path: { type: 'RegularExpression', value: '(' } }] },
       { Accepted: 'False UnsupportedValue' },
     ],
-  ])('that lead to %s', (_, rule, expected) => {
+  ])('that refer to %s', (_, rule, expected) => {
     const [told] = routeStatus(plan({ routes: [route('r', { rules: [rule] })] }), 'ns/r');
     expect(told).toMatchObject(expected);
   });
 
-  it('keep their good rules, and a backend that is not there answers for its share', () => {
+  it('keep their valid rules, and a missing backend fails only its share of requests', () => {
     const rules = [
       { filters: [{ type: 'CORS' }] },
       {
@@ -238,7 +238,7 @@ describe('routes', () => {
     expect(found?.shares).toEqual([{ weight: 1, backend: undefined }]);
   });
 
-  it('are told nothing when they are others’, and lose what was told when they leave', () => {
+  it('get no status from us under another controller’s Gateway, and lose ours when they detach', () => {
     const others = { parentRef: { name: 'x' }, controllerName: 'example.com/other', conditions: [] };
     const own = { ...others, controllerName: 'wherry/ingress' };
     const stranger = route('r', { parentRefs: [{ name: 'x' }] });
@@ -295,7 +295,7 @@ describe('precedence', () => {
   ])('%s: %s %j', (name, path, head) => expect(leads(planned, 'http', 'a.test', path, head)).toBe(name));
 });
 
-it('references to another namespace need a grant of its', () => {
+it('a reference to another namespace needs a ReferenceGrant in that namespace', () => {
   const from = [{ group: 'gateway.networking.k8s.io', kind: 'HTTPRoute', namespace: 'ns' }];
   const grant = (name?: string): ReferenceGrant => ({
     metadata: { namespace: 'b' },
@@ -311,7 +311,7 @@ it('references to another namespace need a grant of its', () => {
   ]);
 });
 
-it('conditions keep the time since when they hold', () => {
+it('conditions keep their lastTransitionTime', () => {
   const before = {
     type: 'Accepted',
     status: 'True',

@@ -43,7 +43,7 @@ describe('downward API', () => {
       ],
     ],
     [
-      'part of what has none',
+      'a subscript on a field that has none',
       withVariable({ fieldRef: { fieldPath: "metadata.name['a']" } }),
       [
         `${field}.fieldPath: Invalid value: "metadata.name['a']": error converting fieldPath: field label does not support subscript: metadata.name['a']`,
@@ -185,7 +185,7 @@ describe('annotations that fields replaced', () => {
       [`metadata.annotations.${seccomp}: Invalid value: "strict": must be a valid seccomp profile`],
     ],
     [
-      'one that says something else than the field',
+      'one that contradicts the field',
       pod({ securityContext: { seccompProfile: { type: 'RuntimeDefault' } } }, { [seccomp]: 'unconfined' }),
       ['spec.securityContext.seccompProfile.type: Forbidden: seccomp type in annotation and field must match'],
     ],

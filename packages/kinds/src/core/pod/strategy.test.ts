@@ -136,7 +136,7 @@ test.each([
   );
 });
 
-test('warnings name what hardly ever is meant', () => {
+test('warnings name settings that are probably mistakes', () => {
   const env = [
     { name: 'A', value: '1' },
     { name: 'A', value: '2' },

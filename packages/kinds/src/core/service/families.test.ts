@@ -21,13 +21,13 @@ function resolution(cluster: readonly IpFamily[], spec: ServiceSpec, before?: Se
 
 describe('a new Service', () => {
   it.each<[string, readonly IpFamily[], ServiceSpec, readonly string[]]>([
-    ['that says nothing', dual, {}, [single, 'IPv4']],
-    ['that says nothing, in a cluster that begins with IPv6', dual6, {}, [single, 'IPv6']],
+    ['without IP family settings', dual, {}, [single, 'IPv4']],
+    ['without IP family settings, in an IPv6-primary cluster', dual6, {}, [single, 'IPv6']],
     ['that wants one family', dual, { ipFamilies: ['IPv6'] }, [single, 'IPv6']],
     ['that prefers two', dual, { ipFamilyPolicy: prefer }, [prefer, 'IPv4,IPv6']],
     ['that prefers two, and IPv6 first', dual, { ipFamilyPolicy: prefer, ipFamilies: ['IPv6'] }, [prefer, 'IPv6,IPv4']],
     ['that prefers two where there is one', only4, { ipFamilyPolicy: prefer }, [prefer, 'IPv4']],
-    ['whose address says its family', dual, at('fd00::7'), [single, 'IPv6', 'fd00::7']],
+    ['whose address implies its family', dual, at('fd00::7'), [single, 'IPv6', 'fd00::7']],
     ['with a selector and no address', dual, { ...headless, selector: { a: 'b' } }, [single, 'IPv4', 'None']],
     ['with neither, which has both everywhere', only4, headless, [require, 'IPv4,IPv6', 'None']],
   ])('%s', (_, cluster, spec, expected) => expect(resolution(cluster, spec)).toEqual(expected));

@@ -217,7 +217,7 @@ it('keeps the node ports that the client sends after allocateLoadBalancerNodePor
   expect(portsOf(without)).toEqual(without);
 });
 
-describe('what a Service needs', () => {
+describe('the allocations that a Service needs', () => {
   const needs = (spec: ServiceSpec): ReturnType<typeof serviceNeeds> =>
     serviceNeeds(created(serviceStrategy, service(spec)), undefined);
 

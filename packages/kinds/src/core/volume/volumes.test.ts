@@ -93,7 +93,7 @@ describe('a PersistentVolume', () => {
     ]);
   });
 
-  it('keeps its source and its mode', () => {
+  it('has an immutable source and mode', () => {
     const old = created(persistentVolumeStrategy, volume());
     const [source, mode] = updateErrors(
       persistentVolumeStrategy,

@@ -60,7 +60,7 @@ describe('CEL rules of a schema', () => {
     ['about the name', thing({}, 'bad'), ['<nil>: Invalid value: "object": failed rule: self.metadata.name != "bad"']],
     ['of items', thing({ small: [1, 20] }), ['spec.small[1]: Invalid value: "integer": failed rule: self < 10']],
     [
-      'that cannot be told',
+      'that cannot be evaluated',
       thing({ either: 'a' }),
       [
         `spec.either: Invalid value: "": 'no such overload': call arguments did not match a supported operator, function or macro signature for rule: self > 0`,
@@ -74,7 +74,7 @@ describe('CEL rules of a schema', () => {
       ],
     ],
     [
-      'of what has the wrong type',
+      'on a value of the wrong type',
       thing({ min: 'a', small: [20] }),
       [
         'spec.min: Invalid value: "string": spec.min in body must be of type integer: "string"',

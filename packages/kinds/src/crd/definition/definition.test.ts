@@ -78,7 +78,7 @@ describe('a CustomResourceDefinition', () => {
       ['metadata.name: Invalid value: "things.a.example": must be spec.names.plural+"."+spec.group'],
     ],
     [
-      'with names that cannot be told apart',
+      'with conflicting names',
       definition({ names: { plural: 'things', kind: 'Thing', listKind: 'Thing', shortNames: ['T'] } }),
       [
         expect.stringContaining('spec.names.shortNames[0]: Invalid value: "T": a DNS-1035 label must consist'),

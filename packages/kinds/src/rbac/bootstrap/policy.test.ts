@@ -85,7 +85,7 @@ describe('the policy of a new cluster', () => {
   });
 });
 
-test('readers see no secrets, editors no roles, administrators both', () => {
+test('view cannot read Secrets, edit cannot read roles, and admin can read both', () => {
   const collected = (label: string): PolicyRule[] =>
     clusterRoles
       .filter(({ metadata }) => metadata?.labels?.[`rbac.authorization.k8s.io/aggregate-to-${label}`] === 'true')

@@ -30,7 +30,7 @@ describe('migrationPatch', () => {
     ]);
   });
 
-  it('does nothing where nothing was applied by the client', () => {
+  it('does nothing for an object without a client-side apply', () => {
     expect(migrationPatch({ metadata: { managedFields: [other] } }, 'csa', 'ssa')).toBeUndefined();
   });
 });

@@ -10,7 +10,7 @@ function program(): Command {
   return root;
 }
 
-/** What bash would offer for the last word. */
+/** The completions that bash offers for the last word. */
 function offered(words: readonly string[]): readonly string[] {
   // Names of objects come from a cluster, which is faked.
   const script = `${completionScript(program(), 'bash')}
@@ -43,7 +43,7 @@ describe('completion in bash', () => {
     ],
   ])('%j', (words, replies) => expect(offered(words)).toEqual(replies));
 
-  it('knows bash and zsh', () => {
+  it('supports bash and zsh', () => {
     expect(completionScript(program(), 'zsh')).toContain('bashcompinit');
     expect(() => completionScript(program(), 'fish')).toThrow('Unsupported shell type "fish".');
   });

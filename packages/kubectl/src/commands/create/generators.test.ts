@@ -31,7 +31,7 @@ describe('create', () => {
     [{ fromLiteral: ['a'] }, 'invalid literal source a, expected key=value'],
     [{ fromLiteral: ['a=1', 'a=2'] }, 'cannot add key a, another key by that name already exists'],
     [{ fromFile: ['/nowhere'] }, 'error reading /nowhere: no such file or directory'],
-  ])('no secret of %j', (flags, message) => expect(() => secret('s', flags)).toThrow(message));
+  ])('refuses a secret of %j', (flags, message) => expect(() => secret('s', flags)).toThrow(message));
 
   it('a registry secret', () => {
     const object = registrySecret('r', { dockerServer: 's', dockerUsername: 'u', dockerPassword: 'p' });

@@ -38,7 +38,7 @@ describe('servicePort', () => {
     ['web', 8080],
     ['81', 81],
   ])('%s', (text, port) => expect(servicePort(service, pod, text)).toBe(port));
-  it('knows only the service’s ports', () => {
+  it('accepts only the Service’s ports', () => {
     expect(() => servicePort(service, pod, '8080')).toThrow('Service s does not have a service port 8080');
   });
 });

@@ -63,7 +63,7 @@ describe('rolloutStatus', () => {
     });
   });
 
-  it('knows no other kinds', () => {
+  it('refuses other kinds', () => {
     expect(() => status('Service', {})).toThrow('no status viewer has been implemented for Service');
   });
 });

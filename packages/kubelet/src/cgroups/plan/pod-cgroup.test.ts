@@ -79,7 +79,7 @@ describe('cgroup files', () => {
     expect(written(2, none)).toEqual(['cpu.weight=10000', 'cpu.max=max 100000', 'memory.max=max', 'pids.max=max']);
   });
 
-  it.each([1, 2] as const)('are read back the same in version %i', (version) => {
+  it.each([1, 2] as const)('round-trip in version %i', (version) => {
     const { processes: _, ...kept } = limits;
     const files = new Map(cgroupFiles(version, kept).map(({ name, text }) => [name, `${text}\n`]));
     const state = readCgroup({ ...exact, version }, (_controller, name) => files.get(name) ?? '');
@@ -107,13 +107,13 @@ it.each([
   [4096, 99_999_744],
   [16_384, 99_991_552],
   [65_536, 99_942_400],
-])('podResize takes 100M for what a kernel with pages of %i bytes shows', (pageBytes, memoryBytes) => {
+])('podResize treats 100M as equal to its value rounded to pages of %i bytes', (pageBytes, memoryBytes) => {
   const actual = { ...exact, pageBytes, cpuShares: 2, cpuQuotaMicros: 0, memoryBytes };
   expect(podResize({ ...actual, memoryBytes: 100_000_000 }, actual)).toBeUndefined();
   expect(podResize({ ...actual, memoryBytes: 100_000_000 + pageBytes }, actual)).toBeDefined();
 });
 
-it('podResize takes 260m for 255m only under systemd', () => {
+it('podResize treats 260m as equal to 255m only under systemd', () => {
   const wanted = { cpuShares: 2, cpuQuotaMicros: 25_500, memoryBytes: 0 };
   const actual = { ...exact, ...wanted, cpuQuotaMicros: 26_000 };
   expect(podResize(wanted, actual)).toBeDefined();

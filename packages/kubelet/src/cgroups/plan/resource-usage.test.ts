@@ -58,7 +58,7 @@ describe('ownContainerCgroups', () => {
 });
 
 describe('memory', () => {
-  it('leaves out of the working set what the kernel could drop', () => {
+  it('excludes reclaimable memory from the working set', () => {
     const stat = 'rss 1\ninactive_file 2\ntotal_rss 30\ntotal_inactive_file 40\ntotal_pgfault 5\ntotal_pgmajfault 6\n';
     const expected = { usageBytes: 100, workingSetBytes: 60, rssBytes: 30, pageFaults: 5, majorPageFaults: 6 };
     expect(parseMemoryV1('100\n', '9223372036854771712\n', stat)).toEqual({ ...expected, limitBytes: undefined });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { hollowAddress } from '../../hollow/plan/address.ts';
 import { parseLabels, parseNodeIps, parseTaint } from './node-flags.ts';
 
-it('parseLabels keeps what stands behind the first equals sign', () => {
+it('parseLabels keeps everything after the first equals sign as the value', () => {
   expect(parseLabels(['type=hollow', 'empty='])).toEqual({ type: 'hollow', empty: '' });
 });
 

@@ -32,7 +32,7 @@ describe('parseThresholds', () => {
     expect(() => parseThresholds(['memory<1'])).toThrow('eviction threshold "memory<1"');
   });
 
-  it.each(['0%', '100%'])('takes %s for no threshold', (value) => {
+  it.each(['0%', '100%'])('treats %s as no threshold', (value) => {
     expect(parseThresholds([`nodefs.available<${value}`])).toEqual([]);
   });
 
@@ -84,7 +84,7 @@ describe('rankForEviction', () => {
   const [memory] = parseThresholds(['memory.available<100Mi']);
   if (memory === undefined) throw new Error('a threshold expected');
 
-  it('begins with those above their request, then goes by priority and by how much they are above', () => {
+  it('ranks pods above their request first, then by priority, then by the excess', () => {
     const pods = [
       uses('modest', 10, 100),
       uses('important', 500, 100, 1000),
@@ -165,7 +165,7 @@ describe('diskLimitViolation', () => {
   ])('names $name', ({ usage, message }) => expect(diskLimitViolation(usage)).toBe(message));
 });
 
-it('memoryObservation is what the pods have left where the node is only a part of its machine', () => {
+it('memoryObservation is the pods’ unused share when the node is only part of its machine', () => {
   const machine = { available: 500, capacity: 1000 };
   const pods = { usageBytes: 90, workingSetBytes: 80, rssBytes: 0, pageFaults: 0, majorPageFaults: 0 };
   expect(memoryObservation(machine, undefined)).toBe(machine);

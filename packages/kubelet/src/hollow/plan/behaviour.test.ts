@@ -36,7 +36,7 @@ describe('hollowBehaviour', () => {
     expect(hollowBehaviour(pod, container, defaults).runMs).toBe(runMs);
   });
 
-  it('reads the rest', () => {
+  it('reads the other annotations', () => {
     const said = { 'exit-code': '3', 'pull-failure': 'no such image', 'stop-time': 'never', 'ready-after': '2s' };
     expect(hollowBehaviour(podOf(said), 'main', defaults)).toMatchObject({
       exitCode: 3,

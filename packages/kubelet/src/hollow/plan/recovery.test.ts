@@ -24,7 +24,7 @@ function podOf(status: Partial<ContainerStatus>, more: Pod['status'] = {}): Pod 
 }
 
 describe('recoveredPod', () => {
-  it('finds what runs, with its addresses and times', () => {
+  it('recovers running containers, with their addresses and times', () => {
     const pod = recoveredPod(podOf({ containerID: 'hollow://one', state: { running: { startedAt: at(5) } } }));
     expect(pod?.sandboxes).toMatchObject([{ id: 'abcdabcd', ips: ['10.0.0.5', 'fd00::5'], ready: true, attempt: 0 }]);
     expect(pod?.containers).toMatchObject([
@@ -41,7 +41,7 @@ describe('recoveredPod', () => {
     expect(pod?.containers[0]?.specHash).toBe(containerHash(spec));
   });
 
-  it('keeps the run before, so that its end is still shown', () => {
+  it('keeps the previous run, so that its termination is still shown', () => {
     const terminated = {
       exitCode: 3,
       reason: 'Error',
@@ -63,7 +63,7 @@ describe('recoveredPod', () => {
     ]);
   });
 
-  it('goes on backing off', () => {
+  it('continues the back-off', () => {
     const terminated = { exitCode: 1, reason: 'Error', startedAt: at(2), finishedAt: at(3), containerID: 'hollow://x' };
     const waiting = { reason: 'CrashLoopBackOff' };
     const status = { containerID: 'hollow://x', restartCount: 3, state: { waiting }, lastState: { terminated } };
@@ -72,7 +72,7 @@ describe('recoveredPod', () => {
     ]);
   });
 
-  it('keeps the address of a pod that has only that', () => {
+  it('keeps the address of a pod that has nothing else yet', () => {
     const waiting = { reason: 'ContainerCreating' };
     const pod = recoveredPod(podOf({ state: { waiting } }, { phase: 'Pending' }));
     expect(pod?.sandboxes).toHaveLength(1);
@@ -82,7 +82,7 @@ describe('recoveredPod', () => {
   it.each([
     ['has ended', podOf({ containerID: 'hollow://x' }, { phase: 'Succeeded' })],
     ['has not begun', { metadata: { uid: 'a' }, spec: { containers: [spec] }, status: { phase: 'Pending' } }],
-  ])('finds nothing of a pod that %s', (_, pod) => {
+  ])('recovers nothing of a pod that %s', (_, pod) => {
     expect(recoveredPod(pod)).toBeUndefined();
   });
 });

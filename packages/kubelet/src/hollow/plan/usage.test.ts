@@ -10,14 +10,19 @@ const said = (annotations: Record<string, string>) => ({
 it.each([
   ['half of its requests', {}, 'c', { cpuMillis: 100, memoryBytes: 32 << 20 }],
   ['nothing without requests', {}, 'd', { cpuMillis: 0, memoryBytes: 0 }],
-  ['what is said of all', { 'hollow.wherry.io/usage-cpu': '1' }, 'd', { cpuMillis: 1000, memoryBytes: 0 }],
   [
-    'what is said of it',
+    'the amount annotated for all containers',
+    { 'hollow.wherry.io/usage-cpu': '1' },
+    'd',
+    { cpuMillis: 1000, memoryBytes: 0 },
+  ],
+  [
+    'the amount annotated for it',
     { 'hollow.wherry.io/usage-cpu': '1', 'hollow.wherry.io/usage-cpu.c': '2' },
     'c',
     { cpuMillis: 2000 },
   ],
-  ['its requests when nobody can read it', { 'hollow.wherry.io/usage-cpu': '-1' }, 'c', { cpuMillis: 100 }],
+  ['its requests when the annotation is invalid', { 'hollow.wherry.io/usage-cpu': '-1' }, 'c', { cpuMillis: 100 }],
 ])('a hollow container uses %s', (_, annotations, container, expected) => {
   expect(hollowUsage(said(annotations), container)).toMatchObject(expected);
 });

@@ -21,12 +21,12 @@ describe('imagesToRemove', () => {
   const chosen = (wantedBytes: number) =>
     imagesToRemove(images, ({ id }) => id === 'used', wantedBytes, 100, 10).map(({ id }) => id);
 
-  it('takes the least recently used until there is enough', () => {
+  it('removes the least recently used images until enough is free', () => {
     expect(chosen(15)).toEqual(['older', 'old']);
     expect(chosen(0)).toEqual([]);
   });
 
-  it('never takes what is in use or has just come', () => {
+  it('never removes images that are in use or were just pulled', () => {
     expect(chosen(Number.POSITIVE_INFINITY)).toEqual(['older', 'old', 'recent']);
   });
 });

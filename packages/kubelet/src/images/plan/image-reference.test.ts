@@ -33,7 +33,7 @@ it.each([
 });
 
 describe('pullPolicy', () => {
-  it('pulls always only for latest, unless told', () => {
+  it('defaults to Always only for the tag latest', () => {
     expect([
       pullPolicy('a', undefined),
       pullPolicy('a:1', undefined),

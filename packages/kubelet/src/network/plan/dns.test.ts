@@ -19,19 +19,19 @@ const host = parseResolvConf('nameserver 127.0.0.11\nnameserver 192.0.2.53\nsear
 
 describe('podResolver', () => {
   const text = (spec: Partial<NonNullable<Pod['spec']>>) => formatResolvConf(podResolver(pod(spec), cluster, host));
-  it('asks the cluster DNS with its search domains first', () => {
+  it('uses the cluster DNS, with its search domains first', () => {
     expect(text({})).toBe(
       'search shop.svc.cluster.local svc.cluster.local cluster.local corp.example\nnameserver 10.96.0.10\noptions ndots:5\n',
     );
   });
-  it('never hands on a resolver of another namespace’s loopback', () => {
+  it('never passes on a resolver on another namespace’s loopback', () => {
     expect(text({ dnsPolicy: 'Default' })).toBe('search corp.example\nnameserver 192.0.2.53\noptions edns0\n');
   });
-  it('uses the node’s for host network, unless told otherwise', () => {
+  it('uses the node’s resolver for hostNetwork pods, unless dnsPolicy overrides that', () => {
     expect(text({ hostNetwork: true })).toContain('nameserver 192.0.2.53');
     expect(text({ hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' })).toContain('nameserver 10.96.0.10');
   });
-  it('takes only what is given for None, and lets options replace', () => {
+  it('uses only dnsConfig for None, and lets its options override', () => {
     const dnsConfig = {
       nameservers: ['1.1.1.1'],
       searches: ['x'],
@@ -89,17 +89,17 @@ describe('hosts files', () => {
     expect(file).toContain('\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\n');
     expect(file).toContain('# Entries added by HostAliases.\n1.2.3.4\ta\tb\n');
   });
-  it('keeps the node’s for host network', () => {
+  it('keeps the node’s hosts file for hostNetwork pods', () => {
     expect(nodeHostsFile(pod({}), '127.0.0.1 localhost\n')).toBe(
       '# Kubernetes-managed hosts file (host network).\n127.0.0.1 localhost\n',
     );
   });
-  it('cuts names to what a label allows', () => {
+  it('truncates names to the length of a DNS label', () => {
     expect(podHostname({ metadata: { name: `${'a'.repeat(62)}-b` } }, 'x').hostname).toBe('a'.repeat(62));
   });
 });
 
-it('podHostname is what hostnameOverride says, and nothing besides', () => {
+it('podHostname is exactly hostnameOverride when that is set', () => {
   const spec = { hostname: 'a', subdomain: 'b', hostnameOverride: 'c.d', containers: [] };
   expect(podHostname({ metadata: { name: 'p' }, spec }, 'cluster.local')).toEqual({ hostname: 'c.d', domain: '' });
 });

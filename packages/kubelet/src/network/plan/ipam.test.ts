@@ -19,7 +19,7 @@ describe('podRange', () => {
 });
 
 describe('nextAddresses', () => {
-  it('gives out all but network, gateway and broadcast, in turn', () => {
+  it('allocates all addresses but network, gateway and broadcast, round-robin', () => {
     const small = range('10.1.2.0/29');
     const taken = new Set<string>();
     let last: string | undefined;
@@ -39,7 +39,7 @@ describe('nextAddresses', () => {
     { last: '10.1.9.7', next: '10.1.2.2' },
     { last: 'fd00::7', next: '10.1.2.2' },
     { last: 'nonsense', next: '10.1.2.2' },
-  ])('goes on after $last with $next: what has just been given back comes last', ({ last, next }) => {
+  ])('continues after $last with $next, so a released address is reused last', ({ last, next }) => {
     expect(nextAddresses([range('10.1.2.0/24')], new Set(), last)).toEqual([next]);
   });
 

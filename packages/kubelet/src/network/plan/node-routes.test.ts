@@ -76,7 +76,7 @@ describe('overlay', () => {
     ]),
   );
 
-  it('leads to nodes on no link of this one', () => {
+  it('reaches nodes that share no link with this one', () => {
     const wanted = throughOverlay(routes, links);
     expect(wanted.map(({ far }) => far)).toEqual([undefined, true]);
     expect(throughOverlay(routes, [])).toEqual(routes);
@@ -96,7 +96,7 @@ describe('overlay', () => {
     expect(overlayLink(range('10.244.2.0/24'), 1500)).toContain('address 02:57:0a:f4:02:00 mtu 1450 up');
   });
 
-  it('is another one for IPv6, whose ends differ as their networks do', () => {
+  it('is separate for IPv6, with ends that differ as their networks do', () => {
     const far = [1, 2, 256].map((number) => ({ cidr: `fd00:10:244:${number.toString(16)}::/64`, via: '2001:db8::9' }));
     const { forwarding } = overlayPeers(far, ipv6);
     expect(forwarding.split('\n')[0]).toMatch(/^fdb replace 02:57:\S+ dev wherry-vxlan6 dst 2001:db8::9$/);

@@ -19,7 +19,7 @@ it('publishes host ports, on one address if asked', () => {
   expect(text).toContain('ip daddr 1.2.3.4 tcp dport 8081 dnat to 10.244.1.5:80');
 });
 
-it('does the same for IPv6 in a table of that family', () => {
+it('writes equivalent IPv6 rules in a table of that family', () => {
   const port = { protocol: 'udp', hostPort: 8080, podIp: 'fd00:1::5', containerPort: 80 } as const;
   const hostPorts = [
     { ...port, hostIp: '' },

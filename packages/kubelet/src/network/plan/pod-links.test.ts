@@ -5,14 +5,14 @@ import { attachInPod, attachOnNode, defaultLink, linkMtu, vethName } from './pod
 const range = (cidr: string) => podRange(cidr) ?? expect.unreachable(cidr);
 const both = [range('10.1.2.0/24'), range('fd00:1:2::/64')];
 
-it('links are as wide as the node’s own', () => {
+it('links have the node’s MTU', () => {
   expect(defaultLink('[{"dst":"default","gateway":"1.2.3.4","dev":"eth0"}]')).toBe('eth0');
   expect(defaultLink('')).toBeUndefined();
   expect(linkMtu('[{"ifname":"eth0","mtu":1400}]')).toBe(1400);
   expect(linkMtu('[]')).toBe(1500);
 });
 
-it('attachOnNode makes a pair of links and a route to the pod', () => {
+it('attachOnNode creates a veth pair and a route to the pod', () => {
   expect(attachOnNode('wh0', 7, ['10.1.2.3'], both, 1400).split('\n')).toEqual([
     'link add name wh0 mtu 1400 type veth peer name eth0 mtu 1400 netns 7',
     'addr add 10.1.2.1/32 dev wh0',
@@ -21,7 +21,7 @@ it('attachOnNode makes a pair of links and a route to the pod', () => {
   ]);
 });
 
-it('attachOnNode gives a pod with two addresses a gateway of each family, of use at once', () => {
+it('attachOnNode gives a dual-stack pod an immediately usable gateway of each family', () => {
   expect(attachOnNode('wh0', 7, ['10.1.2.3', 'fd00:1:2::3'], both, 1500).split('\n').slice(1)).toEqual([
     'link set wh0 addrgenmode none',
     'addr add fe80::1/64 dev wh0 nodad',

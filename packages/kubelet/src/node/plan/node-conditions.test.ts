@@ -12,7 +12,7 @@ const of = (health: Partial<NodeHealth>) =>
   );
 
 describe('nodeConditions', () => {
-  it('posts ready status when all is well', () => {
+  it('posts a ready status for a healthy node', () => {
     expect(of({})).toEqual({
       MemoryPressure: 'False KubeletHasSufficientMemory',
       DiskPressure: 'False KubeletHasNoDiskPressure',

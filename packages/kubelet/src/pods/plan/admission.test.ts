@@ -27,7 +27,7 @@ interface Case {
 }
 
 const cases: readonly Case[] = [
-  { name: 'what fits is admitted', pod: asks({ cpu: '2', memory: '1Gi' }), reason: undefined },
+  { name: 'a pod that fits is admitted', pod: asks({ cpu: '2', memory: '1Gi' }), reason: undefined },
   {
     name: 'more CPU than is left',
     pod: asks({ cpu: '1500m' }),
@@ -79,7 +79,7 @@ const cases: readonly Case[] = [
     message: 'forbidden sysctl: "net.ipv4.tcp_syncookies" not allowed with host net enabled',
   },
   {
-    name: 'a profile that nobody enforces',
+    name: 'an AppArmor profile that the node cannot enforce',
     pod: pod({}, { securityContext: { appArmorProfile: { type: 'RuntimeDefault' } } }),
     reason: 'AppArmor',
   },

@@ -147,7 +147,7 @@ const cases: readonly Case[] = [
     expected: { killPod: true, create: 1, start: ['a', 'b'] },
   },
   {
-    name: 'sandbox died, OnFailure: what has succeeded is not run again',
+    name: 'sandbox died, OnFailure: a container that succeeded is not run again',
     pod: pod({ policy: 'OnFailure' }),
     runtime: runtime([sandbox({ ready: false })], ran('a', 'exited', 0), ran('b', 'exited', 1)),
     expected: { killPod: true, create: 1, start: ['b'] },
@@ -348,7 +348,7 @@ describe('computePodActions', () => {
     }).toEqual({ killPod: false, create: undefined, kill: [], init: [], start: [], ephemeral: [], ...expected });
   });
 
-  it('says why in every plan', () => {
+  it('gives a reason in every plan', () => {
     for (const { pod: spec, runtime: state, probes = noProbeStatuses } of cases) {
       expect(computePodActions(spec, state, probes).why).not.toBe('');
     }

@@ -66,7 +66,7 @@ function status(spec: Pod, state: RuntimePod, more: Partial<PodStatusInputs> = {
 
 const failures = (name: string, failure: StartFailure) => new Map([[name, failure]]);
 
-describe('podStatus of a pod that was ended', () => {
+describe('podStatus of a terminated pod', () => {
   const done = (name: string) => ran(name, 'exited', { exitCode: 0 });
   const two = { initContainers: [container('i'), container('j')] };
   const [unknown, waits] = ['ContainerStatusUnknown', 'PodInitializing'];
@@ -139,7 +139,7 @@ describe('podStatus', () => {
     });
   });
 
-  it('shows all addresses of the pod and of its node, the primary ones once more', () => {
+  it('lists all addresses of the pod and of its node, and the primary ones separately', () => {
     const hostIps = ['192.0.2.1', '2001:db8::1'];
     const own = runtime(ran('c', 'running'));
     const sandboxes = own.sandboxes.map((sandbox) => ({ ...sandbox, ips: ['10.0.0.9', 'fd00::9'] }));
@@ -177,7 +177,7 @@ describe('podStatus', () => {
     expect(status(spec, runtime(ran('c', 'running')), { probes }).containerStatuses?.[0]?.ready).toBe(true);
   });
 
-  it('is not started before its startup probe has passed, whatever readiness says', () => {
+  it('is not started before its startup probe has passed, regardless of readiness', () => {
     const spec = pod({ containers: [container('c', { readinessProbe: {}, startupProbe: {} })] });
     const probes = { ...noProbeStatuses, readiness: () => 'success' as const };
     expect(status(spec, runtime(ran('c', 'running')), { probes }).containerStatuses?.[0]).toMatchObject({
@@ -225,14 +225,14 @@ describe('podStatus', () => {
     });
   });
 
-  it('fails when an init container failed for good', () => {
+  it('fails when an init container failed permanently', () => {
     const dead = ran('i', 'exited', { exitCode: 1, reason: 'Error', finishedAtMs: nowMs });
     expect(status(pod({ restartPolicy: 'Never', initContainers: [container('i')] }), runtime(dead)).phase).toBe(
       'Failed',
     );
   });
 
-  it('goes by the restart policy of each container where it has one', () => {
+  it('follows the restart policy of each container that has one', () => {
     const exited = (exitCode: number) => runtime(ran('c', 'exited', { exitCode, finishedAtMs: nowMs }));
     const phaseOf = (own: Partial<Container>, restartPolicy: string, exitCode: number) =>
       status(pod({ containers: [container('c', own)], restartPolicy }), exited(exitCode)).phase;
@@ -244,7 +244,7 @@ describe('podStatus', () => {
     expect(phaseOf(rules, 'Always', 1)).toBe('Failed');
   });
 
-  it('shows containers for debugging apart, never ready and never waiting for a restart', () => {
+  it('lists ephemeral containers separately, never ready and never waiting for a restart', () => {
     const spec = pod({ ephemeralContainers: [{ name: 'd' }] });
     const { phase, ephemeralContainerStatuses } = status(spec, runtime(ran('c', 'running'), ran('d', 'running')));
     expect(phase).toBe('Running');
@@ -262,11 +262,11 @@ describe('podStatus', () => {
     expect([end(0), end(143)]).toEqual(['Succeeded', 'Failed']);
   });
 
-  it('does not take a final phase back', () => {
+  it('never leaves a terminal phase', () => {
     expect(status(pod({}, { phase: 'Failed' }), runtime(ran('c', 'running'))).phase).toBe('Failed');
   });
 
-  it('calls a running container that vanished lost, and counts the restart', () => {
+  it('reports a running container that vanished as lost, and counts the restart', () => {
     const old = {
       name: 'c',
       image: 'x:1',
@@ -315,7 +315,7 @@ describe('podStatus', () => {
 });
 
 describe('statusPatch', () => {
-  it('takes the old address out when a new sandbox has another', () => {
+  it('removes the old address when a new sandbox has another', () => {
     const old = { podIP: '10.0.0.2', podIPs: [{ ip: '10.0.0.2' }], hostIPs: [{ ip: '1.1.1.1' }] };
     const next = { podIP: '10.0.0.3', podIPs: [{ ip: '10.0.0.3' }], hostIPs: [{ ip: '1.1.1.1' }] };
     expect(statusPatch(old, next)).toEqual({
@@ -324,12 +324,12 @@ describe('statusPatch', () => {
     });
   });
 
-  it('is nothing when nothing changed', () => {
+  it('is empty when nothing changed', () => {
     const shown = status(pod(), runtime(ran('c', 'running')));
     expect(statusPatch({ ...shown, nominatedNodeName: 'n' }, shown)).toBeUndefined();
   });
 
-  it('names changed fields and conditions only, and takes back a reason that is gone', () => {
+  it('includes only changed fields and conditions, and clears a removed reason', () => {
     const old = {
       phase: 'Pending',
       conditions: [
@@ -359,7 +359,7 @@ describe('jsonEqual', () => {
   });
 });
 
-describe('a refused pod', () => {
+describe('a rejected pod', () => {
   const rejection = { reason: 'SysctlForbidden', message: 'forbidden sysctl' };
 
   it('gets no conditions', () => {

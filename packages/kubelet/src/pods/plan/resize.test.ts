@@ -15,7 +15,7 @@ describe('decideResize', () => {
   const allocation = knownAllocation(before);
   const others = () => [reservationOf(asks('1'))];
 
-  it('has nothing to do for a pod that has what it asks for', () => {
+  it('does nothing for a pod whose requests are already allocated', () => {
     expect(decideResize(asks('500m'), allocation, others, node)).toBeUndefined();
     expect(allocatedPod(before, allocation)).toBe(before);
   });
@@ -37,7 +37,7 @@ describe('decideResize', () => {
     expect(allocatedPod(asks('1100m'), outcome?.allocation ?? new Map())).toEqual(before);
   });
 
-  it('calls infeasible what the node could never give', () => {
+  it('marks a resize beyond the node’s capacity as infeasible', () => {
     expect(decideResize(asks('500m', '2Gi'), allocation, others, node)?.pending).toEqual({
       reason: 'Infeasible',
       message: "Node didn't have enough capacity: memory, requested: 2147483648, capacity: 1073741824",
@@ -81,7 +81,7 @@ describe('containerResize', () => {
     { name: 'nothing when the limits are right', running: runs(1024, 1 << 20), expected: undefined },
     { name: 'an update for CPU', running: runs(512, 1 << 20), expected: { needsRestart: false } },
     { name: 'a restart where the policy asks for one', running: runs(1024, 2 << 20), expected: { needsRestart: true } },
-    { name: 'nothing when nobody knows', running: { ...runs(1, 1), cgroup: undefined }, expected: undefined },
+    { name: 'nothing when the cgroup is unknown', running: { ...runs(1, 1), cgroup: undefined }, expected: undefined },
   ])('is $name', ({ running, expected }) => {
     const { cgroup, ...rest } = running;
     const resize = containerResize(pod, spec, cgroup === undefined ? rest : { ...rest, cgroup });
@@ -102,7 +102,7 @@ describe('containerResize', () => {
     expect(containerResize({ ...pod, status }, wanted, runs(1024, 1 << 20))?.needsRestart).toBe(expected);
   });
 
-  it('is nothing for a quota that was rounded up for systemd', () => {
+  it('is not needed for a quota that was rounded up for systemd', () => {
     const limited: Container = { name: 'c', resources: { limits: { cpu: '255m' } } };
     const running = { ...runs(261, 0), cgroup: { cpuShares: 261, cpuQuotaMicros: 26_000, memoryBytes: 0 } };
     expect(containerResize(pod, limited, running)).toBeDefined();

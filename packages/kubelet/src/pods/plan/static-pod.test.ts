@@ -31,18 +31,18 @@ describe('staticPod', () => {
     expect(isCriticalPod(staticPod({ ...manifest('x:1'), metadata }, origin))).toBe(true);
   });
 
-  it('is the same pod as long as its manifest is the same', () => {
+  it('keeps its identity while its manifest is unchanged', () => {
     const later = { ...origin, nowMs: origin.nowMs + 1e6 };
     expect(staticPod(manifest('x:1'), later).metadata?.uid).toBe(pod.metadata?.uid);
     expect(staticPod(manifest('x:2'), origin).metadata?.uid).not.toBe(pod.metadata?.uid);
   });
 
-  it('says which file holds no pod', () => {
+  it('names a file that holds no pod', () => {
     expect(() => staticPod({ kind: 'Service', spec: {} }, origin)).toThrow('/etc/manifests/a.yaml: it holds no Pod');
     expect(() => staticPod(undefined, origin)).toThrow('holds no Pod');
   });
 
-  it('is mirrored without its uid, and takes its status from there', () => {
+  it('is mirrored without its uid, and takes its status from the mirror pod', () => {
     const node = { metadata: { name: 'Node-1', uid: 'n' } };
     const mirror: Pod = { ...mirrorOf(pod, node), status: { phase: 'Running' } };
     expect(mirror.metadata?.uid).toBeUndefined();

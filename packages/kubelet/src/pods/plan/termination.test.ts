@@ -48,7 +48,7 @@ describe('terminationWaves', () => {
 });
 
 describe('grace periods', () => {
-  it('takes the deletion’s before the spec’s, and never less than a second', () => {
+  it('prefers the deletion’s to the spec’s, and is at least a second', () => {
     const grace = (deletion: number | undefined, spec: number | undefined) =>
       podGraceSeconds({
         metadata: { ...(deletion !== undefined && { deletionGracePeriodSeconds: deletion }) },
@@ -67,7 +67,7 @@ describe('grace periods', () => {
 describe('drainDelayMs', () => {
   const drain = (more: Partial<Parameters<typeof drainDelayMs>[0]>) =>
     drainDelayMs({ ready: true, selected: true, graceMs: 30_000, drainMs: 2_000, ...more });
-  it('holds SIGTERM back for pods that serve, within a third of their grace period', () => {
+  it('delays SIGTERM for serving pods, by at most a third of their grace period', () => {
     expect(drain({})).toBe(2_000);
     expect(drain({ graceMs: 1_500 })).toBe(500);
     expect(drain({ ready: false })).toBe(0);

@@ -39,7 +39,7 @@ describe('nextProbeState', () => {
     ['readiness needs three failures in a row to be lost', 'readiness', 'sffsfff', {}, 'SSSSSSF'],
     ['readiness comes back', 'readiness', 'sfffs', {}, 'SSSFS'],
     ['readiness may need several successes', 'readiness', 'sfss', { success: 2 }, 'FFFS'],
-    ['an error says nothing', 'readiness', 'sffeef', {}, 'SSSSSF'],
+    ['an error does not count as a result', 'readiness', 'sffeef', {}, 'SSSSSF'],
     ['liveness passes until it failed, and ends with it', 'liveness', 'ffsfffs', {}, 'SSSSSF!F!'],
     ['startup is undecided until it passes, and ends with it', 'startup', 'ffsf', {}, '--S!S!'],
     ['startup fails for good', 'startup', 'fff', {}, '--F!'],
@@ -47,7 +47,7 @@ describe('nextProbeState', () => {
     expect(run(kind, sequence, thresholds)).toBe(expected);
   });
 
-  it('goes on from what the API knew when the kubelet was restarted', () => {
+  it('resumes from the status in the API after a kubelet restart', () => {
     expect(run('readiness', 'ff', {}, 'success')).toBe('SS');
     expect(initialProbeState('startup', 'success').stopped).toBe(true);
   });
@@ -58,7 +58,7 @@ describe('nextProbeDelayMs', () => {
   const ready = { ...initialProbeState('readiness'), status: 'success' } as const;
   const success = (sameForMs?: number) =>
     ({ kind: 'success', output: '', ...(sameForMs !== undefined && { sameForMs }) }) as const;
-  it('waits a period, or the periods in which nothing new can come', () => {
+  it('waits one period, or longer while the result cannot change', () => {
     expect(nextProbeDelayMs(timing, ready, success())).toBe(4_000);
     expect(nextProbeDelayMs(timing, ready, success(9_000))).toBe(12_000);
     expect(nextProbeDelayMs(timing, ready, success(Number.POSITIVE_INFINITY))).toBe(Number.POSITIVE_INFINITY);

@@ -1,4 +1,4 @@
-// The requests that an engine gets, and answers shaped as Docker 29 gives them with the containerd image store.
+// Tests the requests to the engine, with responses like those of Docker 29 with the containerd image store.
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -132,7 +132,7 @@ it.each<[string, Answer, RegExp]>([
   await expect(runtime.pullImage('reg.test/a:1', undefined, signal)).rejects.toThrow(message);
 });
 
-it('gives up a pull that only repeats itself', async () => {
+it('aborts a pull that makes no progress', async () => {
   const pulling = Promise.withResolvers<ServerResponse>();
   const { runtime, clock } = await runtimeOn({ 'POST /images/create': pulling.resolve });
   let failure: unknown;

@@ -129,7 +129,7 @@ describe('create options', () => {
     expect(hostOf(true)?.Binds).toEqual(['/h:/c:ro,rslave']);
   });
 
-  it('label everything, so that only what is ours is touched', () => {
+  it('label everything, so that the kubelet touches only its own containers', () => {
     const labels = containerOptions(settings, container, undefined).Labels ?? {};
     expect(isOwned(settings.owner, labels)).toBe(true);
     expect(isOwned({ cluster: 'c', node: 'other' }, labels)).toBe(false);
@@ -187,7 +187,7 @@ describe('readContainer', () => {
 });
 
 describe('frames', () => {
-  it('are found whatever the pieces they come in', async () => {
+  it('are found across any chunk boundaries', async () => {
     const frame = (kind: number, text: string) => {
       const header = Buffer.alloc(8);
       header[0] = kind;
@@ -205,7 +205,7 @@ describe('frames', () => {
     }
   });
 
-  it('refuse what is no such stream', async () => {
+  it('refuse a malformed stream', async () => {
     async function* text() {
       yield Buffer.from('plain text of a terminal');
     }

@@ -6,9 +6,9 @@ import { ExitCauses } from './exit-causes.ts';
 
 it.each<readonly [string, readonly string[], boolean, number]>([
   ['the kernel, which the engine hears late', ['die', 'oom'], true, 100],
-  ['somebody who asked the engine', ['kill', 'die'], false, 0],
+  ['a kill request to the engine', ['kill', 'die'], false, 0],
   ['the kernel, while it was being stopped', ['kill', 'oom', 'die'], true, 0],
-  ['nobody of whom the engine knows', ['die'], false, 1_000],
+  ['a cause unknown to the engine', ['die'], false, 1_000],
 ])('a container was killed by %s', async (_, actions, isOutOfMemory, waitMs) => {
   const clock = new VirtualClock();
   const causes = new ExitCauses(clock, new OomKills());

@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 import { expect, it } from 'vitest';
 import { execToEnd } from './sessions.ts';
 
-it('a command whose start the engine answers late or never ends with its time', async () => {
+it('a command times out even if the engine responds to its start late or never', async () => {
   const [connection, engine] = duplexPair();
   const exec = { start: async () => connection, inspect: async () => ({ Pid: 0 }) };
   const answer = Promise.withResolvers<typeof exec>();

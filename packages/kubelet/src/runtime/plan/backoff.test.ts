@@ -22,7 +22,7 @@ describe('crash back-off', () => {
     expect(waits(8, 1_000)).toEqual([0, 10, 20, 40, 80, 160, 300, 300]);
   });
 
-  it('is forgotten when a container ran for more than 10 min', () => {
+  it('is reset when a container ran for more than 10 min', () => {
     expect(waits(3, 601_000)).toEqual([0, 0, 0]);
     expect(waits(3, 599_000)).toEqual([0, 10, 20]);
   });

@@ -22,7 +22,7 @@ const read = (chunks: readonly Buffer[]): readonly Frame[] => {
   return chunks.flatMap((chunk) => [...reader.push(chunk)]);
 };
 
-/** Parts of one data frame count as one, however the bytes were cut. */
+/** Joins the parts of one data frame, so that chunk boundaries do not matter. */
 function joined(frames: readonly Frame[]): readonly unknown[] {
   const all: unknown[] = [];
   let text = '';
@@ -55,7 +55,7 @@ describe('frames', () => {
     { streamId: 5, text: '' },
   ];
 
-  it('are the same wherever the bytes are cut', () => {
+  it('do not depend on chunk boundaries', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: wire.length })), (cuts) => {
         const places = [0, ...cuts.toSorted((a, b) => a - b), wire.length];
@@ -95,7 +95,7 @@ describe('header blocks', () => {
     for (const block of blocks) expect(await reader.read(await writer.write(block))).toEqual(block);
   });
 
-  it('refuses garbage, and a block that grows without end', async () => {
+  it('refuses garbage, and a block that inflates without limit', async () => {
     await expect(new HeaderReader().read(Buffer.from('garbage'))).rejects.toThrow('bad header block');
     const bomb = await new HeaderWriter().write(new Map([['x', 'x'.repeat(CONTROL_BYTES_MAX)]]));
     const outcome = await new HeaderReader().read(bomb).catch(({ message }: Error) => message);
@@ -126,7 +126,7 @@ describe('a connection', () => {
     await ended;
   });
 
-  it('accepts a stream before it sends on it: official clients forget what comes earlier', async () => {
+  it('accepts a stream before it sends on it, since official clients drop earlier data', async () => {
     const [client, server] = duplexPair();
     const serving = new SpdyConnection(server, (stream) => stream.end('at once')).run();
     const answer: Buffer[] = [];
@@ -149,7 +149,7 @@ describe('a connection', () => {
     client.leave();
   });
 
-  it('waits with everything while a stream is not read', async () => {
+  it('pauses all streams while one is not read', async () => {
     const streams: SpdyStream[] = [];
     const { client, transport } = connect((stream) => void streams.push(stream));
     const id = await client.open({});
@@ -177,7 +177,7 @@ describe('a connection', () => {
     expect(failures).toEqual(['the connection is closed']);
   });
 
-  it('ends, and never throws past itself, whatever bytes come', async () => {
+  it('closes without throwing on arbitrary bytes', async () => {
     const bytes = fc.uint8Array({ maxLength: 200 });
     await fc.assert(
       fc.asyncProperty(bytes, fc.boolean(), async (noise, framed) => {

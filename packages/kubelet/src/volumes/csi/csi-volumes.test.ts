@@ -174,7 +174,7 @@ describe('CsiVolumes', () => {
     expect(told.slice(4)).toEqual(['unpublish v', 'unstage v']);
   });
 
-  it('lets a volume grow with its claim, once', async () => {
+  it('expands a volume with its claim, once', async () => {
     const grown = { ...volume, spec: { ...volume.spec, capacity: { storage: '2Ki' } } };
     const claim = (storage: string) => ({ metadata: { name: 'c' }, status: { capacity: { storage } } });
     await volumes().grow({ claim: claim('1Ki'), volume: grown, readOnly: false }, '/v');

@@ -62,7 +62,7 @@ describe.runIf(process.getuid?.() === 0)('applyFsGroup', () => {
     expect(warn.mock.calls).toMatchObject([[{ path: volume, err: { code: 'EROFS' } }, expect.any(String)]]);
   });
 
-  it('changes no file outside for a container that puts a link in place of a file', async () => {
+  it('changes no file outside the volume when a container replaces a file with a symlink', async () => {
     const swap = `const fs = require('fs');
       const file = '${volume}/file';
       for (;;) { fs.rmSync(file, { force: true }); fs.writeFileSync(file, ''); fs.rmSync(file); fs.symlinkSync('${outside}', file); }`;

@@ -26,7 +26,7 @@ describe.runIf(mayMount)('mountSubPath', () => {
     await rm(root, { recursive: true });
   });
 
-  it('makes what is missing, as open as the volume', async () => {
+  it('creates missing directories with the volume’s mode', async () => {
     await mountSubPath(runCommand, volume, 'a/b', target);
     await writeFile(join(target, 'file'), 'x');
     expect(await readFile(join(volume, 'a/b/file'), 'utf8')).toBe('x');
@@ -43,13 +43,13 @@ describe.runIf(mayMount)('mountSubPath', () => {
     expect(await readFile(target, 'utf8')).toBe('new');
   });
 
-  it('makes a folder once for several containers that want it at the same time', async () => {
+  it('creates a directory once for concurrent containers', async () => {
     const targets = Array.from({ length: 8 }, (_, index) => join(root, `target${index}`));
     await Promise.all(targets.map((own) => mountSubPath(runCommand, volume, 'a/b/c', own)));
     expect((await stat(join(volume, 'a/b/c'))).mode & 0o7777).toBe(0o3777);
   });
 
-  it('changes no file outside for a container that puts a link in place of a new folder', async () => {
+  it('changes no file outside the volume when a container replaces a new directory with a symlink', async () => {
     const outside = join(root, 'outside');
     await writeFile(outside, '', { mode: 0o600 });
     const swap = `const fs = require('fs');
@@ -68,7 +68,7 @@ describe.runIf(mayMount)('mountSubPath', () => {
     expect((await stat(outside)).mode & 0o7777).toBe(0o600);
   });
 
-  it('finds parts of the whole file system', async () => {
+  it('resolves subpaths of the root file system', async () => {
     await writeFile(join(volume, 'file'), 'x');
     await mountSubPath(runCommand, '/', volume.slice(1), target);
     expect(await readdir(target)).toEqual(['file']);

@@ -24,7 +24,7 @@ describe('payloads', () => {
     expect([...files]).toEqual([['deep/x', { content: '2', mode: 0o400 }]]);
   });
 
-  it('refuse a missing key unless it is optional, and a path that leads out', () => {
+  it('refuse a missing key unless it is optional, and a path outside the volume', () => {
     const missing = { ...source, items: [{ key: 'z', path: 'z' }] };
     expect(() => configMapPayload(config, missing)).toThrow(
       new VolumeError('configmap references non-existent config key: z'),

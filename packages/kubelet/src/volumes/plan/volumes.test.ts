@@ -21,7 +21,7 @@ describe('the table of mounts', () => {
     ['/data/in/x', '/data/in', false, true],
     ['/data/other', '/data', true, false],
     ['/database', '/', false, false],
-  ])('%s lies on %s', (path, point, shared, follows) => {
+  ])('%s is on %s', (path, point, shared, follows) => {
     expect(mountAt(table, path)).toMatchObject({ point, shared, follows });
   });
   it('has names with spaces', () => expect(table[1]?.root).toBe('/a b'));
@@ -72,7 +72,7 @@ describe('a subPath', () => {
   });
 });
 
-describe('what containers use', () => {
+describe('the volumes that containers use', () => {
   const use = volumeUse({
     spec: {
       initContainers: [container({ volumeMounts: [{ name: 'a', mountPath: '/a' }] })],
@@ -99,7 +99,7 @@ describe('CSI requests', () => {
     if (found === undefined) throw new Error('no CSI source');
     return found;
   };
-  it('names the access asked for', () => {
+  it('names the requested access mode', () => {
     const shared = volume({ accessModes: ['ReadWriteMany'], mountOptions: ['noatime'] }, 'xfs');
     expect(capabilityOf(source(shared))).toEqual({
       mount: { fsType: 'xfs', mountFlags: ['noatime'] },

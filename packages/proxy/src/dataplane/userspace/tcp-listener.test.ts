@@ -43,8 +43,8 @@ async function openDoor(endpointPort: number): Promise<number> {
 
 const digest = (...pieces: Buffer[]) => pieces.reduce((hash, piece) => hash.update(piece), createHash('sha1')).digest();
 
-it('passes on every byte in its order, both ways and of several at once, also to clients that lag behind', async () => {
-  // The endpoint sends back what it is sent, once it has all of it.
+it('forwards all bytes in order, in both directions, for concurrent and slow clients', async () => {
+  // The endpoint echoes its input once it has received all of it.
   const endpoint = await listen((socket) => {
     const pieces: Buffer[] = [];
     socket.on('data', (piece) => pieces.push(piece));

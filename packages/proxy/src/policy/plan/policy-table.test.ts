@@ -32,12 +32,12 @@ const elementsOf = (content: TableContent, start: string) =>
   [...content.sets].filter(([name]) => name.startsWith(start)).map(([, { elements }]) => [...elements.keys()]);
 
 describe('planPolicies', () => {
-  it('stops nothing without policies, and leaves a table that says so', () => {
+  it('blocks nothing without policies, and leaves an empty table as a marker', () => {
     const { sets, chains } = planOf(view({}));
     expect([sets.size, [...chains.values()]]).toEqual([0, [{ rules: [] }]]);
   });
 
-  it('isolates only what is selected on this node, and shares chains and sets', () => {
+  it('isolates only selected pods on this node, and shares chains and sets', () => {
     const from = [{ podSelector: { matchLabels: { app: 'ccc' } } }];
     const policies = [
       policy('x', { podSelector: {}, policyTypes: ['Ingress'], ingress: [{ from }] }),
@@ -50,7 +50,7 @@ describe('planPolicies', () => {
     expect(elementsOf(content, 'pods-')).toEqual([['10.0.0.3']]);
   });
 
-  it('isolates pods on both addresses, with a second table only where they have two', () => {
+  it('isolates pods in both IP families, with a second table only for dual-stack pods', () => {
     const both = pod('a', { ips: { IPv4: '10.0.0.1', IPv6: 'fd00::1' } });
     const blocks = ['fd00:1::/32', '10.1.0.0/16'].map((cidr) => ({ ipBlock: { cidr } }));
     const policies = [policy('x', { podSelector: {}, ingress: [{ from: blocks }] })];
@@ -65,7 +65,7 @@ describe('planPolicies', () => {
     expect(elementsOf(second, 'block-').flat()).toEqual(['fd00:1::-fd00:1:ffff:ffff:ffff:ffff:ffff:ffff']);
   });
 
-  it('lets pods ask the DNS outside the pod network where a policy allows port 53, or its labels', () => {
+  it('lets pods reach cluster DNS outside the pod network if a policy allows port 53 or its labels', () => {
     const service = {
       metadata: { name: 'kube-dns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } },
       spec: { ports: [{ name: 'dns', port: 53, protocol: 'UDP' }] },
@@ -85,7 +85,7 @@ describe('planPolicies', () => {
     expect(allows({ to: [{ podSelector: {} }] })).toEqual([]);
   });
 
-  it('closes unknown addresses, but for pods of which it is known that no policy selects them', () => {
+  it('blocks unknown addresses, unless the pods are known to be selected by no policy', () => {
     const policies = [policy('x', { podSelector: { matchLabels: { app: 'new' } } })];
     const closes = (pods: readonly PolicyPod[]) =>
       rulesOf(planOf(view({ policies, pods })), 'forward-ingress')[0]?.at(-1);
@@ -97,7 +97,7 @@ describe('planPolicies', () => {
   });
 });
 
-it('policyPod leaves out pods on the node’s network and those that ended', () => {
+it('policyPod omits hostNetwork and terminated pods', () => {
   const of = (spec: object, status: object) =>
     policyPod({ metadata: { name: 'p' }, spec: { containers: [], nodeName: 'n', ...spec }, status }, 'n');
   expect(of({}, { podIP: '10.0.0.1' })).toMatchObject({ ips: { IPv4: '10.0.0.1' }, isLocal: true });
@@ -124,7 +124,7 @@ describe('table content', () => {
       'add rule ip t c accept',
     ]);
   });
-  it('removes the table when nothing is to be in it', () => {
+  it('removes the table when it would be empty', () => {
     expect(replaceTable('ip t', { sets: new Map(), chains: new Map() })).toEqual([
       'add table ip t',
       'delete table ip t',

@@ -43,7 +43,7 @@ function expected(sources: readonly BucketSource[]): Record<string, string[]> {
   );
 }
 
-/** Sorted and without doubles, as a bucket's items are. */
+/** Sorted and unique, as a bucket's items are. */
 const items = (sizeMax: number, countMax: number) =>
   fc
     .array(fc.tuple(fc.uint8Array({ minLength: 1, maxLength: 40 }), fc.nat(sizeMax)), { maxLength: countMax })
@@ -66,7 +66,7 @@ const numbered = (count: number, size: number): Item[] =>
   });
 
 describe('a bbolt file', () => {
-  it('gives back what was written, small items and items larger than pages', async () => {
+  it('round-trips small items and items larger than pages', async () => {
     await fc.assert(
       fc.asyncProperty(buckets, async (sources) => {
         expect(await read(write(sources))).toEqual(expected(sources));
@@ -91,23 +91,23 @@ describe('a bbolt file', () => {
     }
   });
 
-  it('is refused when it is none', async () => {
+  it('is refused when it has another format', async () => {
     for (const bytes of [Buffer.alloc(0), Buffer.alloc(3 * PAGE_BYTES), Buffer.from('#!/bin/sh')]) {
       await expect(open(bytes)).rejects.toThrow(MalformedBytes);
     }
   });
 
-  it('is refused when it is cut off', async () => {
+  it('is refused when it is truncated', async () => {
     const bytes = write([source('key', numbered(300, 100))]);
     for (const pages of [3, 4, 5, 8]) {
       await expect(read(bytes.subarray(0, pages * PAGE_BYTES))).rejects.toThrow(MalformedBytes);
     }
   });
 
-  it('never crashes a reader, nor keeps it for ever, however damaged', async () => {
+  it('never crashes or hangs a reader, however damaged', async () => {
     const whole = write([source('key', numbered(400, 100)), source('lease', numbered(3, 9))]);
     const damage = fc.array(fc.tuple(fc.nat(whole.length - 1), fc.nat(255)), { minLength: 1, maxLength: 40 });
-    // Most damage to a file is in its values; what matters to a reader stands at the start of pages.
+    // Random damage mostly hits values, but a reader depends on the start of each page.
     const heads = fc.array(fc.tuple(fc.nat(whole.length / PAGE_BYTES - 1), fc.nat(60), fc.nat(255)), { maxLength: 10 });
     await fc.assert(
       fc.asyncProperty(damage, heads, async (anywhere, inHeads) => {
@@ -124,7 +124,7 @@ describe('a bbolt file', () => {
     );
   });
 
-  it('is refused when its pages lead in circles', async () => {
+  it('is refused when its pages form a cycle', async () => {
     const bytes = write([source('key', numbered(400, 100))]);
     const pages = bytes.length / PAGE_BYTES;
     // The last page is the root of the bucket: let its first child be itself.

@@ -14,11 +14,11 @@ it.each([
   [14, 'transport is closing', 'connectionLost', 'unknown'],
   [4, 'context deadline exceeded', 'deadline', 'unknown'],
   [13, 'whatever', 'unexpected', 'unknown'],
-])('status %i "%s" is %s: what became of a write is %s', (code, message, kind, outcome) => {
+])('status %i "%s" is %s: the outcome of a write is %s', (code, message, kind, outcome) => {
   expect(toStoreError(new CallFailed(code, message))).toMatchObject({ kind, outcome });
 });
 
-it('knows of a broken connection whether the request had left', () => {
+it('reports whether a request was sent before its connection broke', () => {
   expect(toStoreError(new CallFailed(0, 'reset'))).toMatchObject({ kind: 'connectionLost', outcome: 'unknown' });
   const unsent = new CallFailed(0, 'reset', { sent: false });
   expect(toStoreError(unsent)).toMatchObject({ kind: 'unavailable', outcome: 'none' });

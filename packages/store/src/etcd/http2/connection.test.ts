@@ -34,7 +34,7 @@ interface Frame {
   readonly payload: Buffer;
 }
 
-/** A raw client: what it sends is given byte by byte, what it gets is cut into frames. */
+/** A raw client that sends exact bytes and splits its input into frames. */
 class RawClient {
   readonly streams: Stream[] = [];
   readonly errors: Error[] = [];
@@ -96,7 +96,7 @@ class RawClient {
 const request = (id: number, flags = frameFlags.endHeaders | frameFlags.endStream) =>
   frame(frameTypes.headers, flags, id, GET);
 
-/** Takes data and answers nothing. */
+/** Accepts data and never responds. */
 const quiet = (stream: Stream) => {
   stream.events = { data: () => 0, ended: () => undefined, drained: () => undefined, closed: () => undefined };
 };
@@ -129,11 +129,11 @@ describe('a connection', () => {
     ],
     ['half a setting', [frame(frameTypes.settings, 0, 0, Buffer.from([0, 4, 0]))], errorCodes.frameSize],
     ['half a ping', [frame(frameTypes.ping, 0, 0, u32(1))], errorCodes.frameSize],
-  ])('ends for %s', async (_, frames, code) => {
+  ])('is closed on %s', async (_, frames, code) => {
     expect(await new RawClient(quiet).goAwayCode(...frames)).toBe(code);
   });
 
-  it('ends for what is no HTTP/2', async () => {
+  it('is closed on input that is not HTTP/2', async () => {
     const [here, there] = duplexPair();
     const errors: Error[] = [];
     new Connection(there, {
@@ -147,7 +147,7 @@ describe('a connection', () => {
     expect(errors[0]?.message).toBe('invalid HTTP/2 connection preface');
   });
 
-  it('ends for pings that come too often, and answers the others', async () => {
+  it('is closed on too frequent pings, and answers the others', async () => {
     const client = new RawClient();
     const ping = frame(frameTypes.ping, 0, 0, Buffer.from('12345678'));
     const pong = (await client.send(ping)).find(({ type }) => type === frameTypes.ping);
@@ -157,7 +157,7 @@ describe('a connection', () => {
     expect([bye?.payload.readUInt32BE(4), bye?.payload.subarray(8).toString()]).toEqual([11, 'too_many_pings']);
   });
 
-  it('ends for streams that are opened only to be broken off', async () => {
+  it('is closed on rapid stream resets', async () => {
     const client = new RawClient(quiet);
     const storm = (from: number, count: number) =>
       Array.from({ length: count }, (_, i) => [
@@ -171,7 +171,7 @@ describe('a connection', () => {
     expect(await client.goAwayCode(Buffer.concat(storm(9001, 500)))).toBe(errorCodes.enhanceYourCalm);
   });
 
-  it('never crashes, whatever comes', async () => {
+  it('never crashes on arbitrary input', async () => {
     const any = fc.record({
       type: fc.nat(10),
       flags: fc.constantFrom(0, 1, 4, 5, 8, 32, 45),
@@ -192,7 +192,7 @@ describe('a connection', () => {
 });
 
 describe('a stream', () => {
-  it('sends no more than the windows allow, and goes on when they grow', async () => {
+  it('sends no more than the windows allow, and resumes when they grow', async () => {
     const client = new RawClient((stream) => {
       quiet(stream);
       stream.sendHeaders(OK, false);
@@ -226,7 +226,7 @@ describe('a stream', () => {
     expect(drained).toBe(1);
   });
 
-  it('tells a client that goes on sending to stop, without an error', async () => {
+  it('is reset without an error when the client is still sending after the response', async () => {
     const client = new RawClient((stream) => {
       quiet(stream);
       stream.sendHeaders(OK, true);
@@ -237,7 +237,7 @@ describe('a stream', () => {
     expect(await client.goAwayCode(frame(frameTypes.data, 1, 1, Buffer.alloc(10)))).toBeUndefined();
   });
 
-  it('is refused beyond the number that may be open', async () => {
+  it('is refused beyond the limit of concurrent streams', async () => {
     const client = new RawClient(quiet);
     const many = Array.from({ length: 8193 }, (_, i) => request(1 + 2 * i, frameFlags.endHeaders));
     const got = await client.send(Buffer.concat(many));
@@ -245,7 +245,7 @@ describe('a stream', () => {
     expect(refused).toMatchObject([{ stream: 1 + 2 * 8192, payload: u32(errorCodes.refusedStream) }]);
   });
 
-  it('takes headers in several frames, with padding and priority', async () => {
+  it('accepts headers in several frames, with padding and priority', async () => {
     const client = new RawClient(quiet);
     const block = encodeHeaders([
       [':path', '/x'],
@@ -261,7 +261,7 @@ describe('a stream', () => {
     expect(client.streams[0]?.headers.get('long')).toHaveLength(300);
   });
 
-  it('carries much both ways to a client of another make', async () => {
+  it('transfers large data both ways with another HTTP/2 implementation', async () => {
     const [here, there] = duplexPair();
     new Connection(there, {
       onStream: (stream) => {

@@ -24,7 +24,7 @@ describe.each([
     ],
   ],
 ])('HeaderReader, %s', (_, [first = '', second = '', third = '']) => {
-  it('reads what refers to earlier blocks', () => {
+  it('resolves references to earlier blocks', () => {
     const reader = new HeaderReader();
     const common = (path: string, scheme: string): Field[] => [
       [':method', 'GET'],
@@ -53,7 +53,7 @@ describe('HeaderReader', () => {
     expect(() => read(reader, 'be')).toThrow(MalformedBytes);
   });
 
-  it('reads what we write', () => {
+  it('reads the output of our encoder', () => {
     const field = fc.tuple(fc.string({ minLength: 1, maxLength: 20 }), fc.string({ maxLength: 300 }));
     fc.assert(
       fc.property(fc.uniqueArray(field, { selector: ([name]) => name, maxLength: 10 }), (fields) => {

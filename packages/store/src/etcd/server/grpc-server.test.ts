@@ -56,7 +56,7 @@ interface Outcome {
   readonly messages: readonly Buffer[];
 }
 
-/** Sends bytes to a method and gathers all that comes back. */
+/** Sends bytes to a method and collects the whole response. */
 function call(path: string, body: Uint8Array, headers: OutgoingHttpHeaders = {}): Promise<Outcome> {
   return new Promise((resolve, reject) => {
     const stream = session.request({
@@ -77,7 +77,7 @@ function call(path: string, body: Uint8Array, headers: OutgoingHttpHeaders = {})
     });
     stream.on('data', (chunk: Buffer) => reader.push(chunk, (message) => messages.push(Buffer.from(message))));
     stream.on('error', reject);
-    // Not its close: a client that was told to stop sending keeps the stream until it has sent all.
+    // Does not wait for the stream to close: after a reset the client keeps it open until it has sent everything.
     stream.on('end', () => {
       stream.close();
       resolve({
@@ -113,7 +113,7 @@ describe('the gRPC server', () => {
     ['an unknown service', 'Nothing/Range', get('a'), {}, { code: 12, text: 'unknown service etcdserverpb.Nothing' }],
     ['compression', 'KV/Range', get('a'), { 'grpc-encoding': 'gzip' }, { code: 12 }],
     ['a compressed message', 'KV/Range', framed(Buffer.alloc(3), 1), {}, { code: 12 }],
-    ['what is not gRPC', 'KV/Range', get('a'), { 'content-type': 'application/json' }, { http: 415 }],
+    ['a request that is not gRPC', 'KV/Range', get('a'), { 'content-type': 'application/json' }, { http: 415 }],
     ['garbage', 'KV/Range', framed(Buffer.from([0xff, 0xff])), {}, { code: 13 }],
     ['no message', 'KV/Range', Buffer.alloc(0), {}, { code: 13 }],
     ['half a message', 'KV/Range', get('abc').subarray(0, 7), {}, { code: 13 }],
@@ -158,7 +158,7 @@ describe('the gRPC server', () => {
     expect(await call(path, body, headers)).toMatchObject(expected);
   });
 
-  it("refuses what is too large, in etcd's two ways", async () => {
+  it("refuses oversized requests, in etcd's two ways", async () => {
     const put = (size: number) => framed(encode(putRequest, { key: 'a', value: Buffer.alloc(size) }));
     expect(await call('KV/Put', put(REQUEST_BYTES_MAX))).toMatchObject({
       code: 3,
@@ -174,7 +174,7 @@ describe('the gRPC server', () => {
     expect(Buffer.concat(chunks).toString()).toBe('/health'.repeat(10_000));
   });
 
-  it('answers transactions that only read without the log', async () => {
+  it('serves read-only transactions without the Raft log', async () => {
     const appended = () => member.replica?.raft.lastIndex;
     const before = appended();
     const read = { success: [{ kind: 'range', request: { key: 'a' } }] } as const;
@@ -198,7 +198,7 @@ describe('the gRPC server', () => {
     );
   });
 
-  it('answers anything with a status and goes on', async () => {
+  it('answers arbitrary input with a status and keeps serving', async () => {
     const paths = [...api.methods.keys()].map((path) => path.slice('/etcdserverpb.'.length));
     const body = fc.oneof(
       fc.uint8Array({ maxLength: 60 }),
@@ -230,7 +230,7 @@ describe('a watch call', () => {
 
   const put = (name: string, value = '') => call('KV/Put', framed(encode(putRequest, { key: name, value })));
 
-  it('numbers watches from 0, tells their events apart, and cancels one alone', async () => {
+  it('numbers watches from 0, separates their events, and cancels them individually', async () => {
     const got = await watch([create(key('w1')), create(key('w2')), cancel(0)], async () => {
       await put('w1');
       await put('w2');
@@ -243,7 +243,7 @@ describe('a watch call', () => {
     ]);
   });
 
-  it('takes the filters that other encoders pack', async () => {
+  it('accepts packed filters from other encoders', async () => {
     const noDelete = [0x2a, 1, 1];
     const got = await watch([create([...key('f'), ...noDelete])], async () => {
       await put('f');
@@ -270,7 +270,7 @@ describe('a watch call', () => {
     ]);
   });
 
-  it('tells a watch from a compacted revision where it may start', async () => {
+  it('reports the compact revision to a watch that starts before it', async () => {
     await put('c', '1');
     const { revision } = member.replica?.mvcc ?? { revision: 0 };
     await call('KV/Compact', framed(Buffer.from([8, revision])));

@@ -99,7 +99,7 @@ describe('an applied configuration', () => {
 });
 
 describe('a JSON patch', () => {
-  it('sees what the mutation before it has done, variables and the namespace', async () => {
+  it('sees the result of the previous mutation, variables and the namespace', async () => {
     const variables = [{ name: 'v', expression: 'namespaceObject.metadata.name + object.data.x' }];
     const first = patch('[JSONPatch{op: "add", path: "/data/" + jsonpatch.escapeKey("y"), value: variables.v}]');
     await enforce([first, patch('[JSONPatch{op: "copy", from: "/data/y", path: "/data/z"}]')], { variables });

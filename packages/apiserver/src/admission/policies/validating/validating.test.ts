@@ -87,7 +87,7 @@ describe('a bound policy', () => {
     });
     const apps = '/apis/apps/v1/namespaces/default';
     const refused = await api.request('POST', `${apps}/deployments`, { body: deployment('marker', 1) });
-    // A text and a number make no text: the message falls back to the expression.
+    // Adding a string and a number fails, so the message falls back to the expression.
     const message = denied('failed expression: object.spec.replicas > 1', 'test', 'deployments.apps "marker"');
     expect(refused.status).toBe(422);
     expect(JSON.parse(refused.text)).toEqual({
@@ -189,7 +189,7 @@ describe('a bound policy', () => {
   });
 });
 
-describe('which requests a policy sees', () => {
+describe('the requests that a policy matches', () => {
   const never = { validations: [{ expression: 'false', message: 'no' }] };
 
   it('those that meet all its conditions', async () => {
@@ -221,7 +221,7 @@ describe('which requests a policy sees', () => {
 describe('validationActions', () => {
   const validations = [{ expression: 'object.data.x == "y"', message: 'wants y' }];
 
-  it('a warning, and a line in the audit log', async () => {
+  it('a warning, and an audit log entry', async () => {
     const auditAnnotations = [{ key: 'value', valueExpression: '"x is " + object.data.x' }];
     await enforce({ validations, auditAnnotations }, { validationActions: ['Warn', 'Audit'] });
     const { status, headers } = await make({ x: 'n' });
@@ -262,7 +262,7 @@ describe('parameters', () => {
     expect(messageOf(await secret('abcd'))).toBe(refusal('abcd', 'too long'));
   });
 
-  it('come by labels: all must agree', async () => {
+  it('are selected by labels, and all must pass', async () => {
     const selector = { matchLabels: { limit: 'yes' } };
     await enforce(spec, { paramRef: { selector, parameterNotFoundAction: 'Allow' } });
     expect((await secret('abcdef')).status).toBe(201);
