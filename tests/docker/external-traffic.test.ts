@@ -55,9 +55,9 @@ describe('load balancers, Ingress and NetworkPolicy', () => {
           resolve(response.statusCode);
         }).once('error', reject);
       });
-    expect(
-      await Promise.all([ask('web.test', '/echo/a'), ask('web.test', '/'), ask('other.test', '/echo')]),
-    ).toEqual([200, 404, 404]);
+    expect(await Promise.all([ask('web.test', '/echo/a'), ask('web.test', '/'), ask('other.test', '/echo')])).toEqual([
+      200, 404, 404,
+    ]);
   });
 
   it('a NetworkPolicy keeps other pods out and lets the node’s probes in', async () => {
