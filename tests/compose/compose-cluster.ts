@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Node, NodeList } from '@wherry/api';
 import { DockerComposeEnvironment, type StartedDockerComposeEnvironment, Wait } from 'testcontainers';
 import { condaPrograms } from '../harness/conda-programs.ts';
-import { logsOfPrefixedLines, reportDaemonLogs } from '../harness/daemon-logs.ts';
+import { ENGINE_IS_DOWN, logsOfPrefixedLines, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { KubectlUser } from '../harness/kubectl-user.ts';
 import { repository } from '../harness/repository.ts';
 import { run, succeed } from '../harness/run.ts';
@@ -13,7 +13,6 @@ import { type BaseImages, ensureBaseImages } from './images.ts';
 /** Names are fixed, so that the leftovers of a killed run can be found and removed. */
 const PROJECT = 'wherry-compose-test';
 const FILE = 'docker-compose.yml';
-const EXPECTED_ERRORS: readonly string[] = [];
 const OCCUPIED = `${PROJECT}-occupied`;
 const PORT = 17643;
 const ECHO_PORT = 17680;
@@ -67,7 +66,7 @@ export class ComposeCluster extends KubectlUser {
   }
 
   async reportLogs(): Promise<void> {
-    reportDaemonLogs(PROJECT, logsOfPrefixedLines(await this.compose(['logs', '--no-color'])), EXPECTED_ERRORS);
+    reportDaemonLogs(PROJECT, logsOfPrefixedLines(await this.compose(['logs', '--no-color'])), [ENGINE_IS_DOWN]);
   }
 
   /** Keeps the next `up` from getting the network, and so the addresses, that the cluster has now. */

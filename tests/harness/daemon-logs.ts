@@ -4,6 +4,9 @@ import { join, parse } from 'node:path';
 /** Set by the runner: the file through which a suite reports its daemons' logs. */
 export const DAEMON_LOGS_FILE = 'WHERRY_TEST_DAEMON_LOGS';
 
+/** Logged by a kubelet that starts before its engine, as after a reboot or a power cut. */
+export const ENGINE_IS_DOWN = 'the Docker engine does not answer, trying again';
+
 const FAILED = 'FAILED';
 
 /** pino's levels. */

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { basename, join } from 'node:path';
-import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
+import { ENGINE_IS_DOWN, logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { eventually } from '../harness/eventually.ts';
 import { repository } from '../harness/repository.ts';
 import { type Finished, run, succeed } from '../harness/run.ts';
@@ -156,12 +156,10 @@ export class Host {
     );
   }
 
-  reportLogs(expectedErrors: readonly string[]): void {
-    reportDaemonLogs(
-      this.place.name,
-      { ...logsIn(this.folder), ...logsIn(join(this.#joined, 'logs')) },
-      expectedErrors,
-    );
+  reportLogs(): void {
+    reportDaemonLogs(this.place.name, { ...logsIn(this.folder), ...logsIn(join(this.#joined, 'logs')) }, [
+      ENGINE_IS_DOWN,
+    ]);
   }
 
   /** The end of each daemon's log, for a failed test. */

@@ -47,7 +47,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     if (task.result?.state === 'fail') console.error(cluster.logTails());
   });
   afterAll(() => {
-    for (const host of cluster.hosts) host.reportLogs([]);
+    for (const host of cluster.hosts) host.reportLogs();
     return cluster.remove();
   });
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
+import { ENGINE_IS_DOWN, logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { ensureProgram } from '../harness/debian.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
@@ -83,10 +83,9 @@ export class OwnMachine {
     return this.run('sh', join(repository, 'wherry'), ...args);
   }
 
-  /** @param expectedErrors messages of errors that the tests made daemons log on purpose */
-  async remove(expectedErrors: readonly string[] = []): Promise<void> {
+  async remove(): Promise<void> {
     if (this.#holder === undefined) return;
-    reportDaemonLogs(this.clusterName, logsIn(join(this.#folder, this.clusterName, 'logs')), expectedErrors);
+    reportDaemonLogs(this.clusterName, logsIn(join(this.#folder, this.clusterName, 'logs')), [ENGINE_IS_DOWN]);
     try {
       // Cgroups are shared with the real machine.
       await this.wherry('down', '--delete');

@@ -1,5 +1,5 @@
 // Hooks, restarts and the end of a pod, on a virtual clock.
-import { systemRandom, VirtualClock } from '@wherry/daemon';
+import { silentLogger, systemRandom, VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import {
@@ -11,10 +11,10 @@ import {
   type TestPodOptions,
 } from '../testing/test-kubelet.ts';
 
-async function run(options: Omit<TestPodOptions, 'name'>) {
+async function run(options: Omit<TestPodOptions, 'name'>, logger = silentLogger) {
   const clock = new VirtualClock();
   const runtime = new HollowRuntime({ clock, random: systemRandom });
-  const kubelet = await startTestKubelet({ runtime, adapters: { clock } });
+  const kubelet = await startTestKubelet({ runtime, logger, adapters: { clock } });
   onTestFinished(async () => void (await Promise.all([kubelet[Symbol.asyncDispose](), clock.advance(1_000)])));
   const { api } = kubelet;
   /** Hook commands and SIGTERMs, with their times. */
@@ -145,4 +145,20 @@ it.each([
   const graceMs = calls.at(-1)?.[1];
   await clock.advance(30_000);
   expect(graceMs).toBe(2_000);
+});
+
+it('an engine that goes down while a pod terminates causes warnings, not errors', async () => {
+  const logger = { ...silentLogger, warn: vi.fn(), error: vi.fn(), child: () => logger };
+  const { api, runtime, advanceUntil } = await run({ annotations: { 'hollow.wherry.io/stop-time': 'never' } }, logger);
+  await advanceUntil(() => containerOf(api, 'a')?.ready);
+  api.delete('pods', 'default', 'a', 30);
+  await advanceUntil(() => vi.mocked(runtime.stopContainer).mock.calls.length > 0);
+  for (const method of ['pod', 'stopContainer']) vi.spyOn(runtime, method).mockRejectedValue(new Error('down'));
+  api.delete('pods', 'default', 'a', 10);
+  const warnings = () => logger.warn.mock.calls.map(([, message]) => message);
+  await advanceUntil(
+    () => logger.error.mock.calls.length > 0 || warnings().includes('cannot report a terminating pod'),
+  );
+  expect(logger.error).not.toHaveBeenCalled();
+  expect(warnings()).toContain('cannot shorten the grace period of a container');
 });

@@ -80,8 +80,13 @@ export class PodWorkers {
       // Batches containers that exit at about the same time.
       await this.#environment.clock.sleep(reportDelayMs);
       state.isReporting = false;
-      await reportTerminating(state, this.#environment);
+      await reportTerminating(state, this.#environment).catch(this.#warn(state, 'cannot report a terminating pod'));
     });
+  }
+
+  /** For work beside a pod's worker that fails while the engine is down. The worker itself retries the termination. */
+  #warn({ identity }: PodState, message: string): (error: unknown) => void {
+    return (error) => this.#environment.logger.warn({ err: error, podUid: identity.uid }, message);
   }
 
   wakeAll(): void {
@@ -211,7 +216,9 @@ export class PodWorkers {
     for (const container of runtime.containers) {
       if (container.phase !== 'running') continue;
       this.#options.scope.run('shorten grace period', () =>
-        this.#environment.runtime.stopContainer(container.id, graceAfterHookMs(graceMs, 0)),
+        this.#environment.runtime
+          .stopContainer(container.id, graceAfterHookMs(graceMs, 0))
+          .catch(this.#warn(state, 'cannot shorten the grace period of a container')),
       );
     }
   }
