@@ -56,7 +56,7 @@ export class ControlPlane extends KubectlUser {
   }
 
   async close(): Promise<void> {
-    reportDaemonLogs('control-plane', { ...this.#logs, store: this.store.output });
+    reportDaemonLogs('control-plane', this.#logs);
     for (const child of this.#running.reverse()) {
       if (child.exitCode !== null || child.signalCode !== null) continue;
       const ended = once(child, 'exit');

@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { silentLogger, systemClock, systemRandom } from '@wherry/daemon';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { createStoreClient, networkConnector, type StoreClient } from '@wherry/store/client';
+import { reportDaemonLogs } from './daemon-logs.ts';
 import { repository } from './repository.ts';
 
 interface Member {
@@ -17,6 +18,14 @@ interface Member {
   readonly peerUrl: string;
   readonly metricsUrl: string;
 }
+
+/** The tests start members with wrong flags, data or identities, and fill their disks. */
+const PROVOKED_ERRORS = [
+  'start failed',
+  'cannot go on',
+  'peer refused us',
+  'disconnected from a peer that lost its data',
+];
 
 /** A command prefix that kills the program when its parent dies, so that a killed run leaves no process. */
 export const UNDER_PARENT = process.platform === 'linux' ? ['setpriv', '--pdeathsig', 'KILL', '--'] : [];
@@ -170,6 +179,7 @@ export class StoreProcesses {
   }
 
   async close(): Promise<void> {
+    reportDaemonLogs('of stores', { store: this.output }, PROVOKED_ERRORS);
     for (const client of this.#clients) await client.close();
     await Promise.all(this.members.map((_, index) => this.stop(index, 'SIGKILL')));
     await rm(this.folder, { recursive: true });

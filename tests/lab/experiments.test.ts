@@ -34,6 +34,7 @@ test.each([
   const page = /^Report: (.*)$/m.exec(stdout)?.[1] ?? '';
   expect(readFileSync(page, 'utf8')).toContain(`"experiment":"${name}"`);
   results.set(name, JSON.parse(readFileSync(join(page, '../run.json'), 'utf8')));
+  expect(results.get(name)?.events.filter(({ isError }) => isError)).toEqual([]);
 });
 
 test('the record traces the start of a new pod back to the node that stopped responding', () => {

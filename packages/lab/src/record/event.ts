@@ -25,6 +25,8 @@ export interface TimelineEvent {
   readonly text: string;
   /** Additional lines. */
   readonly details?: readonly string[];
+  /** Set when the daemon logged it as an error rather than a warning. */
+  readonly isError?: true;
   /** Revisions of the objects that the plan read, and of those it wrote. */
   readonly read?: readonly string[];
   readonly wrote?: readonly string[];

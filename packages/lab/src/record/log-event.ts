@@ -13,6 +13,7 @@ interface LogLine {
 }
 
 const WARNING = 40;
+const ERROR = 50;
 const standardFields = new Set(['time', 'monotonicUs', 'level', 'msg', 'component', 'plan', 'err']);
 const kinds: Readonly<Record<string, EventKind>> = {
   'leader changed': 'leader',
@@ -45,7 +46,14 @@ export function parseLogEvent(lane: string, line: string): TimelineEvent | undef
   const details = extraFields(entry);
   const kind = kinds[msg] ?? (level >= WARNING ? 'problem' : 'other');
   const text = kind === 'leader' && entry['role'] !== undefined ? `${entry['role']} in term ${entry['term']}` : msg;
-  return { ...when, lane, kind, text, ...(details.length === 0 ? {} : { details }) };
+  return {
+    ...when,
+    lane,
+    kind,
+    text,
+    ...(details.length > 0 && { details }),
+    ...(level >= ERROR && { isError: true }),
+  };
 }
 
 function parseLine(line: string): LogLine | undefined {
