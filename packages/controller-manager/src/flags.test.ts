@@ -36,7 +36,7 @@ describe('optionsOf', () => {
 });
 
 describe('chosenControllers', () => {
-  const names = (...wishes: string[]) => [...chosenControllers(wishes).keys()];
+  const names = (...flagValues: string[]) => [...chosenControllers(flagValues).keys()];
   it.each([
     ['all but those of bootstrap tokens', ['*'], controllerNames().length - 2],
     ['all, as kubeadm asks for them', ['*', 'bootstrapsigner', 'tokencleaner'], controllerNames().length],
@@ -44,7 +44,7 @@ describe('chosenControllers', () => {
     ['none that is named both ways', ['tokencleaner', '-token-cleaner-controller'], 0],
     ['one', ['job-controller'], 1],
     ['none', [], 0],
-  ])('%s', (_, wishes, count) => {
-    expect(names(...wishes).length).toBe(count);
+  ])('%s', (_, flagValues, count) => {
+    expect(names(...flagValues).length).toBe(count);
   });
 });

@@ -89,10 +89,10 @@ test('all hollow nodes are one process, whose certificates name the address of e
   const spec = daemonSpecs(hollow, layout, host).find(({ kind }) => kind === 'hollow-nodes');
   expect(spec).toMatchObject({ name: 'hollow-nodes', addresses: ['127.128.0.1:20500'], probe: { port: 20_501 } });
   expect(spec?.flags).toContain('--hollow-nodes=300');
-  const wishes = clusterCertificates(hollow).filter(({ name }) => name.startsWith('hollow-nodes/'));
-  expect(wishes.map(({ usages }) => usages)).toEqual([['client'], ['server'], ['server']]);
-  expect(wishes[0]).toMatchObject({ commonName: 'wherry:hollow-nodes', organizations: [] });
-  const addresses = wishes.flatMap(({ ipAddresses }) => ipAddresses);
+  const certificateSpecs = clusterCertificates(hollow).filter(({ name }) => name.startsWith('hollow-nodes/'));
+  expect(certificateSpecs.map(({ usages }) => usages)).toEqual([['client'], ['server'], ['server']]);
+  expect(certificateSpecs[0]).toMatchObject({ commonName: 'wherry:hollow-nodes', organizations: [] });
+  const addresses = certificateSpecs.flatMap(({ ipAddresses }) => ipAddresses);
   expect(addresses).toHaveLength(300);
   expect(addresses.slice(254, 256)).toEqual(['127.128.0.255', '127.128.1.0']);
 });
@@ -140,7 +140,7 @@ test('a dual-stack cluster has a range of each family, and its nodes an address 
     ['dns', 'ingress'].map((kind) => [kind, '--bind-address=172.30.4.1,fd00:172:30:4::1']),
   );
   const serving = clusterCertificates({ ...config, ipv6 }).filter(({ usages }) => usages.includes('server'));
-  const names = (name: string) => serving.find((wish) => wish.name.includes(name))?.ipAddresses;
+  const names = (name: string) => serving.find((certificateSpec) => certificateSpec.name.includes(name))?.ipAddresses;
   expect(names('apiserver')).toContain('fd00:172:30:4::1');
   expect(names('node-2')).toContain('fd00:172:30:4::12');
 });

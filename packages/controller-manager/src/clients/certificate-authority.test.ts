@@ -26,13 +26,13 @@ async function newAuthority() {
 }
 
 it('signs a request with its subject, and caps the lifetime at the expiry of the CA', async () => {
-  const wish = await x509.Pkcs10CertificateRequestGenerator.create({
+  const csr = await x509.Pkcs10CertificateRequestGenerator.create({
     name: 'O=team, CN=me',
     keys: await newKeys(),
     signingAlgorithm: signing,
     extensions: [new x509.SubjectAlternativeNameExtension([{ type: 'dns', value: 'me.example' }])],
   });
-  const { request, subject } = await readRequest(wish.toString('pem'));
+  const { request, subject } = await readRequest(csr.toString('pem'));
   expect(subject).toMatchObject({ commonName: 'me', organizations: ['team'], dnsNames: ['me.example'] });
   const pair = await newAuthority();
   const authority = await CertificateAuthority.load(pair, seededRandom(1));
@@ -47,12 +47,12 @@ it('signs a request with its subject, and caps the lifetime at the expiry of the
 });
 
 it('refuses a request that its key has not signed', async () => {
-  const wish = await x509.Pkcs10CertificateRequestGenerator.create({
+  const csr = await x509.Pkcs10CertificateRequestGenerator.create({
     name: 'CN=me',
     keys: await newKeys(),
     signingAlgorithm: signing,
   });
-  const bytes = new Uint8Array(wish.rawData);
+  const bytes = new Uint8Array(csr.rawData);
   bytes[bytes.length - 1] = (bytes.at(-1) ?? 0) ^ 1;
   await expect(readRequest(x509.PemConverter.encode(bytes, 'CERTIFICATE REQUEST'))).rejects.toThrow();
 });

@@ -14,7 +14,7 @@ const attachment = (on: string, attached: boolean, error?: string) =>
     spec: { attacher: 'd', nodeName: on, source: { persistentVolumeName: 'pv' } },
     status: { attached, ...(error !== undefined && { attachError: { message: error } }) },
   });
-const foreign = asStored<VolumeAttachment>({ ...attachment('n', true), metadata: { name: 'somebody else’s' } });
+const foreign = asStored<VolumeAttachment>({ ...attachment('n', true), metadata: { name: 'not-ours' } });
 const told = { volumesAttached: [{ name, devicePath: '' }] };
 const outOfService = { key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' } as const;
 const silentSince = (time: string) => [{ type: 'Ready', status: 'Unknown', lastTransitionTime: time }];

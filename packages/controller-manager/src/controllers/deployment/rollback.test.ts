@@ -13,8 +13,11 @@ const set = (revision: string, image: string): ReplicaSet => ({
     template: { ...template(image), metadata: { labels: { app: 'web', 'pod-template-hash': revision } } },
   },
 });
-const deployment = (wish?: string): Deployment => ({
-  metadata: { name: 'web', annotations: wish === undefined ? {} : { 'deprecated.deployment.rollback.to': wish } },
+const deployment = (rollbackTo?: string): Deployment => ({
+  metadata: {
+    name: 'web',
+    annotations: rollbackTo === undefined ? {} : { 'deprecated.deployment.rollback.to': rollbackTo },
+  },
   spec: { selector: {}, template: template('v3') },
 });
 const sets = [set('3', 'v3'), set('1', 'v1'), set('2', 'v2')];
@@ -25,8 +28,8 @@ describe('planRollback', () => {
     ['1', 'v1', 'Rolled back deployment "web" to revision 1'],
     ['3', 'v3', 'The rollback revision contains the same template as current deployment "web"'],
     ['9', 'v3', 'Unable to find the revision to rollback to.'],
-  ])('to %s brings %s', (wish, image, message) => {
-    const rollback = planRollback(deployment(wish), sets);
+  ])('to %s brings %s', (rollbackTo, image, message) => {
+    const rollback = planRollback(deployment(rollbackTo), sets);
     expect(rollback?.event.message).toBe(message);
     expect(rollback?.deployment.spec?.template).toEqual(template(image));
     expect(rollback?.deployment.metadata?.annotations).toEqual({});

@@ -242,9 +242,11 @@ describe('routes', () => {
     const others = { parentRef: { name: 'x' }, controllerName: 'example.com/other', conditions: [] };
     const own = { ...others, controllerName: 'wherry/ingress' };
     const stranger = route('r', { parentRefs: [{ name: 'x' }] });
-    const wish = plan({ routes: [stranger] }).statuses.routes.get('ns/r');
-    expect(wish?.status(stranger, now)).toEqual({});
-    expect(wish?.status({ ...stranger, status: { parents: [others, own] } }, now)).toEqual({ parents: [others] });
+    const desiredStatus = plan({ routes: [stranger] }).statuses.routes.get('ns/r');
+    expect(desiredStatus?.status(stranger, now)).toEqual({});
+    expect(desiredStatus?.status({ ...stranger, status: { parents: [others, own] } }, now)).toEqual({
+      parents: [others],
+    });
   });
 });
 
