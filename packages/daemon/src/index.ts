@@ -21,7 +21,7 @@ export { createLogger } from './host/pino-logger.ts';
 export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';
 export { systemClock } from './host/system-clock.ts';
 export { systemRandom } from './host/system-random.ts';
-export { type LogFields, type Logger, type LogLevel, silentLogger } from './logging/logger.ts';
+export { type LogFields, type Logger, type LogLevel, levelOfFailure, silentLogger } from './logging/logger.ts';
 export { findIptables, IptablesChains, type IptablesVariant, removeIptablesChains } from './netfilter/iptables.ts';
 export type { IptablesRules } from './netfilter/iptables-script.ts';
 export {

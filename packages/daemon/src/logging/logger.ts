@@ -13,6 +13,11 @@ export interface Logger {
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent';
 
+/** The level for a failed request: a bug is an error, a peer or dependency that is down is a warning. */
+export function levelOfFailure(error: unknown): 'error' | 'warn' {
+  return [TypeError, RangeError, ReferenceError].some((bug) => error instanceof bug) ? 'error' : 'warn';
+}
+
 /** Discards everything; for tests. */
 export const silentLogger: Logger = {
   debug() {},

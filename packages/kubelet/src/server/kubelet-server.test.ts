@@ -8,7 +8,7 @@ import { PassThrough, Readable } from 'node:stream';
 import type { Pod, Status } from '@wherry/api';
 import type { Access } from '@wherry/client';
 import { createMetrics, Health, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
@@ -120,13 +120,20 @@ const description = { name: 'n1', cpuMillis: 1000, memoryBytes: 1000, ...nowhere
 
 /** Knows one token, which may read metrics and health. */
 const access: Access = {
-  authenticate: (token) => Promise.resolve(token === 'scrape' ? { name: 'scraper', groups: [] } : undefined),
+  async authenticate(token) {
+    if (token === 'outage') throw new Error('connect ECONNREFUSED');
+    if (token === 'bug') throw new TypeError('undefined is not a function');
+    return token === 'scrape' ? { name: 'scraper', groups: [] } : undefined;
+  },
   permit: ({ name }, { resourceAttributes }) => {
     const isAllowed =
       name === 'scraper' && ['metrics', 'healthz', 'configz'].includes(resourceAttributes?.subresource ?? '');
     return Promise.resolve(isAllowed ? { allowed: true } : { allowed: false, reason: '' });
   },
 };
+
+const logger = { ...silentLogger, debug: vi.fn(), warn: vi.fn(), error: vi.fn() };
+beforeEach(() => vi.clearAllMocks());
 
 let authority: TestAuthority;
 let caller: TestPair;
@@ -250,7 +257,7 @@ beforeAll(async () => {
     health: new Health(),
     metrics: createMetrics(),
     clock: systemClock,
-    logger: silentLogger,
+    logger,
   });
   await server.listen();
 });
@@ -479,6 +486,28 @@ describe('KubeletServer', () => {
       `error forwarding port ${echoPort} to pod web, uid u: connect ECONNREFUSED`,
     );
     client.leave();
+  });
+
+  it.each([
+    ['SPDY', () => upgradeToSpdy('/portForward/default/web', 'portforward.k8s.io')],
+    ['SPDY inside a WebSocket', () => tunnelSpdy('/portForward/default/web', 'SPDY/3.1+portforward.k8s.io')],
+  ])('logs no error when a client breaks its connection over %s', async (_way, connect) => {
+    (await connect()).sendBytes(Buffer.alloc(16, 0xff));
+    await expect.poll(() => logger.debug).toHaveBeenCalledWith(expect.anything(), 'a SPDY connection broke');
+    expect(logger.error).not.toHaveBeenCalled();
+  });
+
+  it.each([
+    ['outage', 'warn'],
+    ['bug', 'error'],
+  ] as const)('answers a request that fails (%s) with 500, and logs it at level %s', async (token, level) => {
+    const anonymous = { cert: '', key: '' };
+    expect((await get('/metrics', anonymous, { authorization: `Bearer ${token}` })).status).toBe(500);
+    expect(logger[level]).toHaveBeenCalledWith(expect.anything(), 'a request failed');
+  });
+
+  it('answers a path with a broken escape with 400', async () => {
+    expect((await get('/containerLogs/%zz/web/app')).status).toBe(400);
   });
 
   it('forwards a port, and reports a closed one', async () => {

@@ -6,7 +6,15 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Pod } from '@wherry/api';
 import type { Access } from '@wherry/client';
-import { type Clock, type Health, type Logger, listenHost, type Metrics, openExtraListeners } from '@wherry/daemon';
+import {
+  type Clock,
+  type Health,
+  type Logger,
+  levelOfFailure,
+  listenHost,
+  type Metrics,
+  openExtraListeners,
+} from '@wherry/daemon';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { messageOf } from '../host/errors.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
@@ -151,7 +159,7 @@ export class KubeletServer {
 
   #fail(response: ServerResponse, error: unknown): void {
     const status = statusOf(error);
-    if (status === 500) this.#options.logger.error({ err: error }, 'a request failed');
+    if (status === 500) this.#options.logger[levelOfFailure(error)]({ err: error }, 'a request failed');
     if (response.headersSent) {
       response.destroy();
       return;
@@ -163,7 +171,7 @@ export class KubeletServer {
   /** Rejects an upgrade with an ordinary HTTP response. */
   #refuse(socket: Duplex, error: unknown): void {
     const status = statusOf(error);
-    if (status === 500) this.#options.logger.error({ err: error }, 'an upgrade failed');
+    if (status === 500) this.#options.logger[levelOfFailure(error)]({ err: error }, 'an upgrade failed');
     const body = messageOf(error);
     const length = Buffer.byteLength(body);
     socket.end(
@@ -248,12 +256,13 @@ export class KubeletServer {
     const { upgrade, protocol } = negotiate(request, kind);
     if (kind === 'portForward') {
       const options = this.#forwardOptions(served, namespace, podName);
+      const serve = (transport: Duplex) => servePortForwardSpdy(transport, options);
       if (upgrade === 'spdy') {
-        this.#acceptSpdy(socket, head, protocol, (transport) => servePortForwardSpdy(transport, options));
+        this.#acceptSpdy(socket, head, protocol, serve);
       } else if (protocol === tunnelledPortForwardProtocol) {
         delete request.headers['sec-websocket-protocol'];
         this.#accept(this.#tunnels, request, socket, head, (client) =>
-          servePortForwardSpdy(createWebSocketStream(client), options),
+          this.#serveSpdy(createWebSocketStream(client), serve),
         );
       } else {
         const ports = portsOf(url.searchParams);
@@ -298,9 +307,14 @@ export class KubeletServer {
     );
     this.#upgraded.add(socket);
     socket.once('close', () => this.#upgraded.delete(socket));
-    serve(socket).catch((error: unknown) => {
+    void this.#serveSpdy(socket, serve);
+  }
+
+  /** A SPDY connection fails only through its client: by a reset or a protocol error. */
+  #serveSpdy(transport: Duplex, serve: (transport: Duplex) => Promise<void>): Promise<void> {
+    return serve(transport).catch((error: unknown) => {
       this.#options.logger.debug({ err: error }, 'a SPDY connection broke');
-      socket.destroy();
+      transport.destroy();
     });
   }
 
@@ -314,7 +328,7 @@ export class KubeletServer {
     server.handleUpgrade(request, socket, head, (client) => {
       client.on('error', (error) => this.#options.logger.debug({ err: error }, 'a client broke its connection'));
       serve(client).catch((error: unknown) => {
-        this.#options.logger.error({ err: error }, 'a stream failed');
+        this.#options.logger[levelOfFailure(error)]({ err: error }, 'a stream failed');
         client.close(1011);
       });
     });
@@ -328,6 +342,7 @@ function json(response: ServerResponse, value: unknown): void {
 
 function statusOf(error: unknown): number {
   if (error instanceof HttpError) return error.status;
+  if (error instanceof URIError) return 400;
   if (!(error instanceof RuntimeError)) return 500;
   return error.failure === 'not-found' ? 404 : error.failure === 'refused' ? 400 : 500;
 }

@@ -35,6 +35,10 @@ export class SpdyTestClient {
     this.#transport.write(Buffer.concat([dataHead(id, payload.length, fin), payload]));
   }
 
+  sendBytes(bytes: Buffer): void {
+    this.#transport.write(bytes);
+  }
+
   ping(): void {
     this.#transport.write(ping(1));
   }

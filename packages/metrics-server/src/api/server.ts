@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { forbidden, internalError, type StatusError, statusErrorOf, unauthorized } from '@wherry/api';
 import type { Access, AccessAttributes } from '@wherry/client';
-import type { Health, Logger, Metrics } from '@wherry/daemon';
+import { type Health, type Logger, levelOfFailure, type Metrics } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { type Authorities, callerOf } from '../access/delegated-auth.ts';
 import { answer, documentAt, type Sources, type Target, targetOf, verbOf } from './handler.ts';
@@ -111,7 +111,7 @@ export class MetricsServer {
 
   #fail(response: ServerResponse, error: unknown): void {
     const statusError: StatusError | undefined = statusErrorOf(error);
-    if (statusError === undefined) this.#options.logger.error({ err: error }, 'a request failed');
+    if (statusError === undefined) this.#options.logger[levelOfFailure(error)]({ err: error }, 'a request failed');
     const failure = statusError ?? internalError(error instanceof Error ? error.message : String(error));
     if (response.headersSent) response.destroy();
     else json(response, failure.code, failure.status);

@@ -141,7 +141,10 @@ export class NetworkPolicies {
         for (const reason of reasons) this.#reasons.add(reason);
         // The first failure is not reported: the table may have been flushed, and the retry rewrites it.
         if (retryMs > RETRY_MS_MIN) this.#problem = error instanceof Error ? error.message : String(error);
-        logger.error({ err: error, retryMs }, 'cannot program network policies');
+        logger[this.#problem === undefined ? 'warn' : 'error'](
+          { err: error, retryMs },
+          'cannot program network policies',
+        );
         await pause(clock, retryMs, signal);
         retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
       }

@@ -109,8 +109,10 @@ export class CustomKinds {
       await this.#install(name, definition, signal);
       return true;
     } catch (error) {
-      if (!signal.aborted) this.#options.logger.error({ err: error, name }, 'cannot serve a custom resource');
-      return !(error instanceof StorageError);
+      const isOutage = error instanceof StorageError;
+      const level = isOutage ? 'warn' : 'error';
+      if (!signal.aborted) this.#options.logger[level]({ err: error, name }, 'cannot serve a custom resource');
+      return !isOutage;
     }
   }
 
