@@ -59,6 +59,9 @@ const newer: Partial<Record<Method, string>> = {
 async function answers(etcd: EtcdClient, method: Method, requests: readonly Message[]): Promise<object[]> {
   const outcomes: object[] = [];
   for (const request of requests) {
+    // etcd answers a membership change before its Raft node counts it as applied, and until then silently drops the
+    // next one (etcd-io/etcd#14040). A linearizable read passes through that node, and so waits for it.
+    if (method.startsWith('Cluster/')) await etcd.call('KV/Range', { key: 'a' });
     const { code, text, messages } = await etcd.call(method, request);
     const { [method]: later } = newer;
     const known = messages.map((message) => (later === undefined ? message : { ...message, [later]: undefined }));
