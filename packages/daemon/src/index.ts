@@ -35,9 +35,10 @@ export {
 export { commandRunner, type Refusal, type RunCommand } from './netfilter/run-command.ts';
 export { openExtraListeners } from './ops/extra-listeners.ts';
 export { Health, type HealthCheck } from './ops/health.ts';
-export { listenHost } from './ops/listen-host.ts';
+export { closeServer, listenHost, listenOn, parseBindAddress } from './ops/listen.ts';
 export { createMetrics, type Metrics } from './ops/metrics.ts';
 export { type OpsServer, type OpsServerOptions, startOpsServer } from './ops/ops-server.ts';
 export { type Observer, QuickHistogram } from './ops/quick-histogram.ts';
-export { jitter, type Random, randomSuffix, seededRandom } from './random/random.ts';
+export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
 export { type OnFailure, Scope, ScopeClosed } from './scope/scope.ts';
+export { readAtMost } from './streams/read-at-most.ts';

@@ -1,9 +1,12 @@
 export { ScheduleError } from './cron/fields.ts';
 export * from './cron/schedule.ts';
+export { messageOf } from './go/error-text.ts';
 export { goText } from './go/go-text.ts';
 export { urlProblem } from './go/go-url.ts';
+export { setNewest } from './hash/bounded-map.ts';
 export * from './hash/fnv.ts';
 export { privateCopy } from './json/deep-copy.ts';
+export { withoutUndefined } from './json/defined.ts';
 export { byBytes, goEscaped, goJson, withSortedKeys } from './json/go-json.ts';
 export * from './json/int64.ts';
 export * from './json/own-keys.ts';

@@ -1,4 +1,4 @@
-import type { Node } from '../generated/types.ts';
+import type { Node } from '../generated/types/core-v1.ts';
 
 /** Where a node's kubelet listens. */
 export interface KubeletAddress {
@@ -14,4 +14,10 @@ export function kubeletAddressOf({ status }: Node, types: readonly string[]): Ku
   if (host === undefined) return undefined;
   // Go clients send 0 for an unset port.
   return { host, port: status?.daemonEndpoints?.kubeletEndpoint?.Port || KUBELET_PORT };
+}
+
+/** A node's pod CIDRs, the primary family first. Older nodes have only `podCIDR`. */
+export function podCidrsOf(node: Node | undefined): readonly string[] {
+  const { podCIDRs = [], podCIDR } = node?.spec ?? {};
+  return podCIDRs.length > 0 || !podCIDR ? podCIDRs : [podCIDR];
 }

@@ -1,4 +1,5 @@
-import type { EndpointSlice, Service } from '../generated/types.ts';
+import type { Service } from '../generated/types/core-v1.ts';
+import type { EndpointSlice } from '../generated/types/discovery-v1.ts';
 
 /**
  * The slices of a Service's primary IP family, so that each dual-stack endpoint appears once. If that family has no
@@ -11,4 +12,12 @@ export function primarySlices(
   const [family] = service?.spec?.ipFamilies ?? [];
   const primary = slices.filter(({ addressType }) => addressType === family);
   return primary.some(({ endpoints }) => (endpoints ?? []).length > 0) ? primary : slices;
+}
+
+export const SERVICE_NAME_LABEL = 'kubernetes.io/service-name';
+
+/** The key of the Service that owns the slice; undefined when the slice has no service-name label. */
+export function serviceKeyOf({ metadata }: EndpointSlice): string | undefined {
+  const name = metadata?.labels?.[SERVICE_NAME_LABEL];
+  return name === undefined ? undefined : `${metadata?.namespace ?? ''}/${name}`;
 }

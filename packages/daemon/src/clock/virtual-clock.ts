@@ -2,7 +2,6 @@ import { type Clock, sleepOn, type Timer } from './clock.ts';
 
 interface Pending {
   readonly atMs: number;
-  readonly order: number;
   readonly fn: () => void;
 }
 
@@ -13,7 +12,7 @@ const SETTLE_TURNS = 50;
 export class VirtualClock implements Clock {
   #nowMs: number;
   readonly #startMs: number;
-  #order = 0;
+  /** In order of creation. */
   readonly #timers = new Set<Pending>();
 
   constructor(startMs = Date.UTC(2025, 0, 1)) {
@@ -30,7 +29,7 @@ export class VirtualClock implements Clock {
   }
 
   setTimer(ms: number, fn: () => void): Timer {
-    const pending: Pending = { atMs: this.#nowMs + Math.max(0, ms), order: this.#order++, fn };
+    const pending: Pending = { atMs: this.#nowMs + Math.max(0, ms), fn };
     this.#timers.add(pending);
     return { cancel: () => void this.#timers.delete(pending) };
   }
@@ -62,11 +61,7 @@ export class VirtualClock implements Clock {
 
   #next(): Pending | undefined {
     let best: Pending | undefined;
-    for (const timer of this.#timers) {
-      if (best === undefined || timer.atMs < best.atMs || (timer.atMs === best.atMs && timer.order < best.order)) {
-        best = timer;
-      }
-    }
+    for (const timer of this.#timers) if (best === undefined || timer.atMs < best.atMs) best = timer;
     return best;
   }
 }

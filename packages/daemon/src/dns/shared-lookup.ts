@@ -1,7 +1,9 @@
 // getaddrinfo blocks a libuv thread, at most two calls run at once, and none can be cancelled. With an unresponsive
 // name server, retries for one missing peer would hold those threads for seconds and delay the healthy peers.
+
 import type { LookupOptions } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
+import { setNewest } from '@wherry/formats';
 import type { Clock } from '../clock/clock.ts';
 
 /** How long a connection waits for a fresh address of a name that has been resolved before. */
@@ -35,10 +37,8 @@ export function sharedLookup(lookup: LookupFunction, clock: Clock): LookupFuncti
       timer.cancel();
       running.delete(key);
       if (fresh[0]?.code === 'EAI_AGAIN') return;
-      cache.delete(key);
-      if (fresh[0] === null) cache.set(key, fresh);
-      const [oldest] = cache.keys();
-      if (oldest !== undefined && cache.size > ANSWERS_MAX) cache.delete(oldest);
+      if (fresh[0] === null) setNewest(cache, key, fresh, ANSWERS_MAX);
+      else cache.delete(key);
     });
     return query;
   };

@@ -1,6 +1,9 @@
 import { chmod, rm } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { messageOf } from '@wherry/formats';
 import type { Logger } from '../logging/logger.ts';
+import { closeServer, listenOn } from '../ops/listen.ts';
+import { readAtMost } from '../streams/read-at-most.ts';
 import { FAULT_MS_MAX, type FaultKind, parseFault } from './fault.ts';
 import type { FaultRegistry } from './fault-registry.ts';
 
@@ -25,20 +28,14 @@ export async function startFaultServer(options: FaultServerOptions): Promise<() 
   const server = createServer((request, response) => {
     handle(options, request).then(
       ({ status, body }) => reply(response, status, body),
-      (error: unknown) => reply(response, 400, { message: error instanceof Error ? error.message : String(error) }),
+      (error: unknown) => reply(response, 400, { message: messageOf(error) }),
     );
   });
   // Remove a socket left by a killed process.
   await rm(options.socket, { force: true });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(options.socket, resolve);
-  });
+  await listenOn(server, { path: options.socket });
   await chmod(options.socket, 0o600);
-  return async () => {
-    server.closeAllConnections();
-    await new Promise((resolve) => server.close(resolve));
-  };
+  return () => closeServer(server);
 }
 
 interface Reply {
@@ -81,14 +78,8 @@ function parseForMs(value: unknown): number {
 }
 
 async function readBody(request: IncomingMessage): Promise<Readonly<Record<string, unknown>>> {
-  const chunks: Buffer[] = [];
-  let sizeBytes = 0;
-  for await (const chunk of request as AsyncIterable<Buffer>) {
-    sizeBytes += chunk.length;
-    if (sizeBytes > BODY_BYTES_MAX) throw new Error(`A request may have ${BODY_BYTES_MAX} bytes`);
-    chunks.push(chunk);
-  }
-  const value: unknown = JSON.parse(Buffer.concat(chunks).toString('utf8'));
+  const body = await readAtMost(request, BODY_BYTES_MAX, `A request may have ${BODY_BYTES_MAX} bytes`);
+  const value: unknown = JSON.parse(body.toString('utf8'));
   if (typeof value !== 'object' || value === null) throw new Error('The body must be an object');
   return value as Readonly<Record<string, unknown>>;
 }

@@ -1,3 +1,4 @@
+import { isObject } from '@wherry/formats';
 /** What a link fault does to the traffic between this process and a peer. */
 export type LinkEffect =
   /** A partition: connections stay open, but nothing arrives and no error is reported. */
@@ -47,8 +48,8 @@ export const FAULT_MS_MAX = 3_600_000;
 const PEERS_MAX = 100;
 
 /** @throws Error that describes the invalid field */
-export function parseFault(value: unknown): Fault {
-  const input = requireObject(value);
+export function parseFault(input: unknown): Fault {
+  if (!isObject(input)) throw new Error('A fault is an object');
   switch (input['kind']) {
     case 'link':
       return {
@@ -112,11 +113,6 @@ function parseDirections(input: Input): readonly Direction[] {
 }
 
 type Input = Readonly<Record<string, unknown>>;
-
-function requireObject(value: unknown): Input {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new Error('A fault is an object');
-  return value as Input;
-}
 
 function readNumber(input: Input, name: string, min: number, max: number, fallback?: number): number {
   const value = input[name] ?? fallback;

@@ -1,7 +1,6 @@
+import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { type IptablesRules, isComplete, parseSaved, restoreScript } from './iptables-script.ts';
 import { type CommandResult, isUnavailable, type Refusal, type RunCommand, refusalOf } from './run-command.ts';
-
-type Family = 'IPv4' | 'IPv6';
 
 /** In probing order. The machine's default backend comes first. */
 const VARIANTS = ['iptables', 'iptables-nft', 'iptables-legacy'] as const;
@@ -33,7 +32,7 @@ export class IptablesChains {
   /** The rules last written. Undefined if unknown; the next write then reads them first. */
   #applied: IptablesRules | undefined;
 
-  constructor(run: RunCommand, variant: IptablesVariant, family: Family, prefix: string) {
+  constructor(run: RunCommand, variant: IptablesVariant, family: IpFamily, prefix: string) {
     this.#run = run;
     this.#program = family === 'IPv4' ? variant : variant.replace('ip', 'ip6');
     this.#prefix = prefix;
@@ -86,7 +85,7 @@ export class IptablesChains {
  */
 export async function findIptables(
   run: RunCommand,
-  families: readonly Family[],
+  families: readonly IpFamily[],
   prefix: string,
   samples: Readonly<Record<string, readonly string[]>>,
 ): Promise<IptablesVariant | Refusal> {
@@ -121,7 +120,7 @@ export async function removeIptablesChains(run: RunCommand, prefix: string, inUs
   const variants = inUse === undefined ? VARIANTS : [await otherBackend(run, inUse)];
   const failures: Error[] = [];
   for (const variant of variants) {
-    for (const family of ['IPv4', 'IPv6'] as const) {
+    for (const family of IP_FAMILIES) {
       await new IptablesChains(run, variant, family, prefix).remove().catch((error: Error) => failures.push(error));
     }
   }

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { readAtMost } from '../streams/read-at-most.ts';
 
 /** Limit on a command's output. */
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
@@ -37,7 +38,7 @@ export function commandRunner(prefix: readonly string[] = []): RunCommand {
     child.stdin.on('error', () => child.stdin.destroy());
     child.stdin.end(input);
     try {
-      const [code, stdout, stderr] = await Promise.all([done.promise, readAll(child.stdout), readAll(child.stderr)]);
+      const [code, stdout, stderr] = await Promise.all([done.promise, textOf(child.stdout), textOf(child.stderr)]);
       return { code, stdout, stderr };
     } finally {
       overdue.removeEventListener('abort', abandon);
@@ -74,13 +75,6 @@ export function refusalOf(program: string, result: CommandResult): Refusal {
   return { isInstalled: true, reason: `${program} refused: ${reason}` };
 }
 
-async function readAll(stream: AsyncIterable<Buffer>): Promise<string> {
-  const chunks: Buffer[] = [];
-  let sizeBytes = 0;
-  for await (const chunk of stream) {
-    sizeBytes += chunk.byteLength;
-    if (sizeBytes > OUTPUT_BYTES_MAX) throw new Error(`A command printed more than ${OUTPUT_BYTES_MAX} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString('utf8');
+async function textOf(output: AsyncIterable<Buffer>): Promise<string> {
+  return String(await readAtMost(output, OUTPUT_BYTES_MAX, `A command printed more than ${OUTPUT_BYTES_MAX} bytes`));
 }

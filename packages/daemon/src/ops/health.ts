@@ -1,4 +1,5 @@
 // Upstream: staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go.
+import { messageOf } from '@wherry/formats';
 /** Returns the reason for being unhealthy, or undefined if healthy. */
 export type HealthCheck = () => string | undefined | Promise<string | undefined>;
 
@@ -84,6 +85,6 @@ async function runCheck(check: HealthCheck): Promise<string | undefined> {
   try {
     return await check();
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return messageOf(error);
   }
 }

@@ -1,9 +1,9 @@
 import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { formatHostPort } from '@wherry/formats';
+import { formatHostPort, messageOf } from '@wherry/formats';
 import type { Health } from './health.ts';
-import { listenHost } from './listen-host.ts';
+import { closeServer, listenHost, listenOn } from './listen.ts';
 import type { Metrics } from './metrics.ts';
 
 export interface OpsServerOptions {
@@ -33,24 +33,13 @@ export async function startOpsServer(options: OpsServerOptions): Promise<OpsServ
   const listener: RequestListener = (request, response) => {
     handle(options, request, response).catch((error: unknown) => {
       if (!response.headersSent) response.writeHead(500);
-      response.end(error instanceof Error ? error.message : String(error));
+      response.end(messageOf(error));
     });
   };
   const server: Server = options.tls ? createTlsServer(tlsOptions(options.tls), listener) : createServer(listener);
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', (cause) =>
-      reject(new Error(`Cannot listen on ${formatHostPort(options.host, options.port)}: ${cause.message}`, { cause })),
-    );
-    server.listen({ port: options.port, host: listenHost(options.host) }, resolve);
-  });
-  return {
-    address: server.address() as AddressInfo,
-    close: () =>
-      new Promise((resolve) => {
-        server.close(() => resolve());
-        server.closeAllConnections();
-      }),
-  };
+  const { host, port } = options;
+  const address = await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port));
+  return { address, close: () => closeServer(server) };
 }
 
 function tlsOptions({ cert, key, clientCa }: NonNullable<OpsServerOptions['tls']>): ServerOptions {
@@ -60,14 +49,10 @@ function tlsOptions({ cert, key, clientCa }: NonNullable<OpsServerOptions['tls']
 
 async function handle(options: OpsServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const url = new URL(request.url ?? '/', 'http://daemon');
-  if (url.pathname === '/metrics') {
-    response.setHeader('content-type', options.metrics.registry.contentType);
-    response.end(await options.metrics.registry.metrics());
-    return;
-  }
-  if (url.pathname === '/metrics/slis') {
-    response.setHeader('content-type', options.metrics.registry.contentType);
-    response.end(options.health.slis());
+  if (url.pathname === '/metrics' || url.pathname === '/metrics/slis') {
+    const { registry } = options.metrics;
+    response.setHeader('content-type', registry.contentType);
+    response.end(url.pathname === '/metrics' ? await registry.metrics() : options.health.slis());
     return;
   }
   const health = await options.health.answer(url.pathname, url.searchParams.has('verbose'));

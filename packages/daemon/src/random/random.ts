@@ -25,6 +25,16 @@ export function jitter(random: Random, baseMs: number, factor: number): number {
   return baseMs * (1 + random.next() * factor);
 }
 
+/** A copy in random order (Fisher-Yates). */
+export function shuffled<T>(random: Random, items: readonly T[]): T[] {
+  const result = [...items];
+  for (let last = result.length - 1; last > 0; last--) {
+    const other = random.integer(last + 1);
+    [result[last], result[other]] = [result[other] as T, result[last] as T];
+  }
+  return result;
+}
+
 /** A reproducible generator (mulberry32) for tests and simulations. */
 export function seededRandom(seed: number): Random {
   let state = seed >>> 0;

@@ -1,0 +1,38 @@
+import type { Server as HttpServer } from 'node:http';
+import type { AddressInfo, ListenOptions, Server } from 'node:net';
+import { formatHostPort, type HostPort, parseHostPort } from '@wherry/formats';
+
+/** @param where names the address in the error @throws Error when the address cannot be bound */
+export function listenOn(
+  server: Server,
+  options: ListenOptions,
+  where = options.path ?? formatHostPort(options.host ?? '', options.port ?? 0),
+): Promise<AddressInfo> {
+  return new Promise((resolve, reject) => {
+    server.once('error', (cause) => reject(new Error(`Cannot listen on ${where}: ${cause.message}`, { cause })));
+    server.listen(options, () => resolve(server.address() as AddressInfo));
+  });
+}
+
+/** Stops listening and closes all connections, also those with a request in progress. */
+export function closeServer(server: HttpServer): Promise<void> {
+  return new Promise((resolve) => {
+    server.close(() => resolve());
+    server.closeAllConnections();
+  });
+}
+
+/** Parses a flag such as --healthz-bind-address. With port 0 the kernel chooses. @throws Error that names the flag */
+export function parseBindAddress(flag: string, text: string): HostPort {
+  const address = parseHostPort(text, 0);
+  if (address === undefined) throw new Error(`--${flag} is "${text}", must be HOST:PORT`);
+  return address;
+}
+
+/**
+ * The `host` for Node's `listen()`. In Go, and so in Kubernetes' flags, 0.0.0.0 and :: both mean all addresses of both
+ * families. Node needs undefined for that.
+ */
+export function listenHost(address: string): string | undefined {
+  return address === '0.0.0.0' || address === '::' ? undefined : address;
+}
