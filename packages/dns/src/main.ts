@@ -8,11 +8,11 @@ import {
   Health,
   type Host,
   type Logger,
+  parseBindAddress,
   pause,
   runDaemon,
   startOpsServer,
 } from '@wherry/daemon';
-import { parseHostPort } from '@wherry/formats';
 import { InformerView, serviceCache, sliceCache } from './cluster/informer-view.ts';
 import { ownSlices, publishedAddresses } from './cluster/own-endpoints.ts';
 import { type DnsConfig, readDnsConfig, serversFor } from './forward/dns-config.ts';
@@ -176,9 +176,7 @@ function readResolvConf(path: string, logger: Logger, known: string | undefined)
 
 /** Serves the usual health endpoints, and CoreDNS's `/health` and `/ready`. */
 async function serveHealth(flags: Flags, { metrics, scope }: Host, view: InformerView): Promise<void> {
-  const text = flags['healthz-bind-address'];
-  const address = parseHostPort(text, 0);
-  if (address === undefined) throw new Error(`--healthz-bind-address is "${text}", must be HOST:PORT`);
+  const address = parseBindAddress('healthz-bind-address', flags['healthz-bind-address']);
   const health = new Health();
   health.addReady('kubernetes', () => (view.isComplete ? undefined : 'services and endpoints are not known yet'));
   const ops = await startOpsServer({

@@ -1,10 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { type Ingress, resources } from '@wherry/api';
+import { type Ingress, resources, serviceKeyOf } from '@wherry/api';
 import { createClient, InformerFactory, loadKubeconfig } from '@wherry/client';
-import { type FlagSpec, type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
-import { parseHostPort } from '@wherry/formats';
-import { BY_SERVICE, ClusterView, serviceKeyOf } from './cluster/cluster-view.ts';
+import {
+  type FlagSpec,
+  type FlagValues,
+  Health,
+  type Host,
+  parseBindAddress,
+  runDaemon,
+  startOpsServer,
+} from '@wherry/daemon';
+import { BY_SERVICE, ClusterView } from './cluster/cluster-view.ts';
 import { openConnections } from './forward/connections.ts';
 import { followGatewayApi } from './gateway/gateway-api.ts';
 import { Listeners } from './server/listeners.ts';
@@ -60,7 +67,7 @@ async function start(options: Flags, host: Host): Promise<void> {
   const classes = factory.informer(resources.ingressclasses);
   const services = factory.informer(resources.services);
   const slices = factory.informer(resources.endpointslices, {
-    indexers: { [BY_SERVICE]: (slice) => [serviceKeyOf(slice)] },
+    indexers: { [BY_SERVICE]: (slice) => [serviceKeyOf(slice) ?? ''] },
   });
   const secrets = factory.informer(resources.secrets, { fieldSelector: 'type=kubernetes.io/tls' });
   const withoutClass = options['watch-ingress-without-class'];
@@ -125,9 +132,7 @@ async function start(options: Flags, host: Host): Promise<void> {
 }
 
 async function serveHealth(options: Flags, { metrics, scope }: Host, isSynced: () => boolean): Promise<void> {
-  const text = options['healthz-bind-address'];
-  const address = parseHostPort(text, 0);
-  if (address === undefined) throw new Error(`--healthz-bind-address is "${text}", must be HOST:PORT`);
+  const address = parseBindAddress('healthz-bind-address', options['healthz-bind-address']);
   const health = new Health();
   health.addReady('caches', () => (isSynced() ? undefined : 'Ingresses and Services are not known yet'));
   const ops = await startOpsServer({ ...address, health, metrics });

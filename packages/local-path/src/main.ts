@@ -45,12 +45,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
   health.addReady('informer-sync', () =>
     all.every((informer) => informer.hasSynced) ? undefined : 'caches have not synced',
   );
-  const ops = await startOpsServer({
-    host: flags['healthz-bind-address'],
-    port: flags['healthz-port'],
-    health,
-    metrics,
-  });
+  const { 'healthz-bind-address': address, 'healthz-port': port } = flags;
+  const ops = await startOpsServer({ host: address, port, health, metrics });
   scope.onClose(() => ops.close());
   logger.info({ folder, nodes }, 'providing volumes');
 }

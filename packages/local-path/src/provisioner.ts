@@ -7,19 +7,20 @@ import {
   isNotFound,
   objectKey,
   type PersistentVolume,
-  type PersistentVolumeClaim,
   resources,
   type StorageClass,
+  type Stored,
 } from '@wherry/api';
 import { type ApiClient, type EventRecorder, type Informer, type Outcome, runWorkers, WorkQueue } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { planVolume } from './plan/deletion.ts';
-import { directoryName, FINALIZER, newVolume, planClaim, volumeName } from './plan/provisioning.ts';
+import { type Claim, directoryName, FINALIZER, newVolume, planClaim, volumeName } from './plan/provisioning.ts';
 
 export interface ProvisionerOptions {
   readonly client: ApiClient;
-  readonly claims: Informer<PersistentVolumeClaim>;
-  readonly volumes: Informer<PersistentVolume>;
+  readonly claims: Informer<Claim>;
+  readonly volumes: Informer<Stored<PersistentVolume>>;
   readonly classes: Informer<StorageClass>;
   readonly events: EventRecorder;
   readonly clock: Clock;
@@ -59,14 +60,8 @@ export class Provisioner {
     });
     scope.run('start', async (signal) => {
       await Promise.all([claims, volumes, classes].map((informer) => informer.synced(signal)));
-      runWorkers({
-        name: 'local-path',
-        queue: this.#queue,
-        workers,
-        scope,
-        logger,
-        reconcile: (key, workerSignal) => this.#reconcile(key, workerSignal),
-      });
+      const reconcile = (key: string, workerSignal: AbortSignal) => this.#reconcile(key, workerSignal);
+      runWorkers({ name: 'local-path', queue: this.#queue, workers, scope, logger, reconcile });
     });
   }
 
@@ -101,13 +96,13 @@ export class Provisioner {
       try {
         await this.#provision(claim, plan.storageClass, plan.node, signal);
       } catch (error) {
-        if (!signal.aborted) this.#failed(claim, error instanceof Error ? error.message : String(error));
+        if (!signal.aborted) this.#failed(claim, messageOf(error));
         throw error;
       }
     }
   }
 
-  async #provision(claim: PersistentVolumeClaim, storageClass: StorageClass, nodeName: string, signal: AbortSignal) {
+  async #provision(claim: Claim, storageClass: StorageClass, nodeName: string, signal: AbortSignal) {
     const { client, events, logger, folder, name } = this.#options;
     const key = objectKey(claim);
     const regarding = aboutClaim(claim);
@@ -124,14 +119,14 @@ export class Provisioner {
       // This provisioner created it before a restart.
       if (!isAlreadyExists(error)) throw error;
     }
-    const made = volume.metadata?.name ?? '';
+    const made = volumeName(claim);
     logger.info({ claim: key, volume: made, node: nodeName, path }, 'made a volume');
     events.event(regarding, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${made}`);
   }
 
-  async #grow(claim: PersistentVolumeClaim, storage: string, signal: AbortSignal): Promise<void> {
+  async #grow(claim: Claim, storage: string, signal: AbortSignal): Promise<void> {
     const { client, events, logger } = this.#options;
-    const { name = '', namespace = '' } = claim.metadata ?? {};
+    const { name, namespace = '' } = claim.metadata;
     const capacity = { storage };
     const volume = claim.spec?.volumeName ?? '';
     await client.patch(resources.persistentvolumes, volume, { spec: { capacity } }, { signal });
@@ -150,26 +145,26 @@ export class Provisioner {
     if (plan.kind === 'delete') {
       await rm(plan.path, { recursive: true, force: true });
       logger.info({ volume: key, path: plan.path }, 'removed the data of a volume');
-      if (volume.metadata?.deletionTimestamp === undefined) {
+      if (volume.metadata.deletionTimestamp === undefined) {
         await client.delete(resources.persistentvolumes, key, { signal });
       }
     }
     const current = await client.get(resources.persistentvolumes, key, { signal });
-    const { finalizers = [], resourceVersion } = current.metadata ?? {};
+    const { finalizers = [], resourceVersion } = current.metadata;
     if (!finalizers.includes(FINALIZER)) return;
     const rest = finalizers.filter((finalizer) => finalizer !== FINALIZER);
     const patch = { metadata: { resourceVersion, finalizers: rest } };
     await client.patch(resources.persistentvolumes, key, patch, { signal });
   }
 
-  #failed(claim: PersistentVolumeClaim, reason: string): void {
+  #failed(claim: Claim, reason: string): void {
     const message = `failed to provision volume with StorageClass "${claimClass(claim)}": ${reason}`;
     this.#options.events.event(aboutClaim(claim), 'Warning', 'ProvisioningFailed', message);
   }
 }
 
-function aboutClaim({ metadata }: PersistentVolumeClaim) {
-  return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: metadata ?? {} };
+function aboutClaim({ metadata }: Claim) {
+  return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata };
 }
 
 /** Whether the volume is on one of these nodes. Another host's provisioner may use the same path. */

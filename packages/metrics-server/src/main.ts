@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { type Node, type Pod, resources } from '@wherry/api';
+import { type Node, type ObjectMeta, type Pod, resources, type Stored, type StoredMeta } from '@wherry/api';
 import {
   type ApiClient,
   createClient,
@@ -12,6 +12,7 @@ import {
   ownSlice,
 } from '@wherry/client';
 import { Health, type Host, pause, runDaemon } from '@wherry/daemon';
+import { withoutUndefined } from '@wherry/formats';
 import { type Authorities, authoritiesIn } from './access/delegated-auth.ts';
 import { MetricsServer } from './api/server.ts';
 import { type Flags, flags } from './flags.ts';
@@ -38,7 +39,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const pods = informers.informer(resources.pods, {
     fieldSelector: 'status.phase=Running',
     project: podProjection,
-    indexers: { namespace: ({ metadata }) => [metadata?.namespace ?? ''] },
+    indexers: { namespace: ({ metadata }) => [metadata.namespace ?? ''] },
   });
   const resolutionMs = flags['metric-resolution'];
   const readings = new Readings(resolutionMs);
@@ -64,9 +65,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const health = new Health();
   health.addReady('metric-storage-ready', () => (scraper.isReady ? undefined : 'no node has been scraped yet'));
   health.addReady('metadata-informer-sync', () => (pods.hasSynced ? undefined : 'pods are not known yet'));
-  const [cert, key] = (await Promise.all(
-    [flags['tls-cert-file'], flags['tls-private-key-file']].map((path) => readFile(path, 'utf8')),
-  )) as [string, string];
+  const cert = await readFile(flags['tls-cert-file'], 'utf8');
+  const key = await readFile(flags['tls-private-key-file'], 'utf8');
   const server = new MetricsServer({
     host: flags['bind-address'],
     port: flags['secure-port'],
@@ -132,19 +132,15 @@ async function* followAuthorities(
 }
 
 /** Keeps a node's labels, addresses and kubelet port. */
-function nodeProjection({ metadata = {}, status }: Node): Node {
+function nodeProjection({ metadata, status }: Stored<Node>): Node {
   const { addresses, daemonEndpoints } = status ?? {};
-  return {
-    metadata: minimalMetadata(metadata),
-    status: { ...(addresses && { addresses }), ...(daemonEndpoints && { daemonEndpoints }) },
-  };
+  return { metadata: minimalMetadata(metadata), status: withoutUndefined({ addresses, daemonEndpoints }) };
 }
 
-function podProjection({ metadata = {}, spec }: Pod): Pod {
+function podProjection({ metadata, spec }: Stored<Pod>): Pod {
   return { metadata: minimalMetadata(metadata), spec: { containers: [], nodeName: spec?.nodeName ?? '' } };
 }
 
-function minimalMetadata(metadata: NonNullable<Pod['metadata']>): NonNullable<Pod['metadata']> {
-  const { name = '', namespace, uid = '', resourceVersion = '', labels } = metadata;
-  return { name, uid, resourceVersion, ...(namespace !== undefined && { namespace }), ...(labels && { labels }) };
+function minimalMetadata({ name, uid, resourceVersion, namespace, labels }: StoredMeta): ObjectMeta {
+  return withoutUndefined({ name, uid, resourceVersion, namespace, labels });
 }

@@ -1,8 +1,9 @@
 // Upstream: cmd/kube-proxy/app/server.go.
+
 import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { dirname, resolve } from 'node:path';
-import { type Node, resources } from '@wherry/api';
+import { type Node, resources, type Stored, serviceKeyOf } from '@wherry/api';
 import { createReloadingClient, type Informer, InformerFactory, loadKubeconfig } from '@wherry/client';
 import {
   commandRunner,
@@ -10,6 +11,8 @@ import {
   type FlagValues,
   Health,
   type Host,
+  listenHost,
+  parseBindAddress,
   removeNftTables,
   runDaemon,
   startOpsServer,
@@ -22,7 +25,7 @@ import { startEnforcement } from './policy/enforcement.ts';
 import { POLICY_TABLES } from './policy/plan/policy-table.ts';
 import { type ProxyHealth, startHealthServer } from './server/health-server.ts';
 import { ServiceHealth } from './server/service-health.ts';
-import { BY_SERVICE, ServiceProxy, serviceKeyOf } from './sync/service-proxy.ts';
+import { BY_SERVICE, ServiceProxy } from './sync/service-proxy.ts';
 import { createSyncMetrics } from './sync/sync-metrics.ts';
 
 /** /healthz fails when a change has waited this long, so that load balancers avoid the node, as with kube-proxy. */
@@ -87,10 +90,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const nodeName = flags['hostname-override'];
   if (flags.kubeconfig === '' || nodeName === '') throw new Error('--kubeconfig and --hostname-override are required');
   checkCidrs('cluster-cidr', flags['cluster-cidr']);
-  checkCidrs(
-    'nodeport-addresses',
-    flags['nodeport-addresses'].filter((given) => given !== PRIMARY),
-  );
+  const nodePortAddresses = flags['nodeport-addresses'].filter((given) => given !== PRIMARY);
+  checkCidrs('nodeport-addresses', nodePortAddresses);
   const { clock, random, logger, metrics, scope } = host;
   const directory = dirname(flags.kubeconfig);
   const readBeside = (path: string): string => readFileSync(resolve(directory, path), 'utf8');
@@ -122,7 +123,6 @@ async function start(flags: Flags, host: Host): Promise<void> {
     clock,
     random,
     logger,
-    scope: scope.child('dataplane'),
   });
   scope.onClose(() => dataplane.close());
   const policies = await startEnforcement(
@@ -158,7 +158,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     const reason = servicesProblem(proxy) ?? policies.problem();
     return {
       healthy: reason === undefined,
-      nodeEligible: nodes.get(nodeName)?.metadata?.deletionTimestamp === undefined,
+      nodeEligible: nodes.get(nodeName)?.metadata.deletionTimestamp === undefined,
       lastUpdated: updatedMs === undefined ? undefined : rfc3339Micro(updatedMs),
       currentTime: rfc3339Micro(clock.now()),
       reason,
@@ -183,7 +183,7 @@ function checkCidrs(flag: string, given: readonly string[]): void {
 
 async function nodePortCidrs(
   given: readonly string[],
-  nodes: Informer<Node>,
+  nodes: Informer<Stored<Node>>,
   nodeName: string,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
@@ -199,22 +199,20 @@ async function nodePortCidrs(
           .slice(0, 1)
           .map((address) => `${address}/${bitsOf(family)}`),
       );
-      if (object.metadata?.name === nodeName && own.length > 0) found(own);
+      if (object.metadata.name === nodeName && own.length > 0) found(own);
     });
   });
 }
 
 async function serve(flags: Flags, { metrics, scope }: Host, currentHealth: () => ProxyHealth): Promise<void> {
-  const health = bindAddress(flags['healthz-bind-address']);
-  // kube-proxy treats 0.0.0.0 as all addresses of both families.
-  const healthServer = await startHealthServer(
-    health.host === '0.0.0.0' ? undefined : health.host,
-    health.port,
-    currentHealth,
-  );
+  // As in Go, `:10256` means all addresses.
+  const addressOf = (flag: 'healthz-bind-address' | 'metrics-bind-address') =>
+    parseBindAddress(flag, flags[flag].replace(/^:(?=\d+$)/, '0.0.0.0:'));
+  const { host, port } = addressOf('healthz-bind-address');
+  const healthServer = await startHealthServer(listenHost(host), port, currentHealth);
   scope.onClose(() => healthServer.close());
   const ops = await startOpsServer({
-    ...bindAddress(flags['metrics-bind-address']),
+    ...addressOf('metrics-bind-address'),
     health: new Health(),
     metrics,
     extra: (request, response) => {
@@ -223,13 +221,6 @@ async function serve(flags: Flags, { metrics, scope }: Host, currentHealth: () =
     },
   });
   scope.onClose(() => ops.close());
-}
-
-function bindAddress(text: string): { readonly host: string; readonly port: number } {
-  const cut = text.lastIndexOf(':');
-  const port = Number(text.slice(cut + 1));
-  if (cut === -1 || !Number.isInteger(port)) throw new Error(`"${text}" is not HOST:PORT`);
-  return { host: text.slice(0, cut).replace(/^\[|\]$/g, ''), port };
 }
 
 function localAddresses(): ReadonlySet<string> {

@@ -1,17 +1,8 @@
 import type { Metrics } from '@wherry/daemon';
-import type { Counter, Gauge } from 'prom-client';
 
-export interface BalancerMetrics {
-  readonly open: Gauge;
-  readonly opened: Counter;
-  readonly up: Gauge;
-  readonly dialFailures: Counter;
-  readonly ended: Counter;
-  readonly refused: Counter;
-  readonly bytes: Counter;
-}
+export type BalancerMetrics = ReturnType<typeof createBalancerMetrics>;
 
-export function createBalancerMetrics(metrics: Metrics): BalancerMetrics {
+export function createBalancerMetrics(metrics: Metrics) {
   const name = (text: string) => `wherry_balancer_${text}`;
   return {
     open: metrics.gauge(name('connections'), 'Open connections by backend, those being dialed included.', ['backend']),

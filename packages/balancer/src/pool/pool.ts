@@ -19,13 +19,8 @@ export interface PooledStream {
   backendDied(end: boolean): void;
 }
 
+/** Only the pool changes it. */
 export interface Backend {
-  readonly address: HostPort;
-  readonly health: BackendHealth;
-  readonly streams: ReadonlySet<PooledStream>;
-}
-
-interface Entry {
   readonly address: HostPort;
   readonly streams: Set<PooledStream>;
   health: BackendHealth;
@@ -46,70 +41,63 @@ export interface PoolOptions {
 /** The backends, with their health and their connections. */
 export class Pool {
   readonly #options: PoolOptions;
-  readonly #entries: readonly Entry[];
+  readonly backends: readonly Backend[];
 
   constructor(options: PoolOptions) {
     this.#options = options;
-    this.#entries = options.backends.map((address) => ({
+    this.backends = options.backends.map((address) => ({
       address,
       streams: new Set(),
       health: unknownHealth,
       silent: false,
     }));
-    for (const { address } of this.#entries) {
+    for (const { address } of this.backends) {
       options.metrics.up.set({ backend: address.text }, 0);
       options.metrics.open.set({ backend: address.text }, 0);
     }
   }
 
-  get backends(): readonly Backend[] {
-    return this.#entries;
-  }
-
   /** Why no backend is ready; undefined when one is. */
   get problem(): string | undefined {
-    if (this.#entries.some(({ health }) => health.state === 'ready')) return undefined;
-    return this.#entries.map(({ address, health }) => `${address.text} is ${health.state}: ${health.why}`).join('; ');
+    if (this.backends.some(({ health }) => health.state === 'ready')) return undefined;
+    return this.backends.map(({ address, health }) => `${address.text} is ${health.state}: ${health.why}`).join('; ');
   }
 
   /** @param tried backends to exclude */
   choose(tried: ReadonlySet<Backend>): Backend | undefined {
-    const candidates = this.#entries
-      .filter((entry) => !tried.has(entry))
-      .map((entry) => ({ entry, state: entry.health.state, connections: entry.streams.size }));
-    return choose(candidates, this.#options.unreadyFallback, this.#options.random)?.entry;
+    const candidates = this.backends
+      .filter((backend) => !tried.has(backend))
+      .map((backend) => ({ backend, state: backend.health.state, connections: backend.streams.size }));
+    return choose(candidates, this.#options.unreadyFallback, this.#options.random)?.backend;
   }
 
   join(backend: Backend, stream: PooledStream): void {
-    const entry = this.#entry(backend);
-    entry.streams.add(stream);
-    this.#options.metrics.open.set({ backend: entry.address.text }, entry.streams.size);
+    backend.streams.add(stream);
+    this.#options.metrics.open.set({ backend: backend.address.text }, backend.streams.size);
   }
 
   leave(backend: Backend, stream: PooledStream): void {
-    const entry = this.#entry(backend);
-    entry.streams.delete(stream);
-    this.#options.metrics.open.set({ backend: entry.address.text }, entry.streams.size);
+    backend.streams.delete(stream);
+    this.#options.metrics.open.set({ backend: backend.address.text }, backend.streams.size);
   }
 
   observe(backend: Backend, result: CheckResult): void {
     const { thresholds, logger, metrics } = this.#options;
-    const entry = this.#entry(backend);
-    const before = entry.health.state;
-    entry.health = nextHealth(entry.health, result, thresholds);
-    const { state, why } = entry.health;
+    const before = backend.health.state;
+    backend.health = nextHealth(backend.health, result, thresholds);
+    const { state, why } = backend.health;
     if (state === before) return;
-    metrics.up.set({ backend: entry.address.text }, state === 'ready' ? 1 : 0);
-    const fields = { backend: entry.address.text, from: before, to: state, streams: entry.streams.size };
+    metrics.up.set({ backend: backend.address.text }, state === 'ready' ? 1 : 0);
+    const fields = { backend: backend.address.text, from: before, to: state, streams: backend.streams.size };
     if (state === 'ready') logger.info(fields, 'backend is ready');
     else logger.warn({ ...fields, why }, `backend is ${state}`);
     if (state === 'down') {
-      entry.silent = result.kind === 'silent';
-      this.#evictStreams(entry);
+      backend.silent = result.kind === 'silent';
+      this.#evictStreams(backend);
     } else {
       // Connections that were kept on a timed-out backend can move to this one now.
-      for (const other of this.#entries)
-        if (other !== entry && other.health.state === 'down') this.#evictStreams(other);
+      for (const other of this.backends)
+        if (other !== backend && other.health.state === 'down') this.#evictStreams(other);
     }
   }
 
@@ -117,15 +105,9 @@ export class Pool {
    * Moves clients off a backend that is down. If all backends timed out, the machine is probably overloaded.
    * Connections are kept then, because reconnecting would add to the load.
    */
-  #evictStreams(entry: Entry): void {
-    const hasAlternative = this.#entries.some(({ health }) => health.state === 'ready' || health.state === 'unready');
-    const end = this.#options.endStreamsWhenDown && (!entry.silent || hasAlternative);
-    for (const stream of [...entry.streams]) stream.backendDied(end);
-  }
-
-  #entry(backend: Backend): Entry {
-    const entry = this.#entries.find((entry) => entry === backend);
-    if (entry === undefined) throw new Error(`Backend ${backend.address.text} is not of this pool`);
-    return entry;
+  #evictStreams(backend: Backend): void {
+    const hasAlternative = this.backends.some(({ health }) => health.state === 'ready' || health.state === 'unready');
+    const end = this.#options.endStreamsWhenDown && (!backend.silent || hasAlternative);
+    for (const stream of [...backend.streams]) stream.backendDied(end);
   }
 }

@@ -8,18 +8,13 @@ import { Prober } from '../probe/prober.ts';
 import { tcpChecker } from '../probe/tcp-checker.ts';
 import { Balancer } from './balancer.ts';
 
-export interface Assembled {
-  readonly pool: Pool;
-  readonly balancer: Balancer;
-}
-
 /** Creates the pool and the balancer and starts the health checks. The caller calls `balancer.listen()`. */
 export function assemble(
   config: Config,
   values: FlagValues<typeof flags>,
   authority: string,
   host: Pick<Host, 'clock' | 'random' | 'logger' | 'metrics' | 'scope'>,
-): Assembled {
+): { readonly pool: Pool; readonly balancer: Balancer } {
   const { clock, random, logger, scope } = host;
   const metrics = createBalancerMetrics(host.metrics);
   const pool = new Pool({

@@ -1,24 +1,15 @@
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import type { Clock, Logger } from '@wherry/daemon';
+import { listenOn } from '@wherry/daemon';
 import { formatHostPort, type HostPort } from '@wherry/formats';
-import type { BalancerMetrics } from '../pool/balancer-metrics.ts';
-import type { Backend, Pool } from '../pool/pool.ts';
-import { BUFFER_BYTES_MAX } from '../stream/relay.ts';
-import { Stream } from '../stream/stream.ts';
+import { socketOptions } from '../stream/relay.ts';
+import { Stream, type StreamOptions } from '../stream/stream.ts';
 
 /** The listen backlog, which holds clients for example while this process is paused. */
 const BACKLOG_MAX = 1024;
 
-export interface BalancerOptions {
+export interface BalancerOptions extends Omit<StreamOptions, 'client' | 'onClosed'> {
   readonly listen: readonly HostPort[];
-  readonly pool: Pool;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly metrics: BalancerMetrics;
   readonly connectionsMax: number;
-  readonly connectTimeoutMs: number;
-  readonly keepAliveMs: number;
-  readonly onSuspicion: (backend: Backend) => void;
 }
 
 /** Accepts clients and owns their streams. */
@@ -70,44 +61,26 @@ export class Balancer {
     for (const stream of [...this.#streams]) stream.abort();
   }
 
-  #listenOn(address: HostPort): Promise<Server> {
+  async #listenOn({ host, port, text }: HostPort): Promise<Server> {
     const { logger, keepAliveMs } = this.#options;
-    const server = createServer(
-      {
-        allowHalfOpen: true,
-        // Nothing is read before a backend is connected.
-        pauseOnConnect: true,
-        noDelay: true,
-        keepAlive: true,
-        keepAliveInitialDelay: keepAliveMs,
-        highWaterMark: BUFFER_BYTES_MAX,
-      },
-      (client) => this.#accept(client),
+    // Nothing is read before a backend is connected.
+    const server = createServer({ ...socketOptions(keepAliveMs), pauseOnConnect: true }, (client) =>
+      this.#accept(client),
     );
-    return new Promise((resolve, reject) => {
-      const onError = (cause: Error) =>
-        reject(new Error(`Cannot listen on ${address.text}: ${cause.message}`, { cause }));
-      server.once('error', onError);
-      server.listen({ host: address.host, port: address.port, backlog: BACKLOG_MAX }, () => {
-        server.off('error', onError);
-        server.on('error', (error) => logger.error({ err: error, address: address.text }, 'listener failed'));
-        const { port } = server.address() as AddressInfo;
-        logger.info({ address: formatHostPort(address.host, port) }, 'listening');
-        resolve(server);
-      });
-    });
+    const bound = await listenOn(server, { host, port, backlog: BACKLOG_MAX });
+    server.on('error', (error) => logger.error({ err: error, address: text }, 'listener failed'));
+    logger.info({ address: formatHostPort(host, bound.port) }, 'listening');
+    return server;
   }
 
   #accept(client: Socket): void {
-    const { listen: _, connectionsMax, metrics, ...shared } = this.#options;
-    if (this.#streams.size >= connectionsMax) {
+    if (this.#streams.size >= this.#options.connectionsMax) {
       this.#refuse(client);
       return;
     }
     this.#full = false;
     const stream = new Stream({
-      ...shared,
-      metrics,
+      ...this.#options,
       client,
       onClosed: () => {
         this.#streams.delete(stream);

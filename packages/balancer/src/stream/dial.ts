@@ -2,7 +2,7 @@ import { connect, type Socket } from 'node:net';
 import type { Clock } from '@wherry/daemon';
 import type { HostPort } from '@wherry/formats';
 import { setDeadline } from '../timing/deadline.ts';
-import { BUFFER_BYTES_MAX } from './relay.ts';
+import { socketOptions } from './relay.ts';
 
 export interface DialOptions {
   readonly address: HostPort;
@@ -21,16 +21,7 @@ export type Dialed =
  */
 export function dial(options: DialOptions, onEnd: (dialed: Dialed) => void): () => void {
   const { address, clock, timeoutMs, keepAliveMs } = options;
-  const settings = {
-    host: address.host,
-    port: address.port,
-    allowHalfOpen: true,
-    noDelay: true,
-    keepAlive: true,
-    keepAliveInitialDelay: keepAliveMs,
-    highWaterMark: BUFFER_BYTES_MAX,
-  };
-  const socket = connect(settings);
+  const socket = connect({ host: address.host, port: address.port, ...socketOptions(keepAliveMs) });
   const release = () => {
     timer.cancel();
     socket.off('connect', onConnect);

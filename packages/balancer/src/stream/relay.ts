@@ -3,6 +3,12 @@ import type { Socket } from 'node:net';
 /** The buffer for each direction of a connection. Beyond it, TCP back-pressure stops the sender. */
 export const BUFFER_BYTES_MAX = 64 * 1024;
 
+/** The settings of both sockets of a connection. */
+export function socketOptions(keepAliveMs: number) {
+  const keepAlive = { keepAlive: true, keepAliveInitialDelay: keepAliveMs };
+  return { allowHalfOpen: true, noDelay: true, ...keepAlive, highWaterMark: BUFFER_BYTES_MAX };
+}
+
 /**
  * Pipes two sockets into each other until both are closed. Data, half-close (FIN) and resets (RST) are passed on in
  * both directions. Both sockets must have `allowHalfOpen`.

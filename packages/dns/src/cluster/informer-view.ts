@@ -1,7 +1,8 @@
-import type { EndpointSlice, Service } from '@wherry/api';
+import { type EndpointSlice, type Service, type Stored, type StoredMeta, serviceKeyOf } from '@wherry/api';
 import type { Informer } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import { type ClusterView, SERVICE_NAME_LABEL } from '../zone/cluster-view.ts';
+import { withoutUndefined } from '@wherry/formats';
+import type { ClusterView } from '../zone/cluster-view.ts';
 import { parseAddress } from '../zone/names.ts';
 
 const BY_NAMESPACE = 'namespace';
@@ -14,7 +15,7 @@ export const serviceCache = {
     [BY_NAMESPACE]: (service: Service) => [service.metadata?.namespace ?? ''],
     [BY_ADDRESS]: (service: Service) => canonical(service.spec?.clusterIPs ?? [service.spec?.clusterIP ?? '']),
   },
-  project: ({ metadata, spec }: Service): Service => ({
+  project: ({ metadata, spec }: Stored<Service>): Service => ({
     metadata: identity(metadata),
     spec: withoutUndefined({
       type: spec?.type,
@@ -30,15 +31,12 @@ export const serviceCache = {
 /** Informer options for EndpointSlices: only the fields that DNS needs, indexed by Service and address. */
 export const sliceCache = {
   indexers: {
-    [BY_SERVICE]: (slice: EndpointSlice) => {
-      const name = slice.metadata?.labels?.[SERVICE_NAME_LABEL];
-      return name === undefined ? [] : [`${slice.metadata?.namespace ?? ''}/${name}`];
-    },
+    [BY_SERVICE]: (slice: EndpointSlice) => [serviceKeyOf(slice)].filter((key) => key !== undefined),
     [BY_ADDRESS]: (slice: EndpointSlice) =>
       canonical((slice.endpoints ?? []).flatMap(({ addresses }) => addresses ?? [])),
   },
-  project: ({ metadata, addressType, endpoints, ports }: EndpointSlice): EndpointSlice => ({
-    metadata: { ...identity(metadata), ...withoutUndefined({ labels: metadata?.labels }) },
+  project: ({ metadata, addressType, endpoints, ports }: Stored<EndpointSlice>): EndpointSlice => ({
+    metadata: { ...identity(metadata), ...withoutUndefined({ labels: metadata.labels }) },
     addressType,
     endpoints: (endpoints ?? []).map(({ addresses, hostname, conditions }) => ({
       addresses,
@@ -50,11 +48,11 @@ export const sliceCache = {
 
 /** Implements the zone's view of the cluster on the two informer caches. */
 export class InformerView implements ClusterView {
-  readonly #services: Informer<Service>;
+  readonly #services: Informer<Stored<Service>>;
   readonly #slices: Informer<EndpointSlice>;
   #serial: number;
 
-  constructor(services: Informer<Service>, slices: Informer<EndpointSlice>, clock: Clock) {
+  constructor(services: Informer<Stored<Service>>, slices: Informer<EndpointSlice>, clock: Clock) {
     this.#services = services;
     this.#slices = slices;
     this.#serial = seconds(clock);
@@ -74,7 +72,7 @@ export class InformerView implements ClusterView {
     return this.#services.hasSynced && this.#slices.hasSynced;
   }
 
-  service(namespace: string, name: string): Service | undefined {
+  service(namespace: string, name: string): Stored<Service> | undefined {
     return this.#services.get(`${namespace}/${name}`);
   }
 
@@ -86,7 +84,7 @@ export class InformerView implements ClusterView {
     return this.#services.byIndex(BY_NAMESPACE, namespace).length > 0;
   }
 
-  servicesAt(address: string): readonly Service[] {
+  servicesAt(address: string): readonly Stored<Service>[] {
     return this.#services.byIndex(BY_ADDRESS, address);
   }
 
@@ -103,13 +101,6 @@ function canonical(addresses: readonly string[]): readonly string[] {
   return [...new Set(addresses.map((address) => parseAddress(address)?.text).filter((text) => text !== undefined))];
 }
 
-function identity(metadata: Service['metadata']) {
-  const { name, namespace, uid, resourceVersion } = metadata ?? {};
+function identity({ name, namespace, uid, resourceVersion }: StoredMeta) {
   return withoutUndefined({ name, namespace, uid, resourceVersion });
-}
-
-type Defined<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
-
-function withoutUndefined<T extends object>(fields: T): Defined<T> {
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Defined<T>;
 }

@@ -1,5 +1,7 @@
 // Upstream: CoreDNS, plugin/cache.
+
 import type { Clock } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 import { RCODE } from '../wire/query.ts';
 import { scanMessage } from '../wire/scan.ts';
 
@@ -54,15 +56,8 @@ export class AnswerCache {
     const lifetime = message.length > ENTRY_BYTES_MAX ? undefined : lifetimeOf(message);
     if (lifetime === undefined) return;
     const storedAtMs = this.#clock.monotonicMs();
-    this.#entries.delete(key);
-    this.#entries.set(key, {
-      message,
-      kind: lifetime.kind,
-      storedAtMs,
-      endsAtMs: storedAtMs + lifetime.ttlSeconds * 1000,
-    });
-    const [oldest] = this.#entries.keys();
-    if (this.#entries.size > this.#entriesMax && oldest !== undefined) this.#entries.delete(oldest);
+    const endsAtMs = storedAtMs + lifetime.ttlSeconds * 1000;
+    setNewest(this.#entries, key, { message, kind: lifetime.kind, storedAtMs, endsAtMs }, this.#entriesMax);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { ConfigMap } from '@wherry/api';
-import { parseHostPort } from '@wherry/formats';
+import { messageOf, parseHostPort } from '@wherry/formats';
 import { parseAddress } from '../zone/names.ts';
 import type { Upstream } from './upstreams.ts';
 
@@ -32,7 +32,7 @@ export function readDnsConfig(map: ConfigMap | undefined): DnsConfig {
     try {
       return text === '' ? undefined : JSON.parse(text);
     } catch (error) {
-      problems.push(`${key}: ${error instanceof Error ? error.message : String(error)}`);
+      problems.push(`${key}: ${messageOf(error)}`);
       return undefined;
     }
   };

@@ -1,5 +1,7 @@
 // Upstream: CoreDNS, plugin/forward.
+
 import type { Clock, Logger, Random } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { FLAG, type Query, RCODE, TYPE_OPT } from '../wire/query.ts';
 import { EDNS_BYTES, optRecord, withRecords } from '../wire/response.ts';
 import { HEADER_BYTES, scanMessage } from '../wire/scan.ts';
@@ -94,7 +96,7 @@ export class Forwarder {
         this.#cache.put(key, message);
         return { kind: 'answer', message, ageSeconds: 0 };
       } catch (error) {
-        reason = error instanceof Error ? error.message : String(error);
+        reason = messageOf(error);
         this.#unhealthyUntilMs.set(hostPort(upstream), clock.monotonicMs() + UNHEALTHY_MS);
         logger.debug({ upstream, reason }, 'upstream did not answer');
       }

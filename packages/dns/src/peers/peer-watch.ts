@@ -1,4 +1,4 @@
-import { type EndpointSlice, isConflict, isNotFound, objectKey, resources } from '@wherry/api';
+import { type EndpointSlice, isConflict, isNotFound, objectKey, resources, type Stored } from '@wherry/api';
 import { type ApiClient, type Informer, logPlan } from '@wherry/client';
 import { type Clock, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
 import { encode } from 'dns-packet';
@@ -15,7 +15,7 @@ const FAILURES_MAX = 3;
 
 export interface PeerWatchOptions {
   readonly client: ApiClient;
-  readonly slices: Informer<EndpointSlice>;
+  readonly slices: Informer<Stored<EndpointSlice>>;
   /** `namespace/name` of this server's own slices. */
   readonly ownKeys: readonly string[];
   readonly clock: Clock;
@@ -46,13 +46,13 @@ export class PeerWatch {
     const { slices, ownKeys } = this.#options;
     const peers = slices
       .list()
-      .filter((slice) => slice.metadata?.labels?.[MANAGED_BY_LABEL] === MANAGER && !ownKeys.includes(objectKey(slice)));
+      .filter((slice) => slice.metadata.labels?.[MANAGED_BY_LABEL] === MANAGER && !ownKeys.includes(objectKey(slice)));
     const known = new Set(peers.map(objectKey));
     for (const key of this.#failures.keys()) if (!known.has(key)) this.#failures.delete(key);
     await Promise.all(peers.map((slice) => this.#probe(slice, signal)));
   }
 
-  async #probe(slice: EndpointSlice, signal: AbortSignal): Promise<void> {
+  async #probe(slice: Stored<EndpointSlice>, signal: AbortSignal): Promise<void> {
     const key = objectKey(slice);
     const address = slice.endpoints?.[0]?.addresses[0];
     const port = slice.ports?.find(({ protocol }) => protocol === 'UDP')?.port;
@@ -81,9 +81,9 @@ export class PeerWatch {
     }
   }
 
-  async #remove(slice: EndpointSlice, signal: AbortSignal): Promise<void> {
+  async #remove(slice: Stored<EndpointSlice>, signal: AbortSignal): Promise<void> {
     const { client, logger } = this.#options;
-    const { name = '', namespace = '', uid = '', resourceVersion } = slice.metadata ?? {};
+    const { name, namespace = '', uid, resourceVersion } = slice.metadata;
     const key = objectKey(slice);
     try {
       await client.delete(resources.endpointslices, name, { namespace, preconditions: { uid }, signal });

@@ -1,6 +1,8 @@
 import { createSocket, type RemoteInfo, type Socket as UdpSocket } from 'node:dgram';
-import { type AddressInfo, createServer, isIPv6, type Server, type Socket } from 'node:net';
-import type { Clock, Logger } from '@wherry/daemon';
+import { once } from 'node:events';
+import { createServer, isIPv6, type Socket } from 'node:net';
+import { type Clock, type Logger, listenOn } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { firstMessage, framed } from '../forward/exchange.ts';
 import type { Protocol } from './handler.ts';
 
@@ -36,18 +38,22 @@ export async function startDnsServer(options: DnsServerOptions): Promise<DnsServ
     serveConnection(options, socket);
   });
   tcp.maxConnections = CONNECTIONS_MAX;
-  const { port } = await listenTcp(tcp, options);
+  const { host, logger } = options;
+  const { port } = await listenOn(tcp, { host, port: options.port }, `${host}:${options.port} (TCP)`);
+  tcp.on('error', (error) => logger.error({ err: error }, 'TCP listener failed'));
   const closeTcp = () =>
     new Promise<void>((resolve) => {
       tcp.close(() => resolve());
       for (const socket of connections) socket.destroy();
     });
-  const udp = createSocket(isIPv6(options.host) ? 'udp6' : 'udp4');
+  const udp = createSocket(isIPv6(host) ? 'udp6' : 'udp4');
   try {
-    await bindUdp(udp, options.host, port);
-  } catch (error) {
+    const bound = once(udp, 'listening');
+    udp.bind(port, host);
+    await bound;
+  } catch (cause) {
     await closeTcp();
-    throw error;
+    throw new Error(`Cannot listen on ${host}:${port} (UDP): ${messageOf(cause)}`, { cause });
   }
   const closeUdp = serveDatagrams(options, udp);
   return {
@@ -56,31 +62,6 @@ export async function startDnsServer(options: DnsServerOptions): Promise<DnsServ
       await Promise.all([closeUdp(), closeTcp()]);
     },
   };
-}
-
-function listenTcp(server: Server, { host, port, logger }: DnsServerOptions): Promise<AddressInfo> {
-  return new Promise((resolve, reject) => {
-    const onError = (cause: Error) =>
-      reject(new Error(`Cannot listen on ${host}:${port} (TCP): ${cause.message}`, { cause }));
-    server.once('error', onError);
-    server.listen(port, host, () => {
-      server.off('error', onError);
-      server.on('error', (error) => logger.error({ err: error }, 'TCP listener failed'));
-      resolve(server.address() as AddressInfo);
-    });
-  });
-}
-
-function bindUdp(socket: UdpSocket, host: string, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const onError = (cause: Error) =>
-      reject(new Error(`Cannot listen on ${host}:${port} (UDP): ${cause.message}`, { cause }));
-    socket.once('error', onError);
-    socket.bind(port, host, () => {
-      socket.off('error', onError);
-      resolve();
-    });
-  });
 }
 
 /** @returns a function that closes the socket */

@@ -1,4 +1,4 @@
-import type { Clock, Logger, Random } from '@wherry/daemon';
+import { type Clock, type Logger, type Random, shuffled } from '@wherry/daemon';
 import { type Answer, decode } from 'dns-packet';
 import type { Forwarder } from '../forward/forwarder.ts';
 import { parseQuery, type Query, RCODE } from '../wire/query.ts';
@@ -116,13 +116,7 @@ function failure(query: Query, rcode: number): Buffer {
 /** Shuffles A and AAAA records, as CoreDNS's `loadbalance` does. CNAMEs stay first. */
 function shuffledAddresses(records: readonly ZoneRecord[], random: Random): readonly ZoneRecord[] {
   const isAddress = ({ type }: ZoneRecord) => type === 'A' || type === 'AAAA';
-  const addresses = records.filter(isAddress);
-  for (let last = addresses.length - 1; last > 0; last--) {
-    const other = random.integer(last + 1);
-    const [a, b] = [addresses[last], addresses[other]];
-    if (a !== undefined && b !== undefined) [addresses[last], addresses[other]] = [b, a];
-  }
-  return [...records.filter((record) => !isAddress(record)), ...addresses];
+  return [...records.filter((record) => !isAddress(record)), ...shuffled(random, records.filter(isAddress))];
 }
 
 function questionBytes(name: Labels, type: number): Buffer {

@@ -1,6 +1,7 @@
 // Upstream: CoreDNS, plugin/kubernetes/handler.go.
+import { SERVICE_NAME_LABEL } from '@wherry/api';
 import type { SoaAnswer, SrvAnswer, StringAnswer, TxtAnswer } from 'dns-packet';
-import { type ClusterView, SERVICE_NAME_LABEL } from './cluster-view.ts';
+import type { ClusterView } from './cluster-view.ts';
 import { type Found, lookUp } from './lookup.ts';
 import { type Address, addressOfReverseName, type Labels, labelsBelow, labelsOf } from './names.ts';
 import { endpointHostsAt, serviceHost, type Target } from './targets.ts';
@@ -53,8 +54,12 @@ export function answerQuestion(question: ZoneQuestion, view: ClusterView, config
     const owner = name.join('.');
     const found = lookUp(base, view, config.nameServers);
     if (found.kind === 'nothing') return { kind: 'noName', answers: aliases, soa: soaOf(view, config) };
-    if (found.kind !== 'alias')
-      return withAliases(aliases, recordsOf(owner, base, question.type, found, view, config), view, config);
+    if (found.kind !== 'alias') {
+      const { answers, additionals } =
+        base.length === 0 ? apexRecords(question.type, view, config) : recordsOf(owner, question.type, found, config);
+      if (answers.length === 0) return { kind: 'noData', answers: aliases, soa: soaOf(view, config) };
+      return { kind: 'records', answers: [...aliases, ...answers], additionals };
+    }
     seen.add(owner);
     const target = found.to.join('.');
     aliases.push({ type: 'CNAME', name: owner, ttl: config.ttlSeconds, data: target });
@@ -72,25 +77,12 @@ interface Sections {
 }
 const NO_RECORDS: Sections = { answers: [], additionals: [] };
 
-function withAliases(
-  aliases: readonly ZoneRecord[],
-  { answers, additionals }: Sections,
-  view: ClusterView,
-  config: ZoneConfig,
-): ZoneAnswer {
-  if (answers.length === 0) return { kind: 'noData', answers: aliases, soa: soaOf(view, config) };
-  return { kind: 'records', answers: [...aliases, ...answers], additionals };
-}
-
 function recordsOf(
   owner: string,
-  base: Labels,
   type: string,
   found: Exclude<Found, { kind: 'nothing' | 'alias' }>,
-  view: ClusterView,
   config: ZoneConfig,
 ): Sections {
-  if (base.length === 0) return apexRecords(type, view, config);
   switch (found.kind) {
     case 'empty':
       return NO_RECORDS;
@@ -102,17 +94,11 @@ function recordsOf(
       };
     case 'addresses':
       return { answers: addressRecords(owner, type, found.addresses, config), additionals: [] };
-    case 'targets':
+    case 'targets': {
       if (type === 'SRV') return serviceRecords(owner, found.targets, config);
-      return {
-        answers: addressRecords(
-          owner,
-          type,
-          found.targets.map(({ address }) => address),
-          config,
-        ),
-        additionals: [],
-      };
+      const addresses = found.targets.map(({ address }) => address);
+      return { answers: addressRecords(owner, type, addresses, config), additionals: [] };
+    }
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Endpoint, EndpointSlice, Service } from '@wherry/api';
+import type { Endpoint, EndpointSlice, Service, Stored } from '@wherry/api';
 import type { ClusterView } from './cluster-view.ts';
 import { type Address, dashed, parseAddress } from './names.ts';
 
@@ -24,14 +24,10 @@ interface NamedPort {
   readonly port?: number;
 }
 
-export function isHeadless(service: Service): boolean {
-  return service.spec?.clusterIP === 'None';
-}
-
 /** An endpoint's name and a headless Service resolve to endpoints; any other Service resolves to its cluster IPs. */
-export function targetsOf(view: ClusterView, service: Service, selection: Selection): readonly Target[] {
-  if (isHeadless(service) || selection.endpoint !== undefined) {
-    const { namespace = '', name = '' } = service.metadata ?? {};
+export function targetsOf(view: ClusterView, service: Stored<Service>, selection: Selection): readonly Target[] {
+  if (service.spec?.clusterIP === 'None' || selection.endpoint !== undefined) {
+    const { namespace = '', name } = service.metadata;
     return view.slicesOf(namespace, name).flatMap((slice) => endpointTargets(service, slice, selection));
   }
   const { clusterIPs, clusterIP, ports = [] } = service.spec ?? {};
@@ -41,7 +37,7 @@ export function targetsOf(view: ClusterView, service: Service, selection: Select
     .flatMap(({ port }) => addresses.map((address) => ({ address, host: serviceHost(service), port })));
 }
 
-function endpointTargets(service: Service, slice: EndpointSlice, selection: Selection): readonly Target[] {
+function endpointTargets(service: Stored<Service>, slice: EndpointSlice, selection: Selection): readonly Target[] {
   // A slice without ports still has addresses.
   const declared: readonly NamedPort[] = slice.ports?.length ? slice.ports : [{}];
   const ports = declared.filter((port) => selects(selection, port));
@@ -58,19 +54,19 @@ function endpointTargets(service: Service, slice: EndpointSlice, selection: Sele
 }
 
 /** The names of the endpoints of `slice` at `address`, relative to `svc.<zone>`. */
-export function endpointHostsAt(service: Service, slice: EndpointSlice, address: Address): readonly string[] {
+export function endpointHostsAt(service: Stored<Service>, slice: EndpointSlice, address: Address): readonly string[] {
   return (slice.endpoints ?? [])
     .filter((endpoint) => isPublished(service, endpoint))
     .filter((endpoint) => addressesIn(endpoint.addresses ?? []).some(({ text }) => text === address.text))
     .map((endpoint) => `${endpointName(endpoint, address)}.${serviceHost(service)}`);
 }
 
-export function serviceHost(service: Service): string {
-  return `${service.metadata?.name ?? ''}.${service.metadata?.namespace ?? ''}`;
+export function serviceHost(service: Stored<Service>): string {
+  return `${service.metadata.name}.${service.metadata.namespace ?? ''}`;
 }
 
 /** An endpoint without a `ready` condition counts as ready. */
-function isPublished(service: Service, endpoint: Endpoint): boolean {
+function isPublished(service: Stored<Service>, endpoint: Endpoint): boolean {
   return endpoint.conditions?.ready !== false || service.spec?.publishNotReadyAddresses === true;
 }
 

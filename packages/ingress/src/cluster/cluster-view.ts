@@ -1,4 +1,4 @@
-import type { EndpointSlice, Ingress, IngressClass, Service } from '@wherry/api';
+import { type EndpointSlice, type Ingress, type IngressClass, type Service, serviceKeyOf } from '@wherry/api';
 import type { Informer } from '@wherry/client';
 import { isOurs } from '../routing/classes.ts';
 import { type Destination, destinationOf } from '../routing/endpoints.ts';
@@ -6,12 +6,6 @@ import { type HostClaim, planRoutes, type RoutingTable } from '../routing/routin
 import type { Backend } from '../routing/target.ts';
 
 export const BY_SERVICE = 'service';
-const SERVICE_NAME_LABEL = 'kubernetes.io/service-name';
-
-/** Key of the Service that a slice belongs to. */
-export function serviceKeyOf({ metadata }: EndpointSlice): string {
-  return `${metadata?.namespace ?? ''}/${metadata?.labels?.[SERVICE_NAME_LABEL] ?? ''}`;
-}
 
 export interface ClusterViewOptions {
   readonly ingresses: Informer<Ingress>;
@@ -42,7 +36,7 @@ export class ClusterView {
     ingresses.onChange(invalidate);
     classes.onChange(invalidate);
     services.onChange(({ key }) => this.#destinations.delete(key));
-    slices.onChange(({ object }) => this.#destinations.delete(serviceKeyOf(object)));
+    slices.onChange(({ object }) => this.#destinations.delete(serviceKeyOf(object) ?? ''));
   }
 
   isOurs(ingress: Ingress): boolean {

@@ -48,14 +48,8 @@ export function requestHeaders(raw: readonly string[], client: ClientFacts): str
     if (!HOP_BY_HOP.has(lower) && !FORWARDED.has(lower) && !dropped.has(lower)) headers.push(name, value);
   }
   headers.push('x-forwarded-for', client.address, 'x-real-ip', client.address, 'x-forwarded-host', client.host);
-  headers.push(
-    'x-forwarded-port',
-    `${client.port}`,
-    'x-forwarded-proto',
-    client.scheme,
-    'x-request-id',
-    client.requestId,
-  );
+  headers.push('x-forwarded-port', `${client.port}`, 'x-forwarded-proto', client.scheme);
+  headers.push('x-request-id', client.requestId);
   return headers;
 }
 
@@ -85,6 +79,12 @@ export function responseHeaders(
   for (const [name, value] of changes?.set ?? []) kept.set(name, value);
   for (const [name, value] of changes?.add ?? []) kept.set(name, [kept.get(name) ?? [], value].flat());
   return Object.fromEntries(kept);
+}
+
+/** The head of a response that is written straight to the socket of an Upgrade request. */
+export function responseHead(status: string, headers: Readonly<Record<string, string | readonly string[]>>): string {
+  const lines = Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => `${name}: ${text}`));
+  return [`HTTP/1.1 ${status}`, ...lines, '', ''].join('\r\n');
 }
 
 /** The headers that the Connection header declares as hop-by-hop. */

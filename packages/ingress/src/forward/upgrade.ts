@@ -1,9 +1,8 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { type Duplex, pipeline } from 'node:stream';
-import type { HeaderChanges } from '../routing/target.ts';
 import type { Message } from './forward.ts';
-import { responseHeaders } from './headers.ts';
+import { responseHead, responseHeaders } from './headers.ts';
 
 const ANSWER_MS_MAX = 10_000;
 
@@ -19,6 +18,10 @@ export function forwardUpgrade(
   client: Duplex,
   head: Buffer,
 ): Promise<number> {
+  const writeHead = ({ statusCode, statusMessage, headers }: IncomingMessage, more: Record<string, string>) =>
+    client.write(
+      responseHead(`${statusCode} ${statusMessage}`, { ...responseHeaders(headers, responseChanges), ...more }),
+    );
   return new Promise((resolve, reject) => {
     const send = origin.startsWith('https:') ? httpsRequest : httpRequest;
     const upgradeHeaders = ['connection', 'Upgrade', 'upgrade', request.headers.upgrade ?? ''];
@@ -35,7 +38,7 @@ export function forwardUpgrade(
     outgoing.once('upgrade', (response, endpoint, endpointHead) => {
       endpoint.setTimeout(0);
       const agreed = { connection: 'Upgrade', upgrade: response.headers.upgrade ?? '' };
-      client.write(statusAndHeaders(response, responseChanges, agreed));
+      writeHead(response, agreed);
       if (endpointHead.length > 0) client.write(endpointHead);
       if (head.length > 0) endpoint.write(head);
       join(client, endpoint);
@@ -44,25 +47,13 @@ export function forwardUpgrade(
     outgoing.once('response', (response) => {
       // The endpoint declined the upgrade. Its response is relayed, and the connection is closed after it.
       outgoing.setTimeout(0);
-      client.write(statusAndHeaders(response, responseChanges, { connection: 'close' }));
+      writeHead(response, { connection: 'close' });
       // On an error, `pipeline` destroys the client's socket too.
       pipeline(response, client, () => undefined);
       resolve(response.statusCode ?? 502);
     });
     outgoing.end();
   });
-}
-
-function statusAndHeaders(
-  response: IncomingMessage,
-  changes: HeaderChanges | undefined,
-  more: Readonly<Record<string, string>>,
-): string {
-  const headers = { ...responseHeaders(response.headers, changes), ...more };
-  const lines = Object.entries(headers).flatMap(([name, value]) =>
-    [value].flat().map((single) => `${name}: ${single}`),
-  );
-  return [`HTTP/1.1 ${response.statusCode} ${response.statusMessage}`, ...lines, '', ''].join('\r\n');
 }
 
 function join(left: Duplex, right: Duplex): void {

@@ -28,13 +28,8 @@ export function destinationOf(
     return (slice.endpoints ?? []).flatMap(({ addresses, conditions }) => {
       const [address] = addresses;
       if (address === undefined) return [];
-      return [
-        {
-          origin: `${scheme}://${formatHostPort(address, number)}`,
-          isReady: conditions?.ready !== false,
-          serves: conditions?.serving === true,
-        },
-      ];
+      const origin = `${scheme}://${formatHostPort(address, number)}`;
+      return [{ origin, isReady: conditions?.ready !== false, serves: conditions?.serving === true }];
     });
   });
   const ready = found.filter(({ isReady }) => isReady);

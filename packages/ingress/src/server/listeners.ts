@@ -2,8 +2,7 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import type { SecureContext } from 'node:tls';
-import type { Clock } from '@wherry/daemon';
-import { formatHostPort } from '@wherry/formats';
+import { type Clock, listenOn } from '@wherry/daemon';
 import type { CertificatePair } from '../tls/certificates.ts';
 import type { RequestRouter } from './request-router.ts';
 
@@ -60,17 +59,7 @@ export class Listeners {
 
   /** @throws when a port cannot be bound */
   async listen(): Promise<void> {
-    await Promise.all(
-      this.#servers.map(
-        ({ address, port, server }) =>
-          new Promise<void>((resolve, reject) => {
-            server.once('error', (cause) =>
-              reject(new Error(`Cannot listen on ${formatHostPort(address, port)}: ${cause.message}`, { cause })),
-            );
-            server.listen(port, address, resolve);
-          }),
-      ),
-    );
+    await Promise.all(this.#servers.map(({ address, port, server }) => listenOn(server, { host: address, port })));
   }
 
   /** Stops accepting and closes idle connections. Requests in progress get `graceMs` to finish. */

@@ -61,7 +61,7 @@ export class RequestRouter {
     const found = this.#origins(routed, request);
     if ('status' in found) {
       refuse(response, found);
-      this.#record(request, routed, found.status, undefined, undefined);
+      this.#record(request, routed, found.status);
       return;
     }
     const message = messageOf(request, routed);
@@ -72,13 +72,8 @@ export class RequestRouter {
     }
     if (outcome === undefined) return;
     if (outcome.kind !== 'failed') {
-      this.#record(
-        request,
-        routed,
-        outcome.status,
-        outcome.origin,
-        outcome.kind === 'broken' ? outcome.error : undefined,
-      );
+      const error = outcome.kind === 'broken' ? outcome.error : undefined;
+      this.#record(request, routed, outcome.status, outcome.origin, error);
       return;
     }
     const { error } = outcome;
@@ -102,7 +97,7 @@ export class RequestRouter {
       for (const origin of found) {
         try {
           const status = await forwardUpgrade(origin, request, message, client, head);
-          this.#record(request, routed, status, origin, undefined);
+          this.#record(request, routed, status, origin);
           return;
         } catch (error) {
           failure = error;
@@ -172,13 +167,7 @@ export class RequestRouter {
     return [...origins.slice(index), ...origins.slice(0, index)].slice(0, TRIES_MAX);
   }
 
-  #record(
-    request: IncomingMessage,
-    routed: RoutedRequest,
-    status: number,
-    origin: string | undefined,
-    error: unknown,
-  ): void {
+  #record(request: IncomingMessage, routed: RoutedRequest, status: number, origin?: string, error?: unknown): void {
     const { clock, logger, metrics, accessLog } = this.#options;
     const { backend, client } = routed;
     const durationMs = clock.monotonicMs() - routed.startMs;

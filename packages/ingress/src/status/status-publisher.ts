@@ -1,10 +1,10 @@
-import { type Ingress, isConflict, isNotFound, resources } from '@wherry/api';
+import { type Ingress, isConflict, isNotFound, objectKey, resources, type Stored } from '@wherry/api';
 import { type ApiClient, type Informer, logPlan, OwnWrites, runWorkers, WorkQueue } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
 
 export interface StatusPublisherOptions {
   readonly client: ApiClient;
-  readonly ingresses: Informer<Ingress>;
+  readonly ingresses: Informer<Stored<Ingress>>;
   readonly isOurs: (ingress: Ingress) => boolean;
   /** The addresses at which clients reach this controller. */
   readonly addresses: readonly string[];
@@ -33,18 +33,16 @@ export class StatusPublisher {
 
   /** Enqueues all Ingresses. Call it when an IngressClass has changed. */
   checkAll(): void {
-    for (const { metadata } of this.#options.ingresses.list()) {
-      this.#queue.add(`${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`);
-    }
+    for (const ingress of this.#options.ingresses.list()) this.#queue.add(objectKey(ingress));
   }
 
-  async #reconcile(key: string, signal: AbortSignal): Promise<undefined> {
+  async #reconcile(key: string, signal: AbortSignal): Promise<void> {
     const { client, ingresses, isOurs, addresses, logger } = this.#options;
     const ingress = ingresses.get(key);
-    if (ingress === undefined || !this.#writes.settled(key) || !isOurs(ingress)) return undefined;
+    if (ingress === undefined || !this.#writes.settled(key) || !isOurs(ingress)) return;
     const published = ingress.status?.loadBalancer?.ingress ?? [];
-    if (published.map(({ ip }) => ip).join() === addresses.join()) return undefined;
-    const { name = '', namespace = '', resourceVersion } = ingress.metadata ?? {};
+    if (published.map(({ ip }) => ip).join() === addresses.join()) return;
+    const { name, namespace = '', resourceVersion } = ingress.metadata;
     const patch = {
       metadata: { resourceVersion },
       status: { loadBalancer: { ingress: addresses.map((ip) => ({ ip })) } },
@@ -55,7 +53,7 @@ export class StatusPublisher {
         subresource: 'status',
         signal,
       });
-      const version = written.metadata?.resourceVersion;
+      const version = written.metadata.resourceVersion;
       this.#writes.wrote(key, ingresses, version);
       logPlan(logger, {
         controller: 'ingress-status',
@@ -68,6 +66,5 @@ export class StatusPublisher {
       // After a conflict, the newer object reaches the cache and enqueues the key again.
       if (!isNotFound(error) && !isConflict(error)) throw error;
     }
-    return undefined;
   }
 }

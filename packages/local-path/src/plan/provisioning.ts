@@ -9,10 +9,13 @@ import {
   SELECTED_NODE,
   STORAGE_PROVISIONER,
   type StorageClass,
+  type Stored,
 } from '@wherry/api';
 
 /** Keeps a volume until its directory is removed. All external provisioners use this name. */
 export const FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
+
+export type Claim = Stored<PersistentVolumeClaim>;
 
 export type ClaimPlan =
   | { readonly kind: 'none' }
@@ -24,7 +27,7 @@ const NONE: ClaimPlan = { kind: 'none' };
 const refuse = (reason: string): ClaimPlan => ({ kind: 'refuse', reason });
 
 export interface ClaimInput {
-  readonly claim: PersistentVolumeClaim;
+  readonly claim: Claim;
   readonly volume: PersistentVolume | undefined;
   readonly storageClass: StorageClass | undefined;
   /** This provisioner's name. */
@@ -35,12 +38,12 @@ export interface ClaimInput {
 
 export function planClaim({ claim, volume, storageClass, provisioner, serves }: ClaimInput): ClaimPlan {
   const { metadata, spec } = claim;
-  if (metadata?.deletionTimestamp !== undefined) return NONE;
+  if (metadata.deletionTimestamp !== undefined) return NONE;
   if (spec?.volumeName) {
     const isOurs = volume !== undefined && volume.metadata?.annotations?.[PROVISIONED_BY] === provisioner;
     return isOurs ? planGrowth(claim, volume) : NONE;
   }
-  if (metadata?.annotations?.[STORAGE_PROVISIONER] !== provisioner || storageClass === undefined) return NONE;
+  if (metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner || storageClass === undefined) return NONE;
   const node = metadata.annotations[SELECTED_NODE];
   if (node === undefined) {
     return storageClass.volumeBindingMode === 'WaitForFirstConsumer'
@@ -56,21 +59,21 @@ export function planClaim({ claim, volume, storageClass, provisioner, serves }: 
   return { kind: 'provision', node, storageClass };
 }
 
-function planGrowth(claim: PersistentVolumeClaim, volume: PersistentVolume): ClaimPlan {
+function planGrowth(claim: Claim, volume: PersistentVolume): ClaimPlan {
   const wanted = claim.spec?.resources?.requests?.['storage'];
   const has = claim.status?.capacity?.['storage'];
-  const isBound = claim.status?.phase === 'Bound' && volume.spec?.claimRef?.uid === claim.metadata?.uid;
+  const isBound = claim.status?.phase === 'Bound' && volume.spec?.claimRef?.uid === claim.metadata.uid;
   if (!isBound || wanted === undefined || has === undefined || compareQuantities(wanted, has) <= 0) return NONE;
   return { kind: 'grow', size: wanted };
 }
 
-export function volumeName({ metadata }: PersistentVolumeClaim): string {
-  return `pvc-${metadata?.uid ?? ''}`;
+export function volumeName({ metadata }: Claim): string {
+  return `pvc-${metadata.uid}`;
 }
 
 /** Includes the claim's namespace and name, so that a user can find the directory. */
-export function directoryName(claim: PersistentVolumeClaim): string {
-  const { namespace = '', name = '' } = claim.metadata ?? {};
+export function directoryName(claim: Claim): string {
+  const { namespace = '', name } = claim.metadata;
   // A file name has at most 255 bytes. The volume's name alone keeps it unique.
   return `${volumeName(claim)}_${namespace}_${name}`.slice(0, 250);
 }
@@ -78,22 +81,18 @@ export function directoryName(claim: PersistentVolumeClaim): string {
 const hostnameLabel = 'kubernetes.io/hostname';
 
 export function newVolume(
-  claim: PersistentVolumeClaim,
+  claim: Claim,
   storageClass: StorageClass,
-  node: Node,
+  node: Stored<Node>,
   path: string,
   provisioner: string,
 ): PersistentVolume {
-  const { name = '', namespace = '', uid = '', resourceVersion = '' } = claim.metadata ?? {};
-  const values = [node.metadata?.labels?.[hostnameLabel] ?? node.metadata?.name ?? ''];
+  const { name, namespace = '', uid, resourceVersion } = claim.metadata;
+  const values = [node.metadata.labels?.[hostnameLabel] ?? node.metadata.name];
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
-    metadata: {
-      name: volumeName(claim),
-      annotations: { [PROVISIONED_BY]: provisioner },
-      finalizers: [FINALIZER],
-    },
+    metadata: { name: volumeName(claim), annotations: { [PROVISIONED_BY]: provisioner }, finalizers: [FINALIZER] },
     spec: {
       accessModes: claim.spec?.accessModes ?? [],
       capacity: { storage: claim.spec?.resources?.requests?.['storage'] ?? '0' },

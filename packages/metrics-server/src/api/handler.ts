@@ -8,10 +8,12 @@ import {
   type Node,
   notFound,
   type ObjectMeta,
+  objectKey,
   type Pod,
   parseFieldSelector,
   parseLabelSelector,
   SelectorError,
+  type Stored,
 } from '@wherry/api';
 import type { Informer } from '@wherry/client';
 import type { Readings } from '../usage/readings.ts';
@@ -28,8 +30,8 @@ import {
 } from './resources.ts';
 
 export interface Sources {
-  readonly nodes: Informer<Node>;
-  readonly pods: Informer<Pod>;
+  readonly nodes: Informer<Stored<Node>>;
+  readonly pods: Informer<Stored<Pod>>;
   readonly readings: Readings;
 }
 
@@ -65,9 +67,9 @@ function metricsOf(sources: Sources, { resource, namespace, name }: Target, sele
   const { nodes, pods, readings } = sources;
   if (resource === 'nodes') {
     const chosen = name === '' ? nodes.list() : [nodes.get(name)].filter((node) => node !== undefined);
-    return chosen.flatMap(({ metadata = {} }) => {
+    return chosen.flatMap(({ metadata }) => {
       if (!selects(metadata)) return [];
-      const usage = readings.node(metadata.name ?? '');
+      const usage = readings.node(metadata.name);
       return usage === undefined ? [] : [nodeMetrics(metadata, usage)];
     });
   }
@@ -77,7 +79,7 @@ function metricsOf(sources: Sources, { resource, namespace, name }: Target, sele
         ? pods.list()
         : pods.byIndex('namespace', namespace)
       : [pods.get(`${namespace}/${name}`)].filter((pod) => pod !== undefined);
-  return chosen.flatMap(({ metadata = {}, spec }) => {
+  return chosen.flatMap(({ metadata, spec }) => {
     if (!selects(metadata)) return [];
     const usage = readings.pod(spec?.nodeName ?? '', `${metadata.namespace}/${metadata.name}`);
     return usage === undefined ? [] : [podMetrics(metadata, usage)];
@@ -100,11 +102,6 @@ function selectionOf(query: URLSearchParams): Selects {
   }
 }
 
-function byName({ metadata: left }: Metrics, { metadata: right }: Metrics): number {
-  const [item, other] = [left, right].map(({ namespace, name }) => `${namespace ?? ''}/${name}`) as [string, string];
-  return item < other ? -1 : 1;
-}
-
 /** The object, list or table for a request. @throws StatusError */
 export function answer(sources: Sources, target: Target, query: URLSearchParams, accept: string): object {
   const { kind, resource, namespace, name } = target;
@@ -120,7 +117,7 @@ export function answer(sources: Sources, target: Target, query: URLSearchParams,
     if (item === undefined) throw notFound({ group: GROUP, resource: kind.toLowerCase() }, objectName);
     return wantsTable ? tableOf([item]) : item;
   }
-  const items = [...found].sort(byName);
+  const items = found.toSorted((left, right) => (objectKey(left) < objectKey(right) ? -1 : 1));
   return wantsTable ? tableOf(items) : listOf(kind, items);
 }
 

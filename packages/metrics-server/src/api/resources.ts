@@ -1,6 +1,7 @@
 // Discovery documents, objects and tables of metrics.k8s.io/v1beta1.
+
 import { formatQuantity, type ObjectMeta, parseQuantity, type Table, type TableColumnDefinition } from '@wherry/api';
-import { formatDuration, rfc3339 } from '@wherry/formats';
+import { formatDuration, rfc3339, withoutUndefined } from '@wherry/formats';
 import type { MeasuredUsage, PodUsage, Usage } from '../usage/usage.ts';
 
 export const GROUP = 'metrics.k8s.io';
@@ -26,20 +27,12 @@ interface UsageText {
 const verbs = ['get', 'list'];
 const version = { groupVersion, version: VERSION };
 
+const group = { name: GROUP, versions: [version], preferredVersion: version };
+
 /** Discovery documents, by path. */
 export const documents: Readonly<Record<string, object>> = {
-  '/apis': {
-    kind: 'APIGroupList',
-    apiVersion: 'v1',
-    groups: [{ name: GROUP, versions: [version], preferredVersion: version }],
-  },
-  [`/apis/${GROUP}`]: {
-    kind: 'APIGroup',
-    apiVersion: 'v1',
-    name: GROUP,
-    versions: [version],
-    preferredVersion: version,
-  },
+  '/apis': { kind: 'APIGroupList', apiVersion: 'v1', groups: [group] },
+  [`/apis/${GROUP}`]: { kind: 'APIGroup', apiVersion: 'v1', ...group },
   [`/apis/${groupVersion}`]: {
     kind: 'APIResourceList',
     apiVersion: 'v1',
@@ -61,12 +54,7 @@ function common(kind: Kind, metadata: ObjectMeta, { atMs, windowMs }: { atMs: nu
   return {
     kind,
     apiVersion: groupVersion,
-    metadata: {
-      ...(name !== undefined && { name }),
-      ...(namespace !== undefined && { namespace }),
-      creationTimestamp: timestamp,
-      ...(labels !== undefined && { labels }),
-    },
+    metadata: withoutUndefined({ name, namespace, creationTimestamp: timestamp, labels }),
     timestamp,
     window: formatDuration(windowMs),
   };

@@ -1,11 +1,12 @@
 // The HTTPS server: authenticates, authorizes and answers each request.
+
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { forbidden, internalError, type StatusError, statusErrorOf, unauthorized } from '@wherry/api';
 import type { Access, AccessAttributes } from '@wherry/client';
-import { type Health, type Logger, levelOfFailure, type Metrics } from '@wherry/daemon';
-import { formatHostPort } from '@wherry/formats';
+import { closeServer, type Health, type Logger, levelOfFailure, listenOn, type Metrics } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { type Authorities, callerOf } from '../access/delegated-auth.ts';
 import { answer, documentAt, type Sources, type Target, targetOf, verbOf } from './handler.ts';
 import { GROUP, VERSION } from './resources.ts';
@@ -54,21 +55,12 @@ export class MetricsServer {
     return { ...this.#options.tls, ca: [clients, ...(frontProxy === undefined ? [] : [frontProxy.authority])] };
   }
 
-  listen(): Promise<void> {
-    const { host, port } = this.#options;
-    return new Promise((resolve, reject) => {
-      this.#server.once('error', (cause) =>
-        reject(new Error(`Cannot listen on ${formatHostPort(host, port)}: ${cause.message}`, { cause })),
-      );
-      this.#server.listen(port, host, resolve);
-    });
+  async listen(): Promise<void> {
+    await listenOn(this.#server, { host: this.#options.host, port: this.#options.port });
   }
 
   close(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#server.close(() => resolve());
-      this.#server.closeAllConnections();
-    });
+    return closeServer(this.#server);
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -112,7 +104,7 @@ export class MetricsServer {
   #fail(response: ServerResponse, error: unknown): void {
     const statusError: StatusError | undefined = statusErrorOf(error);
     if (statusError === undefined) this.#options.logger[levelOfFailure(error)]({ err: error }, 'a request failed');
-    const failure = statusError ?? internalError(error instanceof Error ? error.message : String(error));
+    const failure = statusError ?? internalError(messageOf(error));
     if (response.headersSent) response.destroy();
     else json(response, failure.code, failure.status);
   }

@@ -1,8 +1,10 @@
 // The client for the kubelets' /metrics/resource.
+
+import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
 import { createSecureContext } from 'node:tls';
 import { kubeletAddressOf, type Node } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
+import { type Clock, readAtMost } from '@wherry/daemon';
 
 export interface KubeletCredentials {
   readonly cert: string | undefined;
@@ -44,33 +46,24 @@ export class Kubelets {
   }
 
   /** @throws when the node has no address, times out, or responds with an error */
-  resourceMetrics(node: Node, signal: AbortSignal): Promise<string> {
+  async resourceMetrics(node: Node, signal: AbortSignal): Promise<string> {
     const { addressTypes, timeoutMs, clock, credentials } = this.#options;
     const address = kubeletAddressOf(node, addressTypes);
-    if (address === undefined)
-      return Promise.reject(new Error(`it has no address of the types ${addressTypes.join(', ')}`));
+    if (address === undefined) throw new Error(`it has no address of the types ${addressTypes.join(', ')}`);
     const headers = credentials.token === undefined ? {} : { authorization: `Bearer ${credentials.token}` };
     return new Promise((resolve, reject) => {
       const outgoing = request({ agent: this.#agent, ...address, path: '/metrics/resource', headers, signal });
       const timer = clock.setTimer(timeoutMs, () => outgoing.destroy(new Error(`no answer in ${timeoutMs} ms`)));
       outgoing.once('close', () => timer.cancel());
       outgoing.once('error', reject);
-      outgoing.once('response', (response) => {
-        const chunks: Buffer[] = [];
-        let sizeBytes = 0;
-        response.on('data', (chunk: Buffer) => {
-          sizeBytes += chunk.length;
-          if (sizeBytes > bodyBytesMax) response.destroy(new Error(`more than ${bodyBytesMax} bytes`));
-          else chunks.push(chunk);
-        });
-        response.once('error', reject);
-        response.once('end', () => {
-          const text = Buffer.concat(chunks).toString();
-          if (response.statusCode === 200) resolve(text);
-          else reject(new Error(`status ${response.statusCode}: ${text.slice(0, 200)}`));
-        });
-      });
+      outgoing.once('response', (response) => textOf(response).then(resolve, reject));
       outgoing.end();
     });
   }
+}
+
+async function textOf(response: IncomingMessage): Promise<string> {
+  const text = String(await readAtMost(response, bodyBytesMax, `more than ${bodyBytesMax} bytes`));
+  if (response.statusCode !== 200) throw new Error(`status ${response.statusCode}: ${text.slice(0, 200)}`);
+  return text;
 }

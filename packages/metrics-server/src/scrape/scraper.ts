@@ -1,13 +1,13 @@
 // Scrapes all nodes periodically. Upstream: kubernetes-sigs/metrics-server, pkg/scraper.
-import type { Node } from '@wherry/api';
+import type { Node, Stored } from '@wherry/api';
 import type { Informer } from '@wherry/client';
 import { type Clock, type Logger, type Metrics, pause } from '@wherry/daemon';
 import { parsePoints } from '../usage/points.ts';
 import type { Readings } from '../usage/readings.ts';
 
 export interface ScraperOptions {
-  readonly nodes: Informer<Node>;
-  readonly read: (node: Node, signal: AbortSignal) => Promise<string>;
+  readonly nodes: Informer<Stored<Node>>;
+  readonly read: (node: Stored<Node>, signal: AbortSignal) => Promise<string>;
   readonly readings: Readings;
   readonly resolutionMs: number;
   readonly clock: Clock;
@@ -53,7 +53,7 @@ export class Scraper {
       else {
         roundMs = startedMs + resolutionMs;
         await this.#readAll(all, signal);
-        const names = new Set(all.map(({ metadata }) => metadata?.name ?? ''));
+        const names = new Set(all.map(({ metadata }) => metadata.name));
         readings.keepOnly(names, clock.now());
         for (const name of this.#failing) if (!names.has(name)) this.#failing.delete(name);
         this.#rounds++;
@@ -64,12 +64,10 @@ export class Scraper {
   }
 
   /** Whether the node still lacks the second reading for a rate. */
-  readonly #isNew = ({ metadata }: Node): boolean => {
-    const name = metadata?.name ?? '';
-    return !this.#options.readings.hasRates(name) && !this.#failing.has(name);
-  };
+  readonly #isNew = ({ metadata: { name } }: Stored<Node>): boolean =>
+    !this.#options.readings.hasRates(name) && !this.#failing.has(name);
 
-  async #readAll(wanted: readonly Node[], signal: AbortSignal): Promise<void> {
+  async #readAll(wanted: readonly Stored<Node>[], signal: AbortSignal): Promise<void> {
     const left = [...wanted];
     const work = async (): Promise<void> => {
       for (let node = left.pop(); node !== undefined && !signal.aborted; node = left.pop())
@@ -78,9 +76,9 @@ export class Scraper {
     await Promise.all(Array.from({ length: concurrencyMax }, work));
   }
 
-  async #read(node: Node, signal: AbortSignal): Promise<void> {
+  async #read(node: Stored<Node>, signal: AbortSignal): Promise<void> {
     const { read, readings, clock, logger } = this.#options;
-    const name = node.metadata?.name ?? '';
+    const name = node.metadata.name;
     try {
       readings.add(name, parsePoints(await read(node, signal), clock.now()), clock.now());
       this.#requests.inc({ success: 'true' });

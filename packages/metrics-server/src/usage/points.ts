@@ -28,13 +28,8 @@ interface Draft {
 const line = /^([a-z_]+)(?:\{(.*)\})? (\S+)(?: (\d+))?$/;
 const label = /([a-z_]+)="((?:[^"\\]|\\.)*)"/g;
 
-function isComplete(draft: Draft): draft is Draft & Omit<Point, 'startedAtMs'> {
-  return draft.atMs !== undefined && draft.cpuSeconds !== undefined && draft.memoryBytes !== undefined;
-}
-
-function pointOf(draft: Draft): readonly Point[] {
-  if (!isComplete(draft)) return [];
-  const { atMs, cpuSeconds, memoryBytes, startedAtMs } = draft;
+function pointOf({ atMs, cpuSeconds, memoryBytes, startedAtMs }: Draft): readonly Point[] {
+  if (atMs === undefined || cpuSeconds === undefined || memoryBytes === undefined) return [];
   return [{ atMs, cpuSeconds, memoryBytes, startedAtMs }];
 }
 
@@ -56,11 +51,8 @@ export function parsePoints(text: string, nowMs: number): NodePoints {
     const atMs = time === undefined ? nowMs : Number(time);
     if (name.startsWith('node_')) take(node, name.slice('node_'.length), Number(value), atMs);
     if (!name.startsWith('container_')) continue;
-    const {
-      container = '',
-      namespace = '',
-      pod = '',
-    } = Object.fromEntries([...labels.matchAll(label)].map(([, key = '', text = '']) => [key, text]));
+    const named = Object.fromEntries([...labels.matchAll(label)].map(([, key = '', text = '']) => [key, text]));
+    const { container = '', namespace = '', pod = '' } = named;
     const key = `${namespace}/${pod}`;
     const containers = pods.get(key) ?? new Map<string, Draft>();
     pods.set(key, containers);

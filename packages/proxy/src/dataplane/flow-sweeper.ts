@@ -1,6 +1,7 @@
 // Upstream: pkg/proxy/conntrack/cleanup.go, CleanStaleEntries.
+
 import type { Clock, Logger, RunCommand, Timer } from '@wherry/daemon';
-import { familyOf, IP_FAMILIES, type IpFamily } from '@wherry/formats';
+import { familyOf, IP_FAMILIES, type IpFamily, messageOf } from '@wherry/formats';
 import { parseFlows, staleFlows } from '../plan/flows.ts';
 import type { ServiceRule } from '../plan/service-rules.ts';
 
@@ -78,7 +79,7 @@ export class FlowSweeper {
       }
     } catch (error) {
       // The rules are programmed, so they are not retried. Only clients that keep or reuse a source port are affected.
-      const problem = error instanceof Error ? error.message : String(error);
+      const problem = messageOf(error);
       if (problem !== this.problem) logger.warn({ err: error }, 'cannot list conntrack entries');
       this.problem = problem;
     }

@@ -1,7 +1,7 @@
 import type { Clock, Logger, RunCommand } from '@wherry/daemon';
 import { familyOf, type IpFamily } from '@wherry/formats';
 import { familiesOf } from '../plan/addresses.ts';
-import type { RuleChange } from '../plan/difference.ts';
+import { type RuleChange, ruleOf } from '../plan/difference.ts';
 import type { ServiceRule } from '../plan/service-rules.ts';
 import type { Ranges } from '../plan/skeleton.ts';
 import type { Dataplane, Unserved } from './dataplane.ts';
@@ -54,10 +54,8 @@ export class KernelDataplane implements Dataplane {
     const served = rules.filter(({ clusterIp }) => this.#serves(familyOf(clusterIp)));
     for (const rule of served) this.#rules.set(rule.key, rule);
     const used = familiesOf([...ranges.serviceCidrs, ...served.map(({ clusterIp }) => clusterIp)]);
-    await this.#kernel.resync(
-      served,
-      [...used].filter((family) => this.#serves(family)),
-    );
+    const families = [...used].filter((family) => this.#serves(family));
+    await this.#kernel.resync(served, families);
     await this.#sweeper.after(served);
   }
 
@@ -97,10 +95,6 @@ export class KernelDataplane implements Dataplane {
     if (!this.#families.has(family)) this.#missingFamilies.add(family);
     return this.#families.has(family);
   }
-}
-
-function ruleOf(change: RuleChange): ServiceRule {
-  return change.kind === 'remove' ? change.previous : change.rule;
 }
 
 /** Includes replaced rules, because the new rule may lack one of their addresses or ports. */

@@ -1,12 +1,13 @@
-import type { IptablesVariant, RunCommand } from '@wherry/daemon';
+import { findIptables, type IptablesVariant, type RunCommand, removeIptablesChains } from '@wherry/daemon';
 import { IP_FAMILIES } from '@wherry/formats';
 import type { Dataplane, ProxyMode } from '../dataplane/dataplane.ts';
-import { IptablesRules, probeIptables, removeIptablesRules } from '../dataplane/iptables/iptables-rules.ts';
+import { IptablesRules } from '../dataplane/iptables/iptables-rules.ts';
 import { KernelDataplane, type KernelDataplaneOptions } from '../dataplane/kernel-dataplane.ts';
 import { NftablesRules, probeNftables, removeNftablesRules } from '../dataplane/nftables/nftables-rules.ts';
 import { LoopbackAddresses } from '../dataplane/userspace/loopback-addresses.ts';
 import { UserspaceDataplane, type UserspaceDataplaneOptions } from '../dataplane/userspace/userspace-dataplane.ts';
 import { familiesOf } from '../plan/addresses.ts';
+import { CHAIN_PREFIX, SAMPLE_RULES } from '../plan/iptables-rules.ts';
 
 export type DataplaneOptions = KernelDataplaneOptions & UserspaceDataplaneOptions;
 
@@ -47,13 +48,10 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
     passedOver.push(found.reason);
   }
   if (wanted === 'auto' || wanted === 'iptables') {
-    const found = await probeIptables(run, families);
+    const found = await findIptables(run, families, CHAIN_PREFIX, SAMPLE_RULES);
     if (typeof found === 'string') {
-      return {
-        dataplane: new KernelDataplane(new IptablesRules(options, found), options),
-        iptables: found,
-        passedOver,
-      };
+      const dataplane = new KernelDataplane(new IptablesRules(options, found), options);
+      return { dataplane, iptables: found, passedOver };
     }
     passedOver.push(found.reason);
   }
@@ -67,7 +65,7 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
 export async function removeRules(run: RunCommand, inUse?: ProxyMode, iptables?: IptablesVariant): Promise<Error[]> {
   const outcomes = await Promise.allSettled([
     inUse === 'nftables' || removeNftablesRules(run),
-    removeIptablesRules(run, iptables),
+    removeIptablesChains(run, CHAIN_PREFIX, iptables),
     inUse === 'userspace' || new LoopbackAddresses(run).removeAll(),
   ]);
   return outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason] : []));

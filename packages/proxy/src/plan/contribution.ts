@@ -2,7 +2,7 @@ import { fnv1a64 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { type Endpoint, endpointKey, placeEndpoints } from './endpoints.ts';
 import { NFT_SYNTAX, type NftSyntax } from './nft-syntax.ts';
-import type { ServiceRule, Target } from './service-rules.ts';
+import { externalAddresses, type ServiceRule, type Target } from './service-rules.ts';
 import {
   endpointMap,
   type FrontendKind,
@@ -60,16 +60,11 @@ export function contributionOf(
   };
   const builder = new Builder(rule, options, slots);
   builder.clusterIp();
-  for (const ip of new Set([...rule.externalIps, ...rule.loadBalancerIps])) builder.externalIp(ip);
+  for (const ip of externalAddresses(rule)) builder.externalIp(ip);
   if (rule.sourceRanges.length > 0) for (const ip of rule.loadBalancerIps) builder.firewall(ip);
   if (rule.nodePort !== 0) builder.nodePort();
-  return {
-    elements: builder.elements,
-    chains: builder.chains,
-    keptChains: builder.keptChains,
-    sets: builder.sets,
-    slots,
-  };
+  const { elements, chains, keptChains, sets } = builder;
+  return { elements, chains, keptChains, sets, slots };
 }
 
 interface Frontend {
@@ -133,24 +128,17 @@ class Builder {
 
   #externalFrontend(frontend: Frontend): void {
     const { external, shortcut, keepsClientAddress } = this.#rule;
+    const { kind, key } = frontend;
     if (external.kind !== 'forward') this.#refuse(frontend, external);
     if (keepsClientAddress) {
       if (shortcut.kind !== 'forward') return;
-      const bypass = this.#frontendChain(`${frontend.kind}-shortcut`, frontend, [], 'shortcut', SHORTCUT_SLOT_FIRST);
-      this.#element(`${frontend.kind}-shortcuts`, frontend.key, `goto ${bypass}`);
-      const before = shortcutRules(frontend.kind, this.#options);
-      this.#element(
-        `${frontend.kind}s`,
-        frontend.key,
-        `goto ${this.#frontendChain(`${frontend.kind}-local`, frontend, before, 'external', 0)}`,
-      );
+      const bypass = this.#frontendChain(`${kind}-shortcut`, frontend, [], 'shortcut', SHORTCUT_SLOT_FIRST);
+      this.#element(`${kind}-shortcuts`, key, `goto ${bypass}`);
+      const chain = this.#frontendChain(`${kind}-local`, frontend, shortcutRules(kind, this.#options), 'external', 0);
+      this.#element(`${kind}s`, key, `goto ${chain}`);
     } else if (external.kind === 'forward') {
-      const before = ['jump mark-for-masquerade'];
-      this.#element(
-        `${frontend.kind}s`,
-        frontend.key,
-        `goto ${this.#frontendChain(`${frontend.kind}-external`, frontend, before, 'external', 0)}`,
-      );
+      const chain = this.#frontendChain(`${kind}-external`, frontend, ['jump mark-for-masquerade'], 'external', 0);
+      this.#element(`${kind}s`, key, `goto ${chain}`);
     }
   }
 

@@ -1,5 +1,4 @@
-import type { Endpoint } from './endpoints.ts';
-import { endpointKey } from './endpoints.ts';
+import { type Endpoint, endpointKey } from './endpoints.ts';
 import type { ServiceRule, Target } from './service-rules.ts';
 
 /** One change from the programmed rules to the desired ones. */
@@ -7,6 +6,11 @@ export type RuleChange =
   | { readonly kind: 'add'; readonly rule: ServiceRule; readonly why: string }
   | { readonly kind: 'replace'; readonly rule: ServiceRule; readonly previous: ServiceRule; readonly why: string }
   | { readonly kind: 'remove'; readonly previous: ServiceRule; readonly why: string };
+
+/** The new rule, or the removed one. */
+export function ruleOf(change: RuleChange): ServiceRule {
+  return change.kind === 'remove' ? change.previous : change.rule;
+}
 
 /** The changes that turn `previous` into `wanted`. */
 export function ruleChanges(previous: readonly ServiceRule[], wanted: readonly ServiceRule[]): readonly RuleChange[] {
@@ -38,11 +42,8 @@ function reasonToReplace(old: ServiceRule, rule: ServiceRule): string | undefine
   if (old.sourceRanges.join() !== rule.sourceRanges.join()) reasons.push('load balancer source ranges changed');
   if (old.affinitySeconds !== rule.affinitySeconds) reasons.push('session affinity changed');
   if (old.keepsClientAddress !== rule.keepsClientAddress) reasons.push('external traffic policy changed');
-  const endpoints = new Set<string>();
-  for (const traffic of ['internal', 'external', 'shortcut'] as const) {
-    for (const change of targetChanges(old[traffic], rule[traffic])) endpoints.add(change);
-  }
-  reasons.push(...endpoints);
+  const targets = ['internal', 'external', 'shortcut'] as const;
+  reasons.push(...new Set(targets.flatMap((traffic) => targetChanges(old[traffic], rule[traffic]))));
   const serving = (version: ServiceRule) => version.serving?.map(endpointKey).join();
   if (reasons.length === 0 && serving(old) !== serving(rule)) reasons.push('serving endpoints changed');
   return reasons.length === 0 ? undefined : reasons.join(', ');

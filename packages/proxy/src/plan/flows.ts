@@ -1,7 +1,7 @@
 import { familyOf } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { type Endpoint, endpointKey } from './endpoints.ts';
-import type { ServiceRule } from './service-rules.ts';
+import { externalAddresses, type ServiceRule } from './service-rules.ts';
 
 /** The conntrack entries that have the same original destination and the same reply source. */
 export interface Flow {
@@ -44,7 +44,7 @@ export function staleFlows(
     const inside = validEndpoints(rule, ['internal']);
     const outside = validEndpoints(rule, rule.keepsClientAddress ? ['external', 'shortcut'] : ['external']);
     frontends.set(`${rule.clusterIp} ${rule.port}`, inside);
-    for (const ip of [...rule.externalIps, ...rule.loadBalancerIps]) frontends.set(`${ip} ${rule.port}`, outside);
+    for (const ip of externalAddresses(rule)) frontends.set(`${ip} ${rule.port}`, outside);
     if (rule.nodePort === 0) continue;
     for (const ip of localAddresses) {
       if (familyOf(ip) === familyOf(rule.clusterIp)) frontends.set(`${ip} ${rule.nodePort}`, outside);

@@ -1,4 +1,4 @@
-import type { EndpointSlice, Service } from '@wherry/api';
+import type { EndpointSlice, Service, Stored } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 import { endpointsOfPort } from './endpoints.ts';
 
@@ -16,20 +16,18 @@ export interface HealthCheck {
 
 /** Only a LoadBalancer Service with externalTrafficPolicy Local has a health check. */
 export function planHealthCheck(
-  service: Service | undefined,
+  service: Stored<Service> | undefined,
   slices: readonly EndpointSlice[],
   nodeName: string,
 ): HealthCheck | undefined {
-  const { type, externalTrafficPolicy, healthCheckNodePort = 0, ports = [] } = service?.spec ?? {};
+  if (service === undefined) return undefined;
+  const { type, externalTrafficPolicy, healthCheckNodePort = 0, ports = [] } = service.spec ?? {};
   if (type !== 'LoadBalancer' || externalTrafficPolicy !== 'Local' || healthCheckNodePort === 0) return undefined;
   const countReady = (family: IpFamily): number => {
     const endpoints = ports.flatMap((port) => endpointsOfPort(slices, port, nodeName, family));
     return new Set(endpoints.filter(({ local, ready }) => local && ready).map(({ ip }) => ip)).size;
   };
-  return {
-    port: healthCheckNodePort,
-    namespace: service?.metadata?.namespace ?? '',
-    name: service?.metadata?.name ?? '',
-    localEndpoints: { IPv4: countReady('IPv4'), IPv6: countReady('IPv6') },
-  };
+  const { namespace = '', name } = service.metadata;
+  const localEndpoints = { IPv4: countReady('IPv4'), IPv6: countReady('IPv6') };
+  return { port: healthCheckNodePort, namespace, name, localEndpoints };
 }

@@ -1,10 +1,11 @@
 // Upstream: pkg/proxy/iptables/proxier.go, syncProxyRules. As there, each frontend of a Service port and each endpoint
 // has a chain.
+
 import type { IptablesRules } from '@wherry/daemon';
 import { fnv1a64 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { endpointKey } from './endpoints.ts';
-import type { ServiceRule, Target } from './service-rules.ts';
+import { externalAddresses, type ServiceRule, type Target } from './service-rules.ts';
 import { MASQUERADE_MARK, type TableOptions } from './skeleton.ts';
 
 /** With one letter and a 16-digit hash, a name has the 28 characters that iptables allows. */
@@ -67,9 +68,9 @@ export function serviceChains(rule: ServiceRule, { clusterCidrs }: TableOptions)
     services.push(`${at(clusterIp)} ${jumpTo('C', [...fromElsewhere, ...balance(internal)])}`);
   } else refusedServices.push(`${at(clusterIp)} ${refusal(internal)}`);
 
-  const externalIps = new Set([...rule.externalIps, ...rule.loadBalancerIps]);
+  const externalIps = externalAddresses(rule);
   let enter: string | undefined;
-  if (shortcut.kind === 'forward' && (externalIps.size > 0 || nodePort !== 0)) {
+  if (shortcut.kind === 'forward' && (externalIps.length > 0 || nodePort !== 0)) {
     // Under externalTrafficPolicy Local, pods and processes of this node may still use every endpoint.
     const fromInside = (all: string) => [
       ...clusterCidrs.map((cidr) => `-s ${cidr} ${all}`),

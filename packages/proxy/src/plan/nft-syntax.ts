@@ -11,3 +11,14 @@ export const NFT_SYNTAX: Readonly<Record<IpFamily, NftSyntax>> = {
   IPv4: { ip: 'ip', address: 'ipv4_addr' },
   IPv6: { ip: 'ip6', address: 'ipv6_addr' },
 };
+
+const ELEMENTS_PER_COMMAND = 500;
+
+/** Commands for elements in batches, since nft parses one long command faster than many short ones. */
+export function elementCommands(verb: string, elements: readonly string[]): readonly string[] {
+  const commands: string[] = [];
+  for (let first = 0; first < elements.length; first += ELEMENTS_PER_COMMAND) {
+    commands.push(`${verb} { ${elements.slice(first, first + ELEMENTS_PER_COMMAND).join(', ')} }`);
+  }
+  return commands;
+}

@@ -1,9 +1,8 @@
 import type { Clock, NftExpectation } from '@wherry/daemon';
 import type { IpFamily } from '@wherry/formats';
 import type { Contribution, Element } from './contribution.ts';
+import { elementCommands } from './nft-syntax.ts';
 import { skeleton, type TableOptions, tableName } from './skeleton.ts';
-
-const ELEMENTS_PER_COMMAND = 500;
 
 /** The integrity check of a larger table skips its elements, which nft is slow to list. */
 const CHECKED_ELEMENTS_MAX = 1_000;
@@ -108,7 +107,7 @@ export class RuleTable {
       ...elements.flatMap(({ before }) =>
         before === undefined ? [] : [`delete element ${t} ${before.set} { ${before.key} }`],
       ),
-      ...elements.flatMap(({ after }) => (after === undefined ? [] : [addElement(t, after)])),
+      ...elements.flatMap(({ after }) => (after === undefined ? [] : addElements(t, [after]))),
       ...goneChains.map(({ id }) => `flush chain ${t} ${id}`),
       ...goneChains.map(({ id }) => `delete chain ${t} ${id}`),
       ...sets.flatMap(({ id, after }) => (after === undefined ? [`delete set ${t} ${id}`] : [])),
@@ -121,6 +120,7 @@ export class RuleTable {
     this.#sets.take();
     this.#elements.take();
     const t = tableName(this.options.family);
+    const elements = Array.from(this.#elements.entries(), ([, element]) => element);
     return [
       ...removeTable(this.options.family),
       `add table ${t}`,
@@ -128,10 +128,7 @@ export class RuleTable {
       ...[...this.#sets.entries()].map(([id, declaration]) => `add set ${t} ${id} ${declaration}`),
       ...[...this.#chains.entries()].map(([id]) => `add chain ${t} ${id}`),
       ...[...this.#chains.entries()].flatMap(([id, rules]) => rules.map((rule) => `add rule ${t} ${id} ${rule}`)),
-      ...addElements(
-        t,
-        [...this.#elements.entries()].map(([, element]) => element),
-      ),
+      ...addElements(t, elements),
     ];
   }
 
@@ -160,20 +157,10 @@ function elementId(element: Element): string {
   return `${element.set} ${element.key}`;
 }
 
-function addElement(table: string, element: Element): string {
-  return `add element ${table} ${element.set} { ${elementText(element)} }`;
-}
-
-/** Adds elements in batches, since nft parses one long command faster than many short ones. */
 function addElements(table: string, elements: readonly Element[]): readonly string[] {
-  const commands: string[] = [];
-  for (const [set, members] of Map.groupBy(elements, (element) => element.set)) {
-    for (let first = 0; first < members.length; first += ELEMENTS_PER_COMMAND) {
-      const texts = members.slice(first, first + ELEMENTS_PER_COMMAND).map(elementText);
-      commands.push(`add element ${table} ${set} { ${texts.join(', ')} }`);
-    }
-  }
-  return commands;
+  return [...Map.groupBy(elements, ({ set }) => set)].flatMap(([set, members]) =>
+    elementCommands(`add element ${table} ${set}`, members.map(elementText)),
+  );
 }
 
 function elementText(element: Element): string {

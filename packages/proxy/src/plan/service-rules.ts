@@ -1,5 +1,5 @@
 // Upstream: pkg/proxy/serviceport.go, newBaseServiceInfo.
-import type { EndpointSlice, Service, ServicePort } from '@wherry/api';
+import { type EndpointSlice, objectKey, type Service, type ServicePort } from '@wherry/api';
 import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { addressesOf, cidrsOf } from './addresses.ts';
 import { categorizeEndpoints, type Endpoint, endpointsOfPort, type NodeView, servingEndpoints } from './endpoints.ts';
@@ -82,7 +82,7 @@ function ruleOfPort(
   slices: readonly EndpointSlice[],
   node: NodeView,
 ): ServiceRule {
-  const { metadata, spec = {} } = service;
+  const { spec = {} } = service;
   const protocol = (port.protocol ?? 'TCP').toLowerCase() as Protocol;
   const candidates = endpointsOfPort(slices, port, node.nodeName, family);
   const { cluster, local } = categorizeEndpoints(candidates, node);
@@ -93,7 +93,7 @@ function ruleOfPort(
   };
   const keepsClientAddress = spec.externalTrafficPolicy === 'Local';
   return {
-    key: `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}:${port.name ?? port.port}/${protocol}${family === 'IPv6' ? '6' : ''}`,
+    key: `${objectKey(service)}:${port.name ?? port.port}/${protocol}${family === 'IPv6' ? '6' : ''}`,
     protocol,
     port: port.port,
     clusterIp,
@@ -141,4 +141,9 @@ const NO_SOURCE = { IPv4: '255.255.255.255/32', IPv6: 'ff00::/128' } as const;
 function affinitySeconds(service: Service): number {
   if (service.spec?.sessionAffinity !== 'ClientIP') return 0;
   return service.spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? AFFINITY_SECONDS_DEFAULT;
+}
+
+/** The external IPs and load balancer IPs, each once. */
+export function externalAddresses(rule: ServiceRule): readonly string[] {
+  return [...new Set([...rule.externalIps, ...rule.loadBalancerIps])];
 }

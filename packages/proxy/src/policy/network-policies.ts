@@ -1,17 +1,21 @@
 import {
+  type Container,
   type EndpointSlice,
   type Namespace,
   type NetworkPolicy,
   type Node,
   objectKey,
   type Pod,
+  podCidrsOf,
   resources,
   type Service,
+  type Stored,
+  serviceKeyOf,
 } from '@wherry/api';
 import { type Change, type Informer, type InformerFactory, logPlan } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import type { IpFamily } from '@wherry/formats';
-import { BY_SERVICE, serviceKeyOf } from '../sync/service-proxy.ts';
+import { type IpFamily, messageOf, withoutUndefined } from '@wherry/formats';
+import { BY_SERVICE } from '../sync/service-proxy.ts';
 import { planPolicies } from './plan/policy-table.ts';
 import { dnsServers, type PolicyPod, policyPod } from './plan/policy-view.ts';
 import type { TableContent } from './plan/table-content.ts';
@@ -48,7 +52,7 @@ interface PeerInformers {
  */
 export class NetworkPolicies {
   readonly #options: NetworkPoliciesOptions;
-  readonly #policies: Informer<NetworkPolicy>;
+  readonly #policies: Informer<Stored<NetworkPolicy>>;
   readonly #known = new WeakMap<Pod, PolicyPod | 'none'>();
   readonly #reasons = new Set<string>();
   #peers: PeerInformers | undefined;
@@ -140,7 +144,7 @@ export class NetworkPolicies {
         if (signal.aborted) return;
         for (const reason of reasons) this.#reasons.add(reason);
         // The first failure is not reported: the table may have been flushed, and the retry rewrites it.
-        if (retryMs > RETRY_MS_MIN) this.#problem = error instanceof Error ? error.message : String(error);
+        if (retryMs > RETRY_MS_MIN) this.#problem = messageOf(error);
         logger[this.#problem === undefined ? 'warn' : 'error'](
           { err: error, retryMs },
           'cannot program network policies',
@@ -193,7 +197,7 @@ export class NetworkPolicies {
       key: nodeName,
       inputs: policies.slice(0, LOGGED_MAX).map((policy) => ({
         key: `networkpolicies/${objectKey(policy)}`,
-        resourceVersion: policy.metadata?.resourceVersion,
+        resourceVersion: policy.metadata.resourceVersion,
       })),
       why: reasons.slice(0, LOGGED_MAX).join('; '),
       actions: [{ verb: 'apply', key: `${commands} commands` }],
@@ -203,42 +207,24 @@ export class NetworkPolicies {
 
 const LOGGED_MAX = 20;
 
-function podCidrsOf(node: Node | undefined): readonly string[] {
-  const { podCIDRs = [], podCIDR } = node?.spec ?? {};
-  return podCIDRs.length > 0 || podCIDR === undefined ? podCIDRs : [podCIDR];
-}
-
 function namespaceLabels(namespace: Namespace | undefined): Readonly<Record<string, string>> | undefined {
   return namespace === undefined ? undefined : (namespace.metadata?.labels ?? {});
 }
 
 /** Keeps only the fields that `policyPod` reads, since the cache holds all pods of the cluster. */
-function projectPod({ metadata, spec, status }: Pod): Pod {
-  const { name, namespace, uid, resourceVersion, labels } = metadata ?? {};
-  const ports = <T extends { readonly name: string; readonly ports?: unknown }>(containers: readonly T[] | undefined) =>
-    (containers ?? []).filter((container) => container.ports !== undefined);
+function projectPod({ metadata, spec, status }: Stored<Pod>): Pod {
+  const { name, namespace, uid, resourceVersion, labels } = metadata;
+  const withPorts = (containers: readonly Container[] = []) =>
+    containers.flatMap(({ name, ports, restartPolicy }) =>
+      ports === undefined ? [] : [{ name, ports, ...withoutUndefined({ restartPolicy }) }],
+    );
   return {
-    metadata: {
-      ...(name !== undefined && { name }),
-      ...(namespace !== undefined && { namespace }),
-      ...(uid !== undefined && { uid }),
-      ...(resourceVersion !== undefined && { resourceVersion }),
-      ...(labels !== undefined && { labels }),
-    },
+    metadata: withoutUndefined({ name, namespace, uid, resourceVersion, labels }),
     spec: {
-      ...(spec?.nodeName !== undefined && { nodeName: spec.nodeName }),
-      ...(spec?.hostNetwork !== undefined && { hostNetwork: spec.hostNetwork }),
-      containers: ports(spec?.containers).map((container) => ({ name: container.name, ports: container.ports ?? [] })),
-      initContainers: ports(spec?.initContainers).map(({ name: of, restartPolicy, ports: list = [] }) => ({
-        name: of,
-        ports: list,
-        ...(restartPolicy !== undefined && { restartPolicy }),
-      })),
+      ...withoutUndefined({ nodeName: spec?.nodeName, hostNetwork: spec?.hostNetwork }),
+      containers: withPorts(spec?.containers),
+      initContainers: withPorts(spec?.initContainers),
     },
-    status: {
-      ...(status?.phase !== undefined && { phase: status.phase }),
-      ...(status?.podIP !== undefined && { podIP: status.podIP }),
-      ...(status?.podIPs !== undefined && { podIPs: status.podIPs }),
-    },
+    status: withoutUndefined({ phase: status?.phase, podIP: status?.podIP, podIPs: status?.podIPs }),
   };
 }

@@ -1,6 +1,7 @@
 // Upstream: pkg/proxy/healthcheck/proxy_health.go.
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
+
+import { createServer } from 'node:http';
+import { closeServer, listenOn, type OpsServer } from '@wherry/daemon';
 
 export interface ProxyHealth {
   /** False when programming fails or lags, so that load balancers avoid the node. */
@@ -24,8 +25,8 @@ export async function startHealthServer(
   host: string | undefined,
   port: number,
   currentHealth: () => ProxyHealth,
-): Promise<{ readonly address: AddressInfo; close(): Promise<void> }> {
-  const server: Server = createServer((request, response) => {
+): Promise<OpsServer> {
+  const server = createServer((request, response) => {
     const path = new URL(request.url ?? '/', 'http://proxy').pathname;
     if (path === '/proxyMode') {
       response.end(currentHealth().proxyMode);
@@ -38,24 +39,8 @@ export async function startHealthServer(
     }
     const { healthy, nodeEligible, ...details } = currentHealth();
     const isOk = healthy && (path === '/livez' || nodeEligible);
-    response.writeHead(isOk ? 200 : 503, {
-      'content-type': 'application/json',
-      'x-content-type-options': 'nosniff',
-    });
+    response.writeHead(isOk ? 200 : 503, { 'content-type': 'application/json', 'x-content-type-options': 'nosniff' });
     response.end(JSON.stringify({ ...details, ...(path === '/healthz' ? { nodeEligible } : {}) }));
   });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', (cause) =>
-      reject(new Error(`Cannot listen on ${host ?? ''}:${port}: ${cause.message}`, { cause })),
-    );
-    server.listen(port, host, resolve);
-  });
-  return {
-    address: server.address() as AddressInfo,
-    close: () =>
-      new Promise((resolve) => {
-        server.close(() => resolve());
-        server.closeAllConnections();
-      }),
-  };
+  return { address: await listenOn(server, { port, host }), close: () => closeServer(server) };
 }

@@ -1,6 +1,7 @@
 // Upstream: pkg/proxy/healthcheck/service_health.go.
+
 import { createServer, type Server } from 'node:http';
-import type { Logger } from '@wherry/daemon';
+import { closeServer, type Logger } from '@wherry/daemon';
 import { addressOf } from '../plan/addresses.ts';
 import type { HealthCheck } from '../plan/health-check.ts';
 
@@ -33,13 +34,13 @@ export class ServiceHealth {
     }
     if (served !== undefined) {
       this.#served.delete(key);
-      close(served.server);
+      void closeServer(served.server);
     }
     if (check !== undefined) this.#open(key, check);
   }
 
   close(): void {
-    for (const { server } of this.#served.values()) close(server);
+    for (const { server } of this.#served.values()) void closeServer(server);
     this.#served.clear();
   }
 
@@ -64,9 +65,4 @@ export class ServiceHealth {
     server.listen(check.port);
     this.#served.set(key, served);
   }
-}
-
-function close(server: Server): void {
-  server.close();
-  server.closeAllConnections();
 }

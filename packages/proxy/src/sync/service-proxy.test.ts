@@ -1,10 +1,10 @@
-import type { EndpointSlice, Node, Service } from '@wherry/api';
+import { type EndpointSlice, type Node, SERVICE_NAME_LABEL, type Service, serviceKeyOf } from '@wherry/api';
 import { InformerCache } from '@wherry/client';
 import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Dataplane } from '../dataplane/dataplane.ts';
 import type { RuleChange } from '../plan/difference.ts';
-import { BY_SERVICE, SERVICE_NAME_LABEL, ServiceProxy, serviceKeyOf } from './service-proxy.ts';
+import { BY_SERVICE, ServiceProxy } from './service-proxy.ts';
 import { createSyncMetrics } from './sync-metrics.ts';
 
 const service: Service = {

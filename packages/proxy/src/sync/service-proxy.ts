@@ -1,14 +1,14 @@
 // Upstream: pkg/proxy/servicechangetracker.go and endpointschangetracker.go.
-import { type EndpointSlice, type Node, objectKey, type Service } from '@wherry/api';
+import { type EndpointSlice, type Node, objectKey, type Service, type Stored, serviceKeyOf } from '@wherry/api';
 import { type Informer, logPlan } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import type { Dataplane } from '../dataplane/dataplane.ts';
-import { type RuleChange, ruleChanges } from '../plan/difference.ts';
+import { type RuleChange, ruleChanges, ruleOf } from '../plan/difference.ts';
 import { type HealthCheck, planHealthCheck } from '../plan/health-check.ts';
 import { planService, type ServiceRule } from '../plan/service-rules.ts';
 import type { SyncMetrics } from './sync-metrics.ts';
 
-export const SERVICE_NAME_LABEL = 'kubernetes.io/service-name';
 /** The index of EndpointSlices by the key of their Service. */
 export const BY_SERVICE = 'service';
 
@@ -21,8 +21,8 @@ const RETRY_MS_MIN = 100;
 const RETRY_MS_MAX = 5_000;
 
 export interface ServiceProxyOptions {
-  readonly services: Informer<Service>;
-  readonly slices: Informer<EndpointSlice>;
+  readonly services: Informer<Stored<Service>>;
+  readonly slices: Informer<Stored<EndpointSlice>>;
   /** Watches only this node, for its zone label. */
   readonly nodes: Informer<Node>;
   readonly dataplane: Dataplane;
@@ -34,12 +34,6 @@ export interface ServiceProxyOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: SyncMetrics;
-}
-
-/** The key of the Service that owns the slice; undefined when the slice has no service-name label. */
-export function serviceKeyOf(slice: EndpointSlice): string | undefined {
-  const name = slice.metadata?.labels?.[SERVICE_NAME_LABEL];
-  return name === undefined ? undefined : `${slice.metadata?.namespace ?? ''}/${name}`;
 }
 
 /**
@@ -127,7 +121,7 @@ export class ServiceProxy {
       } catch (error) {
         // A failed incremental change is not reported: the rules may have been flushed, and the next resync restores
         // them.
-        if (this.#needsResync) this.#problem = error instanceof Error ? error.message : String(error);
+        if (this.#needsResync) this.#problem = messageOf(error);
         this.#needsResync = true;
         metrics.failed();
         logger[this.#problem === undefined ? 'warn' : 'error']({ err: error, retryMs }, 'cannot program service rules');
@@ -194,7 +188,7 @@ export class ServiceProxy {
 
   #report(changes: readonly RuleChange[]): void {
     const { services, slices, clock, logger, metrics } = this.#options;
-    const byService = Map.groupBy(changes, (change) => serviceOfRule(ruleKeyOf(change)));
+    const byService = Map.groupBy(changes, (change) => serviceOfRule(ruleOf(change).key));
     for (const [key, group] of byService) {
       const service = services.get(key);
       const inputs = [service, ...slices.byIndex(BY_SERVICE, key)].filter((object) => object !== undefined);
@@ -203,13 +197,13 @@ export class ServiceProxy {
         key,
         inputs: inputs.map((object) => ({
           key: `${object === service ? 'services' : 'endpointslices'}/${objectKey(object)}`,
-          resourceVersion: object.metadata?.resourceVersion,
+          resourceVersion: object.metadata.resourceVersion,
         })),
         why: group.map((change) => change.why).join('; '),
-        actions: group.map((change) => ({ verb: change.kind, key: ruleKeyOf(change) })),
+        actions: group.map((change) => ({ verb: change.kind, key: ruleOf(change).key })),
       });
       for (const slice of slices.byIndex(BY_SERVICE, key)) {
-        const trigger = slice.metadata?.annotations?.[TRIGGER_TIME_ANNOTATION];
+        const trigger = slice.metadata.annotations?.[TRIGGER_TIME_ANNOTATION];
         if (trigger !== undefined) metrics.programmed(clock.now() - Date.parse(trigger));
       }
     }
@@ -245,10 +239,6 @@ export class ServiceProxy {
 
 function zoneOf(node: Node | undefined): string | undefined {
   return node?.metadata?.labels?.[ZONE_LABEL];
-}
-
-function ruleKeyOf(change: RuleChange): string {
-  return change.kind === 'remove' ? change.previous.key : change.rule.key;
 }
 
 /** Extracts `namespace/name` from a rule's key, `namespace/name:port/protocol`. */

@@ -3,18 +3,13 @@ import { type Condition, getCondition, setCondition } from '@wherry/api';
 /** A condition without the fields that are set when it is written. */
 export type DesiredCondition = Omit<Condition, 'lastTransitionTime' | 'observedGeneration'>;
 
-export const yes = (type: string, reason = type, message = ''): DesiredCondition => ({
-  type,
-  status: 'True',
-  reason,
-  message,
-});
-export const no = (type: string, reason: string, message: string): DesiredCondition => ({
-  type,
-  status: 'False',
-  reason,
-  message,
-});
+export function yes(type: string, reason = type, message = ''): DesiredCondition {
+  return { type, status: 'True', reason, message };
+}
+
+export function no(type: string, reason: string, message: string): DesiredCondition {
+  return { type, status: 'False', reason, message };
+}
 
 /** Completes conditions, and keeps lastTransitionTime where the status is unchanged. @param now RFC 3339 */
 export function withTransitionTimes(

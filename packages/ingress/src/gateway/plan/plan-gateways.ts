@@ -1,10 +1,17 @@
-import { type ApiObject, type Labels, objectKey, type Service } from '@wherry/api';
+import { type ApiObject, isConditionTrue, type Labels, objectKey } from '@wherry/api';
 import { CONTROLLER } from '../../routing/classes.ts';
 import { ageOf, type HostClaim } from '../../routing/routing-table.ts';
 import { type Attachment, attach, isClosest } from './attachments.ts';
 import { type DesiredCondition, mergeConditions, no, withTransitionTimes, yes } from './conditions.ts';
-import { claimOf, type Frontend, type ListenerPlan, planListener, type Scheme } from './listeners.ts';
-import { planRules } from './rules.ts';
+import {
+  claimOf,
+  type Frontend,
+  type ListenerFacts,
+  type ListenerPlan,
+  planListener,
+  type Scheme,
+} from './listeners.ts';
+import { planRules, type RuleFacts } from './rules.ts';
 import {
   type Address,
   GATEWAY_GROUP,
@@ -12,20 +19,15 @@ import {
   type GatewayClass,
   type HttpRoute,
   type ParentReference,
-  type ReferenceGrant,
   type RouteParentStatus,
 } from './types.ts';
 
 /** The input of `planGateways`, from the informer caches. */
-export interface GatewayFacts {
-  readonly frontend: Frontend;
+export interface GatewayFacts extends RuleFacts, Pick<ListenerFacts, 'frontend' | 'hasCertificate'> {
   readonly classes: readonly GatewayClass[];
   readonly gateways: readonly Gateway[];
   readonly routes: readonly HttpRoute[];
-  readonly grants: readonly ReferenceGrant[];
   readonly labelsOf: (namespace: string) => Labels | undefined;
-  readonly serviceOf: (key: string) => Service | undefined;
-  readonly hasCertificate: (key: string) => boolean;
 }
 
 export interface GatewayPlan {
@@ -82,10 +84,8 @@ export function planGateways(facts: GatewayFacts): GatewayPlan {
     const { attachments, parents } = planRoute(route, own, facts, claims, served);
     const key = objectKey(route);
     for (const { listener } of attachments) attached.set(listener, (attached.get(listener) ?? new Set()).add(key));
-    routes.set(
-      key,
-      desiredStatus(route, (object, now) => routeStatus(object, parents, now)),
-    );
+    const status = desiredStatus(route, (object, now) => routeStatus(object, parents, now));
+    routes.set(key, status);
   }
   return {
     claims,
@@ -200,8 +200,7 @@ function gatewayStatus(
   now: string,
 ): object {
   const generation = generationOf(gateway);
-  const isTrue = ({ conditions }: ListenerPlan, type: string) =>
-    conditions.some((item) => item.type === type && item.status === 'True');
+  const isTrue = ({ conditions }: ListenerPlan, type: string) => isConditionTrue(conditions, type);
   const bad = listeners.filter((item) => !isTrue(item, 'Accepted') || !isTrue(item, 'ResolvedRefs'));
   const message = bad.length === 0 ? '' : `see the status of ${bad.map(({ listener }) => listener.name).join(', ')}`;
   const isAccepted = listeners.some((item) => isTrue(item, 'Accepted'));

@@ -1,7 +1,6 @@
 import { objectKey, PATTERN_SIZE_MAX, patternSize, type Service } from '@wherry/api';
 import { RE2JS, RE2JSException } from 're2js';
-import type { Conditions, PathRoute, ValueMatcher } from '../../routing/routing-table.ts';
-import { prefixOf } from '../../routing/routing-table.ts';
+import { type Conditions, type PathRoute, prefixOf, type ValueMatcher } from '../../routing/routing-table.ts';
 import type { Share } from '../../routing/target.ts';
 import { type DesiredCondition, no, yes } from './conditions.ts';
 import { checkFilters, handlingOf, Unsupported } from './filters.ts';
@@ -43,12 +42,11 @@ export function planRules(route: HttpRoute, facts: RuleFacts): RulesPlan {
       if (extension !== undefined) unresolved.push(no('ResolvedRefs', 'InvalidKind', 'no ExtensionRef is supported'));
       checkRule(rule);
       const shares = (rule.backendRefs ?? []).map((reference): Share => {
-        const invalid = checkBackendRef(route, reference, facts);
+        const { namespace = route.metadata?.namespace ?? '', name: service, port = 0, weight = 1 } = reference;
+        const invalid = checkBackendRef(route, { ...reference, namespace }, facts);
         if (invalid !== undefined) unresolved.push(invalid);
-        return {
-          weight: reference.weight ?? 1,
-          backend: invalid === undefined ? backendOf(route, reference) : undefined,
-        };
+        const backend = { namespace, service, port, ingress: `HTTPRoute/${objectKey(route)}` };
+        return { weight, backend: invalid === undefined ? backend : undefined };
       });
       const matches = rule.matches === undefined || rule.matches.length === 0 ? [{}] : rule.matches;
       routes.push(...matches.map((match) => routeOf(match, rule, shares)));
@@ -125,34 +123,19 @@ function patternOf(source: string): Exclude<ValueMatcher, string> {
   }
 }
 
-const keyOf = (route: HttpRoute, { namespace, name }: BackendReference): string =>
-  `${namespace ?? route.metadata?.namespace}/${name}`;
-
-function backendOf(route: HttpRoute, reference: BackendReference): Share['backend'] {
-  const namespace = reference.namespace ?? route.metadata?.namespace ?? '';
-  return {
-    namespace,
-    service: reference.name,
-    port: reference.port ?? 0,
-    ingress: `HTTPRoute/${objectKey(route)}`,
-  };
-}
-
 const UNSUPPORTED_APP_PROTOCOLS = new Set(['kubernetes.io/h2c', 'kubernetes.io/wss']);
 
 /** The ResolvedRefs condition of a backendRef that is invalid. */
 function checkBackendRef(
   route: HttpRoute,
-  reference: BackendReference,
+  { group = '', kind = 'Service', namespace, name, port }: BackendReference & { readonly namespace: string },
   { grants, serviceOf }: RuleFacts,
 ): DesiredCondition | undefined {
-  const { group = '', kind = 'Service', name, port } = reference;
   const invalid = (reason: string, message: string) => no('ResolvedRefs', reason, message);
   if (group !== '' || kind !== 'Service') return invalid('InvalidKind', `${kind} is not supported, only Service`);
-  const key = keyOf(route, reference);
-  const own = route.metadata?.namespace ?? '';
-  const from = { group: GATEWAY_GROUP, kind: 'HTTPRoute', namespace: own };
-  if (!mayRefer(grants, from, { group, kind, namespace: reference.namespace ?? own, name })) {
+  const key = `${namespace}/${name}`;
+  const from = { group: GATEWAY_GROUP, kind: 'HTTPRoute', namespace: route.metadata?.namespace ?? '' };
+  if (!mayRefer(grants, from, { group, kind, namespace, name })) {
     return invalid('RefNotPermitted', `no ReferenceGrant lets HTTPRoute ${objectKey(route)} use Service ${key}`);
   }
   const service = serviceOf(key);

@@ -148,23 +148,14 @@ export interface ReferenceGrant extends ApiObject {
   };
 }
 
-const gatewayResource = <T extends ApiObject>(
-  resource: string,
-  kind: string,
-  namespaced: boolean,
-  version = 'v1',
-): Resource<T> => ({
-  group: GATEWAY_GROUP,
-  version,
-  resource,
-  kind,
-  namespaced,
-});
+function gatewayResource<T extends ApiObject>(resource: string, kind: string, namespaced: boolean): Resource<T> {
+  return { group: GATEWAY_GROUP, version: 'v1', resource, kind, namespaced };
+}
 
 export const gatewayResources = {
   classes: gatewayResource<GatewayClass>('gatewayclasses', 'GatewayClass', false),
   gateways: gatewayResource<Gateway>('gateways', 'Gateway', true),
   routes: gatewayResource<HttpRoute>('httproutes', 'HTTPRoute', true),
   // The only version that every release of the standard channel serves.
-  grants: gatewayResource<ReferenceGrant>('referencegrants', 'ReferenceGrant', true, 'v1beta1'),
+  grants: { ...gatewayResource<ReferenceGrant>('referencegrants', 'ReferenceGrant', true), version: 'v1beta1' },
 };

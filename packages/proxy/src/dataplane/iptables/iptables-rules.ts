@@ -1,32 +1,10 @@
-import {
-  findIptables,
-  IptablesChains,
-  type IptablesVariant,
-  type Refusal,
-  type RunCommand,
-  removeIptablesChains,
-} from '@wherry/daemon';
+import { IptablesChains, type IptablesVariant, removeIptablesChains } from '@wherry/daemon';
 import { familyOf, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import type { RuleChange } from '../../plan/difference.ts';
-import {
-  CHAIN_PREFIX,
-  iptablesRules,
-  SAMPLE_RULES,
-  type ServiceChains,
-  serviceChains,
-} from '../../plan/iptables-rules.ts';
+import { CHAIN_PREFIX, iptablesRules, type ServiceChains, serviceChains } from '../../plan/iptables-rules.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 import { type TableOptions, tableOptions } from '../../plan/skeleton.ts';
 import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts';
-
-export function probeIptables(run: RunCommand, families: readonly IpFamily[]): Promise<IptablesVariant | Refusal> {
-  return findIptables(run, families, CHAIN_PREFIX, SAMPLE_RULES);
-}
-
-/** @param inUse the iptables variant whose rules are kept */
-export function removeIptablesRules(run: RunCommand, inUse?: IptablesVariant): Promise<void> {
-  return removeIptablesChains(run, CHAIN_PREFIX, inUse);
-}
 
 interface FamilyRules {
   readonly options: TableOptions;
@@ -72,7 +50,7 @@ export class IptablesRules implements KernelRules {
   close(): void {}
 
   cleanUp(): Promise<void> {
-    return removeIptablesRules(this.#options.run);
+    return removeIptablesChains(this.#options.run, CHAIN_PREFIX);
   }
 
   #put(rule: ServiceRule): FamilyRules {

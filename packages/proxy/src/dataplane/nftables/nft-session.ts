@@ -37,9 +37,7 @@ export class NftSession {
   #transactions = 0;
   #interactive = true;
   #hasAnswered = false;
-  #pending:
-    | { readonly mark: string; readonly resolve: (text: string) => void; readonly reject: (e: Error) => void }
-    | undefined;
+  #pending: (PromiseWithResolvers<string> & { readonly mark: string }) | undefined;
   #output = '';
 
   constructor(options: NftSessionOptions) {
@@ -68,7 +66,7 @@ export class NftSession {
     this.#transactions++;
     const mark = `wherrydone${this.#transactions}`;
     const done = Promise.withResolvers<string>();
-    this.#pending = { mark, resolve: done.resolve, reject: done.reject };
+    this.#pending = { ...done, mark };
     const timer = this.#options.clock.setTimer(ANSWER_MS_MAX, () => {
       child.kill('SIGKILL');
       done.reject(new Error(`nft has not answered for ${ANSWER_MS_MAX} ms`));
@@ -118,10 +116,8 @@ export class NftSession {
     this.#hasAnswered = true;
     // The last error is the marker's; from nft 1.1 on it has two lines. Leading carets belong to the previous marker.
     const all = before.split('\n');
-    const lines = all.slice(
-      0,
-      all.findLastIndex((line) => line.includes('Error:')),
-    );
+    const markerError = all.findLastIndex((line) => line.includes('Error:'));
+    const lines = all.slice(0, markerError);
     this.#pending?.resolve(lines.join('\n').replace(/^[\s^~]*\n?/, ''));
   }
 }

@@ -19,13 +19,9 @@ import { NftSession } from './nft-session.ts';
 
 /** Finds the first form of the rules that this machine's nft and kernel accept. */
 export async function probeNftables(run: RunCommand, families: readonly IpFamily[]): Promise<SlotSource | Refusal> {
-  const refusalOf = (source: SlotSource) =>
-    nftRefusal(
-      run,
-      families.flatMap((family) => sampleTable(family, source)),
-    );
-  if ((await refusalOf('numgen')) === undefined) return 'numgen';
-  return (await refusalOf('priority')) ?? 'priority';
+  const samples = (source: SlotSource) => families.flatMap((family) => sampleTable(family, source));
+  if ((await nftRefusal(run, samples('numgen'))) === undefined) return 'numgen';
+  return (await nftRefusal(run, samples('priority'))) ?? 'priority';
 }
 
 export function removeNftablesRules(run: RunCommand): Promise<void> {

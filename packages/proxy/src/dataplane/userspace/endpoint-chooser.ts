@@ -1,4 +1,5 @@
-import type { Clock, Random } from '@wherry/daemon';
+import { type Clock, type Random, shuffled } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 import { endpointsOf } from '../../plan/difference.ts';
 import { type Endpoint, endpointKey } from '../../plan/endpoints.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
@@ -29,7 +30,7 @@ export class EndpointChooser {
   candidates(traffic: 'internal' | 'external', clientIp: string): readonly Endpoint[] {
     const { rule } = this;
     const inside = traffic === 'external' && rule.keepsClientAddress && this.#isInside(clientIp);
-    const endpoints = shuffled(endpointsOf(rule[inside ? 'shortcut' : traffic]), this.#random);
+    const endpoints = shuffled(this.#random, endpointsOf(rule[inside ? 'shortcut' : traffic]));
     const bound = this.#boundEndpoint(clientIp);
     return endpoints.sort((a, b) => Number(endpointKey(b) === bound) - Number(endpointKey(a) === bound));
   }
@@ -37,11 +38,8 @@ export class EndpointChooser {
   /** Records for session affinity that the client was connected to this endpoint. */
   chosen(clientIp: string, endpoint: Endpoint): void {
     if (this.rule.affinitySeconds === 0) return;
-    this.#affinity.delete(clientIp);
-    this.#affinity.set(clientIp, { endpoint: endpointKey(endpoint), atMs: this.#clock.monotonicMs() });
-    if (this.#affinity.size <= AFFINITY_CLIENTS_MAX) return;
-    const oldest = this.#affinity.keys().next().value;
-    if (oldest !== undefined) this.#affinity.delete(oldest);
+    const bound = { endpoint: endpointKey(endpoint), atMs: this.#clock.monotonicMs() };
+    setNewest(this.#affinity, clientIp, bound, AFFINITY_CLIENTS_MAX);
   }
 
   #boundEndpoint(clientIp: string): string | undefined {
@@ -50,16 +48,4 @@ export class EndpointChooser {
     const fresh = bound !== undefined && this.#clock.monotonicMs() - bound.atMs < this.rule.affinitySeconds * 1000;
     return fresh ? bound.endpoint : undefined;
   }
-}
-
-function shuffled<T>(items: readonly T[], random: Random): T[] {
-  const result = [...items];
-  for (let last = result.length - 1; last > 0; last--) {
-    const other = random.integer(last + 1);
-    const [a, b] = [result[last], result[other]];
-    if (a === undefined || b === undefined) continue;
-    result[last] = b;
-    result[other] = a;
-  }
-  return result;
 }

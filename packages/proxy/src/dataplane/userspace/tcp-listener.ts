@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Clock } from '@wherry/daemon';
 import type { Endpoint } from '../../plan/endpoints.ts';
@@ -20,17 +21,11 @@ export class TcpListener implements Listener {
     );
   }
 
-  open(): Promise<void> {
+  async open(): Promise<void> {
     const { address, port } = this.#options;
-    return new Promise((resolve, reject) => {
-      this.#server.once('error', reject);
-      this.#server.listen({ host: address, port, backlog: BACKLOG, ipv6Only: true }, () => {
-        this.#server.off('error', reject);
-        // A later accept can fail (out of file descriptors). The server keeps listening.
-        this.#server.on('error', () => undefined);
-        resolve();
-      });
-    });
+    await once(this.#server.listen({ host: address, port, backlog: BACKLOG, ipv6Only: true }), 'listening');
+    // A later accept can fail (out of file descriptors). The server keeps listening.
+    this.#server.on('error', () => undefined);
   }
 
   /** Established connections keep their endpoint, so there is nothing to do. */

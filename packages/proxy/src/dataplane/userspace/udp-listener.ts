@@ -1,4 +1,5 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
+import { once } from 'node:events';
 import type { Timer } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
 import { endpointKey } from '../../plan/endpoints.ts';
@@ -33,17 +34,13 @@ export class UdpListener implements Listener {
     this.#socket.on('message', (data, client) => this.#forward(data, client));
   }
 
-  open(): Promise<void> {
+  async open(): Promise<void> {
     const { address, port } = this.#options;
-    return new Promise((resolve, reject) => {
-      this.#socket.once('error', reject);
-      this.#socket.bind({ address, port }, () => {
-        this.#socket.off('error', reject);
-        this.#socket.on('error', () => undefined);
-        this.#sweep();
-        resolve();
-      });
-    });
+    const bound = once(this.#socket, 'listening');
+    this.#socket.bind({ address, port });
+    await bound;
+    this.#socket.on('error', () => undefined);
+    this.#sweep();
   }
 
   /** Ends the sessions of removed endpoints. Those clients get a new endpoint with their next datagram. */

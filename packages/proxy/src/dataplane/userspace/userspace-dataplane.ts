@@ -1,13 +1,13 @@
-import type { Clock, Logger, Random, RunCommand, Scope } from '@wherry/daemon';
-import { familyOf } from '@wherry/formats';
+import type { Clock, Logger, Random, RunCommand } from '@wherry/daemon';
+import { familyOf, messageOf } from '@wherry/formats';
 import { blockContains } from '../../plan/address-ranges.ts';
 import { familiesOf } from '../../plan/addresses.ts';
 import type { RuleChange } from '../../plan/difference.ts';
-import type { ServiceRule } from '../../plan/service-rules.ts';
+import { externalAddresses, type ServiceRule } from '../../plan/service-rules.ts';
 import type { Ranges } from '../../plan/skeleton.ts';
 import type { Dataplane, Unserved } from '../dataplane.ts';
 import { EndpointChooser } from './endpoint-chooser.ts';
-import { ActiveClients, type Listener } from './listener.ts';
+import { ActiveClients, type Listener, type ListenerOptions } from './listener.ts';
 import { LoopbackAddresses } from './loopback-addresses.ts';
 import { ReadMemory } from './read-memory.ts';
 import { TcpListener } from './tcp-listener.ts';
@@ -23,8 +23,9 @@ export interface UserspaceDataplaneOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  readonly scope: Scope;
 }
+
+type ListenAddress = Pick<ListenerOptions, 'address' | 'port' | 'kind'>;
 
 interface Served {
   readonly chooser: EndpointChooser;
@@ -55,13 +56,10 @@ export class UserspaceDataplane implements Dataplane {
 
   async resync(rules: readonly ServiceRule[]): Promise<void> {
     await this.#addresses.discover();
-    const gone = new Set(this.#rules.keys());
+    const before = [...this.#rules.keys()];
     this.#rules.clear();
-    for (const rule of rules) {
-      this.#rules.set(rule.key, rule);
-      gone.delete(rule.key);
-    }
-    await this.#serve(gone, rules);
+    for (const rule of rules) this.#rules.set(rule.key, rule);
+    await this.#serve(new Set(before.filter((key) => !this.#rules.has(key))), rules);
   }
 
   async apply(changes: readonly RuleChange[]): Promise<void> {
@@ -138,7 +136,7 @@ export class UserspaceDataplane implements Dataplane {
         listeners.set(id, listener);
       } catch (error) {
         listener.close();
-        problems.push(error instanceof Error ? error.message : String(error));
+        problems.push(messageOf(error));
       }
     }
     this.#served.set(rule.key, { chooser, listeners });
@@ -147,10 +145,8 @@ export class UserspaceDataplane implements Dataplane {
   }
 
   /** The addresses to listen on. There are none without endpoints, so that the kernel refuses connections. */
-  #listenAddresses(
-    rule: ServiceRule,
-  ): ReadonlyMap<string, { address: string; port: number; kind: 'internal' | 'external' }> {
-    const listeners = new Map<string, { address: string; port: number; kind: 'internal' | 'external' }>();
+  #listenAddresses(rule: ServiceRule): ReadonlyMap<string, ListenAddress> {
+    const listeners = new Map<string, ListenAddress>();
     if (!this.#families.has(familyOf(rule.clusterIp))) return listeners;
     const add = (address: string, port: number, kind: 'internal' | 'external') =>
       listeners.set(`${kind} ${address}:${port}`, { address, port, kind });
@@ -185,10 +181,6 @@ export class UserspaceDataplane implements Dataplane {
     const { localAddresses, ranges } = this.#options;
     return localAddresses().has(clientIp) || isWithin(clientIp, ranges.clusterCidrs);
   }
-}
-
-function externalAddresses(rule: ServiceRule): readonly string[] {
-  return [...new Set([...rule.externalIps, ...rule.loadBalancerIps])];
 }
 
 /** Source ranges apply to load balancer IPs only. The rule is read for each client, since it may change. */

@@ -1,4 +1,4 @@
-import type { NetworkPolicy } from '@wherry/api';
+import { type NetworkPolicy, objectKey } from '@wherry/api';
 import { fnv1a64, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { cidrsOf } from '../../plan/addresses.ts';
 import { NFT_SYNTAX } from '../../plan/nft-syntax.ts';
@@ -73,7 +73,12 @@ function planFamily(view: PolicyView, family: IpFamily, local: readonly PolicyPo
       isolated.add(pod);
       const ip = pod.ips[family];
       if (ip === undefined) continue;
-      for (const policy of own) addPolicy(policy, direction, view, family, sets, chains);
+      for (const policy of own) {
+        if (chains.has(chainOf(policy, direction))) continue;
+        const { rules, sets: needed } = policyRules(policy, direction, view, family);
+        chains.set(chainOf(policy, direction), { rules });
+        for (const [set, content] of needed) sets.set(set, content);
+      }
       const names = own.map((policy) => chainOf(policy, direction)).sort();
       const chain = `pods-${fnv1a64(names.join())}`;
       chains.set(chain, { rules: [...names.map((name) => `jump ${name}`), 'drop'] });
@@ -99,23 +104,8 @@ function allowsUnknownAddresses(local: readonly PolicyPod[], isolated: ReadonlyS
   return awaited.length > 0 && !awaited.some((pod) => isolated.has(pod));
 }
 
-function addPolicy(
-  policy: NetworkPolicy,
-  direction: Direction,
-  view: PolicyView,
-  family: IpFamily,
-  sets: Map<string, SetContent>,
-  chains: Map<string, ChainContent>,
-): void {
-  const name = chainOf(policy, direction);
-  if (chains.has(name)) return;
-  const { rules, sets: needed } = policyRules(policy, direction, view, family);
-  chains.set(name, { rules });
-  for (const [set, content] of needed) sets.set(set, content);
-}
-
-function chainOf({ metadata }: NetworkPolicy, direction: Direction): string {
-  return `${direction}-${fnv1a64(`${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`)}`;
+function chainOf(policy: NetworkPolicy, direction: Direction): string {
+  return `${direction}-${fnv1a64(objectKey(policy))}`;
 }
 
 function asElements(keys: readonly string[]): ReadonlyMap<string, string> {

@@ -1,5 +1,13 @@
-import type { EndpointSlice, Labels, NetworkPolicy, Pod, Service } from '@wherry/api';
-import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
+import {
+  type EndpointSlice,
+  isPodTerminal,
+  isSidecar,
+  type Labels,
+  type NetworkPolicy,
+  type Pod,
+  type Service,
+} from '@wherry/api';
+import { IP_FAMILIES, type IpFamily, withoutUndefined } from '@wherry/formats';
 import { addressesOf } from '../../plan/addresses.ts';
 
 /** The input of `planPolicies`. */
@@ -41,10 +49,9 @@ export interface PodPort {
 /** The fields of a pod that policies depend on; undefined when policies do not apply to it. */
 export function policyPod(pod: Pod, nodeName: string): PolicyPod | undefined {
   const { metadata, spec, status } = pod;
-  const ended = status?.phase === 'Succeeded' || status?.phase === 'Failed';
-  if (spec?.hostNetwork === true || spec?.nodeName === undefined || ended) return undefined;
+  if (spec?.hostNetwork === true || spec?.nodeName === undefined || isPodTerminal(pod)) return undefined;
   const ips = [status?.podIP ?? '', ...(status?.podIPs ?? []).map(({ ip }) => ip)];
-  const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
+  const sidecars = (spec.initContainers ?? []).filter(isSidecar);
   const ports = [...(spec.containers ?? []), ...sidecars].flatMap((container) => container.ports ?? []);
   return {
     namespace: metadata?.namespace ?? '',
@@ -61,13 +68,8 @@ export function policyPod(pod: Pod, nodeName: string): PolicyPod | undefined {
 }
 
 function podAddresses(texts: readonly string[]): PodAddresses {
-  return Object.fromEntries(
-    IP_FAMILIES.flatMap((family) =>
-      addressesOf(family, texts)
-        .slice(0, 1)
-        .map((ip) => [family, ip]),
-    ),
-  );
+  const found = IP_FAMILIES.map((family) => [family, addressesOf(family, texts)[0]]);
+  return withoutUndefined(Object.fromEntries(found));
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { NftExpectation } from '@wherry/daemon';
+import { elementCommands } from '../../plan/nft-syntax.ts';
 
 /** The content of an nftables table. */
 export interface TableContent {
@@ -22,8 +23,6 @@ export interface ChainContent {
 
 /** A table without chains stands for one that does not exist. */
 export const NO_TABLE: TableContent = { sets: new Map(), chains: new Map() };
-
-const ELEMENTS_PER_COMMAND = 500;
 
 /** What the kernel must hold of this content, for the integrity check. */
 export function expectationOf({ chains, sets }: TableContent): NftExpectation {
@@ -73,13 +72,5 @@ function elementChanges(set: string, before: SetContent | undefined, after: SetC
   const gone = [...old].filter(([key, data]) => after.elements.get(key) !== data).map(([key]) => key);
   const added = [...after.elements].filter(([key, data]) => old.get(key) !== data);
   const texts = added.map(([key, data]) => (data === '' ? key : `${key} : ${data}`));
-  return [...commands(`delete element ${set}`, gone), ...commands(`add element ${set}`, texts)];
-}
-
-function commands(verb: string, elements: readonly string[]): readonly string[] {
-  const made: string[] = [];
-  for (let first = 0; first < elements.length; first += ELEMENTS_PER_COMMAND) {
-    made.push(`${verb} { ${elements.slice(first, first + ELEMENTS_PER_COMMAND).join(', ')} }`);
-  }
-  return made;
+  return [...elementCommands(`delete element ${set}`, gone), ...elementCommands(`add element ${set}`, texts)];
 }
