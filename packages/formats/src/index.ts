@@ -1,3 +1,4 @@
+export * from './collections/maps.ts';
 export { ScheduleError } from './cron/fields.ts';
 export * from './cron/schedule.ts';
 export { messageOf } from './go/error-text.ts';
@@ -11,7 +12,7 @@ export { byBytes, goEscaped, goJson, withSortedKeys } from './json/go-json.ts';
 export * from './json/int64.ts';
 export * from './json/own-keys.ts';
 export { jsonSyntaxProblem } from './json/syntax.ts';
-export { isList, isObject, type Json, type JsonObject, jsonEqual } from './json/values.ts';
+export { isList, isObject, type Json, type JsonObject, jsonEqual, withoutUndefined } from './json/values.ts';
 export * from './net/host-port.ts';
 export * from './net/ip.ts';
 export * from './net/ip-numbers.ts';
