@@ -22,8 +22,7 @@ export function detachedSignature(content: string, tokenId: string, tokenSecret:
 
 /** Whether `signature` is the signature of `content` with this bootstrap token. */
 export function isDetachedSignature(signature: string, content: string, tokenId: string, tokenSecret: string): boolean {
-  const [given, expected] = [signature, detachedSignature(content, tokenId, tokenSecret)].map((text) =>
-    Buffer.from(text),
-  );
-  return given?.length === expected?.length && timingSafeEqual(given ?? Buffer.of(), expected ?? Buffer.of());
+  const given = Buffer.from(signature);
+  const expected = Buffer.from(detachedSignature(content, tokenId, tokenSecret));
+  return given.length === expected.length && timingSafeEqual(given, expected);
 }

@@ -4,6 +4,9 @@ import { checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS } from './check-cer
 import { readIfExists, readPair, writeAtomically, writePair } from './files.ts';
 import { applyRotationPhase } from './rotation.ts';
 
+/** Loaded lazily: `@peculiar/x509` is slow to load, and most starts issue nothing. */
+const signer = () => import('./issue.ts');
+
 export interface IssuedCertificate {
   readonly name: string;
   readonly reason: string;
@@ -24,8 +27,6 @@ export async function ensureTree(
   const marginMs = (await applyRotationPhase(folder)) ? 0 : RENEW_BEFORE_EXPIRY_MS;
   const issued: IssuedCertificate[] = [];
   const issuers = new Map<AuthorityName, Pair>();
-  // Loaded lazily: @peculiar/x509 is slow to load, and most starts issue nothing.
-  const signer = (): Promise<typeof import('./issue.ts')> => import('./issue.ts');
   await Promise.all([
     ...authorities.map(async (spec) => {
       const name = spec.name as AuthorityName;
@@ -39,7 +40,7 @@ export async function ensureTree(
       await writePair(folder, name, pair);
       issued.push({ name, reason: check.reason });
     }),
-    ensureSigningKeys(folder, issued, signer),
+    ensureSigningKeys(folder, issued),
   ]);
   await Promise.all(
     specs.map(async (spec) => {
@@ -56,11 +57,7 @@ export async function ensureTree(
   return issued;
 }
 
-async function ensureSigningKeys(
-  folder: string,
-  issued: IssuedCertificate[],
-  signer: () => Promise<typeof import('./issue.ts')>,
-): Promise<void> {
+async function ensureSigningKeys(folder: string, issued: IssuedCertificate[]): Promise<void> {
   const [key, pub] = await Promise.all([readIfExists(join(folder, 'sa.key')), readIfExists(join(folder, 'sa.pub'))]);
   if (key !== undefined && pub !== undefined) return;
   if (key !== undefined || pub !== undefined)

@@ -4,6 +4,7 @@
 import { createHash } from 'node:crypto';
 import { resources, type SubjectAccessReview, type TokenReview } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { setNewest, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 
 export interface Caller {
@@ -66,10 +67,7 @@ class TtlCache<T> {
     const cached = this.#entries.get(key);
     if (cached !== undefined && cached.expiresMs > nowMs) return cached.result;
     const result = await load();
-    this.#entries.delete(key);
-    this.#entries.set(key, { expiresMs: nowMs + ttlMs(result), result });
-    const oldest = this.#entries.keys().next().value;
-    if (this.#entries.size > cacheEntriesMax && oldest !== undefined) this.#entries.delete(oldest);
+    setNewest(this.#entries, key, { expiresMs: nowMs + ttlMs(result), result }, cacheEntriesMax);
     return result;
   }
 }
@@ -107,7 +105,7 @@ export class DelegatedAccess implements Access {
       const { status } = await this.#client.create(resources.tokenreviews, review);
       const { username: name, uid, groups = [], extra } = status?.user ?? {};
       if (status?.authenticated !== true || name === undefined) return undefined;
-      return { name, groups, ...(uid !== undefined && { uid }), ...(extra !== undefined && { extra }) };
+      return withoutUndefined({ name, groups, uid, extra });
     };
     // The cache is keyed by a hash, so that it does not hold tokens in memory.
     const key = createHash('sha256').update(token).digest('base64');
@@ -118,13 +116,7 @@ export class DelegatedAccess implements Access {
     if (caller.groups.includes(superusers)) return { allowed: true };
     const { allowedMs, deniedMs } = this.#ttls;
     const { name: user, groups, uid, extra } = caller;
-    const spec = {
-      user,
-      groups,
-      ...(uid !== undefined && { uid }),
-      ...(extra !== undefined && { extra }),
-      ...attributes,
-    };
+    const spec = { ...withoutUndefined({ user, groups, uid, extra }), ...attributes };
     const load = async (): Promise<Permission> => {
       const { status } = await this.#client.create(resources.subjectaccessreviews, { spec });
       return status?.allowed === true ? { allowed: true } : { allowed: false, reason: status?.reason ?? '' };

@@ -1,5 +1,13 @@
-import { type ApiList, type ApiObject, type Resource, type Status, StatusError, type Stored } from '@wherry/api';
-import { parseJson } from '@wherry/formats';
+import {
+  type ApiList,
+  type ApiObject,
+  groupVersion,
+  type Resource,
+  type Status,
+  StatusError,
+  type Stored,
+} from '@wherry/api';
+import { isObject, parseJson } from '@wherry/formats';
 import { type ApiRequest, type ApiResponse, readBody, type Transport } from '../transport/transport.ts';
 import {
   type ApplyOptions,
@@ -81,13 +89,13 @@ export class ApiClient {
     options: PatchOptions = {},
   ): Promise<Stored<T>> {
     const path = objectPath(resource, name, options.namespace, options.subresource);
-    const query = queryText({
-      dryRun: options.dryRun === true ? 'All' : undefined,
-      fieldManager: options.fieldManager,
-      fieldValidation: options.fieldValidation,
-      force: options.force,
-    });
-    return this.#json('PATCH', path + query, options, patch, PATCH_CONTENT_TYPES[options.type ?? 'merge']);
+    return this.#json(
+      'PATCH',
+      path + writeQuery(options, options.force),
+      options,
+      patch,
+      PATCH_CONTENT_TYPES[options.type ?? 'merge'],
+    );
   }
 
   /**
@@ -178,9 +186,8 @@ export class ApiClient {
 
 const ACCEPT = { accept: 'application/json' } as const;
 
-function writeQuery(options: WriteOptions): string {
-  const { fieldManager, fieldValidation } = options;
-  return queryText({ dryRun: options.dryRun === true ? 'All' : undefined, fieldManager, fieldValidation });
+function writeQuery({ dryRun, fieldManager, fieldValidation }: WriteOptions, force?: boolean): string {
+  return queryText({ dryRun: dryRun === true ? 'All' : undefined, fieldManager, fieldValidation, force });
 }
 
 /**
@@ -188,8 +195,7 @@ function writeQuery(options: WriteOptions): string {
  */
 function withTypeMeta<T extends ApiObject>(resource: Resource<T>, object: T, subresource: string | undefined): T {
   if (object.kind !== undefined || (subresource !== undefined && subresource !== 'status')) return object;
-  const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
-  return { apiVersion, kind: resource.kind, ...object };
+  return { apiVersion: groupVersion(resource), kind: resource.kind, ...object };
 }
 
 function deleteBody(options: DeleteOptions): unknown {
@@ -208,7 +214,7 @@ async function readStatusError(response: ApiResponse, request: ApiRequest): Prom
   const text = (await readBody(response)).toString('utf8');
   try {
     const status: unknown = parseJson(text);
-    if (typeof status === 'object' && status !== null && 'kind' in status && status.kind === 'Status') {
+    if (isObject(status) && status['kind'] === 'Status') {
       return new StatusError(status as Status);
     }
   } catch {

@@ -1,6 +1,7 @@
 // Upstream: k8s.io/client-go/tools/record/events_cache.go, EventCorrelator.
 import type { Event } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 
 /** client-go's defaults: the LRU cache size, and how many similar events within the window trigger aggregation. */
 const SERIES_MAX = 4096;
@@ -59,7 +60,12 @@ export class EventCorrelator {
     const series = this.#series.get(key);
     const aggregated = { ...event, ...(message === undefined ? {} : { message }) };
     if (series === undefined) {
-      setLru(this.#series, key, { name: event.metadata?.name ?? '', firstTimestamp: event.firstTimestamp, count: 1 });
+      setNewest(
+        this.#series,
+        key,
+        { name: event.metadata?.name ?? '', firstTimestamp: event.firstTimestamp, count: 1 },
+        SERIES_MAX,
+      );
       return { kind: 'create', event: aggregated, key };
     }
     series.count++;
@@ -85,7 +91,7 @@ export class EventCorrelator {
       similar = { messages: new Set(), lastMs: nowMs };
     similar.lastMs = nowMs;
     if (similar.messages.size < SIMILAR_MAX) similar.messages.add(message);
-    setLru(this.#similar, key, similar);
+    setNewest(this.#similar, key, similar, SERIES_MAX);
     return similar.messages.size >= SIMILAR_MAX;
   }
 
@@ -94,16 +100,9 @@ export class EventCorrelator {
     const bucket = this.#buckets.get(sourceKey) ?? { tokens: BURST, atMs: nowMs };
     bucket.tokens = Math.min(BURST, bucket.tokens + (nowMs - bucket.atMs) / REFILL_MS);
     bucket.atMs = nowMs;
-    setLru(this.#buckets, sourceKey, bucket);
+    setNewest(this.#buckets, sourceKey, bucket, SERIES_MAX);
     if (bucket.tokens < 1) return false;
     bucket.tokens -= 1;
     return true;
   }
-}
-
-/** Sets an entry of an LRU cache, evicting the least recently used one when the cache is full. */
-function setLru<V>(map: Map<string, V>, key: string, value: V): void {
-  map.delete(key);
-  map.set(key, value);
-  if (map.size > SERIES_MAX) for (const oldest of map.keys()) return void map.delete(oldest);
 }

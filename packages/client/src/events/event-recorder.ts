@@ -1,7 +1,7 @@
 // Upstream: k8s.io/client-go/tools/record/event.go.
 import { type Event, isNotFound, resources } from '@wherry/api';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
-import { rfc3339 } from '@wherry/formats';
+import { rfc3339, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import { EventCorrelator } from './event-correlator.ts';
 import { EventNames } from './event-names.ts';
@@ -41,10 +41,7 @@ export class EventRecorder {
     host = this.#options.host,
   ): void {
     const reference = referenceTo(regarding);
-    const source = {
-      component: this.#options.component,
-      ...(host === undefined ? {} : { host }),
-    };
+    const source = withoutUndefined({ component: this.#options.component, host });
     const nowMs = this.#options.clock.now();
     const now = rfc3339(nowMs);
     const namespace = reference.namespace ?? 'default';
@@ -81,14 +78,9 @@ export class EventRecorder {
   async #bump(event: Event, key: string): Promise<void> {
     const { client, scope } = this.#options;
     const { namespace = 'default', name = '' } = event.metadata ?? {};
-    const { count, lastTimestamp, message } = event;
+    const patch = { count: event.count, lastTimestamp: event.lastTimestamp, message: event.message };
     try {
-      await client.patch(
-        resources.events,
-        name,
-        { count, lastTimestamp, message },
-        { namespace, signal: scope.signal },
-      );
+      await client.patch(resources.events, name, patch, { namespace, signal: scope.signal });
     } catch (error) {
       if (!isNotFound(error)) throw error;
       // The stored event has expired, so the series continues in a new one.

@@ -42,17 +42,12 @@ export class OwnWrites {
     if (resourceVersion === undefined || resourceVersion === '') return;
     const version = BigInt(resourceVersion);
     if (informer.resourceVersion >= version) return;
-    this.#expect(ownerKey, { kind: 'version', informer: informer as Informer<ApiObject>, resourceVersion: version });
+    this.#expect(ownerKey, { kind: 'version', informer, resourceVersion: version });
   }
 
   /** Records a deletion, which is settled once the cache shows the object gone or terminating. */
   deleted<T extends ApiObject>(ownerKey: string, informer: Informer<T>, objectKey: string, uid: string): void {
-    const expectation: Expectation = {
-      kind: 'deletion',
-      informer: informer as Informer<ApiObject>,
-      key: objectKey,
-      uid,
-    };
+    const expectation: Expectation = { kind: 'deletion', informer, key: objectKey, uid };
     if (!isObserved(expectation)) this.#expect(ownerKey, expectation);
   }
 

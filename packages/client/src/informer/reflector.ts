@@ -1,6 +1,7 @@
 // Upstream: k8s.io/client-go/tools/cache/reflector.go, ListAndWatch.
 import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, type Stored } from '@wherry/api';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
+import { withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { InformerCache } from './informer.ts';
 
@@ -141,13 +142,8 @@ async function watch<T extends ApiObject>(
   }
 }
 
-function selection(options: Selection): Selection {
-  const { namespace, labelSelector, fieldSelector } = options;
-  return {
-    ...(namespace === undefined ? {} : { namespace }),
-    ...(labelSelector === undefined ? {} : { labelSelector }),
-    ...(fieldSelector === undefined ? {} : { fieldSelector }),
-  };
+function selection({ namespace, labelSelector, fieldSelector }: Selection): Selection {
+  return withoutUndefined({ namespace, labelSelector, fieldSelector });
 }
 
 function describe(error: unknown): string {

@@ -1,3 +1,4 @@
+import { withoutUndefined } from '@wherry/formats';
 import type { ServerConnection } from '../transport/undici-transport.ts';
 import type { Source } from '../yaml/encoding.ts';
 import { readYaml } from '../yaml/yaml.ts';
@@ -56,12 +57,4 @@ export function loadKubeconfig(source: Source, readFile: (path: string) => strin
       insecureSkipTlsVerify: cluster['insecure-skip-tls-verify'] === true ? true : undefined,
     }),
   };
-}
-
-function withoutUndefined(
-  connection: { readonly [K in keyof ServerConnection]: ServerConnection[K] | undefined },
-): ServerConnection {
-  return Object.fromEntries(
-    Object.entries(connection).filter(([, value]) => value !== undefined),
-  ) as unknown as ServerConnection;
 }

@@ -3,6 +3,7 @@ import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '
 import { type Clock, jitter, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
+import { withTimeout } from '../transport/timeout.ts';
 
 export interface LeaderElectionOptions {
   readonly client: ApiClient;
@@ -91,15 +92,11 @@ export class LeaderElector {
   /** One attempt. @returns false also when the request fails or times out */
   async #tryAcquireOrRenew(signal: AbortSignal, timeoutMs: number): Promise<boolean> {
     const { clock, logger, name } = this.#options;
-    const attempt = new AbortController();
-    const timer = clock.setTimer(timeoutMs, () => attempt.abort(new Error(`No answer in ${timeoutMs} ms`)));
     try {
-      return await this.#attempt(AbortSignal.any([signal, attempt.signal]));
+      return await withTimeout(clock, timeoutMs, (deadline) => this.#attempt(AbortSignal.any([signal, deadline])));
     } catch (error) {
       if (!signal.aborted) logger.warn({ err: error, lease: name }, 'leader election: request failed');
       return false;
-    } finally {
-      timer.cancel();
     }
   }
 
@@ -185,15 +182,12 @@ export class LeaderElector {
     const now = rfc3339Micro(clock.now());
     const { holderIdentity: _, ...rest } = this.#lease.spec ?? {};
     const spec = { ...rest, leaseDurationSeconds: 1, renewTime: now, acquireTime: now };
-    // An unresponsive server must not delay shutdown.
-    const attempt = new AbortController();
-    const timer = clock.setTimer(retryPeriodMs, () => attempt.abort(new Error(`No answer in ${retryPeriodMs} ms`)));
+    const released = { ...this.#lease, spec };
     try {
-      await client.update(resources.leases, { ...this.#lease, spec }, { signal: attempt.signal });
+      // An unresponsive server must not delay shutdown.
+      await withTimeout(clock, retryPeriodMs, (signal) => client.update(resources.leases, released, { signal }));
     } catch (error) {
       logger.warn({ err: error, lease: name }, 'cannot release the lease');
-    } finally {
-      timer.cancel();
     }
   }
 }

@@ -1,4 +1,5 @@
 import type { EndpointSlice } from '@wherry/api';
+import { withoutUndefined } from '@wherry/formats';
 
 const SERVICE_NAME_LABEL = 'kubernetes.io/service-name';
 const MANAGED_BY_LABEL = 'endpointslice.kubernetes.io/managed-by';
@@ -52,8 +53,7 @@ export function planPublication(desired: EndpointSlice, current: EndpointSlice |
   const metadata = {
     ...desired.metadata,
     labels: { ...current.metadata?.labels, ...desired.metadata?.labels },
-    ...(resourceVersion === undefined ? {} : { resourceVersion }),
-    ...(uid === undefined ? {} : { uid }),
+    ...withoutUndefined({ resourceVersion, uid }),
   };
   return { kind: 'update', slice: { ...desired, metadata }, why: 'the endpoint does not point to this server' };
 }

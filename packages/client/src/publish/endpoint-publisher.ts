@@ -6,6 +6,7 @@ import { OwnWrites } from '../informer/own-writes.ts';
 import { logPlan } from '../plans/log-plan.ts';
 import { runWorkers, TerminalError } from '../queue/run-workers.ts';
 import { WorkQueue } from '../queue/work-queue.ts';
+import { withTimeout } from '../transport/timeout.ts';
 import { planPublication } from './endpoint-plan.ts';
 
 /** The backoff stays short, because the namespace and RBAC rules may not exist yet while a cluster starts. */
@@ -103,22 +104,16 @@ export class EndpointPublisher {
    */
   async #withdraw(): Promise<void> {
     const { client, clock, logger, wanted } = this.#options;
-    const deadline = new AbortController();
-    const timer = clock.setTimer(WITHDRAW_MS_MAX, () =>
-      deadline.abort(new Error(`no answer in ${WITHDRAW_MS_MAX} ms`)),
-    );
+    const { name = '', namespace = '' } = wanted.metadata ?? {};
     try {
-      await client.delete(resources.endpointslices, wanted.metadata?.name ?? '', {
-        namespace: this.#namespace,
-        signal: deadline.signal,
-      });
+      await withTimeout(clock, WITHDRAW_MS_MAX, (signal) =>
+        client.delete(resources.endpointslices, name, { namespace, signal }),
+      );
       this.#log('delete', 'this server stops', undefined);
     } catch (error) {
       if (!(error instanceof StatusError && error.reason === 'NotFound')) {
         logger.warn({ err: error, key: this.#key }, 'cannot delete the endpoint of this server');
       }
-    } finally {
-      timer.cancel();
     }
   }
 

@@ -1,5 +1,6 @@
 import { connect, createSecureContext } from 'node:tls';
 import type { FaultInjector } from '@wherry/daemon';
+import { withoutUndefined } from '@wherry/formats';
 import { Agent, type buildConnector } from 'undici';
 import { SharedConnections, type TlsOptions } from './shared-connections.ts';
 import { connectionError, type Transport } from './transport.ts';
@@ -110,11 +111,7 @@ function tlsOptions(connection: ServerConnection): TlsOptions {
   const { ca, cert, key, tlsServerName, insecureSkipTlsVerify } = connection;
   if (!connection.server.startsWith('https:')) return {};
   return {
-    secureContext: createSecureContext({
-      ...(ca === undefined ? {} : { ca }),
-      ...(cert === undefined ? {} : { cert }),
-      ...(key === undefined ? {} : { key }),
-    }),
+    secureContext: createSecureContext(withoutUndefined({ ca, cert, key })),
     rejectUnauthorized: insecureSkipTlsVerify !== true,
     ...(tlsServerName === undefined ? {} : { servername: tlsServerName }),
   };
