@@ -2,10 +2,11 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { Agent } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
+import { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { systemClock } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
-import { sendRequest } from './send-request.ts';
+import { pump, sendRequest } from './send-request.ts';
 
 it.each([
   ['GET', 'ok'],
@@ -25,4 +26,10 @@ it.each([
   const send = () => sendRequest(request, undefined, systemClock).then(text, (error) => error.message);
   await Promise.all([once(agent, 'free'), send()]);
   expect(await send()).toEqual(outcome);
+});
+
+it('pump leaves no listener behind when it has waited for the backend', async () => {
+  const outgoing = new Writable({ highWaterMark: 1, write: (_chunk, _encoding, done) => setImmediate(done) });
+  await pump(Readable.from(['a', 'b', 'c']), outgoing as never);
+  expect(outgoing.listenerCount('close')).toBe(0);
 });

@@ -3,6 +3,7 @@ import { type Agent, request as httpsRequest } from 'node:https';
 import { serviceUnavailable } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
+import { drained } from '../request/drained.ts';
 
 /** Timeout until the response headers arrive. */
 const RESPONSE_TIMEOUT_MS = 30_000;
@@ -58,12 +59,7 @@ export async function pump(body: AsyncIterable<Uint8Array> | undefined, outgoing
       // Otherwise Node sends a GET's body without framing, and the backend reads it as further requests from this
       // server.
       outgoing.useChunkedEncodingByDefault = true;
-      if (!outgoing.write(chunk)) {
-        await new Promise<void>((resolve) => {
-          outgoing.once('drain', resolve);
-          outgoing.once('close', resolve);
-        });
-      }
+      if (!outgoing.write(chunk)) await drained(outgoing);
     }
     outgoing.end();
   } catch (error) {

@@ -2,6 +2,7 @@
 import type { Readable, Writable } from 'node:stream';
 import { requestEntityTooLarge, type StatusError } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { drained } from '../request/drained.ts';
 import type { ChunksResponse, StreamResponse } from '../request/exchange.ts';
 import { WriteBudget } from './write-budget.ts';
 
@@ -79,16 +80,4 @@ export class ResponseSender {
       closed,
     );
   }
-}
-
-function drained(output: Writable): Promise<void> {
-  return new Promise((resolve) => {
-    const done = (): void => {
-      output.off('drain', done);
-      output.off('close', done);
-      resolve();
-    };
-    output.on('drain', done);
-    output.on('close', done);
-  });
 }
