@@ -114,10 +114,13 @@ export class AdmissionChain {
   }
 
   /** Runs both phases for an object that is posted to a subresource and is not stored itself. */
-  async admitPosted(attributes: AdmissionAttributes, object: ApiObject): Promise<ApiObject> {
-    const admitted = await this.admit(attributes, object);
-    await this.validate({ ...attributes, object: admitted });
-    return admitted;
+  async admitPosted<T extends ApiObject>(
+    attributes: Omit<AdmissionAttributes, 'operation' | 'object'>,
+    object: T,
+  ): Promise<T> {
+    const admitted = await this.admit({ ...attributes, operation: 'CREATE', object }, object);
+    await this.validate({ ...attributes, operation: 'CREATE', object: admitted });
+    return admitted as T;
   }
 
   /** Runs both phases of the universal plugins, for CONNECT requests and reviews. */
@@ -198,17 +201,9 @@ export function displayName({ name, object }: Pick<RequestAttributes, 'name' | '
   return name || object?.metadata?.name || object?.metadata?.generateName || 'Unknown';
 }
 
-export function isResource(
-  attributes: AdmissionAttributes,
-  group: string,
-  resource: string,
-  subresource = '',
-): boolean {
-  return (
-    attributes.storedKind.group === group &&
-    attributes.storedKind.resource === resource &&
-    attributes.subresource === subresource
-  );
+/** Whether the request creates the object itself, and not one of its subresources. */
+export function isCreate({ operation, subresource }: RequestAttributes): boolean {
+  return operation === 'CREATE' && subresource === '';
 }
 
 /** What admission needs to know of the client's request. */

@@ -6,7 +6,7 @@ import type { Clock, Random } from '@wherry/daemon';
 import type { UserInfo } from '../auth/user.ts';
 import type { Destination, Dialer } from '../proxying/dialer.ts';
 import { DialingAgent } from '../proxying/dialing-agent.ts';
-import { sendRequest } from '../proxying/send-request.ts';
+import { type OutgoingRequest, sendRequest } from '../proxying/send-request.ts';
 import type { ExtensionServer } from './extension-servers.ts';
 
 /** The front-proxy client certificate and key (PEM), by which extension API servers trust the X-Remote-* headers. */
@@ -31,14 +31,8 @@ interface CachedAgent {
   readonly agent: Agent;
 }
 
-export interface ExtensionRequest {
-  readonly method: string;
-  /** With the query. */
-  readonly path: string;
-  readonly headers: CallerHeaders;
+export interface ExtensionRequest extends Omit<OutgoingRequest, 'agent' | 'host' | 'port'> {
   readonly body?: AsyncIterable<Uint8Array>;
-  readonly signal: AbortSignal;
-  readonly responseTimeoutMs?: number;
 }
 
 export class ExtensionClient {

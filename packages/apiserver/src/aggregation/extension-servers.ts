@@ -1,6 +1,6 @@
 // The extension API servers: the APIServices that name a Service.
 
-import { type APIService, resources } from '@wherry/api';
+import { type APIService, isConditionTrue, resources, type Stored } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { defaultServicePort, type ServiceEndpoints, serviceEndpoints } from '../proxying/service-endpoints.ts';
 
@@ -21,16 +21,16 @@ export interface ExtensionServer {
   readonly isAvailable: boolean;
   readonly groupPriority: number;
   readonly versionPriority: number;
-  readonly object: APIService;
+  readonly object: Stored<APIService>;
 }
 
-function extensionServer(object: APIService): ExtensionServer | undefined {
+function extensionServer(object: Stored<APIService>): ExtensionServer | undefined {
   const { metadata, spec, status } = object;
   const { service, caBundle, group = '', version = '' } = spec ?? {};
   // The core group cannot be delegated.
   if (service === undefined || group === '') return undefined;
   return {
-    name: metadata?.name ?? '',
+    name: metadata.name,
     group,
     version,
     namespace: service.namespace ?? '',
@@ -38,8 +38,7 @@ function extensionServer(object: APIService): ExtensionServer | undefined {
     port: service.port ?? defaultServicePort,
     authority: caBundle === undefined ? undefined : Buffer.from(caBundle, 'base64').toString(),
     skipsTlsVerify: spec?.insecureSkipTLSVerify === true,
-    isAvailable:
-      status?.conditions?.some((condition) => condition.type === 'Available' && condition.status === 'True') === true,
+    isAvailable: isConditionTrue(status?.conditions, 'Available'),
     groupPriority: spec?.groupPriorityMinimum ?? 0,
     versionPriority: spec?.versionPriority ?? 0,
     object,

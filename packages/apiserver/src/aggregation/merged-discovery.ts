@@ -46,9 +46,9 @@ export class MergedDiscovery {
 
   /** Replaces the remote group versions, sorted by the priorities of their APIServices. */
   setRemote(versions: readonly RemoteVersion[]): void {
-    const remote = [...versions].sort(({ server: left }, { server: right }) => {
-      return right.groupPriority - left.groupPriority || right.versionPriority - left.versionPriority;
-    });
+    const remote = versions.toSorted(
+      ({ server: a }, { server: b }) => b.groupPriority - a.groupPriority || b.versionPriority - a.versionPriority,
+    );
     if (fingerprint(remote) !== fingerprint(this.#remote)) this.#merged = undefined;
     this.#remote = remote;
   }
@@ -95,13 +95,17 @@ function merge(local: Discovery, remote: readonly RemoteVersion[]): Discovery {
       groupVersion: `${name}/${version}`,
       version,
     }));
-    const versions = uniqueVersions([...(existing?.versions ?? []), ...remoteVersions]);
+    const versions = upsert<Named>(existing?.versions ?? [], remoteVersions, ({ version }) => version);
     const [first] = versions;
     return { name, versions, ...(first !== undefined && { preferredVersion: first }) };
   };
   const aggregatedOf = (name: string): AggregatedGroup => {
     const existing = aggregated.items.find((group) => group.metadata.name === name);
-    const versions = uniqueVersions([...(existing?.versions ?? []), ...versionsOf(name).map(aggregatedVersion)]);
+    const versions = upsert<Named>(
+      existing?.versions ?? [],
+      versionsOf(name).map(aggregatedVersion),
+      ({ version }) => version,
+    );
     return { ...existing, metadata: existing?.metadata ?? { name }, versions };
   };
   const groups = upsert(classic.groups, names.map(classicOf), ({ name }) => name);
@@ -117,15 +121,9 @@ function merge(local: Discovery, remote: readonly RemoteVersion[]): Discovery {
   };
 }
 
-/** The last entry of a version wins, so an APIService can take over a local group version. */
-function uniqueVersions<T extends Named>(versions: readonly T[]): readonly T[] {
-  return [...new Map(versions.map((item) => [item.version, item])).values()];
-}
-
+/** The last entry of a name wins, so an APIService can take over a local group version. */
 function upsert<T>(all: readonly T[], changed: readonly T[], nameOf: (item: T) => string): readonly T[] {
-  const byName = new Map(all.map((item) => [nameOf(item), item]));
-  for (const item of changed) byName.set(nameOf(item), item);
-  return [...byName.values()];
+  return [...new Map([...all, ...changed].map((item) => [nameOf(item), item])).values()];
 }
 
 /** Converts an APIResourceList to aggregated discovery (v2), which nests subresources. */

@@ -14,7 +14,7 @@ import {
   auditLevels,
   evaluatePolicy,
 } from './policy.ts';
-import { RecordedRequest } from './recorded-request.ts';
+import { type RecordedRequest, recorded } from './recorded-request.ts';
 
 /**
  * The revision that a write produced. Upstream's events lack it; `wherry why` needs it to find the cause of a change.
@@ -82,7 +82,7 @@ export class AuditTrail {
     this.#write('RequestReceived');
     const { level } = this.#decision;
     if (level !== 'Request' && level !== 'RequestResponse') return request;
-    this.#request = new RecordedRequest(request);
+    this.#request = recorded(request);
     return this.#request;
   }
 

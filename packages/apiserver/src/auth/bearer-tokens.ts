@@ -1,6 +1,6 @@
 import type { BootstrapTokens } from './bootstrap-tokens.ts';
 import type { SecretTokens } from './secret-tokens.ts';
-import type { ServiceAccountTokens, TokenResult } from './service-account-tokens.ts';
+import { invalidToken, type ServiceAccountTokens, type TokenResult } from './service-account-tokens.ts';
 import { userOfToken } from './token-file.ts';
 import type { UserInfo } from './user.ts';
 
@@ -45,9 +45,7 @@ export class BearerTokens {
     if (bootstrap === undefined) {
       return bound;
     }
-    return bootstrap.kind === 'refused'
-      ? { kind: 'invalid', reason: bootstrap.reason }
-      : this.#withApiAudiences(bootstrap.user, audiences);
+    return typeof bootstrap === 'string' ? invalidToken(bootstrap) : this.#withApiAudiences(bootstrap, audiences);
   }
 
   /** Tokens without an audience are valid only for the API server's own. */

@@ -14,10 +14,6 @@ const GROUP = 'system:bootstrappers';
 /** Extra groups must be below system:bootstrappers, so that a token cannot grant arbitrary groups. */
 const extraGroupPattern = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
 
-export type BootstrapResult =
-  | { readonly kind: 'user'; readonly user: UserInfo }
-  | { readonly kind: 'refused'; readonly reason: string };
-
 /**
  * Authenticates bootstrap tokens, the Secrets `bootstrap-token-<id>` in kube-system. It reads only the watch cache, so
  * that guessing tokens puts no load on the store.
@@ -31,53 +27,50 @@ export class BootstrapTokens {
     this.#clock = clock;
   }
 
-  /** @returns undefined when the text is not shaped like a bootstrap token */
-  authenticate(token: string): BootstrapResult | undefined {
+  /** @returns the user, the reason why the token is invalid, or undefined if it is not shaped like a bootstrap token */
+  authenticate(token: string): UserInfo | string | undefined {
     const [, id, secret] = tokenPattern.exec(token) ?? [];
     if (id === undefined || secret === undefined) {
       return undefined;
     }
     const tokenSecret = this.#reader.read(resources.secrets, NAMESPACE, `bootstrap-token-${id}`);
     if (tokenSecret === undefined) {
-      return refused(`no Secret of bootstrap token ${id}`);
+      return `no Secret of bootstrap token ${id}`;
     }
     return checkToken(tokenSecret, id, secret, this.#clock.now());
   }
 }
 
-function checkToken(tokenSecret: Secret, id: string, secret: string, nowMs: number): BootstrapResult {
+function checkToken(tokenSecret: Secret, id: string, secret: string, nowMs: number): UserInfo | string {
   if (tokenSecret.metadata?.deletionTimestamp !== undefined) {
-    return refused(`bootstrap token ${id} is deleted and awaiting removal`);
+    return `bootstrap token ${id} is deleted and awaiting removal`;
   }
   if (tokenSecret.type !== TOKEN_TYPE) {
-    return refused(`bootstrap token ${id}: the Secret is not of type ${TOKEN_TYPE}`);
+    return `bootstrap token ${id}: the Secret is not of type ${TOKEN_TYPE}`;
   }
   if (!constantTimeEqual(field(tokenSecret, 'token-secret'), secret)) {
-    return refused(`bootstrap token ${id} has another secret`);
+    return `bootstrap token ${id} has another secret`;
   }
   if (field(tokenSecret, 'token-id') !== id) {
-    return refused(`bootstrap token ${id}: the Secret holds another token-id`);
+    return `bootstrap token ${id}: the Secret holds another token-id`;
   }
   const expiration = field(tokenSecret, 'expiration');
   // As upstream, an unparsable time counts as expired.
   if (expiration !== '' && (parseRfc3339(expiration) ?? nowMs) <= nowMs) {
-    return refused(`bootstrap token ${id} has expired`);
+    return `bootstrap token ${id} has expired`;
   }
   if (field(tokenSecret, 'usage-bootstrap-authentication') !== 'true') {
-    return refused(`bootstrap token ${id} is not marked usage-bootstrap-authentication=true`);
+    return `bootstrap token ${id} is not marked usage-bootstrap-authentication=true`;
   }
   const extra = field(tokenSecret, 'auth-extra-groups')
     .split(',')
     .filter((group) => group !== '');
   const invalidGroup = extra.find((group) => !extraGroupPattern.test(group));
   if (invalidGroup !== undefined) {
-    return refused(`bootstrap token ${id} has invalid auth-extra-groups: ${JSON.stringify(invalidGroup)}`);
+    return `bootstrap token ${id} has invalid auth-extra-groups: ${JSON.stringify(invalidGroup)}`;
   }
   const names = [...new Set([GROUP, ...extra])].toSorted();
-  return {
-    kind: 'user',
-    user: { name: `${USER_PREFIX}${id}`, uid: '', groups: [...names, groups.authenticated], extra: {} },
-  };
+  return { name: `${USER_PREFIX}${id}`, uid: '', groups: [...names, groups.authenticated], extra: {} };
 }
 
 function field(secret: Secret, key: string): string {
@@ -88,8 +81,4 @@ function field(secret: Secret, key: string): string {
 function constantTimeEqual(left: string, right: string): boolean {
   const [a, b] = [Buffer.from(left), Buffer.from(right)];
   return a.length === b.length && timingSafeEqual(a, b);
-}
-
-function refused(reason: string): BootstrapResult {
-  return { kind: 'refused', reason };
 }

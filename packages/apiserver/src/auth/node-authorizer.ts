@@ -1,5 +1,6 @@
 // Upstream: plugin/pkg/auth/authorizer/node/node_authorizer.go.
-import { exactFieldValue, type GroupResource, type Pod, resources } from '@wherry/api';
+import { exactFieldValue, type Pod, resources, splitKey } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import { bootstrapPolicy } from '@wherry/kinds';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { AuthorizationAttributes, Authorizer, Decision, EffectiveRules } from './authorizer.ts';
@@ -44,15 +45,11 @@ export class NodeAuthorizer implements Authorizer {
       if (before !== '' && before !== now) {
         this.#pods.get(before)?.delete(key);
       }
-      if (now !== '') {
-        const keys = this.#pods.get(now) ?? new Set();
-        this.#pods.set(now, keys);
-        keys.add(key);
-      }
+      if (now !== '') getOrInsert(this.#pods, now, () => new Set()).add(key);
     });
     const isInUse = (names: (pod: Pod) => ReadonlySet<string>): Relation => {
       return ({ namespace, name }, node) =>
-        this.#anyPod(node, (pod) => inNamespace(pod, namespace) && names(pod).has(name));
+        this.#anyPod(node, (pod) => pod.metadata?.namespace === namespace && names(pod).has(name));
     };
     const usesClaim = isInUse(volumeClaimsOf);
     const usesAccount = isInUse(({ spec }) => new Set([spec?.serviceAccountName ?? '']));
@@ -92,7 +89,7 @@ export class NodeAuthorizer implements Authorizer {
     if (node === '') {
       return noOpinion(`unknown node for user ${JSON.stringify(attributes.user.name)}`);
     }
-    const check = attributes.isResourceRequest ? this.#checks[keyOf(attributes)] : undefined;
+    const check = attributes.isResourceRequest ? this.#checks[`${attributes.group}/${attributes.resource}`] : undefined;
     if (check !== undefined) {
       return check(attributes, node);
     }
@@ -124,8 +121,8 @@ export class NodeAuthorizer implements Authorizer {
   /** Skips mirror pods: a node creates them itself and must not gain access through them. */
   #anyPod(node: string, test: (pod: Pod) => boolean): boolean {
     for (const key of this.#pods.get(node) ?? []) {
-      const slash = key.indexOf('/');
-      const pod = this.#reader.read(resources.pods, key.slice(0, slash), key.slice(slash + 1));
+      const { namespace, name } = splitKey(key);
+      const pod = this.#reader.read(resources.pods, namespace, name);
       if (pod !== undefined && pod.metadata?.annotations?.[MIRROR_ANNOTATION] === undefined && test(pod)) {
         return true;
       }
@@ -135,14 +132,6 @@ export class NodeAuthorizer implements Authorizer {
 }
 
 type Relation = (attributes: AuthorizationAttributes, node: string) => boolean;
-
-function keyOf({ group, resource }: GroupResource): string {
-  return `${group}/${resource}`;
-}
-
-function inNamespace(pod: Pod, namespace: string | undefined): boolean {
-  return pod.metadata?.namespace === namespace;
-}
 
 function authorizeRelated(attributes: AuthorizationAttributes, node: string, relation: Relation): Decision {
   if (attributes.name === '') {

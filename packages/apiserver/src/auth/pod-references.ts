@@ -1,13 +1,14 @@
 // The objects that a pod or volume references, which its kubelet has to read.
 // Upstream: pkg/api/pod/util.go, VisitPodSecretNames.
-import type {
-  Container,
-  PersistentVolume,
-  PersistentVolumeSpec,
-  Pod,
-  PodSpec,
-  SecretReference,
-  Volume,
+import {
+  type Container,
+  claimNameOf,
+  type PersistentVolume,
+  type PersistentVolumeSpec,
+  type Pod,
+  type PodSpec,
+  type SecretReference,
+  type Volume,
 } from '@wherry/api';
 
 /** Names of Secrets in the pod's namespace. */
@@ -30,12 +31,8 @@ export function configMapsOf({ spec }: Pod): ReadonlySet<string> {
 }
 
 /** The PersistentVolumeClaims that the pod names, and those created for its ephemeral volumes. */
-export function volumeClaimsOf({ metadata, spec }: Pod): ReadonlySet<string> {
-  return nonEmpty(
-    (spec?.volumes ?? []).map(({ name, ephemeral, persistentVolumeClaim }) =>
-      ephemeral === undefined ? persistentVolumeClaim?.claimName : `${metadata?.name ?? ''}-${name}`,
-    ),
-  );
+export function volumeClaimsOf(pod: Pod): ReadonlySet<string> {
+  return nonEmpty((pod.spec?.volumes ?? []).map((volume) => claimNameOf(pod, volume)));
 }
 
 export function claimsVolume(pod: Pod, { spec }: PersistentVolume): boolean {

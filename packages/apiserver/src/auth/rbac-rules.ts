@@ -105,17 +105,16 @@ export function quotedList(items: readonly string[]): string {
   return `[${items.map((item) => JSON.stringify(item)).join(' ')}]`;
 }
 
-function describeRule(rule: PolicyRule): string {
-  const parts: string[] = [];
-  const add = (name: string, items: readonly string[] | undefined): void => {
-    if (items !== undefined && items.length > 0) {
-      parts.push(`${name}:${quotedList(items)}`);
-    }
+function describeRule({ apiGroups, resources, nonResourceURLs, resourceNames, verbs }: PolicyRule): string {
+  const fields = {
+    APIGroups: apiGroups,
+    Resources: resources,
+    NonResourceURLs: nonResourceURLs,
+    ResourceNames: resourceNames,
+    Verbs: verbs,
   };
-  add('APIGroups', rule.apiGroups);
-  add('Resources', rule.resources);
-  add('NonResourceURLs', rule.nonResourceURLs);
-  add('ResourceNames', rule.resourceNames);
-  add('Verbs', rule.verbs);
+  const parts = Object.entries(fields).flatMap(([name, items]) =>
+    items?.length ? `${name}:${quotedList(items)}` : [],
+  );
   return `{${parts.join(', ')}}`;
 }

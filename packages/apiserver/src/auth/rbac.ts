@@ -3,10 +3,13 @@ import {
   type ClusterRole,
   labelSelectorMatches,
   type PolicyRule,
+  type RoleBinding,
   type RoleRef,
   resources,
+  type Stored,
   type Subject,
 } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import {
   type AuthorizationAttributes,
@@ -20,10 +23,9 @@ import { serviceAccountUser, type UserInfo } from './user.ts';
 
 interface Grant {
   readonly roleRef: RoleRef;
-  /** As it appears in a decision's reason: `ClusterRoleBinding "x"`. */
-  readonly binding: string;
   readonly namespace: string;
-  readonly subject: string;
+  /** The reason of a decision that it allows. */
+  readonly reason: string;
 }
 
 type GrantsBySubject = Map<string, Grant[]>;
@@ -53,15 +55,11 @@ export class RbacAuthorizer implements Authorizer {
   authorize(attributes: AuthorizationAttributes): Decision {
     const missing: string[] = [];
     for (const grant of this.#grants(attributes.user, attributes.namespace)) {
-      const rules = this.#rulesOf(grant);
+      const rules = this.rulesOfRole(grant.roleRef, grant.namespace);
       if (rules === undefined) {
         missing.push(missingText(grant));
       } else if (rules.some((rule) => ruleAllows(rule, attributes))) {
-        const namespaceSuffix = grant.namespace === '' ? '' : `/${grant.namespace}`;
-        return {
-          kind: 'allow',
-          reason: `RBAC: allowed by ${grant.binding.replace(/"$/, `${namespaceSuffix}"`)} of ${grant.roleRef.kind} "${grant.roleRef.name}" to ${grant.subject}`,
-        };
+        return { kind: 'allow', reason: grant.reason };
       }
     }
     return { kind: 'noOpinion', reason: missing.length === 0 ? '' : `RBAC: ${aggregated(missing)}` };
@@ -71,7 +69,7 @@ export class RbacAuthorizer implements Authorizer {
     const rules: PolicyRule[] = [];
     const errors: string[] = [];
     for (const grant of this.#grants(user, namespace)) {
-      const found = this.#rulesOf(grant);
+      const found = this.rulesOfRole(grant.roleRef, grant.namespace);
       if (found === undefined) {
         errors.push(missingText(grant));
       } else {
@@ -111,56 +109,36 @@ export class RbacAuthorizer implements Authorizer {
     return [...reached.values()].flatMap(({ rules }) => rules ?? []);
   }
 
-  #rulesOf(grant: Grant): readonly PolicyRule[] | undefined {
-    return this.rulesOfRole(grant.roleRef, grant.namespace);
-  }
-
   *#grants(user: UserInfo, namespace: string): Generator<Grant> {
-    this.#cluster ??= this.#indexCluster();
+    this.#cluster ??= indexBySubject(this.#reader.all(resources.clusterrolebindings));
     yield* grantsOf(this.#cluster, user);
     if (namespace !== '') {
-      this.#namespaced ??= this.#indexNamespaces();
+      this.#namespaced ??= indexByNamespace(this.#reader.all(resources.rolebindings));
       const inNamespace = this.#namespaced.get(namespace);
       if (inNamespace !== undefined) {
         yield* grantsOf(inNamespace, user);
       }
     }
   }
-
-  #indexCluster(): GrantsBySubject {
-    const index: GrantsBySubject = new Map();
-    for (const binding of this.#reader.all(resources.clusterrolebindings)) {
-      addGrants(index, binding.subjects, binding.roleRef, `ClusterRoleBinding "${binding.metadata.name}"`, '');
-    }
-    return index;
-  }
-
-  #indexNamespaces(): Map<string, GrantsBySubject> {
-    const index = new Map<string, GrantsBySubject>();
-    for (const binding of this.#reader.all(resources.rolebindings)) {
-      const namespace = binding.metadata?.namespace ?? '';
-      const inNamespace: GrantsBySubject = index.get(namespace) ?? new Map();
-      index.set(namespace, inNamespace);
-      const name = `RoleBinding "${binding.metadata.name}"`;
-      addGrants(inNamespace, binding.subjects, binding.roleRef, name, namespace);
-    }
-    return index;
-  }
 }
 
-function addGrants(
-  index: GrantsBySubject,
-  subjects: readonly Subject[] | undefined,
-  roleRef: RoleRef,
-  binding: string,
-  namespace: string,
-): void {
-  for (const subject of subjects ?? []) {
-    const key = subjectKey(subject, namespace);
-    const list = index.get(key) ?? [];
-    index.set(key, list);
-    list.push({ roleRef, binding, namespace, subject: subjectText(subject, namespace) });
+function indexByNamespace(bindings: Iterable<Stored<RoleBinding>>): Map<string, GrantsBySubject> {
+  const byNamespace = Map.groupBy(bindings, ({ metadata }) => metadata.namespace ?? '');
+  return new Map([...byNamespace].map(([namespace, members]) => [namespace, indexBySubject(members, namespace)]));
+}
+
+/** @param namespace '' for ClusterRoleBindings */
+function indexBySubject(bindings: Iterable<Stored<RoleBinding>>, namespace = ''): GrantsBySubject {
+  const index: GrantsBySubject = new Map();
+  for (const { metadata, roleRef, subjects } of bindings) {
+    const binding =
+      namespace === '' ? `ClusterRoleBinding "${metadata.name}"` : `RoleBinding "${metadata.name}/${namespace}"`;
+    for (const subject of subjects ?? []) {
+      const reason = `RBAC: allowed by ${binding} of ${roleRef.kind} "${roleRef.name}" to ${subjectText(subject, namespace)}`;
+      getOrInsert(index, subjectKey(subject, namespace), () => []).push({ roleRef, namespace, reason });
+    }
   }
+  return index;
 }
 
 function subjectKey(subject: Subject, namespace: string): string {

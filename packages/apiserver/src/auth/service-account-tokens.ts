@@ -1,7 +1,8 @@
 // Upstream: pkg/serviceaccount/jwt.go and claims.go.
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
-import { type ApiObject, notFound, resources } from '@wherry/api';
+import { type ApiObject, notFound, type Resource, resources } from '@wherry/api';
 import type { Clock, Random } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 import { signToken, tokenAlgorithm, tokenKeyId } from '@wherry/pki';
 import { decodeJwt, decodeProtectedHeader, exportJWK, type JWK, type JWTPayload, jwtVerify } from 'jose';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -41,15 +42,6 @@ export interface BoundReference {
   readonly name: string;
   /** Absent for the node of a pod when there is no such Node. */
   readonly uid?: string;
-}
-
-interface Verified {
-  readonly subject: string;
-  readonly audiences: readonly string[];
-  readonly expiresAtSeconds: number;
-  readonly notBeforeSeconds: number;
-  readonly tokenId: string;
-  readonly bound: BoundClaims;
 }
 
 export type TokenResult =
@@ -110,24 +102,29 @@ export class ServiceAccountTokens {
 
   /** @param audiences the token must be valid for at least one of them */
   async authenticate(token: string, audiences: readonly string[]): Promise<TokenResult> {
-    const verified = parseClaims(await this.signedClaims(token, this.options.issuers));
-    if ('kind' in verified) {
-      return verified;
+    const claims = await this.signedClaims(token, this.options.issuers);
+    if (isTokenResult(claims)) {
+      return claims;
     }
-    const matching = verified.audiences.filter((audience) => audiences.includes(audience));
+    const bound = claims['kubernetes.io'] as BoundClaims | undefined;
+    if (bound?.serviceaccount === undefined || claims.exp === undefined) {
+      return invalidToken('the token lacks the kubernetes.io claims');
+    }
+    const claimed = typeof claims.aud === 'string' ? [claims.aud] : (claims.aud ?? []);
+    const matching = claimed.filter((audience) => audiences.includes(audience));
     if (matching.length === 0) {
-      return invalidToken(audienceProblem(verified.audiences, audiences));
+      return invalidToken(audienceProblem(claimed, audiences));
     }
     const now = this.#clock.now() / 1000;
-    if (now - LEEWAY_SECONDS > verified.expiresAtSeconds) {
+    if (now - LEEWAY_SECONDS > claims.exp) {
       return invalidToken('service account token has expired');
     }
-    if (now + LEEWAY_SECONDS < verified.notBeforeSeconds) {
+    if (now + LEEWAY_SECONDS < (claims.nbf ?? 0)) {
       return invalidToken('service account token is not valid yet');
     }
-    const problem = await this.#checkBinding(verified.bound);
+    const problem = await this.#checkBinding(bound);
     return problem === undefined
-      ? { kind: 'user', user: userOf(verified), audiences: matching }
+      ? { kind: 'user', user: userOf(claims, bound), audiences: matching }
       : invalidToken(problem);
   }
 
@@ -152,21 +149,11 @@ export class ServiceAccountTokens {
     }
     try {
       const { payload } = await jwtVerify(token, key, { algorithms: [tokenAlgorithm(key)], clockTolerance: Infinity });
-      this.#remember(token, payload);
+      setNewest(this.#verified, token, payload, VERIFIED_MAX);
       return payload;
     } catch (error) {
       return invalidToken((error as Error).message);
     }
-  }
-
-  #remember(token: string, payload: JWTPayload): void {
-    if (this.#verified.size >= VERIFIED_MAX) {
-      const oldest = this.#verified.keys().next().value;
-      if (oldest !== undefined) {
-        this.#verified.delete(oldest);
-      }
-    }
-    this.#verified.set(token, payload);
   }
 
   /** A token is invalid once its ServiceAccount or bound object is gone, or has been terminating for the leeway. */
@@ -175,33 +162,25 @@ export class ServiceAccountTokens {
     if (account === undefined) {
       return notFound(resources.serviceaccounts, serviceaccount.name).message;
     }
-    const { uid = '' } = account.metadata ?? {};
+    const { uid } = account.metadata;
     if (uid !== serviceaccount.uid) {
       return `service account UID (${uid}) does not match claim (${serviceaccount.uid ?? ''})`;
     }
     if (this.#isDeleted(account)) {
       return `service account ${namespace}/${serviceaccount.name} has been deleted`;
     }
-    if (secret !== undefined) {
-      return this.#checkBoundObject(
-        'secret',
-        secret,
-        await this.#reader.readFresh(resources.secrets, namespace, secret.name),
-      );
-    }
-    if (pod !== undefined) {
-      return this.#checkBoundObject('pod', pod, await this.#reader.readFresh(resources.pods, namespace, pod.name));
-    }
-    return node === undefined
-      ? undefined
-      : this.#checkBoundObject('node', node, await this.#reader.readFresh(resources.nodes, '', node.name));
+    if (secret !== undefined) return this.#checkBoundObject(resources.secrets, namespace, secret);
+    if (pod !== undefined) return this.#checkBoundObject(resources.pods, namespace, pod);
+    return node === undefined ? undefined : this.#checkBoundObject(resources.nodes, '', node);
   }
 
-  #checkBoundObject(kind: string, bound: BoundReference, object: ApiObject | undefined): string | undefined {
+  async #checkBoundObject(resource: Resource, namespace: string, bound: BoundReference): Promise<string | undefined> {
+    const object = await this.#reader.readFresh(resource, namespace, bound.name);
     if (object === undefined || this.#isDeleted(object)) {
       return 'service account token has been invalidated';
     }
-    const { uid = '' } = object.metadata ?? {};
+    const { uid } = object.metadata;
+    const kind = resource.kind.toLowerCase();
     return uid === bound.uid
       ? undefined
       : `${kind} UID (${uid}) does not match service account ${kind} ref claim (${bound.uid ?? ''})`;
@@ -225,24 +204,6 @@ export class ServiceAccountTokens {
   }
 }
 
-function parseClaims(payload: JWTPayload | TokenResult): Verified | TokenResult {
-  if (isTokenResult(payload)) {
-    return payload;
-  }
-  const bound = payload['kubernetes.io'] as BoundClaims | undefined;
-  if (bound?.serviceaccount === undefined || payload.exp === undefined) {
-    return invalidToken('the token lacks the kubernetes.io claims');
-  }
-  return {
-    subject: payload.sub ?? '',
-    audiences: typeof payload.aud === 'string' ? [payload.aud] : (payload.aud ?? []),
-    expiresAtSeconds: payload.exp,
-    notBeforeSeconds: payload.nbf ?? 0,
-    tokenId: payload.jti ?? '',
-    bound,
-  };
-}
-
 export function audienceProblem(actual: readonly string[], wanted: readonly string[]): string {
   return `token audiences ${quotedList(actual)} is invalid for the target audiences ${quotedList(wanted)}`;
 }
@@ -256,11 +217,10 @@ export function invalidToken(reason: string): TokenResult {
   return { kind: 'invalid', reason };
 }
 
-function userOf(verified: Verified): UserInfo {
-  const { bound } = verified;
+function userOf({ sub, jti }: JWTPayload, bound: BoundClaims): UserInfo {
   const extra: Record<string, readonly string[]> = {};
-  if (verified.tokenId !== '') {
-    extra[CREDENTIAL_ID] = [`JTI=${verified.tokenId}`];
+  if ((jti ?? '') !== '') {
+    extra[CREDENTIAL_ID] = [`JTI=${jti}`];
   }
   for (const kind of ['node', 'pod'] as const) {
     const reference = bound[kind];
@@ -272,7 +232,7 @@ function userOf(verified: Verified): UserInfo {
     }
   }
   return {
-    name: verified.subject,
+    name: sub ?? '',
     uid: bound.serviceaccount.uid ?? '',
     groups: [...serviceAccountGroups(bound.namespace), groups.authenticated],
     extra,

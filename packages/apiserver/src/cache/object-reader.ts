@@ -1,4 +1,4 @@
-import type { ApiObject, GroupResource, Resource, Stored } from '@wherry/api';
+import { type ApiObject, type GroupResource, notFound, type Resource, type Stored } from '@wherry/api';
 import type { ChangeEvent } from './event.ts';
 import type { ResourceCache } from './resource-cache.ts';
 import type { WatchCache } from './watch-cache.ts';
@@ -52,6 +52,13 @@ export class ObjectReader {
     }
     await this.#watchCache.fresh(FRESH_MS_MAX);
     return this.read(resource, namespace, name);
+  }
+
+  /** Like `readFresh`, for an object that must exist. @throws StatusError NotFound */
+  async readExisting<T extends ApiObject>(resource: Resource<T>, namespace: string, name: string): Promise<Stored<T>> {
+    const found = await this.readFresh(resource, namespace, name);
+    if (found === undefined) throw notFound(resource, name);
+    return found;
   }
 
   *all<T extends ApiObject>(resource: Resource<T>, namespace?: string): Generator<Stored<T>> {

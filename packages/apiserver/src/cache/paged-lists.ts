@@ -1,4 +1,5 @@
 import type { Clock } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 import type { Entry } from './entry.ts';
 import { HISTORY_FRESH_MS } from './history.ts';
 
@@ -25,9 +26,8 @@ export class PagedLists {
   }
 
   keep(revision: number, namespace: string | undefined, snapshot: Snapshot): void {
-    const key = keyOf(revision, namespace);
-    this.#snapshots.delete(key);
-    this.#snapshots.set(key, { revision, snapshot, untilMs: this.#clock.monotonicMs() + HISTORY_FRESH_MS });
+    const untilMs = this.#clock.monotonicMs() + HISTORY_FRESH_MS;
+    setNewest(this.#snapshots, keyOf(revision, namespace), { revision, snapshot, untilMs }, LISTS_MAX);
     this.expire();
   }
 
@@ -44,7 +44,7 @@ export class PagedLists {
 
   expire(): void {
     for (const [key, { untilMs }] of this.#snapshots) {
-      if (this.#snapshots.size <= LISTS_MAX && this.#clock.monotonicMs() < untilMs) return;
+      if (this.#clock.monotonicMs() < untilMs) return;
       this.#snapshots.delete(key);
     }
   }

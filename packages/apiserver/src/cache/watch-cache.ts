@@ -1,6 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch per resource.
-import type { FaultRegistry } from '@wherry/daemon';
-import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, type FaultRegistry, type Logger, pause, type Scope } from '@wherry/daemon';
 import {
   isStorageError,
   type Storage,
@@ -221,15 +220,7 @@ export class WatchCache {
 
   async #load(signal: AbortSignal, at: number): Promise<void> {
     const { items: all, revision } = await this.#list(REGISTRY_PREFIX, at, signal);
-    const items = new Map<ResourceCache, StoredValue[]>();
-    for (const item of all) {
-      const cache = this.#cacheOf(item.key);
-      if (cache !== undefined) {
-        const list = items.get(cache) ?? [];
-        list.push(item);
-        items.set(cache, list);
-      }
-    }
+    const items = Map.groupBy(all, ({ key }) => this.#cacheOf(key));
     this.#reloads += 1;
     for (const cache of this.#byPrefix.values()) {
       cache.reset(items.get(cache) ?? [], revision);

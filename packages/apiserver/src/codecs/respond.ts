@@ -13,13 +13,13 @@ const yamlOptions = {
   sortKeys: true,
 };
 
+export function bytesResponse(status: number, headers: Headers, body: Uint8Array = Buffer.alloc(0)): BytesResponse {
+  return { kind: 'bytes', status, headers, body };
+}
+
 export function textResponse(status: number, text: string, headers: Headers = {}): BytesResponse {
-  return {
-    kind: 'bytes',
-    status,
-    headers: { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff', ...headers },
-    body: Buffer.from(text),
-  };
+  const plain = { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' };
+  return bytesResponse(status, { ...plain, ...headers }, Buffer.from(text));
 }
 
 /** Encodes a value in the negotiated representation. */
@@ -29,16 +29,12 @@ export function valueResponse(
   representation: Representation,
   headers: Headers = {},
 ): BytesResponse {
-  return {
-    kind: 'bytes',
-    status,
-    headers: { 'content-type': mediaTypes[representation.encoding], ...headers },
-    body: encodeValue(value, representation),
-  };
+  const body = encodeValue(value, representation);
+  return bytesResponse(status, { 'content-type': mediaTypes[representation.encoding], ...headers }, body);
 }
 
 /** @throws StatusError NotAcceptable for a kind that has no protobuf form */
-export function encodeValue(value: object, representation: Representation): Buffer {
+function encodeValue(value: object, representation: Representation): Buffer {
   if (representation.encoding === 'protobuf') {
     return encodeAsProtobuf(value);
   }
@@ -80,13 +76,7 @@ export function statusResponse(error: StatusError, representation: Representatio
 }
 
 export function success(details?: Status['details']): Status {
-  return {
-    kind: 'Status',
-    apiVersion: 'v1',
-    metadata: {},
-    status: 'Success',
-    ...(details === undefined ? {} : { details }),
-  };
+  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', ...(details && { details }) };
 }
 
 /** Upstream's limits, because clients reject responses with oversized headers. */

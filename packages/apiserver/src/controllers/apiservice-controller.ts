@@ -1,14 +1,14 @@
 // Registers the APIServices of local group versions, and maintains the Available condition of all APIServices.
 
-import { type APIService, type ApiObject, isNotFound, resources } from '@wherry/api';
+import { type APIService, type ApiObject, getCondition, removeCondition, resources, type Stored } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
-import { rfc3339 } from '@wherry/formats';
+import { rfc3339, withoutUndefined } from '@wherry/formats';
 import { type Availability, locallyAvailable } from '../aggregation/availability.ts';
 import { checkExtension } from '../aggregation/discovery-check.ts';
 import { AUTOMANAGED, localServices } from '../aggregation/local-services.ts';
 import type { RemoteVersion } from '../aggregation/merged-discovery.ts';
 import type { ControllerContext } from './context.ts';
-import { changeExisting, createIfMissing } from './loopback-writes.ts';
+import { changeExisting, changeIfPresent, createIfMissing } from './loopback-writes.ts';
 import { Wakeups } from './wakeups.ts';
 
 /** Upstream's resync period: a server can fail without any object changing. */
@@ -47,7 +47,7 @@ async function syncLocalServices({ registry, kinds }: ControllerContext): Promis
   const names = new Set(desired.map(({ metadata }) => metadata?.name));
   for (const { metadata } of [...registry.reader.all(resources.apiservices)]) {
     if (metadata?.labels?.[AUTOMANAGED] === undefined || names.has(metadata.name)) continue;
-    await changeExisting(registry, kinds, GROUP, 'apiservices', '', metadata.name ?? '', () => 'remove');
+    await changeExisting(registry, kinds, GROUP, 'apiservices', '', metadata.name, () => 'remove');
   }
 }
 
@@ -75,7 +75,7 @@ async function checkAll(server: ControllerContext, clock: Clock, signal: AbortSi
 }
 
 function hasCondition({ status }: APIService, availability: Availability): boolean {
-  const condition = status?.conditions?.find(({ type }) => type === 'Available');
+  const condition = getCondition(status?.conditions, 'Available');
   return (
     condition?.status === availability.status &&
     condition.reason === availability.reason &&
@@ -84,28 +84,19 @@ function hasCondition({ status }: APIService, availability: Availability): boole
 }
 
 async function setAvailability(
-  { registry, kinds }: ControllerContext,
-  service: APIService,
+  server: ControllerContext,
+  service: Stored<APIService>,
   availability: Availability,
   clock: Clock,
 ): Promise<void> {
   if (hasCondition(service, availability)) return;
-  try {
-    await changeExisting(registry, kinds, GROUP, 'apiservices', '', service.metadata?.name ?? '', (object) => {
-      const existing = object as APIService;
-      if (hasCondition(existing, availability)) return undefined;
-      const all = existing.status?.conditions ?? [];
-      const before = all.find(({ type }) => type === 'Available');
-      const isSame = before?.status === availability.status;
-      const lastTransitionTime = isSame ? before.lastTransitionTime : rfc3339(clock.now());
-      const conditions = [
-        ...all.filter((other) => other !== before),
-        { type: 'Available', ...availability, lastTransitionTime },
-      ];
-      return { ...existing, status: { ...existing.status, conditions } } as ApiObject;
-    });
-  } catch (error) {
-    // Deleted meanwhile.
-    if (!isNotFound(error)) throw error;
-  }
+  await changeIfPresent(server, resources.apiservices, service.metadata.name, (existing) => {
+    if (hasCondition(existing, availability)) return undefined;
+    const before = getCondition(existing.status?.conditions, 'Available');
+    const lastTransitionTime =
+      before?.status === availability.status ? before.lastTransitionTime : rfc3339(clock.now());
+    const condition = withoutUndefined({ type: 'Available', ...availability, lastTransitionTime });
+    const conditions = [...removeCondition(existing.status?.conditions, 'Available'), condition];
+    return { ...existing, status: { ...existing.status, conditions } };
+  });
 }

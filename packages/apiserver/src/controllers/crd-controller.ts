@@ -18,11 +18,10 @@ import { removeObject } from '../registry/verbs/delete.ts';
 import { isFinished } from '../registry/verbs/update.ts';
 import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 import type { ControllerContext } from './context.ts';
-import { changeExisting } from './loopback-writes.ts';
+import { changeIfPresent } from './loopback-writes.ts';
 import { Wakeups } from './wakeups.ts';
 
-const GROUP = 'apiextensions.k8s.io';
-const RESOURCE = 'customresourcedefinitions';
+type Crd = CustomResourceDefinition;
 /** The resync period; every change also wakes the controller. */
 const EVERY_MS = 60_000;
 /** The first retry delay while objects remain; it doubles up to the maximum. */
@@ -56,9 +55,7 @@ export async function runCrdController(
 }
 
 /** Each CRD with the others of its group, with which its names may conflict. */
-function* byGroup(
-  all: Iterable<CustomResourceDefinition>,
-): Generator<readonly [CustomResourceDefinition, readonly CustomResourceDefinition[]]> {
+function* byGroup(all: Iterable<Crd>): Generator<readonly [Crd, readonly Crd[]]> {
   const groups = Map.groupBy(all, ({ spec }) => spec.group);
   for (const members of groups.values()) {
     for (const member of members) yield [member, members.filter((other) => other !== member)];
@@ -68,8 +65,8 @@ function* byGroup(
 /** @returns false if the CRD needs another pass */
 async function reconcile(
   server: ControllerContext,
-  definition: CustomResourceDefinition,
-  others: readonly CustomResourceDefinition[],
+  definition: Crd,
+  others: readonly Crd[],
   now: string,
 ): Promise<boolean> {
   const { deletionTimestamp, finalizers = [] } = definition.metadata ?? {};
@@ -85,11 +82,7 @@ async function reconcile(
   return true;
 }
 
-async function finalize(
-  server: ControllerContext,
-  definition: CustomResourceDefinition,
-  now: string,
-): Promise<boolean> {
+async function finalize(server: ControllerContext, definition: Crd, now: string): Promise<boolean> {
   const { spec, status } = definition;
   const resource = status?.acceptedNames?.plural ?? '';
   const storage = spec.versions.find((version) => version.storage)?.name ?? '';
@@ -139,7 +132,7 @@ async function removeAll({ registry }: ControllerContext, storedKind: StoredKind
   const problems = new Set<string>();
   await forEachConcurrently(remaining.toReversed(), async (entry) => {
     try {
-      await removeObject({ registry, storedKind }, entry.namespace, entry.name, defaultDeletion);
+      await removeObject({ registry, storedKind }, entry.namespace, entry.name, { dryRun: false });
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;
       if (!isNotFound(error)) problems.add(error.message);
@@ -151,33 +144,21 @@ async function removeAll({ registry }: ControllerContext, storedKind: StoredKind
   return { type: 'Terminating', status: 'True', reason: 'InstanceDeletionFailed', message };
 }
 
-const defaultDeletion = {
-  gracePeriodSeconds: undefined,
-  propagation: undefined,
-  uid: undefined,
-  resourceVersion: undefined,
-  dryRun: false,
-};
-
-function withoutFinalizer(definition: CustomResourceDefinition): CustomResourceDefinition {
+function withoutFinalizer(definition: Crd): Crd {
   const { finalizers = [], ...metadata } = definition.metadata ?? {};
   const kept = finalizers.filter((finalizer) => finalizer !== CLEANUP_FINALIZER);
   return { ...definition, metadata: kept.length === 0 ? metadata : { ...metadata, finalizers: kept } };
 }
 
-async function updateCrd(
-  { registry, kinds }: ControllerContext,
-  { metadata }: CustomResourceDefinition,
-  next: (current: CustomResourceDefinition) => CustomResourceDefinition | undefined,
+function updateCrd(
+  server: ControllerContext,
+  { metadata }: Crd,
+  next: (current: Crd) => Crd | undefined,
 ): Promise<void> {
-  try {
-    await changeExisting(registry, kinds, GROUP, RESOURCE, '', metadata?.name ?? '', (object) => {
-      const current = object as CustomResourceDefinition;
-      // The CRD may have been deleted and recreated.
-      const changed = current.metadata?.uid === metadata?.uid ? next(current) : undefined;
-      return changed !== undefined && isFinished(changed, RESOURCE) ? 'remove' : changed;
-    });
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-  }
+  const crds = resources.customresourcedefinitions;
+  return changeIfPresent(server, crds, metadata?.name ?? '', (current) => {
+    // The CRD may have been deleted and recreated.
+    const changed = current.metadata?.uid === metadata?.uid ? next(current) : undefined;
+    return changed !== undefined && isFinished(changed, crds.resource) ? 'remove' : changed;
+  });
 }

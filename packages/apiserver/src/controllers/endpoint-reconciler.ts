@@ -1,7 +1,7 @@
 // Upstream: pkg/controlplane/reconcilers/lease.go.
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
 import { type Clock, pause } from '@wherry/daemon';
-import { isIpv6 as isIpv6Address, type Json, jsonEqual } from '@wherry/formats';
+import { isIpv6 as isIpv6Address, jsonEqual } from '@wherry/formats';
 import type { ControllerContext } from './context.ts';
 import { createIfMissing, createOrChange } from './loopback-writes.ts';
 
@@ -87,14 +87,8 @@ export class EndpointReconciler {
 
   async #renew(): Promise<void> {
     const { storage } = this.#server.registry;
-    const value = Buffer.from(
-      JSON.stringify({
-        kind: 'Endpoints',
-        apiVersion: 'v1',
-        metadata: {},
-        subsets: [{ addresses: [{ ip: this.#address }] }],
-      }),
-    );
+    const subsets = [{ addresses: [{ ip: this.#address }] }];
+    const value = Buffer.from(JSON.stringify({ kind: 'Endpoints', apiVersion: 'v1', metadata: {}, subsets }));
     const options = { ttlSeconds: LEASE_SECONDS };
     const existing = await storage.get(this.#key());
     if (existing === undefined) {
@@ -137,9 +131,7 @@ export class EndpointReconciler {
       const { metadata: _existing, ...existingContent } = existing;
       // `addressType` is immutable.
       if ((existing as EndpointSlice).addressType !== (desired as EndpointSlice).addressType) return 'recreate';
-      return jsonEqual(existingContent as unknown as Json, content as unknown as Json)
-        ? undefined
-        : { ...existing, ...content };
+      return jsonEqual(existingContent, content) ? undefined : { ...existing, ...content };
     });
   }
 }

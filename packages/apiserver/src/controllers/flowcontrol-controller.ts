@@ -1,10 +1,10 @@
 // Upstream: pkg/registry/flowcontrol/rest/storage_flowcontrol.go.
-import { type ApiObject, type FlowSchema, isNotFound, type PriorityLevelConfiguration, resources } from '@wherry/api';
+import { type ApiObject, type FlowSchema, type PriorityLevelConfiguration, resources, type Stored } from '@wherry/api';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import { type Json, jsonEqual, rfc3339 } from '@wherry/formats';
+import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { AUTO_UPDATE, mandatoryLevels, mandatorySchemas, suggestedLevels, suggestedSchemas } from '@wherry/kinds';
 import type { ControllerContext } from './context.ts';
-import { changeExisting, createOrChange } from './loopback-writes.ts';
+import { changeIfPresent, createOrChange } from './loopback-writes.ts';
 
 /** The period of upstream's configuration producer. */
 const EVERY_MS = 60_000;
@@ -43,20 +43,16 @@ function maintain({ registry, kinds }: ControllerContext, desired: Configured, i
   return createOrChange(registry, kinds, GROUP, resource, desired as ApiObject, (object) => {
     const existing = object as Configured;
     const isAutoUpdated = isMandatory || existing.metadata?.annotations?.[AUTO_UPDATE] === 'true';
-    if (!isAutoUpdated || sameSpec(existing, desired)) return undefined;
+    if (!isAutoUpdated || jsonEqual(existing.spec, desired.spec)) return undefined;
     const generation = (existing.metadata?.generation ?? 0) + 1;
     return { ...existing, metadata: { ...existing.metadata, generation }, spec: desired.spec } as Configured;
   });
 }
 
-function sameSpec(left: Configured, right: Configured): boolean {
-  return jsonEqual(left.spec as unknown as Json, right.spec as unknown as Json);
-}
-
 /** Sets the Dangling condition, which says whether the schema's priority level is missing. */
-async function setDangling({ registry, kinds }: ControllerContext, schema: FlowSchema, clock: Clock): Promise<void> {
+async function setDangling(server: ControllerContext, schema: Stored<FlowSchema>, clock: Clock): Promise<void> {
   const level = schema.spec?.priorityLevelConfiguration.name ?? '';
-  const exists = registry.reader.read(resources.prioritylevelconfigurations, '', level) !== undefined;
+  const exists = server.registry.reader.read(resources.prioritylevelconfigurations, '', level) !== undefined;
   const refers = `This FlowSchema references the PriorityLevelConfiguration object named ${JSON.stringify(level)}`;
   const condition = {
     type: 'Dangling',
@@ -69,17 +65,10 @@ async function setDangling({ registry, kinds }: ControllerContext, schema: FlowS
     return current?.status === condition.status && current.message === condition.message;
   };
   if (hasCondition(schema)) return;
-  try {
-    await changeExisting(registry, kinds, GROUP, 'flowschemas', '', schema.metadata?.name ?? '', (object) => {
-      const existing = object as FlowSchema;
-      if (hasCondition(existing)) return undefined;
-      const others = (existing.status?.conditions ?? []).filter(({ type }) => type !== condition.type);
-      const now = rfc3339(clock.now());
-      const conditions = [...others, { ...condition, lastTransitionTime: now }];
-      return { ...existing, status: { ...existing.status, conditions } } as ApiObject;
-    });
-  } catch (error) {
-    // Deleted meanwhile.
-    if (!isNotFound(error)) throw error;
-  }
+  await changeIfPresent(server, resources.flowschemas, schema.metadata.name, (existing) => {
+    if (hasCondition(existing)) return undefined;
+    const others = (existing.status?.conditions ?? []).filter(({ type }) => type !== condition.type);
+    const conditions = [...others, { ...condition, lastTransitionTime: rfc3339(clock.now()) }];
+    return { ...existing, status: { ...existing.status, conditions } };
+  });
 }

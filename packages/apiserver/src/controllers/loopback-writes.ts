@@ -1,11 +1,12 @@
 // Writes that the API server makes itself, where upstream uses its loopback client.
-import { type ApiObject, isAlreadyExists } from '@wherry/api';
+import { type ApiObject, isAlreadyExists, isNotFound, type Resource } from '@wherry/api';
 import { parseJson } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
 import type { Registry } from '../registry/context.ts';
 import { apiServerManager } from '../registry/field-tracking.ts';
 import { createObject } from '../registry/verbs/create.ts';
 import type { KindTable } from '../resources/served-kind.ts';
+import type { ControllerContext } from './context.ts';
 
 /** The user of the API server's own writes. */
 const loopbackUser: UserInfo = { name: 'system:apiserver', uid: '', groups: [groups.masters], extra: {} };
@@ -92,4 +93,18 @@ export async function changeExisting(
     }
     return next === 'remove' ? { kind: 'remove' } : { kind: 'write', object: next };
   });
+}
+
+/** Updates or removes a cluster-scoped object, unless it has been deleted meanwhile. */
+export async function changeIfPresent<T extends ApiObject>(
+  { registry, kinds }: ControllerContext,
+  { group, resource }: Resource<T>,
+  name: string,
+  change: (object: T) => T | 'remove' | undefined,
+): Promise<void> {
+  try {
+    await changeExisting(registry, kinds, group, resource, '', name, (object) => change(object as T));
+  } catch (error) {
+    if (!isNotFound(error)) throw error;
+  }
 }

@@ -41,6 +41,7 @@ export function buildDiscovery(
   { serverAddress, storedAs, isCustomGroup }: DiscoveryOptions,
 ): Discovery {
   const byGroup = grouped(table);
+  const core = [...byGroup].filter(([name]) => name === '');
   const named = [...byGroup].filter(([name]) => name !== '');
   return {
     core: document({
@@ -53,12 +54,7 @@ export function buildDiscovery(
       apiVersion: 'v1',
       groups: named.map(([name, versions]) => apiGroup(name, versions)),
     }),
-    aggregatedCore: document(
-      aggregated(
-        [...byGroup].filter(([name]) => name === ''),
-        isCustomGroup,
-      ),
-    ),
+    aggregatedCore: document(aggregated(core, isCustomGroup)),
     aggregatedGroups: document(aggregated(named, isCustomGroup)),
     group: new Map(
       named.map(([name, versions]) => [
@@ -80,15 +76,8 @@ export function buildDiscovery(
 type Versions = Map<string, ServedResource[]>;
 
 function grouped(table: readonly ServedResource[]): Map<string, Versions> {
-  const groups = new Map<string, Versions>();
-  for (const resource of table) {
-    const versions: Versions = groups.get(resource.group) ?? new Map();
-    groups.set(resource.group, versions);
-    const list = versions.get(resource.version) ?? [];
-    versions.set(resource.version, list);
-    list.push(resource);
-  }
-  return groups;
+  const groups = Map.groupBy(table, ({ group }) => group);
+  return new Map([...groups].map(([name, members]) => [name, Map.groupBy(members, ({ version }) => version)]));
 }
 
 function apiGroup(name: string, versions: Versions) {

@@ -4,18 +4,8 @@ import { putUnsigned, varintLength } from '@wherry/formats';
 
 type Json = unknown;
 type JsonObject = Readonly<Record<string, Json>>;
-/** How a value is written into its field. */
-type Form =
-  | { readonly kind: 'text' | 'flag' | 'any' }
-  | { readonly kind: 'message'; readonly of: () => Shape }
-  /** A message whose only content is (name, value) pairs. */
-  | { readonly kind: 'named'; readonly of: () => Shape }
-  | { readonly kind: 'custom'; readonly encode: (value: Json) => Buffer };
-interface Field {
-  readonly number: number;
-  readonly form: Form;
-  readonly repeated?: true;
-}
+/** Encodes a JSON value as a field, with its tag. */
+type Field = (value: Json) => Buffer;
 interface Shape {
   readonly fields: Readonly<Record<string, Field>>;
   /** Field for keys that begin with `x-`. */
@@ -25,21 +15,26 @@ interface Shape {
 const LENGTH_DELIMITED = 2;
 const VARINT = 0;
 
-const text = (number: number): Field => ({ number, form: { kind: 'text' } });
-const texts = (number: number): Field => ({ number, form: { kind: 'text' }, repeated: true });
-const flag = (number: number): Field => ({ number, form: { kind: 'flag' } });
-const any = (number: number): Field => ({ number, form: { kind: 'any' } });
-const message = (number: number, of: () => Shape): Field => ({ number, form: { kind: 'message', of } });
-const messages = (number: number, of: () => Shape): Field => ({
-  number,
-  form: { kind: 'message', of },
-  repeated: true,
-});
-const named = (number: number, of: () => Shape): Field => ({ number, form: { kind: 'named', of } });
-const custom = (number: number, encode: (value: Json) => Buffer): Field => ({
-  number,
-  form: { kind: 'custom', encode },
-});
+const text =
+  (number: number): Field =>
+  (value) =>
+    textField(number, String(value));
+const flag =
+  (number: number): Field =>
+  (value) =>
+    value === true ? trueField(number) : Buffer.alloc(0);
+const repeated =
+  (field: Field): Field =>
+  (values) =>
+    Buffer.concat((values as readonly Json[]).map(field));
+/** A message whose content `encode` writes. */
+const nested =
+  (number: number, encode: Field): Field =>
+  (value) =>
+    bytesField(number, encode(value));
+const message = (number: number, shape: () => Shape): Field => nested(number, (value) => encodeMessage(value, shape()));
+
+const innerSchema: Field = message(1, () => schema);
 
 const schema: Shape = {
   fields: {
@@ -47,14 +42,14 @@ const schema: Shape = {
     format: text(2),
     title: text(3),
     description: text(4),
-    default: any(5),
-    required: texts(19),
-    enum: { number: 20, form: { kind: 'any' }, repeated: true },
-    additionalProperties: custom(21, (value) => bytesField(1, encodeMessage(value, schema))),
-    type: custom(22, (value) => Buffer.concat([value].flat().map((type) => textField(1, String(type))))),
-    items: custom(23, (value) => bytesField(1, encodeMessage(value, schema))),
-    allOf: messages(24, () => schema),
-    properties: named(25, () => schema),
+    default: nested(5, encodeAny),
+    required: repeated(text(19)),
+    enum: repeated(nested(20, encodeAny)),
+    additionalProperties: nested(21, innerSchema),
+    type: nested(22, (value) => Buffer.concat([value].flat().map(text(1)))),
+    items: nested(23, innerSchema),
+    allOf: repeated(message(24, () => schema)),
+    properties: nested(25, (value) => encodeNamed(value, schema, 1)),
   },
   extensions: 31,
 };
@@ -78,25 +73,19 @@ const pathParameter: Shape = {
   extensions: 22,
 };
 
-const response: Shape = {
-  fields: {
-    description: text(1),
-    schema: custom(2, (value) => bytesField(1, encodeMessage(value, schema))),
-  },
-  extensions: 5,
-};
+const response: Shape = { fields: { description: text(1), schema: nested(2, innerSchema) }, extensions: 5 };
 const responseValue: Shape = { fields: { response: message(1, () => response) } };
 
 const operation: Shape = {
   fields: {
-    tags: texts(1),
+    tags: repeated(text(1)),
     description: text(3),
     operationId: text(5),
-    produces: texts(6),
-    consumes: texts(7),
-    parameters: { number: 8, form: { kind: 'custom', encode: encodeParameter }, repeated: true },
-    responses: custom(9, encodeResponses),
-    schemes: texts(10),
+    produces: repeated(text(6)),
+    consumes: repeated(text(7)),
+    parameters: repeated(nested(8, encodeParameter)),
+    responses: nested(9, encodeResponses),
+    schemes: repeated(text(10)),
     deprecated: flag(11),
   },
   extensions: 13,
@@ -110,7 +99,7 @@ const pathItem: Shape = {
     options: message(6, () => operation),
     head: message(7, () => operation),
     patch: message(8, () => operation),
-    parameters: { number: 9, form: { kind: 'custom', encode: encodeParameter }, repeated: true },
+    parameters: repeated(nested(9, encodeParameter)),
   },
   extensions: 10,
 };
@@ -119,8 +108,8 @@ const document: Shape = {
   fields: {
     swagger: text(1),
     info: message(2, () => info),
-    paths: custom(8, (value) => encodeNamed(value, pathItem, 2)),
-    definitions: named(9, () => schema),
+    paths: nested(8, (value) => encodeNamed(value, pathItem, 2)),
+    definitions: nested(9, (value) => encodeNamed(value, schema, 1)),
   },
   extensions: 16,
 };
@@ -135,30 +124,12 @@ function encodeMessage(value: Json, shape: Shape): Buffer {
   for (const [key, item] of Object.entries(value as JsonObject)) {
     const field = shape.fields[key];
     if (field !== undefined) {
-      for (const element of field.repeated === true ? (item as readonly Json[]) : [item])
-        parts.push(encodeField(field, element));
+      parts.push(field(item));
     } else if (key.startsWith('x-') && shape.extensions !== undefined) {
       parts.push(bytesField(shape.extensions, encodePair(key, encodeAny(item))));
     }
   }
   return Buffer.concat(parts);
-}
-
-function encodeField({ number, form }: Field, value: Json): Buffer {
-  switch (form.kind) {
-    case 'text':
-      return textField(number, String(value));
-    case 'flag':
-      return value === true ? trueField(number) : Buffer.alloc(0);
-    case 'any':
-      return bytesField(number, encodeAny(value));
-    case 'message':
-      return bytesField(number, encodeMessage(value, form.of()));
-    case 'named':
-      return bytesField(number, encodeNamed(value, form.of(), 1));
-    case 'custom':
-      return bytesField(number, form.encode(value));
-  }
 }
 
 /** A map as a repeated field of (name, value) pairs. */

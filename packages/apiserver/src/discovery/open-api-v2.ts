@@ -1,6 +1,7 @@
 // The OpenAPI v2 document covers all kinds and changes with every CRD. Each kind's part is therefore encoded once, and
 // the document is concatenated from the parts.
 import { type CustomKind, customOpenApiV2Part, openApiV2Document, type ServedResource } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import { openApiV2Protobuf } from './open-api-v2-protobuf.ts';
 import { KUBERNETES_VERSION } from './version.ts';
 
@@ -37,12 +38,7 @@ export class OpenApiV2 {
 type Part = ReturnType<typeof customOpenApiV2Part>;
 
 function encodeOnce<T>(cache: WeakMap<ServedResource, T>, kind: CustomKind, encode: (part: Part) => T): T {
-  let found = cache.get(kind.resource);
-  if (found === undefined) {
-    found = encode(customOpenApiV2Part(kind));
-    cache.set(kind.resource, found);
-  }
-  return found;
+  return getOrInsert(cache, kind.resource, () => encode(customOpenApiV2Part(kind)));
 }
 
 function textsOf({ paths, definitions }: Part): Texts {

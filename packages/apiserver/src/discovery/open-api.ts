@@ -8,10 +8,12 @@ import {
   openApiV3Document,
   openApiV3Index,
 } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import { negotiate } from '../codecs/negotiate.ts';
+import { bytesResponse } from '../codecs/respond.ts';
 import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
 import type { KindTable } from '../resources/served-kind.ts';
-import { type Document, documentOf } from './discovery.ts';
+import { type Document, document, documentOf } from './discovery.ts';
 import { OpenApiV2 } from './open-api-v2.ts';
 
 /** The response's media type. Clients may also request it with an `@`, which is not valid in a Content-Type. */
@@ -56,15 +58,13 @@ export class OpenApi {
       this.#builtInPaths ??= openApiV3Index().paths;
       this.#customPaths ??= this.#indexOfCustom();
       const paths = { ...this.#builtInPaths, ...this.#customPaths, ...this.#remotePaths() };
-      return documentResponse(request, documentOf(Buffer.from(JSON.stringify({ paths }))), {});
+      return documentResponse(request, document({ paths }), {});
     }
     negotiate(request.header('accept'), false, ['object'], { encodings: ['json'] });
     const found = this.#v3(path);
     // A URL with a hash identifies the content, so clients may cache it indefinitely.
     const headers = query.has('hash') ? { 'cache-control': 'public, immutable', vary: 'Accept' } : {};
-    return found === undefined
-      ? { kind: 'bytes', status: 404, headers: {}, body: Buffer.alloc(0) }
-      : documentResponse(request, found, headers);
+    return found === undefined ? bytesResponse(404, {}) : documentResponse(request, found, headers);
   }
 
   #v2(request: ApiRequest): ApiResponse {
@@ -73,8 +73,8 @@ export class OpenApi {
     if (!isProtobuf) negotiate(accept === '' ? undefined : accept, false, ['object'], { encodings: ['json'] });
     const kinds = this.#kinds.custom();
     const found = isProtobuf
-      ? cached(this.#custom, 'v2 protobuf', () => this.#version2.protobuf(kinds))
-      : cached(this.#custom, 'v2', () => this.#version2.json(kinds));
+      ? getOrInsert(this.#custom, 'v2 protobuf', () => documentOf(this.#version2.protobuf(kinds)))
+      : getOrInsert(this.#custom, 'v2', () => documentOf(this.#version2.json(kinds)));
     return documentResponse(request, found, isProtobuf ? { 'content-type': PROTOBUF_TYPE } : {});
   }
 
@@ -82,10 +82,10 @@ export class OpenApi {
     const known = this.#builtIn.get(path) ?? this.#custom.get(path);
     if (known !== undefined) return known;
     const builtIn = openApiV3Document(path);
-    if (builtIn !== undefined) return cached(this.#builtIn, path, () => Buffer.from(JSON.stringify(builtIn)));
+    if (builtIn !== undefined) return getOrInsert(this.#builtIn, path, () => document(builtIn));
     const kinds = this.#kinds.custom().filter((kind) => pathOf(kind) === path);
     if (kinds.length === 0) return undefined;
-    return cached(this.#custom, path, () => Buffer.from(JSON.stringify(customOpenApiV3Document(kinds))));
+    return getOrInsert(this.#custom, path, () => document(customOpenApiV3Document(kinds)));
   }
 
   #indexOfCustom(): Paths {
@@ -101,19 +101,8 @@ function pathOf({ resource }: CustomKind): string {
   return `apis/${groupVersion(resource)}`;
 }
 
-function cached(documents: Map<string, Document>, name: string, build: () => Buffer): Document {
-  let found = documents.get(name);
-  if (found === undefined) {
-    found = documentOf(build());
-    documents.set(name, found);
-  }
-  return found;
-}
-
 function documentResponse(request: ApiRequest, { bytes, etag }: Document, headers: Headers): ApiResponse {
   const known = request.header('if-none-match')?.split(/,\s*/) ?? [];
   const all = { 'content-type': 'application/json', etag, ...headers };
-  return known.includes(etag)
-    ? { kind: 'bytes', status: 304, headers: all, body: Buffer.alloc(0) }
-    : { kind: 'bytes', status: 200, headers: all, body: bytes };
+  return known.includes(etag) ? bytesResponse(304, all) : bytesResponse(200, all, bytes);
 }

@@ -1,23 +1,9 @@
-/** The body of /version: the Kubernetes release whose behaviour this server implements. */
-export interface VersionInfo {
-  readonly major: string;
-  readonly minor: string;
-  readonly emulationMajor: string;
-  readonly emulationMinor: string;
-  readonly minCompatibilityMajor: string;
-  readonly minCompatibilityMinor: string;
-  readonly gitVersion: string;
-  readonly gitCommit: string;
-  readonly gitTreeState: string;
-  readonly buildDate: string;
-  readonly goVersion: string;
-  readonly compiler: string;
-  readonly platform: string;
-}
-
 export const KUBERNETES_VERSION = 'v1.35.0';
 
-export function versionInfo(platform: string, nodeVersion: string): VersionInfo {
+export type VersionInfo = ReturnType<typeof versionInfo>;
+
+/** The body of /version: the Kubernetes release whose behaviour this server implements. */
+export function versionInfo(platform: string, nodeVersion: string) {
   return {
     major: '1',
     minor: '35',

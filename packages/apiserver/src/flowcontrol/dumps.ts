@@ -1,5 +1,7 @@
 // The text tables under /debug/api_priority_and_fairness.
 // Upstream: k8s.io/apiserver/pkg/util/flowcontrol/apf_controller_debug.go.
+
+import { groupVersion } from '@wherry/api';
 import type { Level, Levels } from './fairness/levels.ts';
 import type { Ticket } from './fairness/queue-set.ts';
 
@@ -97,8 +99,16 @@ function requestRows([name, { queues }]: readonly [string, Level], moment: DumpM
 }
 
 function detailsOf({ request: { info, userName } }: Ticket): Row {
-  const version = info.group === '' ? info.version : `${info.group}/${info.version}`;
-  return [userName, info.verb, info.path, info.namespace, info.name, version, info.resource, info.subresource];
+  return [
+    userName,
+    info.verb,
+    info.path,
+    info.namespace,
+    info.name,
+    groupVersion(info),
+    info.resource,
+    info.subresource,
+  ];
 }
 
 /** Aligned, comma-separated columns, as upstream prints them. */

@@ -1,5 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/util/flowcontrol/apf_controller.go.
-import { type FlowSchema, type PriorityLevelConfiguration, resources } from '@wherry/api';
+import { type ApiObject, type FlowSchema, resources } from '@wherry/api';
 import { type Clock, type Metrics, pause } from '@wherry/daemon';
 import { mandatoryLevels, mandatorySchemas } from '@wherry/kinds';
 import type { UserInfo } from '../auth/user.ts';
@@ -156,11 +156,8 @@ export class FlowControl implements RequestLimiter {
   #reconfigure(): void {
     this.#isStale = false;
     const { reader, seats } = this.#options;
-    const schemas = withMandatory<FlowSchema>(reader.all(resources.flowschemas), mandatorySchemas);
-    const levels = withMandatory<PriorityLevelConfiguration>(
-      reader.all(resources.prioritylevelconfigurations),
-      mandatoryLevels,
-    );
+    const schemas = withMandatory(reader.all(resources.flowschemas), mandatorySchemas);
+    const levels = withMandatory(reader.all(resources.prioritylevelconfigurations), mandatoryLevels);
     this.#levels = configureLevels(this.#levels, schemas, levels, seats, this.#now());
   }
 
@@ -170,10 +167,7 @@ export class FlowControl implements RequestLimiter {
 }
 
 /** The mandatory objects apply even before they are created, or after they are deleted. */
-function withMandatory<T extends { readonly metadata?: { readonly name?: string } }>(
-  existing: Iterable<T>,
-  mandatory: readonly T[],
-): readonly T[] {
+function withMandatory<T extends ApiObject>(existing: Iterable<T>, mandatory: readonly T[]): readonly T[] {
   const all = [...existing];
   const names = new Set(all.map(({ metadata }) => metadata?.name));
   return [...all, ...mandatory.filter(({ metadata }) => !names.has(metadata?.name))];

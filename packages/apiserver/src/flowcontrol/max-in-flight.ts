@@ -28,12 +28,15 @@ const rejected: Permit = { ...unlimited, admitted: false };
 
 /** Rejects requests beyond the limits. Used with --enable-priority-and-fairness=false. */
 export class MaxInFlight implements RequestLimiter {
-  readonly #readOnly: Counter;
-  readonly #mutating: Counter;
+  readonly #limits: InflightLimits;
+  readonly #inFlight = { readOnly: 0, mutating: 0 };
+  readonly #permits = {
+    readOnly: { ...unlimited, leave: () => void this.#inFlight.readOnly-- },
+    mutating: { ...unlimited, leave: () => void this.#inFlight.mutating-- },
+  };
 
-  constructor({ readOnly, mutating }: InflightLimits) {
-    this.#readOnly = new Counter(readOnly);
-    this.#mutating = new Counter(mutating);
+  constructor(limits: InflightLimits) {
+    this.#limits = limits;
   }
 
   enter(user: UserInfo, info: RequestInfo): Permit {
@@ -41,30 +44,9 @@ export class MaxInFlight implements RequestLimiter {
     if (isLongRunning(info.verb, info.subresource) || user.groups.includes(groups.masters)) {
       return unlimited;
     }
-    return (isMutating(info.verb) ? this.#mutating : this.#readOnly).enter();
-  }
-}
-
-class Counter {
-  readonly #max: number;
-  readonly #permit: Permit;
-  #inFlight = 0;
-
-  constructor(max: number) {
-    this.#max = max;
-    this.#permit = {
-      ...unlimited,
-      leave: () => {
-        this.#inFlight -= 1;
-      },
-    };
-  }
-
-  enter(): Permit {
-    if (this.#inFlight >= this.#max) {
-      return rejected;
-    }
-    this.#inFlight += 1;
-    return this.#permit;
+    const kind = isMutating(info.verb) ? 'mutating' : 'readOnly';
+    if (this.#inFlight[kind] >= this.#limits[kind]) return rejected;
+    this.#inFlight[kind]++;
+    return this.#permits[kind];
   }
 }

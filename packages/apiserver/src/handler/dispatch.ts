@@ -1,7 +1,7 @@
 import { methodNotSupported, notFound } from '@wherry/api';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import type { Bookmarks } from '../registry/bookmarks.ts';
-import type { RequestContext, StoredContext } from '../registry/context.ts';
+import { type RequestContext, requestAttributes, type StoredContext } from '../registry/context.ts';
 import { bind } from '../registry/subresources/binding.ts';
 import type { ConnectHandler } from '../registry/subresources/connect.ts';
 import { connectOptions } from '../registry/subresources/connect-options.ts';
@@ -66,11 +66,9 @@ export class Dispatcher {
   }
 
   async #connect(context: RequestContext): Promise<ApiResponse> {
-    const { registry, info, user, warnings } = context;
-    const { subresource, namespace, name } = info;
     const object = connectOptions(context);
-    const common = { operation: 'CONNECT', subresource, namespace, name, object, old: undefined } as const;
-    await registry.admission.admitUnstored({ ...common, user, dryRun: false, warnings, context }, object);
+    const attributes = { ...requestAttributes(context, false), operation: 'CONNECT', object } as const;
+    await context.registry.admission.admitUnstored(attributes, object);
     return this.#options.nodes.connect(context);
   }
 
@@ -128,21 +126,8 @@ export class Dispatcher {
       case 'token':
         return requestToken(context, this.#options.tokens);
       default:
-        return this.#objectSubresource(context);
-    }
-  }
-
-  /** status, finalize, approval, ephemeralcontainers and resize: the whole object, with different writable fields. */
-  #objectSubresource(context: StoredContext): Promise<ApiResponse> {
-    switch (context.info.verb) {
-      case 'get':
-        return get(context);
-      case 'update':
-        return update(context);
-      case 'patch':
-        return patch(context);
-      default:
-        return Promise.reject(notAllowed());
+        // status, finalize, approval, ephemeralcontainers and resize: the whole object, with different writable fields.
+        return this.#object(context);
     }
   }
 

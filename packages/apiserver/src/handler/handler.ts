@@ -83,7 +83,9 @@ export function createHandler(options: HandlerOptions): Handle {
         throw error;
       }
       const malformed = badRequest(error.message, { cause: error });
-      return withHeader(statusResponse(malformed, errorRepresentation(request, query)), 'audit-id', auditId);
+      const response = statusResponse(malformed, errorRepresentation(request, query));
+      response.headers['audit-id'] = auditId;
+      return response;
     }
     const warnings: string[] = [];
     const headers: Record<string, string> = {};
@@ -96,11 +98,11 @@ export function createHandler(options: HandlerOptions): Handle {
       response = errorResponse(error, request, info, query, logger);
     }
     trail?.finish(response);
-    response = withHeader(response, 'audit-id', auditId);
+    response.headers['audit-id'] = auditId;
     Object.assign(response.headers, headers);
     response.headers['cache-control'] ??= 'no-cache, private';
     if (warnings.length > 0) {
-      response = withHeader(response, 'warning', warningHeaders(warnings));
+      response.headers['warning'] = warningHeaders(warnings);
     }
     const observed = {
       ...forMetrics(info, options.kinds),
@@ -149,11 +151,6 @@ function errorRepresentation(request: ApiRequest, query: URLSearchParams): Repre
   } catch {
     return plainJson;
   }
-}
-
-function withHeader(response: ApiResponse, name: string, value: string | readonly string[]): ApiResponse {
-  response.headers[name] = value;
-  return response;
 }
 
 /** Collected while the request is served, and reported with errors as well. */

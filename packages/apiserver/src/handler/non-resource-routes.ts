@@ -1,9 +1,10 @@
+import { groupVersion } from '@wherry/api';
 import type { Health, Metrics } from '@wherry/daemon';
 import type { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import { isPretty, mediaTypes, negotiate, plainJson, ranges } from '../codecs/negotiate.ts';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
-import { jsonBytesResponse, textResponse, valueResponse } from '../codecs/respond.ts';
+import { bytesResponse, jsonBytesResponse, textResponse, valueResponse } from '../codecs/respond.ts';
 import { buildDiscovery, type Discovery, type Document } from '../discovery/discovery.ts';
 import { OpenApi } from '../discovery/open-api.ts';
 import type { VersionInfo } from '../discovery/version.ts';
@@ -78,23 +79,17 @@ export class Routes {
       case 'readyz':
         return this.#health(path, query);
       case 'metrics':
-        return second === undefined
-          ? this.#metrics()
-          : second === 'slis' && third === undefined
-            ? this.#slis()
-            : undefined;
+        return third === undefined ? this.#metrics(second) : undefined;
       case 'debug':
         return second === 'api_priority_and_fairness' && rest.length === 0
           ? this.#flowDump(third ?? '', query)
           : undefined;
       case 'api':
-        return rest.length > 0 || third !== undefined
-          ? undefined
-          : this.#core(request, second, isPretty(request, query));
+        return third === undefined ? this.#discover(request, query, '', second) : undefined;
       case 'apis':
-        return rest.length > 0 ? undefined : this.#groups(request, isPretty(request, query), second, third);
+        return rest.length === 0 && second !== '' ? this.#discover(request, query, second, third) : undefined;
       case 'openapi':
-        return this.#openApi.answer(request, second, [third, ...rest].filter(isGiven).join('/'), query);
+        return this.#openApi.answer(request, second, [third, ...rest].join('/'), query);
       case '.well-known':
         return second === 'openid-configuration' ? this.#openIdConfiguration() : undefined;
       case 'openid':
@@ -104,42 +99,31 @@ export class Routes {
     }
   }
 
-  #core(request: ApiRequest, version: string | undefined, pretty: boolean): ApiResponse | undefined {
-    if (version !== undefined) {
-      return this.#resources(request, pretty, version);
+  /** @param group '' for `/api`, undefined for `/apis` */
+  #discover(request: ApiRequest, query: URLSearchParams, group?: string, version?: string): ApiResponse | undefined {
+    const encoding = !group && version === undefined ? aggregatedType(request) : undefined;
+    if (encoding !== undefined) {
+      const { aggregatedCore, aggregatedGroups } = this.#discovery;
+      return this.#aggregated(request, group === '' ? aggregatedCore : aggregatedGroups, encoding);
     }
-    const aggregated = aggregatedType(request);
-    return aggregated !== undefined
-      ? this.#aggregated(request, this.#discovery.aggregatedCore, aggregated)
-      : this.#document(request, pretty, this.#discovery.core);
-  }
-
-  #groups(request: ApiRequest, pretty: boolean, group?: string, version?: string): ApiResponse | undefined {
-    if (group === undefined) {
-      const aggregated = aggregatedType(request);
-      return aggregated !== undefined
-        ? this.#aggregated(request, this.#discovery.aggregatedGroups, aggregated)
-        : this.#document(request, pretty, this.#discovery.groups);
-    }
-    if (version === undefined) {
-      return this.#document(request, pretty, this.#discovery.group.get(group));
-    }
-    return this.#discovery.group.has(group) ? this.#resources(request, pretty, `${group}/${version}`) : undefined;
+    const found = this.#document(group, version);
+    if (found === undefined) return undefined;
+    return jsonBytesResponse(
+      200,
+      found.bytes,
+      negotiate(request.header('accept'), isPretty(request, query), ['object']),
+    );
   }
 
   /** @throws StatusError NotFound for a version that a known group does not have */
-  #resources(request: ApiRequest, pretty: boolean, version: string): ApiResponse | undefined {
-    const found = this.#discovery.resources.get(version);
-    if (found === undefined) {
-      throw pageNotFound();
-    }
-    return this.#document(request, pretty, found);
-  }
-
-  #document(request: ApiRequest, pretty: boolean, found: Document | undefined): ApiResponse | undefined {
-    return found === undefined
-      ? undefined
-      : jsonBytesResponse(200, found.bytes, negotiate(request.header('accept'), pretty, ['object']));
+  #document(group: string | undefined, version: string | undefined): Document | undefined {
+    const discovery = this.#discovery;
+    if (group === undefined) return discovery.groups;
+    const ofGroup = group === '' ? discovery.core : discovery.group.get(group);
+    if (ofGroup === undefined || version === undefined) return ofGroup;
+    const found = discovery.resources.get(groupVersion({ group, version }));
+    if (found === undefined) throw pageNotFound();
+    return found;
   }
 
   #aggregated(request: ApiRequest, found: Document, encoding: 'json' | 'protobuf'): ApiResponse {
@@ -150,10 +134,10 @@ export class Routes {
       'cache-control': 'public',
     };
     if (request.header('if-none-match') === found.etag) {
-      return { kind: 'bytes', status: 304, headers, body: Buffer.alloc(0) };
+      return bytesResponse(304, headers);
     }
     const body = encoding === 'json' ? found.bytes : encodeObject(JSON.parse(found.bytes.toString()) as object);
-    return { kind: 'bytes', status: 200, headers, body };
+    return bytesResponse(200, headers, body);
   }
 
   async #health(path: string, query: URLSearchParams): Promise<ApiResponse | undefined> {
@@ -167,20 +151,11 @@ export class Routes {
     return text === undefined ? undefined : textResponse(200, text);
   }
 
-  #slis(): ApiResponse {
+  async #metrics(part: string | undefined): Promise<ApiResponse | undefined> {
+    if (part !== undefined && part !== 'slis') return undefined;
     const { health, metrics } = this.#options;
-    const headers = { 'content-type': metrics.registry.contentType };
-    return { kind: 'bytes', status: 200, headers, body: Buffer.from(health.slis()) };
-  }
-
-  async #metrics(): Promise<ApiResponse> {
-    const { registry } = this.#options.metrics;
-    return {
-      kind: 'bytes',
-      status: 200,
-      headers: { 'content-type': registry.contentType },
-      body: Buffer.from(await registry.metrics()),
-    };
+    const text = part === 'slis' ? health.slis() : await metrics.registry.metrics();
+    return bytesResponse(200, { 'content-type': metrics.registry.contentType }, Buffer.from(text));
   }
 
   async #openIdConfiguration(): Promise<ApiResponse | undefined> {
@@ -190,18 +165,14 @@ export class Routes {
       return undefined;
     }
     const algorithms = (await tokens.publicKeys()).map(({ alg = '' }) => alg);
-    return valueResponse(
-      200,
-      {
-        issuer,
-        jwks_uri: jwksUri,
-        response_types_supported: ['id_token'],
-        subject_types_supported: ['public'],
-        id_token_signing_alg_values_supported: [...new Set(algorithms)].sort(),
-      },
-      plainJson,
-      { 'cache-control': 'public, max-age=3600' },
-    );
+    const configuration = {
+      issuer,
+      jwks_uri: jwksUri,
+      response_types_supported: ['id_token'],
+      subject_types_supported: ['public'],
+      id_token_signing_alg_values_supported: [...new Set(algorithms)].sort(),
+    };
+    return valueResponse(200, configuration, plainJson, { 'cache-control': 'public, max-age=3600' });
   }
 
   async #publicKeys(): Promise<ApiResponse | undefined> {
@@ -219,17 +190,10 @@ export class Routes {
     const { resources, group } = this.#discovery;
     const groups = [...group.keys()].map((name) => `/apis/${name}`);
     const versions = [...resources.keys()].map((name) => (name === 'v1' ? '/api/v1' : `/apis/${name}`));
-    const mergedDiscovery = ['/.well-known/openid-configuration', '/api', '/apis', '/healthz', '/livez', '/metrics'];
-    return [
-      ...mergedDiscovery,
-      '/openapi/v2',
-      '/openapi/v3',
-      '/openid/v1/jwks',
-      '/readyz',
-      '/version',
-      ...groups,
-      ...versions,
-    ].sort();
+    const documents = ['/api', '/apis', '/openapi/v2', '/openapi/v3', '/version'];
+    const operations = ['/healthz', '/livez', '/readyz', '/metrics'];
+    const openId = ['/.well-known/openid-configuration', '/openid/v1/jwks'];
+    return [...documents, ...operations, ...openId, ...groups, ...versions].sort();
   }
 }
 
@@ -258,8 +222,4 @@ function aggregatedType(request: ApiRequest): 'json' | 'protobuf' | undefined {
     }
   }
   return undefined;
-}
-
-function isGiven(part: string | undefined): part is string {
-  return part !== undefined;
 }

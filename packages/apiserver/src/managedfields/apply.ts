@@ -42,8 +42,9 @@ const kubectl = 'kubectl';
 export function applyConfiguration(applyRequest: ApplyRequest): Applied {
   const { writer, config } = applyRequest;
   const prepared = { ...applyRequest, managers: managersBefore(applyRequest) };
-  const applied = writer.manager === kubectl ? applyAsKubectl(prepared) : applyOnce(prepared);
-  return writer.manager === kubectl ? { ...applied, object: updatedLastApplied(applied.object, config) } : applied;
+  if (writer.manager !== kubectl) return applyOnce(prepared);
+  const applied = applyAsKubectl(prepared);
+  return { ...applied, object: updatedLastApplied(applied.object, config) };
 }
 
 type Prepared = ApplyRequest & { readonly managers: readonly Manager[] };

@@ -39,7 +39,7 @@ export function updatedLastApplied(object: Fields, config: Fields): Fields {
   if (typeof present !== 'string' || present === '') return object;
   const text = `${JSON.stringify(withSortedKeys(withoutAnnotation(config)))}\n`;
   const { [annotation]: _replaced, ...others } = annotations ?? {};
-  const fits = sizeOf(others) + annotation.length + utf8Length(text) <= ANNOTATIONS_BYTES_MAX;
+  const fits = sizeOf(others) + annotation.length + Buffer.byteLength(text) <= ANNOTATIONS_BYTES_MAX;
   const metadata = {
     ...(object['metadata'] as Fields),
     annotations: fits ? { ...others, [annotation]: text } : others,
@@ -62,11 +62,7 @@ function annotationsOf(object: Fields): Fields | undefined {
 
 function sizeOf(annotations: Fields): number {
   return Object.entries(annotations).reduce(
-    (sum, [name, value]) => sum + utf8Length(name) + utf8Length(String(value)),
+    (sum, [name, value]) => sum + Buffer.byteLength(name) + Buffer.byteLength(String(value)),
     0,
   );
-}
-
-function utf8Length(text: string): number {
-  return new TextEncoder().encode(text).length;
 }

@@ -1,4 +1,4 @@
-import { type FieldError, invalidValue } from '@wherry/api';
+import { type FieldError, invalidValue, tooLong } from '@wherry/api';
 
 const NAME_BYTES_MAX = 128;
 
@@ -17,12 +17,11 @@ export function managerName(fieldManager: string, userAgent: string | undefined)
 function programName(userAgent: string): string {
   const [prefix = ''] = userAgent.split('/', 1);
   if (plain.test(prefix)) return prefix;
-  const encoder = new TextEncoder();
   let name = '';
   let sizeBytes = 0;
   for (const char of prefix) {
     if (!printable.test(char)) continue;
-    sizeBytes += encoder.encode(char).length;
+    sizeBytes += Buffer.byteLength(char);
     if (sizeBytes > NAME_BYTES_MAX) break;
     name += char;
   }
@@ -32,13 +31,7 @@ function programName(userAgent: string): string {
 /** Upstream's ValidateFieldManager. */
 export function managerNameErrors(name: string): readonly FieldError[] {
   const errors: FieldError[] = [];
-  if (new TextEncoder().encode(name).length > NAME_BYTES_MAX) {
-    errors.push({
-      type: 'FieldValueTooLong',
-      field: 'fieldManager',
-      message: `Too long: may not be more than ${NAME_BYTES_MAX} bytes`,
-    });
-  }
+  if (Buffer.byteLength(name) > NAME_BYTES_MAX) errors.push(tooLong('fieldManager', NAME_BYTES_MAX));
   let position = 0;
   for (const char of name) {
     if (!printable.test(char)) {
@@ -46,7 +39,7 @@ export function managerNameErrors(name: string): readonly FieldError[] {
         invalidValue('fieldManager', name, `invalid character ${codePointText(char)} (at position ${position})`),
       );
     }
-    position += new TextEncoder().encode(char).length;
+    position += Buffer.byteLength(char);
   }
   return errors;
 }

@@ -46,6 +46,10 @@ export function managerId({ manager, operation, apiVersion, subresource }: Manag
   });
 }
 
+export function withFields({ manager, operation, apiVersion, subresource, time }: Manager, fields: FieldSet): Manager {
+  return { manager, operation, apiVersion, subresource, time, fields };
+}
+
 /** Wraps stored entries without validating them. */
 export function managersOf(entries: readonly ManagedFieldsEntry[] | undefined): readonly Manager[] {
   return (entries ?? []).map((entry) => new ListedManager(entry));
@@ -101,23 +105,12 @@ export function readManagers(entries: readonly ManagedFieldsEntry[]): readonly M
     } catch (error) {
       return `error decoding versioned set: ${error instanceof Error ? error.message : String(error)}`;
     }
-    const manager = managerOf(entry, fields);
+    const manager = withFields(new ListedManager(entry), fields);
     const existing = managers.findIndex((other) => sameManager(other, manager));
     if (existing === -1) managers.push(manager);
     else managers[existing] = manager;
   }
   return managers;
-}
-
-function managerOf(entry: ManagedFieldsEntry, fields: FieldSet): Manager {
-  return {
-    manager: entry.manager ?? '',
-    operation: entry.operation === 'Apply' ? 'Apply' : 'Update',
-    apiVersion: entry.apiVersion ?? '',
-    subresource: entry.subresource ?? '',
-    time: entry.time,
-    fields,
-  };
 }
 
 /** The entries in upstream's order; undefined when there are no managers. */

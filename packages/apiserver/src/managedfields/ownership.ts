@@ -1,7 +1,7 @@
 // Updates the ownership of fields after a change.
 import { type Comparison, compareObjects, isSame } from './compare.ts';
 import { difference, type FieldSet, intersection, isEmpty, union } from './field-set.ts';
-import { type Manager, type ManagerIdentity, mayOwn, sameManager } from './managers.ts';
+import { type Manager, type ManagerIdentity, mayOwn, sameManager, withFields } from './managers.ts';
 import type { WriteFilter } from './reset-fields.ts';
 import { type TrackedKind, withBlanks } from './tracked-kind.ts';
 import type { Fields } from './values.ts';
@@ -67,10 +67,6 @@ export function takenFields(managers: readonly Manager[], change: ObjectChange):
     if (!isEmpty(fields)) taken.push({ manager, fields });
   }
   return taken;
-}
-
-export function withFields({ manager, operation, apiVersion, subresource, time }: Manager, fields: FieldSet): Manager {
-  return { manager, operation, apiVersion, subresource, time, fields };
 }
 
 /**

@@ -93,18 +93,7 @@ export function compareElements(left: string, right: string): number {
 }
 
 function rank(element: string): number {
-  switch (element[0]) {
-    case 'f':
-      return 1;
-    case 'k':
-      return 2;
-    case 'v':
-      return 3;
-    case 'i':
-      return 4;
-    default:
-      return 0;
-  }
+  return 'fkvi'.indexOf(element[0] ?? self);
 }
 
 function comparePairs(

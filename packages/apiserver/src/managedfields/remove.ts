@@ -80,8 +80,6 @@ function innerShape(shape: Shape, element: string): Shape {
   return shape.kind === 'list' && element.startsWith('k:') ? shape.items : any;
 }
 
-export function unionOf(sets: Iterable<FieldSet>): FieldSet {
-  let all = leaf;
-  for (const set of sets) all = union(all, set);
-  return all;
+export function unionOf(sets: readonly FieldSet[]): FieldSet {
+  return sets.reduce(union, leaf);
 }

@@ -1,7 +1,6 @@
 // Maps the ownership of the replica count between an object and its Scale.
 import { difference, type FieldSet, has, isEmpty, setOf, union } from './field-set.ts';
-import { entriesOf, type Manager, managersOf, sameManager } from './managers.ts';
-import { withFields } from './ownership.ts';
+import { entriesOf, type Manager, managersOf, sameManager, withFields } from './managers.ts';
 import { fieldElement } from './path-element.ts';
 import type { Entries } from './track-update.ts';
 

@@ -1,6 +1,7 @@
 // Schemas reduced to what field tracking needs: which values are granular and which are atomic.
 // Upstream: sigs.k8s.io/structured-merge-diff/schema/elements.go.
 import type { Field, ObjectNode, SchemaNode } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import { ElementCache, type EncodedElement, encodeElement } from './element-cache.ts';
 import { compareText, fieldElement } from './path-element.ts';
 import type { Fields } from './values.ts';
@@ -123,18 +124,15 @@ const structs = new WeakMap<ObjectNode, StructShape>();
 
 /** The shape of a kind, with its identity and system metadata untracked. */
 export function shapeOfKind(node: ObjectNode): StructShape {
-  let root = roots.get(node);
-  if (root === undefined) {
-    root = struct(node, (field) => {
+  return getOrInsert(roots, node, () =>
+    struct(node, (field) => {
       if (field.name === 'apiVersion' || field.name === 'kind') return { untracked: true };
       const { node: inner } = field;
       return field.name === 'metadata' && inner.type === 'object' && inner.definition === objectMeta
         ? { shape: struct(inner, ({ name }) => ({ untracked: untrackedMetadata.has(name) })) }
         : {};
-    });
-    roots.set(node, root);
-  }
-  return root;
+    }),
+  );
 }
 
 type FieldOverride = { readonly untracked?: boolean; readonly shape?: Shape };
@@ -177,16 +175,11 @@ function shapeOfField(field: Field): Shape {
 }
 
 function structShape(node: ObjectNode): StructShape {
-  let shape = structs.get(node);
-  if (shape === undefined) {
-    shape = struct(node, () => ({}));
-    structs.set(node, shape);
-  }
-  return shape;
+  return getOrInsert(structs, node, () => struct(node, () => ({})));
 }
 
 function listShape(field: Field, items: SchemaNode): Shape {
-  switch (field.listType) {
+  switch (field.listType ?? 'atomic') {
     case 'set':
       return { kind: 'set', items: shapeOf(items), elements: new ElementCache() };
     case 'map':
@@ -196,7 +189,7 @@ function listShape(field: Field, items: SchemaNode): Shape {
         items: shapeOf(items),
         elements: new ElementCache(),
       };
-    default:
+    case 'atomic':
       return { kind: 'atomic', inner: { kind: 'array', items: shapeOf(items) } };
   }
 }

@@ -36,7 +36,9 @@ export interface Writer {
 /** The managedFields of a new object. */
 export function trackCreate(kind: TrackedKind, object: Fields, sent: Entries, writer: Writer): Entries {
   const managers = resetsManagerList(sent) ? [] : (readable(sent ?? []) ?? []);
-  if (managers.length > 0 || !writer.filter.skipsOnly) return trackChange(kind, kind.blank, object, managers, writer);
+  if (managers.length > 0 || !writer.filter.skipsOnly) {
+    return entriesAfterChange(kind, new ObjectChange(kind, kind.blank, object, writer.filter), managers, writer);
+  }
   const text = newObjectFields(kind.shape, kind.blank, object, writer.filter.skipped);
   return text === '{}' ? undefined : [newEntry(identityOf(kind, writer, 'Update'), new FieldsV1(text), writer.now)];
 }
@@ -81,16 +83,6 @@ function readable(entries: NonNullable<Entries>): readonly Manager[] | undefined
 /** Entries of versions that are no longer served must be dropped even in a no-op. */
 function hasOtherVersions({ apiVersion }: TrackedKind, entries: Entries): boolean {
   return (entries ?? []).some((entry) => entry.apiVersion !== apiVersion);
-}
-
-function trackChange(
-  kind: TrackedKind,
-  before: Fields,
-  after: Fields,
-  managers: readonly Manager[],
-  writer: Writer,
-): Entries {
-  return entriesAfterChange(kind, new ObjectChange(kind, before, after, writer.filter), managers, writer);
 }
 
 function entriesAfterChange(

@@ -1,6 +1,6 @@
 // Validates an applied configuration against its schema. Any field may be missing, but none may be unknown.
 // Upstream: sigs.k8s.io/structured-merge-diff/typed/validate.go.
-import { isJsonNumber } from '@wherry/formats';
+import { goText, isJsonNumber } from '@wherry/formats';
 import { itemElement } from './list-items.ts';
 import { elementText, fieldElement } from './path-element.ts';
 import {
@@ -122,15 +122,7 @@ function goType(value: unknown): string {
 
 /** Go's `%v` of a pointer to the value. */
 function goPointer(value: unknown): string {
-  return `&{${goValue(value)}}`;
-}
-
-function goValue(value: unknown): string {
-  if (value === null) return '<nil>';
-  if (Array.isArray(value)) return `[${value.map(goValue).join(' ')}]`;
-  if (!isFields(value)) return String(value);
-  const entries = Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1));
-  return `map[${entries.map(([name, item]) => `${name}:${goValue(item)}`).join(' ')}]`;
+  return `&{${goText(value)}}`;
 }
 
 /** Go's `%#v`. */

@@ -1,9 +1,9 @@
+import { isObject } from '@wherry/formats';
+
 /** A JSON object, for reading. */
 export type Fields = Readonly<Record<string, unknown>>;
 
-export function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
+export const isFields: (value: unknown) => value is Fields = isObject;
 
 /** True for an empty object and for anything that is not an object. */
 export function hasNoFields(value: unknown): boolean {

@@ -14,15 +14,8 @@ export function orderList(
 ): readonly Json[] {
   const inPatch = new Positions(patchOrder, mergeKey);
   const onServer = new Positions(serverOrder, mergeKey);
-  const fromPatch = sorted(
-    merged.filter((item) => inPatch.of(item) >= 0),
-    inPatch,
-  );
-  const serverOnly = sorted(
-    merged.filter((item) => inPatch.of(item) < 0),
-    onServer,
-  );
-  return interleave(serverOnly, fromPatch, onServer);
+  const { patch = [], server = [] } = Object.groupBy(merged, (item) => (inPatch.of(item) < 0 ? 'server' : 'patch'));
+  return interleave(sorted(server, onServer), sorted(patch, inPatch), onServer);
 }
 
 function sorted(items: readonly Json[], order: Positions): readonly Json[] {

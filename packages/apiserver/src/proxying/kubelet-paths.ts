@@ -1,21 +1,21 @@
 // The kubelet's URLs for the logs and streams of a pod.
 // Upstream: pkg/registry/core/pod/strategy.go, LogLocation.
-import { badRequest, type Container, type Pod } from '@wherry/api';
+import { badRequest, type Pod, type Stored } from '@wherry/api';
 
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
 /** The requested or default container. @throws StatusError BadRequest when it is unknown or ambiguous */
-function containerOf(pod: Pod, requested: string): string {
+function containerOf(pod: Stored<Pod>, requested: string): string {
   const { spec, metadata } = pod;
   const all = [...(spec?.initContainers ?? []), ...(spec?.containers ?? []), ...(spec?.ephemeralContainers ?? [])];
   if (requested !== '') {
     if (!all.some(({ name }) => name === requested)) {
-      throw badRequest(`container ${requested} is not valid for pod ${metadata?.name ?? ''}`);
+      throw badRequest(`container ${requested} is not valid for pod ${metadata.name}`);
     }
     return requested;
   }
-  const containers: readonly Container[] = spec?.containers ?? [];
-  const only = containers[0];
+  const containers = spec?.containers ?? [];
+  const [only] = containers;
   if (containers.length === 1 && only !== undefined) {
     return only.name;
   }
@@ -26,9 +26,7 @@ function containerOf(pod: Pod, requested: string): string {
   const names = containers.map(({ name }) => name).join(' ');
   const init = (spec?.initContainers ?? []).map(({ name }) => name).join(' ');
   const initText = init === '' ? '' : ` or one of the init containers: [${init}]`;
-  throw badRequest(
-    `a container name must be specified for pod ${metadata?.name ?? ''}, choose one of: [${names}]${initText}`,
-  );
+  throw badRequest(`a container name must be specified for pod ${metadata.name}, choose one of: [${names}]${initText}`);
 }
 
 const logParameters = [
@@ -43,8 +41,8 @@ const logParameters = [
 ] as const;
 
 /** @throws StatusError BadRequest */
-export function logPath(pod: Pod, query: URLSearchParams): string {
-  const { namespace = '', name = '' } = pod.metadata ?? {};
+export function logPath(pod: Stored<Pod>, query: URLSearchParams): string {
+  const { namespace = '', name } = pod.metadata;
   const container = containerOf(pod, query.get('container') ?? '');
   const parameters = new URLSearchParams();
   for (const parameter of logParameters) {
@@ -60,8 +58,8 @@ export function logPath(pod: Pod, query: URLSearchParams): string {
 /** The kubelet's query parameters have other names than the API's. */
 const streams = { stdin: 'input', stdout: 'output', stderr: 'error', tty: 'tty' } as const;
 
-export function execPath(kind: 'exec' | 'attach', pod: Pod, query: URLSearchParams): string {
-  const { namespace = '', name = '' } = pod.metadata ?? {};
+export function execPath(kind: 'exec' | 'attach', pod: Stored<Pod>, query: URLSearchParams): string {
+  const { namespace = '', name } = pod.metadata;
   const container = containerOf(pod, query.get('container') ?? '');
   const parameters = new URLSearchParams();
   for (const command of query.getAll('command')) {
@@ -76,8 +74,8 @@ export function execPath(kind: 'exec' | 'attach', pod: Pod, query: URLSearchPara
   return `/${kind}/${namespace}/${name}/${container}?${parameters.toString()}`;
 }
 
-export function portForwardPath(pod: Pod, query: URLSearchParams): string {
-  const { namespace = '', name = '' } = pod.metadata ?? {};
+export function portForwardPath(pod: Stored<Pod>, query: URLSearchParams): string {
+  const { namespace = '', name } = pod.metadata;
   const parameters = new URLSearchParams();
   for (const ports of query.getAll('ports')) {
     parameters.append('port', ports);

@@ -1,7 +1,7 @@
 // Connects to pods through their kubelets' port forwarding, for an API server outside the pod network.
 
 import { Duplex } from 'node:stream';
-import { type Endpoint, type Pod, resources, serviceUnavailable } from '@wherry/api';
+import { type Endpoint, resources, serviceUnavailable } from '@wherry/api';
 import { formatHostPort } from '@wherry/formats';
 import { WebSocket } from 'ws';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -41,15 +41,12 @@ export class PodTunnels {
     if (pod === undefined || node === undefined) {
       throw serviceUnavailable(`pod ${namespace}/${name} is on no node`);
     }
-    return new PodTunnel(this.#socket(pod, this.#kubelets.addressOf(node), port));
-  }
-
-  #socket(pod: Pod, { host, port }: { readonly host: string; readonly port: number }, podPort: number): WebSocket {
-    const path = portForwardPath(pod, new URLSearchParams({ ports: String(podPort) }));
-    return new WebSocket(`wss://${formatHostPort(host, port)}${path}`, [PROTOCOL], {
-      ...this.#kubelets.tls(),
-      perMessageDeflate: false,
-    });
+    const kubelet = this.#kubelets.addressOf(node);
+    const path = portForwardPath(pod, new URLSearchParams({ ports: String(port) }));
+    const options = { ...this.#kubelets.tls(), perMessageDeflate: false };
+    return new PodTunnel(
+      new WebSocket(`wss://${formatHostPort(kubelet.host, kubelet.port)}${path}`, [PROTOCOL], options),
+    );
   }
 }
 

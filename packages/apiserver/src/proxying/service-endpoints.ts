@@ -5,10 +5,8 @@ import { podOf } from './pod-tunnel.ts';
 
 /** A Service and the EndpointSlices of its primary IP family, from the watch cache. */
 export function serviceEndpoints(reader: ObjectReader, namespace: string, name: string): ServiceEndpoints {
-  const slices: EndpointSlice[] = [];
-  for (const slice of reader.all(resources.endpointslices, namespace)) {
-    if (slice.metadata?.labels?.['kubernetes.io/service-name'] === name) slices.push(slice);
-  }
+  const all = [...reader.all(resources.endpointslices, namespace)];
+  const slices = all.filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name);
   const service = reader.read(resources.services, namespace, name);
   return { service, slices: primarySlices(service, slices) };
 }

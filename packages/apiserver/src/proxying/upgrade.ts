@@ -1,6 +1,7 @@
 // Upstream: k8s.io/apimachinery/pkg/util/proxy/upgradeaware.go.
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
+import type { ConnectionOptions } from 'node:tls';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import type { ApiRequest, UpgradeResponse } from '../request/exchange.ts';
@@ -15,15 +16,7 @@ export interface UpgradeTarget extends Destination {
   /** Path and query. */
   readonly path: string;
   /** Undefined: plain TCP. */
-  readonly tls:
-    | {
-        readonly cert?: string;
-        readonly key?: string;
-        readonly ca?: string;
-        readonly rejectUnauthorized?: boolean;
-        readonly servername?: string;
-      }
-    | undefined;
+  readonly tls: ConnectionOptions | undefined;
   /** Added to the client's headers. */
   readonly headers?: Readonly<Record<string, readonly string[]>>;
   /** The fallback if the backend rejects the client's WebSocket. */
@@ -176,12 +169,13 @@ function endToEnd(headers: readonly string[]): readonly string[] {
 }
 
 function badGateway(error: Error, { host, port }: UpgradeTarget): string {
+  const message = `error dialing backend ${formatHostPort(host, port)}: ${error.message}`;
   const body = JSON.stringify({
     kind: 'Status',
     apiVersion: 'v1',
     metadata: {},
     status: 'Failure',
-    message: `error dialing backend ${formatHostPort(host, port)}: ${error.message}`,
+    message,
     code: 502,
   });
   return `HTTP/1.1 502 Bad Gateway\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\nConnection: close\r\n\r\n${body}`;

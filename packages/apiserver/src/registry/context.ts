@@ -55,3 +55,23 @@ export function strategyContext(registry: Registry, user: UserInfo): StrategyCon
     serviceFamilies: registry.allocation.families,
   };
 }
+
+/** Only Services have an allocator, for their cluster IPs and node ports. */
+export function allocatorOf(registry: Registry, { group, resource }: StoredKind): ServiceAllocation | undefined {
+  return group === '' && resource === 'services' ? registry.allocation : undefined;
+}
+
+/** The admission attributes that follow from the request alone. */
+export function requestAttributes(context: RequestContext, dryRun: boolean) {
+  const { namespace, name, subresource } = context.info;
+  return {
+    namespace,
+    name,
+    subresource,
+    old: undefined,
+    user: context.user,
+    dryRun,
+    warnings: context.warnings,
+    context,
+  };
+}

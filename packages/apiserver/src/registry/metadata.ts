@@ -1,6 +1,7 @@
 // Upstream: k8s.io/apimachinery/pkg/api/validation/objectmeta.go.
 
 import {
+  type ApiObject,
   dns1123LabelProblems,
   dns1123SubdomainProblems,
   type FieldError,
@@ -11,6 +12,7 @@ import {
   qualifiedNameProblems,
   quote,
   required,
+  tooLong,
 } from '@wherry/api';
 import { isQualifiedFinalizer } from '@wherry/kinds';
 import { ANNOTATIONS_BYTES_MAX } from '../managedfields/last-applied.ts';
@@ -32,16 +34,17 @@ export function metadataErrors(
   const validateName = storedKind.strategy.validateName ?? ((name: string) => dns1123SubdomainProblems(name));
   if (metadata.generateName !== undefined && metadata.generateName !== '') {
     // A prefix may end in a dash, although a name may not.
-    for (const text of validateName(maskTrailingDash(metadata.generateName), true)) {
-      errors.push(invalidValue('metadata.generateName', metadata.generateName, text));
-    }
+    addInvalid(
+      errors,
+      'metadata.generateName',
+      metadata.generateName,
+      validateName(maskTrailingDash(metadata.generateName), true),
+    );
   }
   if (metadata.name === undefined || metadata.name === '') {
     errors.push(required('metadata.name', 'name or generateName is required'));
   } else {
-    for (const text of validateName(metadata.name, false)) {
-      errors.push(invalidValue('metadata.name', metadata.name, text));
-    }
+    addInvalid(errors, 'metadata.name', metadata.name, validateName(metadata.name, false));
   }
   if (storedKind.namespaced) {
     errors.push(...namespaceErrors(metadata.namespace));
@@ -62,6 +65,10 @@ function contentErrors({ strategy }: Pick<StoredKind, 'strategy'>, metadata: Obj
   ];
 }
 
+function addInvalid(errors: FieldError[], path: string, value: string, problems: readonly string[]): void {
+  for (const problem of problems) errors.push(invalidValue(path, value, problem));
+}
+
 function maskTrailingDash(name: string): string {
   return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name;
 }
@@ -76,12 +83,8 @@ function namespaceErrors(namespace: string | undefined): readonly FieldError[] {
 export function labelErrors(metadata: ObjectMeta): readonly FieldError[] {
   const errors: FieldError[] = [];
   for (const [key, value] of Object.entries(metadata.labels ?? {})) {
-    for (const text of qualifiedNameProblems(key)) {
-      errors.push(invalidValue('metadata.labels', key, text));
-    }
-    for (const text of labelValueProblems(value)) {
-      errors.push(invalidValue('metadata.labels', value, text));
-    }
+    addInvalid(errors, 'metadata.labels', key, qualifiedNameProblems(key));
+    addInvalid(errors, 'metadata.labels', value, labelValueProblems(value));
   }
   return errors;
 }
@@ -91,17 +94,9 @@ export function annotationErrors(metadata: ObjectMeta): readonly FieldError[] {
   let sizeBytes = 0;
   for (const [key, value] of Object.entries(metadata.annotations ?? {})) {
     sizeBytes += key.length + Buffer.byteLength(value);
-    for (const text of qualifiedNameProblems(key.toLowerCase())) {
-      errors.push(invalidValue('metadata.annotations', key, text));
-    }
+    addInvalid(errors, 'metadata.annotations', key, qualifiedNameProblems(key.toLowerCase()));
   }
-  if (sizeBytes > ANNOTATIONS_BYTES_MAX) {
-    errors.push({
-      type: 'FieldValueTooLong',
-      field: 'metadata.annotations',
-      message: `Too long: may not be more than ${ANNOTATIONS_BYTES_MAX} bytes`,
-    });
-  }
+  if (sizeBytes > ANNOTATIONS_BYTES_MAX) errors.push(tooLong('metadata.annotations', ANNOTATIONS_BYTES_MAX));
   return errors;
 }
 
@@ -134,9 +129,7 @@ function finalizerErrors(metadata: ObjectMeta, allowUnqualified: boolean): reado
   const errors: FieldError[] = [];
   const finalizers = metadata.finalizers ?? [];
   for (const finalizer of finalizers) {
-    for (const text of qualifiedNameProblems(finalizer)) {
-      errors.push(invalidValue('metadata.finalizers', finalizer, text));
-    }
+    addInvalid(errors, 'metadata.finalizers', finalizer, qualifiedNameProblems(finalizer));
   }
   if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion')) {
     errors.push(
@@ -203,4 +196,18 @@ export function carryOver(next: ObjectMeta, old: ObjectMeta, managedFields: Obje
 
 function optional<K extends string, V>(key: K, value: V | undefined): { [key in K]?: V } {
   return value === undefined ? {} : ({ [key]: value } as { [key in K]?: V });
+}
+
+/** The metadata without the fields that only the server sets. */
+export function clientMetadata({ metadata = {} }: ApiObject): ObjectMeta {
+  const {
+    managedFields: _managed,
+    selfLink: _self,
+    uid: _uid,
+    creationTimestamp: _creation,
+    deletionTimestamp: _deletion,
+    deletionGracePeriodSeconds: _grace,
+    ...kept
+  } = metadata;
+  return kept;
 }

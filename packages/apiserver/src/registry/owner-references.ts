@@ -1,5 +1,5 @@
 import type { ApiObject, OwnerReference } from '@wherry/api';
-import { type Json, jsonEqual } from '@wherry/formats';
+import { jsonEqual } from '@wherry/formats';
 
 /**
  * Removes duplicate owner references and warns about them, as upstream does.
@@ -14,7 +14,7 @@ export function withoutRepeatedOwners(
   const kept: OwnerReference[] = [];
   const repeated: string[] = [];
   for (const owner of owners) {
-    if (kept.some((other) => jsonEqual(other as unknown as Json, owner as unknown as Json))) {
+    if (kept.some((other) => jsonEqual(other, owner))) {
       repeated.push(owner.uid);
     } else {
       kept.push(owner);

@@ -1,15 +1,10 @@
-import {
-  badRequest,
-  exactFieldValue,
-  type FieldRequirement,
-  fieldsMatch,
-  type LabelFilter,
-  labelsMatch,
-} from '@wherry/api';
+import { badRequest, exactFieldValue, type FieldRequirement, fieldsMatch, labelsMatch } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import type { Selection } from '../cache/watcher.ts';
 import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
+import type { StoredContext } from './context.ts';
+import type { ListOptions } from './options.ts';
 
 /** The objects that a list, watch or deletecollection selects. */
 export interface EntrySelection extends Selection {
@@ -20,11 +15,8 @@ export interface EntrySelection extends Selection {
 
 /** @throws StatusError BadRequest for a field that is not selectable */
 export function selectionOf(
-  kind: ServedKind,
-  storedKind: StoredKind,
-  namespace: string,
-  labels: LabelFilter | undefined,
-  fields: readonly FieldRequirement[],
+  { kind, storedKind, info }: StoredContext,
+  { labels, fields }: ListOptions,
 ): EntrySelection {
   const storedFields = checkFields(kind, storedKind, fields);
   const byIdentityOnly = labels === undefined && fields.every(({ field }) => field.startsWith('metadata.'));
@@ -41,7 +33,7 @@ export function selectionOf(
         fieldsMatch(storedFields, (field) => fieldOf(entry, field)) &&
         (labels === undefined || labelsMatch(labels, entry.attributes.labels));
   return {
-    namespace: namespace === '' ? undefined : namespace,
+    namespace: storedKind.namespaced && info.namespace !== '' ? info.namespace : undefined,
     name: exactFieldValue(fields, 'metadata.name'),
     matches,
     prepare: converter?.prepare,

@@ -1,5 +1,6 @@
 import type { ServedResource } from '@wherry/api';
 import { type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
+import { getOrInsert } from '@wherry/formats';
 
 /** 1 KiB to 128 KiB. */
 const SIZE_BUCKETS = Array.from({ length: 8 }, (_, power) => 1024 * 2 ** power);
@@ -22,11 +23,8 @@ export class WatchMetrics {
       'Watch event size distribution in bytes',
       SIZE_BUCKETS,
     );
-    const total = metrics.counter('apiserver_watch_events_total', 'Number of events sent in watch clients', [
-      'group',
-      'version',
-      'resource',
-    ]);
+    const labelNames = ['group', 'version', 'resource'];
+    const total = metrics.counter('apiserver_watch_events_total', 'Number of events sent in watch clients', labelNames);
     Object.assign(total, {
       collect: () => {
         total.reset();
@@ -37,17 +35,13 @@ export class WatchMetrics {
 
   /** Returns the function to call with the size of each event that a watch on this resource sends. */
   of({ group, version, resource }: ServedResource): (sizeBytes: number) => void {
-    const key = `${group}/${version}/${resource}`;
-    let sent = this.#sent.get(key);
-    if (sent === undefined) {
+    const sent = getOrInsert(this.#sent, `${group}/${version}/${resource}`, () => {
       const labels = { group, version, resource };
-      sent = { labels, sizes: this.#sizes.labels(labels), count: 0 };
-      this.#sent.set(key, sent);
-    }
-    const counted = sent;
+      return { labels, sizes: this.#sizes.labels(labels), count: 0 };
+    });
     return (sizeBytes) => {
-      counted.count += 1;
-      counted.sizes.observe(sizeBytes);
+      sent.count += 1;
+      sent.sizes.observe(sizeBytes);
     };
   }
 }

@@ -1,9 +1,9 @@
 // The errors that upstream's router returns before it has found a handler. Their `details` are present but empty.
 import { StatusError } from '@wherry/api';
 
-function routerError(reason: NonNullable<StatusError['status']['reason']>, code: number, message: string): StatusError {
+function routerError(reason: string, code: number, message: string, options?: ErrorOptions): StatusError {
   const typeMeta = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure' } as const;
-  return new StatusError({ ...typeMeta, message, reason, details: {}, code });
+  return new StatusError({ ...typeMeta, message, reason, details: {}, code }, options);
 }
 
 export function notAllowed(): StatusError {
@@ -22,4 +22,9 @@ export function unknownBodyType(): StatusError {
 /** @param types the media types that the path can produce */
 export function noSuchRepresentation(types: readonly string[]): StatusError {
   return routerError('NotAcceptable', 406, `406: Not Acceptable\n\nAvailable representations: ${types.join(', ')}`);
+}
+
+/** A patch that does not apply. Upstream's response has the same form, and does not say why. */
+export function unprocessable(cause: unknown): StatusError {
+  return routerError('Invalid', 422, 'the server rejected our request due to an error in our request', { cause });
 }

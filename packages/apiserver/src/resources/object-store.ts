@@ -11,9 +11,9 @@ import {
   timeout,
 } from '@wherry/api';
 import type { FaultRegistry } from '@wherry/daemon';
-import { type Json, jsonEqual } from '@wherry/formats';
+import { jsonEqual } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
-import { UNSTORED } from '../cache/resource-cache.ts';
+import { type PendingWrite, UNSTORED } from '../cache/resource-cache.ts';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import { sameEntries } from '../managedfields/managers.ts';
 import { isStorageError, type Storage, StorageError, type StoredValue, type WriteOutcome } from '../storage/storage.ts';
@@ -70,14 +70,8 @@ export class ObjectStore {
       return cache.commitWrite({ key, stored: bytes, object, entry: undefined }, UNSTORED);
     }
     const pending = cache.beginWrite(key, bytes, object);
-    const outcome = await this.#attempt(storedKind, pending.key, () =>
-      this.#storage.create(key, bytes, ttl(storedKind)),
-    ).catch((error: unknown) => {
-      cache.abandonWrite(pending);
-      throw error;
-    });
+    const outcome = await this.#write(storedKind, pending, undefined);
     if (!outcome.done) {
-      cache.abandonWrite(pending);
       const existing = await this.#read(storedKind, key);
       throw existing === undefined ? alreadyExists(storedKind, name) : existsError(storedKind, existing);
     }
@@ -186,16 +180,10 @@ export class ObjectStore {
       return { updated: { kind: 'written', entry: cache.commitWrite(pending, current.revision) } };
     }
     const pending = cache.beginWrite(current.key, bytes, object);
-    const outcome = await this.#attempt(storedKind, current.key, () =>
-      this.#storage.update(current.key, bytes, current.revision, ttl(storedKind)),
-    ).catch((error: unknown) => {
-      cache.abandonWrite(pending);
-      throw error;
-    });
+    const outcome = await this.#write(storedKind, pending, current.revision);
     if (outcome.done) {
       return { updated: { kind: 'written', entry: cache.commitWrite(pending, outcome.revision) } };
     }
-    cache.abandonWrite(pending);
     return { current: decoded(storedKind, outcome.current) };
   }
 
@@ -216,9 +204,9 @@ export class ObjectStore {
     if (dryRun) {
       return { updated: { kind: 'removed', entry } };
     }
-    const outcome = await this.#attempt(storedKind, current.key, () =>
-      this.#storage.delete(current.key, current.revision),
-    );
+    const outcome = await this.#storage.delete(current.key, current.revision).catch((error: unknown) => {
+      throw toStatusError(error, `write of ${storedKind.resource} ${current.key}`);
+    });
     return outcome.done
       ? { updated: { kind: 'removed', entry, revision: outcome.revision } }
       : { current: decoded(storedKind, outcome.current) };
@@ -230,10 +218,17 @@ export class ObjectStore {
     return known !== undefined && found?.revision === known.revision ? known : decoded(storedKind, found);
   }
 
-  async #attempt(storedKind: StoredKind, key: string, write: () => Promise<WriteOutcome>): Promise<WriteOutcome> {
+  /** @param revision the revision to replace; undefined creates the key */
+  async #write(storedKind: StoredKind, pending: PendingWrite, revision: number | undefined): Promise<WriteOutcome> {
+    const { key, stored } = pending;
     try {
-      return await write();
+      const outcome = await (revision === undefined
+        ? this.#storage.create(key, stored, ttl(storedKind))
+        : this.#storage.update(key, stored, revision, ttl(storedKind)));
+      if (!outcome.done) storedKind.cache.abandonWrite(pending);
+      return outcome;
     } catch (error) {
+      storedKind.cache.abandonWrite(pending);
       throw toStatusError(error, `write of ${storedKind.resource} ${key}`);
     }
   }
@@ -253,10 +248,7 @@ function sameContent(next: ApiObject, current: ApiObject): boolean {
   const { resourceVersion: _current, managedFields: currentEntries = [], ...currentMetadata } = current.metadata ?? {};
   return (
     sameEntries(nextEntries, currentEntries, 'ignore') &&
-    jsonEqual(
-      { ...next, metadata: nextMetadata } as unknown as Json,
-      { ...current, metadata: currentMetadata } as unknown as Json,
-    )
+    jsonEqual({ ...next, metadata: nextMetadata }, { ...current, metadata: currentMetadata })
   );
 }
 
@@ -295,7 +287,10 @@ export function toStatusError(error: unknown, operation: string): unknown {
       return serviceUnavailable(`the store cannot be reached: ${error.message}`, { cause: error });
     case 'tooLarge':
       return genericError(error.message, error);
-    default:
+    case 'compacted':
+    case 'futureRevision':
+    case 'full':
+    case 'other':
       return internalError(error.message, { cause: error });
   }
 }

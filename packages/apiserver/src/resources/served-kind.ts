@@ -9,6 +9,7 @@ import {
   resourceTable,
   type ServedResource,
 } from '@wherry/api';
+import { byBytes } from '@wherry/formats';
 import {
   type CustomResourceDecoder,
   compareVersionPriority,
@@ -167,12 +168,7 @@ export class KindTable {
   }
 
   hasGroup(group: string): boolean {
-    for (const { resource } of this.#served.values()) {
-      if (resource.group === group) {
-        return true;
-      }
-    }
-    return false;
+    return [...this.#served.values()].some(({ resource }) => resource.group === group);
   }
 
   /** The storage version of a built-in resource, for the API server's own writes. */
@@ -246,11 +242,10 @@ export class KindTable {
 }
 
 function byDiscoveryOrder(left: ServedResource, right: ServedResource): number {
-  const byText = (first: string, second: string): number => (first < second ? -1 : Number(first !== second));
   return (
-    byText(left.group, right.group) ||
+    byBytes(left.group, right.group) ||
     compareVersionPriority(left.version, right.version) ||
-    byText(left.resource, right.resource)
+    byBytes(left.resource, right.resource)
   );
 }
 

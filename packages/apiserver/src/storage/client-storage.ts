@@ -6,6 +6,7 @@ import {
   type RequestOp,
   type StoreClient,
   StoreError,
+  type StoreErrorKind,
   type TxnResponse,
 } from '@wherry/store/client';
 import { KeyPrefix } from './key-prefix.ts';
@@ -253,24 +254,19 @@ function translate(error: unknown): unknown {
   if (!(error instanceof StoreError)) {
     return error;
   }
-  return new StorageError(kindOf(error), error.message, error);
+  return new StorageError(errorKinds[error.kind] ?? outcomeKinds[error.outcome], error.message, error);
 }
 
-function kindOf(error: StoreError): StorageErrorKind {
-  switch (error.kind) {
-    case 'compacted':
-    case 'futureRevision':
-      return error.kind;
-    case 'noSpace':
-      return 'full';
-    case 'requestTooLarge':
-      return 'tooLarge';
-    case 'unavailable':
-    case 'noLeader':
-    case 'notLeader':
-    case 'tooManyRequests':
-      return 'unavailable';
-    default:
-      return error.outcome === 'unknown' ? 'unknownOutcome' : 'other';
-  }
-}
+/** The store's errors that the API server tells apart. Of the others, only the outcome matters. */
+const errorKinds: Partial<Record<StoreErrorKind, StorageErrorKind>> = {
+  compacted: 'compacted',
+  futureRevision: 'futureRevision',
+  noSpace: 'full',
+  requestTooLarge: 'tooLarge',
+  unavailable: 'unavailable',
+  noLeader: 'unavailable',
+  notLeader: 'unavailable',
+  tooManyRequests: 'unavailable',
+};
+
+const outcomeKinds: Record<StoreError['outcome'], StorageErrorKind> = { unknown: 'unknownOutcome', none: 'other' };

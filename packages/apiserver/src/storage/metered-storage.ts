@@ -134,17 +134,11 @@ export class MeteredStorage implements Storage {
   }
 
   /** NaN, which graphs show as a gap, while the store does not respond. */
-  async #sizeBytes(): Promise<number> {
-    let timer: { cancel(): void } | undefined;
-    const timedOut = new Promise<number>((resolve) => {
-      timer = this.#clock.setTimer(SIZE_MS_MAX, () => resolve(Number.NaN));
-    });
-    const size = this.#storage.status().then(
-      ({ sizeBytes }) => sizeBytes,
-      () => Number.NaN,
-    );
-    const first = await Promise.race([size, timedOut]);
-    timer?.cancel();
-    return first;
+  #sizeBytes(): Promise<number> {
+    const { promise, resolve } = Promise.withResolvers<number>();
+    const unknown = () => resolve(Number.NaN);
+    const timer = this.#clock.setTimer(SIZE_MS_MAX, unknown);
+    this.#storage.status().then(({ sizeBytes }) => resolve(sizeBytes), unknown);
+    return promise.finally(() => timer.cancel());
   }
 }

@@ -2,6 +2,7 @@ import type { Agent } from 'node:https';
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import type { WebhookClientConfig } from '@wherry/api';
+import { setNewest } from '@wherry/formats';
 import type { Dialer } from '../proxying/dialer.ts';
 import { DialingAgent } from '../proxying/dialing-agent.ts';
 import type { WebhookAddress } from './address.ts';
@@ -35,9 +36,8 @@ export class WebhookConnections {
     const clientCertificate = certificate !== undefined &&
       privateKey !== undefined && { cert: certificate, key: privateKey };
     const agent = this.#agents.get(key) ?? this.#open(host, caBundle, clientCertificate || {});
-    this.#agents.delete(key);
-    this.#agents.set(key, agent);
-    if (this.#agents.size > WEBHOOKS_MAX) this.#evictOldest();
+    // An evicted agent's calls in flight continue, and its connections close once idle.
+    setNewest(this.#agents, key, agent, WEBHOOKS_MAX);
     return agent;
   }
 
@@ -50,11 +50,5 @@ export class WebhookConnections {
       ...(caBundle !== undefined && { ca: decodeCaBundle(caBundle) }),
     };
     return new DialingAgent(this.#dialer, tls, { maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX });
-  }
-
-  /** Calls in flight continue, and the agent's connections close once idle. */
-  #evictOldest(): void {
-    const [oldest] = this.#agents.keys();
-    if (oldest !== undefined) this.#agents.delete(oldest);
   }
 }

@@ -23,22 +23,17 @@ const systemErrors: Readonly<Record<string, string>> = {
   ECONNRESET: 'connection reset by peer',
 };
 
+interface ConnectionError extends NodeJS.ErrnoException {
+  readonly address?: string;
+  readonly port?: number;
+  readonly hostname?: string;
+  readonly cert?: { readonly subjectaltname?: string };
+}
+
 /** @param host the name that the certificate was verified against */
 export function goErrorText(error: unknown, host: string): string {
   if (!(error instanceof Error)) return String(error);
-  const {
-    code = '',
-    message,
-    address,
-    port,
-    hostname,
-    cert,
-  } = error as NodeJS.ErrnoException & {
-    readonly address?: string;
-    readonly port?: number;
-    readonly hostname?: string;
-    readonly cert?: { readonly subjectaltname?: string };
-  };
+  const { code = '', message, address, port, hostname, cert } = error as ConnectionError;
   const certificate =
     code === 'ERR_TLS_CERT_ALTNAME_INVALID' ? nameMismatch(cert?.subjectaltname, host) : certificateProblems[code];
   if (certificate !== undefined) return `tls: failed to verify certificate: ${certificate}`;

@@ -5,6 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import { type Agent, request as httpsRequest, type RequestOptions } from 'node:https';
 import type { WebhookClientConfig } from '@wherry/api';
 import type { Clock, Random } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Dialer } from '../proxying/dialer.ts';
 import { addressOf, serversOf, type WebhookAddress } from './address.ts';
@@ -69,7 +70,7 @@ export class WebhookClient {
   async post(config: WebhookClientConfig, call: WebhookCall): Promise<unknown> {
     const { reader, random } = this.#options;
     const { address, agent, authorization } = this.#route(config, call);
-    const path = `${address.path}?timeout=${durationText(call.timeoutMs)}`;
+    const path = `${address.path}?timeout=${formatDuration(Math.ceil(call.timeoutMs / 1000) * 1000)}`;
     const { signal, done } = this.#deadline(call);
     try {
       const servers = serversOf(address, reader);
@@ -139,10 +140,4 @@ function send(options: RequestOptions, body: string, signal: AbortSignal): Promi
     });
     request.end(body);
   });
-}
-
-/** Whole seconds, rounded up, in Go's format: `5s`, `1m0s`. */
-function durationText(ms: number): string {
-  const seconds = Math.ceil(ms / 1000);
-  return seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}m${seconds % 60}s`;
 }

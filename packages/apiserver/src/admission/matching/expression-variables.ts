@@ -9,47 +9,40 @@ import {
   namespaceValue,
   type Variables,
 } from '@wherry/cel';
+import { getOrInsert } from '@wherry/formats';
 import { type Authorizer, forPath, forResource, selectedFields } from '../../auth/authorizer.ts';
 import { serviceAccountGroups, serviceAccountUser, type UserInfo } from '../../auth/user.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
-import type { AdmissionRequest, TargetVersion } from './admission-request.ts';
+import type { TargetVersion } from './admission-request.ts';
 import { optionsOf, requestFields } from './request-fields.ts';
-import type { VersionedObject } from './versioned-object.ts';
+import type { Subject } from './versioned-object.ts';
 
 /** The variables for one state of the object, built once per version. */
 export class RequestVariables {
-  readonly #request: AdmissionRequest;
-  readonly #next: VersionedObject;
-  readonly #old: VersionedObject;
+  readonly #subject: Subject;
   readonly #authorizer: Authorizer;
   readonly #byVersion = new Map<ServedKind, Promise<Variables>>();
 
-  constructor(request: AdmissionRequest, next: VersionedObject, old: VersionedObject, authorizer: Authorizer) {
-    this.#request = request;
-    this.#next = next;
-    this.#old = old;
+  constructor(subject: Subject, authorizer: Authorizer) {
+    this.#subject = subject;
     this.#authorizer = authorizer;
   }
 
   /** `object`, `oldObject`, `request` and `authorizer`. Match conditions get only these; policies add more. */
   in(target: TargetVersion): Promise<Variables> {
-    let variables = this.#byVersion.get(target.served);
-    if (variables === undefined) {
-      variables = this.#build(target);
-      this.#byVersion.set(target.served, variables);
-    }
-    return variables;
+    return getOrInsert(this.#byVersion, target.served, () => this.#build(target));
   }
 
   async #build(target: TargetVersion): Promise<Variables> {
     const { group, resource } = target.served.resource;
-    const { subresource, namespace, name, attributes } = this.#request;
+    const { request, next, old } = this.#subject;
+    const { subresource, namespace, name, attributes } = request;
     const resourceAttributes = { group, resource, subresource, namespace, name };
     const { dryRun, user } = attributes;
     return {
-      object: fromJson(await this.#next.object(target)),
-      oldObject: fromJson(await this.#old.object(target)),
-      request: fromJson({ ...requestFields(target, this.#request), dryRun, options: optionsOf(this.#request) }),
+      object: fromJson(await next.object(target)),
+      oldObject: fromJson(await old.object(target)),
+      request: fromJson({ ...requestFields(target, request), dryRun, options: optionsOf(request) }),
       namespaceObject: null,
       ...authorizerVariables((check) => authorize(this.#authorizer, user, check), resourceAttributes),
     };

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/reinvocationcontext.go.
 import type { ApiObject } from '@wherry/api';
-import { type Json, jsonEqual } from '@wherry/formats';
+import { jsonEqual } from '@wherry/formats';
 import type { RequestAttributes, Round } from '../chain.ts';
 
 /**
@@ -46,13 +46,9 @@ export class FirstRounds<T extends ApiObject | undefined> {
   ): Promise<T> {
     const before = round === 'first' ? undefined : this.#rounds.get(attributes);
     const reinvocation = before?.reinvocation ?? new Reinvocation();
-    if (before !== undefined && !isSame(before.result, object)) reinvocation.changed();
+    if (before !== undefined && !jsonEqual(before.result, object)) reinvocation.changed();
     const result = await run(reinvocation);
     if (round === 'first') this.#rounds.set(attributes, { reinvocation, result });
     return result;
   }
-}
-
-function isSame(left: ApiObject | undefined, right: ApiObject | undefined): boolean {
-  return left === right || jsonEqual(left as unknown as Json, right as unknown as Json);
 }

@@ -1,4 +1,5 @@
 import type { ApiObject } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import type { ServedKind } from '../../resources/served-kind.ts';
 import { type AdmissionRequest, isResourceKind, type TargetVersion, toTargetVersion } from './admission-request.ts';
 
@@ -23,30 +24,38 @@ export class VersionedObject {
 
   /** Null when there is no object. @throws StatusError when the conversion fails */
   object(target: TargetVersion): Promise<ApiObject | null> {
-    return once(this.#objects, target, async () =>
+    return getOrInsert(this.#objects, target.served, async () =>
       this.#object === undefined ? null : await toTargetVersion(target, this.#request, this.#object),
     );
   }
 
   /** The object as JSON. @throws StatusError when the conversion fails */
   text(target: TargetVersion): Promise<string> {
-    return once(this.#texts, target, async () => JSON.stringify(await this.object(target)));
+    return getOrInsert(this.#texts, target.served, async () => JSON.stringify(await this.object(target)));
   }
 }
 
-function once<T>(cache: Map<ServedKind, Promise<T>>, { served }: TargetVersion, compute: () => Promise<T>): Promise<T> {
-  let result = cache.get(served);
-  if (result === undefined) {
-    result = compute();
-    cache.set(served, result);
-  }
-  return result;
+/** A request with its object in one state. A mutation starts a new one. */
+export interface Subject {
+  readonly request: AdmissionRequest;
+  /** As plugins see it. */
+  readonly object: ApiObject | undefined;
+  readonly next: VersionedObject;
+  readonly old: VersionedObject;
+}
+
+export function subjectOf(
+  request: AdmissionRequest,
+  object: ApiObject | undefined,
+  old = versionedOld(request),
+): Subject {
+  return { request, object, next: new VersionedObject(request, object), old };
 }
 
 /**
  * The request's oldObject. For evictions and the like, `old` is the pod, which is not an earlier state of the object.
  */
-export function versionedOld(request: AdmissionRequest): VersionedObject {
+function versionedOld(request: AdmissionRequest): VersionedObject {
   const isSameKind = request.view !== undefined || isResourceKind(request.original);
   return new VersionedObject(request, isSameKind ? request.attributes.old : undefined);
 }

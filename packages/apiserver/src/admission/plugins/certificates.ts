@@ -3,7 +3,7 @@ import { type CertificateSigningRequest, type ClusterTrustBundle, forbidden, typ
 import { semanticEqual } from '@wherry/kinds';
 import { parseCertificateRequest } from '@wherry/pki';
 import { type Authorizer, forResource } from '../../auth/authorizer.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import { type AdmissionAttributes, type AdmissionPlugin, isCreate, objectName } from '../chain.ts';
 import { changesOnlyGcFields } from './gc-fields.ts';
 
 const GROUP = 'certificates.k8s.io';
@@ -58,7 +58,7 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
   resources: requests,
   async validate(attributes) {
     const { spec } = (attributes.object ?? {}) as CertificateSigningRequest;
-    if (attributes.operation !== 'CREATE' || attributes.subresource !== '' || spec.signerName !== CLIENT_SIGNER) {
+    if (!isCreate(attributes) || spec.signerName !== CLIENT_SIGNER) {
       return;
     }
     if ((await organizationsOf(attributes, spec.request)).includes('system:masters')) {
@@ -112,6 +112,6 @@ function isAuthorizedForSigner(
   });
 }
 
-function deny({ storedKind, object, name }: AdmissionAttributes, text: string): StatusError {
-  return forbidden(storedKind, object?.metadata?.name ?? name, text);
+function deny(attributes: AdmissionAttributes, text: string): StatusError {
+  return forbidden(attributes.storedKind, objectName(attributes), text);
 }

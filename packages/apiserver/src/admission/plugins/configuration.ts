@@ -117,10 +117,10 @@ function limitedResourcesOf(fields: Fields): readonly LimitedResource[] {
 }
 
 function expectObject(value: unknown, path: string): Fields {
-  if (!isObject(value as Parameters<typeof isObject>[0])) {
+  if (!isObject(value)) {
     throw new Error(`Cannot read the admission configuration: ${path} is not an object`);
   }
-  return value as Fields;
+  return value;
 }
 
 function expectList(value: unknown, path: string): readonly unknown[] {

@@ -19,7 +19,7 @@ export function deviceAdminAccess(reader: ObjectReader): AdmissionPlugin {
       if (path === undefined) return;
       const { namespace, storedKind, name, object } = attributes;
       const found = await reader.readFresh(resources.namespaces, '', namespace);
-      if (found?.metadata?.labels?.[LABEL] === 'true') return;
+      if (found?.metadata.labels?.[LABEL] === 'true') return;
       const text = `admin access to devices requires the \`${LABEL}: true\` label on the containing namespace`;
       throw invalid(storedKind, object?.metadata?.name ?? name, [forbidden(path, text)]);
     },

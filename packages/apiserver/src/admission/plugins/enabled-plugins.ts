@@ -10,10 +10,9 @@ import type { AdmissionPlugin } from '../chain.ts';
 import { MatchConditions } from '../matching/conditions.ts';
 import { type CountEvaluation, podSecurity } from '../pod-security/plugin.ts';
 import { policyText } from '../pod-security/policy.ts';
-import { MutationMetrics } from '../policies/mutating/metrics.ts';
+import { PolicyMetrics } from '../policies/metrics.ts';
 import { mutatingAdmissionPolicy } from '../policies/mutating/plugin.ts';
 import { Parameters } from '../policies/parameters.ts';
-import { PolicyMetrics } from '../policies/validating/metrics.ts';
 import { validatingAdmissionPolicy } from '../policies/validating/plugin.ts';
 import { resourceQuota } from '../quota/plugin.ts';
 import { QuotaReservations } from '../quota/reservations.ts';
@@ -134,9 +133,9 @@ function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlug
     podTopologyLabels(reader),
     deviceAdminAccess(reader),
     escalationCheck(rbac, authorizer, reader),
-    mutatingAdmissionPolicy(policyDependencies, new MutationMetrics(metrics)),
+    mutatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'mutating')),
     mutatingAdmissionWebhook(reader, selection, caller),
-    validatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics)),
+    validatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'validating')),
     validatingAdmissionWebhook(reader, selection, caller),
     resourceQuota(new QuotaReservations({ reader, objects, quotas, clock, limitedResources })),
   ];

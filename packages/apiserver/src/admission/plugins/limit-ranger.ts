@@ -21,7 +21,7 @@ import {
 import { ownValue } from '@wherry/formats';
 import { aggregated } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { type AdmissionPlugin, objectName } from '../chain.ts';
+import { type AdmissionPlugin, isCreate, objectName } from '../chain.ts';
 
 const ANNOTATION = 'kubernetes.io/limit-ranger';
 
@@ -35,11 +35,7 @@ export function limitRanger(reader: ObjectReader): AdmissionPlugin {
     resources: ['/pods', '/persistentvolumeclaims'],
     admit(attributes, object) {
       // Defaults apply only on create, since a pod's resources are immutable afterwards.
-      if (
-        attributes.storedKind.resource !== 'pods' ||
-        attributes.operation !== 'CREATE' ||
-        attributes.subresource !== ''
-      ) {
+      if (attributes.storedKind.resource !== 'pods' || !isCreate(attributes)) {
         return object;
       }
       let pod = object as Pod;
@@ -113,10 +109,7 @@ function missingAmounts(defaults: Amounts, given: Amounts | undefined): Amounts 
 }
 
 function isEmpty(amounts: Amounts): boolean {
-  for (const _ in amounts) {
-    return false;
-  }
-  return true;
+  return Object.keys(amounts).length === 0;
 }
 
 /** The object's violations of the LimitRange. */
@@ -147,56 +140,49 @@ function sums(amounts: Readonly<Record<string, number>>): Amounts {
   return Object.fromEntries(Object.entries(amounts).map(([name, amount]) => [name, text(name, amount)]));
 }
 
-function problemsOf({ requests = {}, limits = {} }: Requirements, item: LimitRangeItem): readonly string[] {
+function problemsOf(
+  requirements: Requirements,
+  { type, min, max, maxLimitRequestRatio }: LimitRangeItem,
+): readonly string[] {
   return [
-    ...checkBounds(item.min, (name, bound) =>
-      minViolation(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
-    ),
-    ...checkBounds(item.max, (name, bound) =>
-      maxViolation(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
-    ),
-    ...checkBounds(item.maxLimitRequestRatio, (name, bound) =>
-      ratioViolation(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
-    ),
-  ];
+    ...boundsOf(min, type, requirements).map(minViolation),
+    ...boundsOf(max, type, requirements).map(maxViolation),
+    ...boundsOf(maxLimitRequestRatio, type, requirements).map(ratioViolation),
+  ].filter((problem) => problem !== undefined);
 }
 
-function claimProblems({ spec }: PersistentVolumeClaim, item: LimitRangeItem): readonly string[] {
-  if (item.type !== 'PersistentVolumeClaim') {
+/** The limits of a claim are ignored. */
+function claimProblems({ spec }: PersistentVolumeClaim, { type, min, max }: LimitRangeItem): readonly string[] {
+  if (type !== 'PersistentVolumeClaim') {
     return [];
   }
-  const requests = spec?.resources?.requests ?? {};
+  const requirements = { requests: spec?.resources?.requests ?? {} };
   return [
-    ...checkBounds(item.min, (name, bound) =>
-      minViolation(name, item.type, bound, ownValue(requests, name), undefined),
-    ),
-    ...checkBounds(item.max, (name, bound) => {
-      const request = ownValue(requests, name);
-      const text = `maximum ${name} usage per ${item.type} is ${bound}`;
-      if (request === undefined) {
-        return `${text}.  No request is specified`;
-      }
-      return compareQuantities(request, bound) > 0 ? `${text}, but request is ${request}` : undefined;
-    }),
-  ];
+    ...boundsOf(min, type, requirements).map(minViolation),
+    ...boundsOf(max, type, requirements).map(maxRequestViolation),
+  ].filter((problem) => problem !== undefined);
 }
 
-function checkBounds(
-  bounds: Amounts | undefined,
-  problem: (name: string, bound: string) => string | undefined,
-): readonly string[] {
-  return Object.entries(bounds ?? {}).flatMap(([name, bound]) => problem(name, bound) ?? []);
+/** A LimitRange's bound on one resource, with the amounts that it applies to. */
+interface Bound {
+  readonly name: string;
+  readonly type: string;
+  readonly bound: string;
+  readonly request: string | undefined;
+  readonly limit: string | undefined;
 }
 
-type OptionalText = string | undefined;
+function boundsOf(bounds: Amounts = {}, type: string, { requests, limits }: Requirements): readonly Bound[] {
+  return Object.entries(bounds).map(([name, bound]) => ({
+    name,
+    type,
+    bound,
+    request: ownValue(requests, name),
+    limit: ownValue(limits, name),
+  }));
+}
 
-function minViolation(
-  name: string,
-  type: string,
-  bound: string,
-  request: OptionalText,
-  limit: OptionalText,
-): OptionalText {
+function minViolation({ name, type, bound, request, limit }: Bound): string | undefined {
   const text = `minimum ${name} usage per ${type} is ${bound}`;
   if (request === undefined) {
     return `${text}.  No request is specified`;
@@ -207,13 +193,8 @@ function minViolation(
   return limit !== undefined && compareQuantities(limit, bound) < 0 ? `${text}, but limit is ${limit}` : undefined;
 }
 
-function maxViolation(
-  name: string,
-  type: string,
-  bound: string,
-  request: OptionalText,
-  limit: OptionalText,
-): OptionalText {
+function maxViolation(checked: Bound): string | undefined {
+  const { name, type, bound, request, limit } = checked;
   const text = `maximum ${name} usage per ${type} is ${bound}`;
   if (limit === undefined) {
     return `${text}.  No limit is specified`;
@@ -221,27 +202,25 @@ function maxViolation(
   if (compareQuantities(limit, bound) > 0) {
     return `${text}, but limit is ${limit}`;
   }
-  return request !== undefined && compareQuantities(request, bound) > 0
-    ? `${text}, but request is ${request}`
-    : undefined;
+  return request === undefined ? undefined : maxRequestViolation(checked);
 }
 
-function ratioViolation(
-  name: string,
-  type: string,
-  bound: string,
-  request: OptionalText,
-  limit: OptionalText,
-): OptionalText {
+function maxRequestViolation({ name, type, bound, request }: Bound): string | undefined {
+  const text = `maximum ${name} usage per ${type} is ${bound}`;
+  if (request === undefined) {
+    return `${text}.  No request is specified`;
+  }
+  return compareQuantities(request, bound) > 0 ? `${text}, but request is ${request}` : undefined;
+}
+
+function ratioViolation({ name, type, bound, request = '0', limit = '0' }: Bound): string | undefined {
   const text = `${name} max limit to request ratio per ${type} is ${bound}`;
-  const requested = quantityToNumber(request ?? '0');
-  const limited = quantityToNumber(limit ?? '0');
-  if (requested === 0) {
+  if (quantityToNumber(request) === 0) {
     return `${text}, but no request is specified or request is 0`;
   }
-  if (limited === 0) {
+  if (quantityToNumber(limit) === 0) {
     return `${text}, but no limit is specified or limit is 0`;
   }
-  const ratio = limited / requested;
+  const ratio = quantityToNumber(limit) / quantityToNumber(request);
   return ratio > quantityToNumber(bound) ? `${text}, but provided ratio is ${ratio.toFixed(6)}` : undefined;
 }

@@ -1,5 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go.
-import { forbidden, type Namespace, notFound, resources, StatusError } from '@wherry/api';
+import { type ApiObject, forbidden, isBeingDeleted, type Namespace, resources, StatusError } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, displayName } from '../chain.ts';
 
@@ -18,11 +18,11 @@ export function namespaceLifecycle(reader: ObjectReader): AdmissionPlugin {
         return object;
       }
       const cached = reader.read(resources.namespaces, '', namespace);
-      if (cached === undefined) {
-        return checkMissing(attributes, reader).then(() => object);
-      }
-      checkNotTerminating(attributes, cached);
-      return object;
+      if (cached !== undefined) return unlessTerminating(attributes, cached, object);
+      // The cache may not have seen a namespace that was just created.
+      return reader
+        .readExisting(resources.namespaces, '', namespace)
+        .then((found) => unlessTerminating(attributes, found, object));
     },
     validate({ operation, storedKind, name }) {
       if (
@@ -37,19 +37,9 @@ export function namespaceLifecycle(reader: ObjectReader): AdmissionPlugin {
   };
 }
 
-/** The cache may not have seen a namespace that was just created. @throws StatusError NotFound, Forbidden */
-async function checkMissing(attributes: AdmissionAttributes, reader: ObjectReader): Promise<void> {
-  const found = await reader.readFresh(resources.namespaces, '', attributes.namespace);
-  if (found === undefined) {
-    throw notFound(resources.namespaces, attributes.namespace);
-  }
-  checkNotTerminating(attributes, found);
-}
-
-function checkNotTerminating(attributes: AdmissionAttributes, { status, metadata }: Namespace): void {
-  if (status?.phase === 'Terminating' || metadata?.deletionTimestamp !== undefined) {
-    throw terminating(attributes);
-  }
+function unlessTerminating(attributes: AdmissionAttributes, namespace: Namespace, object: ApiObject): ApiObject {
+  if (namespace.status?.phase === 'Terminating' || isBeingDeleted(namespace)) throw terminating(attributes);
+  return object;
 }
 
 function terminating(attributes: AdmissionAttributes): StatusError {

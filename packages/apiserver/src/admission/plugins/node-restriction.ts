@@ -10,7 +10,6 @@ import {
   type Pod,
   type ResourceSlice,
   resources,
-  type StatusError,
 } from '@wherry/api';
 import { semanticEqual } from '@wherry/kinds';
 import { parseCertificateRequest } from '@wherry/pki';
@@ -18,32 +17,29 @@ import type { Authorizer } from '../../auth/authorizer.ts';
 import { LEASE_NAMESPACE } from '../../auth/node-authorizer.ts';
 import { nodeOf } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import { type AdmissionAttributes, type AdmissionPlugin, isCreate } from '../chain.ts';
 import { checkMirrorPod } from './mirror-pod.ts';
 import { changedLabels, isForbiddenNodeLabel } from './node-labels.ts';
 import { tokenProblem } from './node-tokens.ts';
 
 const KUBELET_SIGNERS = new Set(['kubernetes.io/kubelet-serving', 'kubernetes.io/kube-apiserver-client-kubelet']);
 
+/** The reason why the node may not make the request, if any. */
+type Problem = string | undefined;
 type Check = (
   attributes: AdmissionAttributes,
   node: string,
   reader: ObjectReader,
   authorizer: Authorizer,
-) => void | Promise<void>;
+) => Problem | Promise<Problem>;
 
 const checks: Readonly<Record<string, Check>> = {
   '/pods': checkPod,
   '/nodes': checkNode,
   '/persistentvolumeclaims': checkClaim,
-  '/serviceaccounts': (attributes, node, reader, authorizer) => {
-    const problem = tokenProblem(attributes, node, reader, authorizer);
-    if (problem !== undefined) {
-      throw deny(attributes, problem);
-    }
-  },
+  '/serviceaccounts': tokenProblem,
   'coordination.k8s.io/leases': checkLease,
-  'storage.k8s.io/csinodes': checkCsiNode,
+  'storage.k8s.io/csinodes': (attributes, node) => checkOwnName(attributes, node, 'CSINode'),
   'resource.k8s.io/resourceslices': checkSlice,
   'certificates.k8s.io/certificatesigningrequests': checkCsr,
 };
@@ -51,18 +47,16 @@ const checks: Readonly<Record<string, Check>> = {
 /** Limits a kubelet's writes to its own node's objects. It complements the Node authorizer, which cannot see bodies. */
 export function nodeRestriction(reader: ObjectReader, authorizer: Authorizer): AdmissionPlugin {
   const check = (attributes: AdmissionAttributes): void | Promise<void> => {
-    const node = nodeOf(attributes.user);
-    if (node === '') {
-      throw deny(attributes, `could not determine node from user ${quote(attributes.user.name)}`);
-    }
-    if (node !== undefined) {
-      return checks[`${attributes.storedKind.group}/${attributes.storedKind.resource}`]?.(
-        attributes,
-        node,
-        reader,
-        authorizer,
-      );
-    }
+    const { user, storedKind } = attributes;
+    const node = nodeOf(user);
+    if (node === undefined) return;
+    const problem =
+      node === ''
+        ? `could not determine node from user ${quote(user.name)}`
+        : checks[`${storedKind.group}/${storedKind.resource}`]?.(attributes, node, reader, authorizer);
+    return problem instanceof Promise
+      ? problem.then((found) => reject(attributes, found))
+      : reject(attributes, problem);
   };
   return {
     name: 'NodeRestriction',
@@ -79,8 +73,8 @@ export function nodeRestriction(reader: ObjectReader, authorizer: Authorizer): A
   };
 }
 
-function deny(attributes: AdmissionAttributes, text: string): StatusError {
-  return forbidden(attributes.storedKind, nameOf(attributes), text);
+function reject(attributes: AdmissionAttributes, problem: Problem): void {
+  if (problem !== undefined) throw forbidden(attributes.storedKind, nameOf(attributes), problem);
 }
 
 function nameOf({ object, name, subresource }: AdmissionAttributes): string {
@@ -91,113 +85,85 @@ function quote(text: string): string {
   return JSON.stringify(text);
 }
 
-function checkPod(attributes: AdmissionAttributes, node: string, reader: ObjectReader): void {
-  const { operation, subresource, old } = attributes;
-  const isOwn = (pod: Pod | undefined): boolean => pod?.spec?.nodeName === node;
+function checkPod(attributes: AdmissionAttributes, node: string, reader: ObjectReader): Problem {
+  const { operation, subresource, object, old } = attributes;
+  const isOwn = (old as Pod | undefined)?.spec?.nodeName === node;
   switch (subresource) {
     case '':
+      if (operation === 'CREATE') return checkMirrorPod(object as Pod, node, reader.read(resources.nodes, '', node));
       if (operation === 'UPDATE') {
-        throw deny(
-          attributes,
-          `unexpected operation "UPDATE", node ${quote(node)} can only create and delete mirror pods`,
-        );
+        return `unexpected operation "UPDATE", node ${quote(node)} can only create and delete mirror pods`;
       }
-      if (operation === 'CREATE') {
-        const problem = checkMirrorPod(attributes.object as Pod, node, reader.read(resources.nodes, '', node));
-        if (problem !== undefined) {
-          throw deny(attributes, problem);
-        }
-      } else if (!isOwn(old as Pod)) {
-        throw deny(attributes, `node ${quote(node)} can only delete pods with spec.nodeName set to itself`);
-      }
-      return;
+      return isOwn ? undefined : `node ${quote(node)} can only delete pods with spec.nodeName set to itself`;
     case 'status':
-      checkPodStatus(attributes, node);
-      return;
+      return checkPodStatus(attributes, node);
     case 'eviction':
       if (old === undefined) {
         throw notFound({ group: '', resource: 'pod' }, attributes.name);
       }
-      if (!isOwn(old as Pod)) {
-        throw deny(attributes, `node ${node} can only evict pods with spec.nodeName set to itself`);
-      }
-      return;
+      return isOwn ? undefined : `node ${node} can only evict pods with spec.nodeName set to itself`;
     default:
-      throw deny(
-        attributes,
-        `unexpected pod subresource ${quote(subresource)}, only 'status' and 'eviction' are allowed`,
-      );
+      return `unexpected pod subresource ${quote(subresource)}, only 'status' and 'eviction' are allowed`;
   }
 }
 
-function checkPodStatus(attributes: AdmissionAttributes, node: string): void {
+function checkPodStatus(attributes: AdmissionAttributes, node: string): Problem {
   const old = attributes.old as Pod;
   const next = attributes.object as Pod;
   if (old.spec?.nodeName !== node) {
-    throw deny(attributes, `node ${quote(node)} can only update pod status for pods with spec.nodeName set to itself`);
+    return `node ${quote(node)} can only update pod status for pods with spec.nodeName set to itself`;
   }
   if (!semanticEqual(old.metadata?.labels ?? {}, next.metadata?.labels ?? {})) {
-    throw deny(attributes, `node ${quote(node)} cannot update labels through pod status`);
+    return `node ${quote(node)} cannot update labels through pod status`;
   }
   if (!semanticEqual(old.status?.resourceClaimStatuses ?? [], next.status?.resourceClaimStatuses ?? [])) {
-    throw deny(attributes, `node ${quote(node)} cannot update resource claim statues`);
+    return `node ${quote(node)} cannot update resource claim statues`;
   }
   if (!semanticEqual(old.status?.extendedResourceClaimStatus, next.status?.extendedResourceClaimStatus)) {
-    throw deny(attributes, `node ${quote(node)} cannot update extended resource claim status`);
+    return `node ${quote(node)} cannot update extended resource claim status`;
   }
+  return undefined;
 }
 
-function checkNode(attributes: AdmissionAttributes, node: string): void {
+function checkNode(attributes: AdmissionAttributes, node: string): Problem {
   const name = nameOf(attributes);
   if (name !== node) {
-    throw deny(attributes, `node ${quote(node)} is not allowed to modify node ${quote(name)}`);
+    return `node ${quote(node)} is not allowed to modify node ${quote(name)}`;
   }
   const next = attributes.object as Node | undefined;
   const old = attributes.old as Node | undefined;
-  if (next === undefined) {
-    return;
-  }
+  if (next === undefined) return undefined;
   const labels = changedLabels(next.metadata?.labels, old?.metadata?.labels).filter(isForbiddenNodeLabel);
   if (attributes.operation === 'CREATE') {
     if (next.spec?.configSource !== undefined) {
-      throw deny(attributes, `node ${quote(node)} is not allowed to create pods with a non-nil configSource`);
+      return `node ${quote(node)} is not allowed to create pods with a non-nil configSource`;
     }
-    if (labels.length > 0) {
-      throw deny(attributes, `node ${quote(node)} is not allowed to set the following labels: ${labels.join(', ')}`);
-    }
-    return;
+    return labels.length === 0
+      ? undefined
+      : `node ${quote(node)} is not allowed to set the following labels: ${labels.join(', ')}`;
   }
   const source = next.spec?.configSource;
   if (source !== undefined && !semanticEqual(source, old?.spec?.configSource)) {
-    throw deny(attributes, `node ${quote(node)} is not allowed to update configSource to a new non-nil configSource`);
+    return `node ${quote(node)} is not allowed to update configSource to a new non-nil configSource`;
   }
   if (!semanticEqual(old?.spec?.taints ?? [], next.spec?.taints ?? [])) {
-    throw deny(attributes, `node ${quote(node)} is not allowed to modify taints`);
+    return `node ${quote(node)} is not allowed to modify taints`;
   }
   // Otherwise a kubelet could have the garbage collector delete its Node.
   if (!semanticEqual(old?.metadata?.ownerReferences ?? [], next.metadata?.ownerReferences ?? [])) {
-    throw deny(attributes, `node ${quote(node)} is not allowed to modify ownerReferences`);
+    return `node ${quote(node)} is not allowed to modify ownerReferences`;
   }
-  if (labels.length > 0) {
-    throw deny(attributes, `is not allowed to modify labels: ${labels.join(', ')}`);
-  }
+  return labels.length === 0 ? undefined : `is not allowed to modify labels: ${labels.join(', ')}`;
 }
 
 /** A kubelet may update only the resize fields of a claim's status. */
-function checkClaim(attributes: AdmissionAttributes, node: string): void {
-  const { subresource, operation } = attributes;
+function checkClaim({ subresource, operation, object, old }: AdmissionAttributes, node: string): Problem {
   if (subresource !== 'status') {
-    throw deny(attributes, 'may only update PVC status');
+    return 'may only update PVC status';
   }
-  if (
-    operation !== 'UPDATE' ||
-    !semanticEqual(withoutResizeStatus(attributes.old), withoutResizeStatus(attributes.object))
-  ) {
-    throw deny(
-      attributes,
-      `node ${quote(node)} is not allowed to update fields other than status.quantity and status.conditions`,
-    );
-  }
+  return operation === 'UPDATE' && semanticEqual(withoutResizeStatus(old), withoutResizeStatus(object))
+    ? undefined
+    : `node ${quote(node)} is not allowed to update fields other than status.quantity and status.conditions`;
 }
 
 function withoutResizeStatus(object: ApiObject | undefined): object {
@@ -213,45 +179,31 @@ function withoutResizeStatus(object: ApiObject | undefined): object {
   return { ...rest, metadata: kept, status: otherStatus };
 }
 
-function checkLease(attributes: AdmissionAttributes, node: string): void {
+function checkLease(attributes: AdmissionAttributes, node: string): Problem {
   if (attributes.namespace !== LEASE_NAMESPACE) {
-    throw deny(attributes, `can only access leases in the ${quote(LEASE_NAMESPACE)} system namespace`);
+    return `can only access leases in the ${quote(LEASE_NAMESPACE)} system namespace`;
   }
-  if (nameOf(attributes) !== node) {
-    throw deny(attributes, 'can only access node lease with the same name as the requesting node');
-  }
+  return checkOwnName(attributes, node, 'node lease');
 }
 
-function checkCsiNode(attributes: AdmissionAttributes, node: string): void {
-  if (nameOf(attributes) !== node) {
-    throw deny(attributes, 'can only access CSINode with the same name as the requesting node');
-  }
+function checkOwnName(attributes: AdmissionAttributes, node: string, kind: string): Problem {
+  return nameOf(attributes) === node ? undefined : `can only access ${kind} with the same name as the requesting node`;
 }
 
-function checkSlice(attributes: AdmissionAttributes, node: string): void {
-  const { operation, object, old } = attributes;
-  const nodeName = (slice: ApiObject | undefined): string | undefined => (slice as ResourceSlice)?.spec.nodeName;
-  if (operation === 'CREATE' && nodeName(object) !== node) {
-    throw deny(attributes, 'can only create ResourceSlice with the same NodeName as the requesting node');
-  }
-  if (operation === 'DELETE' && nodeName(old) !== node) {
-    throw deny(attributes, 'can only delete ResourceSlice with the same NodeName as the requesting node');
-  }
+function checkSlice({ operation, object, old }: AdmissionAttributes, node: string): Problem {
+  const slice = (operation === 'CREATE' ? object : old) as ResourceSlice | undefined;
+  if (operation === 'UPDATE' || slice?.spec.nodeName === node) return undefined;
+  return `can only ${operation.toLowerCase()} ResourceSlice with the same NodeName as the requesting node`;
 }
 
-async function checkCsr(attributes: AdmissionAttributes): Promise<void> {
+async function checkCsr(attributes: AdmissionAttributes): Promise<Problem> {
   const { spec } = (attributes.object ?? {}) as CertificateSigningRequest;
-  if (attributes.operation !== 'CREATE' || attributes.subresource !== '' || !KUBELET_SIGNERS.has(spec.signerName)) {
-    return;
-  }
-  const userName = attributes.user.name;
-  let commonName: string;
+  if (!isCreate(attributes) || !KUBELET_SIGNERS.has(spec.signerName)) return undefined;
+  const { name } = attributes.user;
   try {
-    ({ commonName } = await parseCertificateRequest(Buffer.from(spec.request, 'base64').toString()));
+    const { commonName } = await parseCertificateRequest(Buffer.from(spec.request, 'base64').toString());
+    return commonName === name ? undefined : `can only create a node CSR with CN=${name}`;
   } catch (error) {
-    throw deny(attributes, `unable to parse csr: ${error instanceof Error ? error.message : String(error)}`);
-  }
-  if (commonName !== userName) {
-    throw deny(attributes, `can only create a node CSR with CN=${userName}`);
+    return `unable to parse csr: ${error instanceof Error ? error.message : String(error)}`;
   }
 }

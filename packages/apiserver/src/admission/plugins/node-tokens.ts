@@ -1,5 +1,5 @@
 // Upstream: plugin/pkg/admission/noderestriction/admission.go, admitServiceAccount.
-import { notFound, type Pod, resources, type TokenRequest, type Volume } from '@wherry/api';
+import { claimNameOf, notFound, type Pod, resources, type TokenRequest, type Volume } from '@wherry/api';
 import { type Authorizer, forResource } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes } from '../chain.ts';
@@ -73,10 +73,7 @@ function driverWantsToken(driver: string | undefined, audience: string, reader: 
 }
 
 function claimedDriver(volume: Volume, pod: Pod, reader: ObjectReader): string | undefined {
-  const { name = '', namespace = '' } = pod.metadata ?? {};
-  const claimName = volume.ephemeral === undefined ? volume.persistentVolumeClaim?.claimName : `${name}-${volume.name}`;
-  const claim =
-    claimName === undefined ? undefined : reader.read(resources.persistentvolumeclaims, namespace, claimName);
-  const volumeName = claim?.spec?.volumeName ?? '';
-  return reader.read(resources.persistentvolumes, '', volumeName)?.spec?.csi?.driver;
+  const claimName = claimNameOf(pod, volume) ?? '';
+  const claim = reader.read(resources.persistentvolumeclaims, pod.metadata?.namespace ?? '', claimName);
+  return reader.read(resources.persistentvolumes, '', claim?.spec?.volumeName ?? '')?.spec?.csi?.driver;
 }

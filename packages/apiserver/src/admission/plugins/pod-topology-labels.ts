@@ -1,9 +1,18 @@
-import { type Binding, resources } from '@wherry/api';
+import { type ApiObject, type Binding, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 
 /** The node labels that are copied to pods. */
-export const topologyLabels = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region'] as const;
+const topologyLabels = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region'];
+
+/** The object with the topology labels that `source` has. */
+export function withTopologyLabels<T extends ApiObject>(object: T, source: ApiObject | undefined): T {
+  const labels = source?.metadata?.labels ?? {};
+  const present = topologyLabels.filter((label) => labels[label] !== undefined);
+  if (present.length === 0) return object;
+  const added = Object.fromEntries(present.map((label) => [label, labels[label]]));
+  return { ...object, metadata: { ...object.metadata, labels: { ...object.metadata?.labels, ...added } } };
+}
 
 /** Copies the node's zone and region labels into a Binding, from which they reach the pod (KEP-4742). */
 export function podTopologyLabels(reader: ObjectReader): AdmissionPlugin {
@@ -14,14 +23,7 @@ export function podTopologyLabels(reader: ObjectReader): AdmissionPlugin {
       if (operation !== 'CREATE' || subresource !== 'binding') {
         return object;
       }
-      const binding = object as Binding;
-      const labels = reader.read(resources.nodes, '', binding.target.name ?? '')?.metadata?.labels ?? {};
-      const present = topologyLabels.filter((label) => labels[label] !== undefined);
-      if (present.length === 0) {
-        return binding;
-      }
-      const added = Object.fromEntries(present.map((label) => [label, labels[label] ?? '']));
-      return { ...binding, metadata: { ...binding.metadata, labels: { ...binding.metadata?.labels, ...added } } };
+      return withTopologyLabels(object, reader.read(resources.nodes, '', (object as Binding).target.name ?? ''));
     },
   };
 }

@@ -1,5 +1,5 @@
 // Upstream: plugin/pkg/admission/priority/admission.go.
-import { forbidden, type Pod, type PriorityClass, resources } from '@wherry/api';
+import { forbidden, type Pod, type PriorityClass, resources, type Stored } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, displayName } from '../chain.ts';
 
@@ -49,7 +49,7 @@ async function withClass(attributes: AdmissionAttributes, pod: Pod, reader: Obje
       `the string value of PreemptionPolicy (${policy}) must not be provided in pod spec; priority admission controller computed ${preemptionPolicy} from the given PriorityClass name`,
     );
   }
-  const name = found?.metadata?.name ?? '';
+  const name = found?.metadata.name ?? '';
   const spec = { containers: [], ...pod.spec, priority: value, preemptionPolicy };
   return { ...pod, spec: name === '' ? spec : { ...spec, priorityClassName: name } };
 }
@@ -72,18 +72,15 @@ function withOldPriority(pod: Pod, old: AdmissionAttributes['old']): Pod {
 function checkOnlyDefault(next: PriorityClass, operation: string, reader: ObjectReader): void {
   const existing = next.globalDefault === true ? defaultClass(reader) : undefined;
   const name = next.metadata?.name ?? '';
-  if (existing !== undefined && (operation === 'CREATE' || existing.metadata?.name !== name)) {
-    throw forbidden(
-      resources.priorityclasses,
-      name,
-      `PriorityClass ${existing.metadata?.name ?? ''} is already marked as default. Only one default can exist`,
-    );
+  if (existing !== undefined && (operation === 'CREATE' || existing.metadata.name !== name)) {
+    const text = `PriorityClass ${existing.metadata.name} is already marked as default. Only one default can exist`;
+    throw forbidden(resources.priorityclasses, name, text);
   }
 }
 
 /** If a race has left several defaults, the lowest wins. */
-function defaultClass(reader: ObjectReader): PriorityClass | undefined {
-  let lowest: PriorityClass | undefined;
+function defaultClass(reader: ObjectReader): Stored<PriorityClass> | undefined {
+  let lowest: Stored<PriorityClass> | undefined;
   for (const candidate of reader.all(resources.priorityclasses)) {
     if (candidate.globalDefault === true && (lowest === undefined || candidate.value < lowest.value)) {
       lowest = candidate;

@@ -1,6 +1,6 @@
 // Upstream: pkg/registry/rbac/escalation_check.go and pkg/registry/rbac/validation/rule.go, ConfirmNoEscalation.
 
-import { type ClusterRole, forbidden, notFound, type PolicyRule, type RoleBinding, resources } from '@wherry/api';
+import { type ClusterRole, forbidden, type PolicyRule, type RoleBinding, resources } from '@wherry/api';
 import { type Authorizer, forResource } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
 import { describeRules, quotedList, uncovered } from '../../auth/rbac-rules.ts';
@@ -51,11 +51,8 @@ function checkRole(attributes: AdmissionAttributes, rbac: RbacAuthorizer, author
   );
   // An aggregationRule can collect any permission, and removing one can take permissions from others.
   if (aggregates && uncovered(rbac.rulesFor(attributes.user, '').rules, clusterAdminRules).length > 0) {
-    throw forbidden(
-      storedKind,
-      objectName(attributes),
-      'must have cluster-admin privileges to use the aggregationRule',
-    );
+    const text = 'must have cluster-admin privileges to use the aggregationRule';
+    throw forbidden(storedKind, objectName(attributes), text);
   }
 }
 
@@ -72,9 +69,7 @@ async function checkBinding(
     return;
   }
   // The role may have been created a moment ago.
-  if ((await reader.readFresh(resource, namespace, roleRef.name)) === undefined) {
-    throw notFound(resource, roleRef.name);
-  }
+  await reader.readExisting(resource, namespace, roleRef.name);
   confirmNoEscalation(attributes, rbac.rulesOfRole(roleRef, namespace) ?? [], rbac);
 }
 

@@ -3,7 +3,7 @@ import { forbidden, type Pod, type RuntimeClass, resources, type StatusError, ty
 import { ownValue } from '@wherry/formats';
 import { sameQuantity, semanticEqual } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { type AdmissionAttributes, type AdmissionPlugin, displayName } from '../chain.ts';
+import { type AdmissionAttributes, type AdmissionPlugin, displayName, isCreate } from '../chain.ts';
 
 /** Applies a RuntimeClass's overhead, node selector and tolerations to new pods. */
 export function runtimeClass(reader: ObjectReader): AdmissionPlugin {
@@ -13,20 +13,17 @@ export function runtimeClass(reader: ObjectReader): AdmissionPlugin {
     admit(attributes, object) {
       const pod = object as Pod;
       const name = pod.spec?.runtimeClassName;
-      if (attributes.operation !== 'CREATE' || attributes.subresource !== '' || name === undefined) {
+      if (!isCreate(attributes) || name === undefined) {
         return pod;
       }
       return withRuntimeClass(attributes, pod, name, reader);
     },
     validate(attributes) {
       const { spec } = (attributes.object ?? {}) as Pod;
-      if (attributes.operation !== 'CREATE' || attributes.subresource !== '' || spec?.overhead === undefined) {
+      if (!isCreate(attributes) || spec?.overhead === undefined) {
         return;
       }
-      const found =
-        spec.runtimeClassName === undefined
-          ? undefined
-          : reader.read(resources.runtimeclasses, '', spec.runtimeClassName);
+      const found = reader.read(resources.runtimeclasses, '', spec.runtimeClassName ?? '');
       if (found?.overhead === undefined) {
         throw deny(attributes, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
       }

@@ -14,7 +14,7 @@ import {
 import { type Clock, type Random, randomSuffix } from '@wherry/daemon';
 import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { type AdmissionPlugin, displayName, isResource } from '../chain.ts';
+import { type AdmissionPlugin, displayName, isCreate } from '../chain.ts';
 import { mountProblem } from './mountable-secrets.ts';
 
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -31,7 +31,7 @@ export function serviceAccount(reader: ObjectReader, random: Random, clock: Cloc
     name: 'ServiceAccount',
     resources: ['/pods'],
     async admit(attributes, object) {
-      if (attributes.operation !== 'CREATE' || !isResource(attributes, '', 'pods')) {
+      if (!isCreate(attributes)) {
         return object;
       }
       const pod = object as Pod;
@@ -39,8 +39,7 @@ export function serviceAccount(reader: ObjectReader, random: Random, clock: Cloc
         checkMirrorPod(pod, attributes.name);
         return pod;
       }
-      const name = pod.spec?.serviceAccountName;
-      const accountName = name === undefined || name === '' ? 'default' : name;
+      const accountName = pod.spec?.serviceAccountName || 'default';
       const account = await findAccount(attributes.namespace, accountName, reader, clock, random);
       if (account === undefined) {
         const reason = notFoundReason(accountName);
@@ -90,11 +89,8 @@ function checkMirrorPod(pod: Pod, name: string): void {
   if ((pod.spec?.serviceAccountName ?? '') !== '') {
     throw forbidden(resources.pods, name, 'a mirror pod may not reference service accounts');
   }
-  if (
-    pod.spec?.volumes?.some((volume) =>
-      volume.projected?.sources?.some((source) => source.serviceAccountToken !== undefined),
-    )
-  ) {
+  const sources = (pod.spec?.volumes ?? []).flatMap(({ projected }) => projected?.sources ?? []);
+  if (sources.some((source) => source.serviceAccountToken !== undefined)) {
     throw forbidden(resources.pods, name, 'a mirror pod may not use ServiceAccountToken volume projections');
   }
 }

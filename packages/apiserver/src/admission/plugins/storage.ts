@@ -1,18 +1,18 @@
 // Upstream: plugin/pkg/admission/storage.
 import {
-  type ApiObject,
+  claimClass,
   compareQuantities,
   forbidden,
+  hasClaimClass,
   type Ingress,
   type PersistentVolumeClaim,
   resources,
-  type StorageClass,
+  type Stored,
 } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
+import { byBytes, ownValue } from '@wherry/formats';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { AdmissionPlugin } from '../chain.ts';
+import { type AdmissionPlugin, isCreate } from '../chain.ts';
 
-const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 const DEFAULT_CLASS_ANNOTATIONS = [
   'storageclass.kubernetes.io/is-default-class',
   'storageclass.beta.kubernetes.io/is-default-class',
@@ -23,10 +23,9 @@ export function defaultStorageClass(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'DefaultStorageClass',
     resources: ['/persistentvolumeclaims'],
-    admit({ operation, subresource }, object) {
+    admit(attributes, object) {
       const claim = object as PersistentVolumeClaim;
-      const isSet = claim.metadata?.annotations?.[CLASS_ANNOTATION] ?? claim.spec?.storageClassName;
-      if (operation !== 'CREATE' || subresource !== '' || isSet !== undefined) {
+      if (!isCreate(attributes) || hasClaimClass(claim)) {
         return claim;
       }
       const found = newestDefault(reader.all(resources.storageclasses), DEFAULT_CLASS_ANNOTATIONS);
@@ -40,10 +39,10 @@ export function defaultIngressClass(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'DefaultIngressClass',
     resources: ['networking.k8s.io/ingresses'],
-    admit({ operation, subresource }, object) {
+    admit(attributes, object) {
       const ingress = object as Ingress;
       const isSet = ingress.spec?.ingressClassName ?? ingress.metadata?.annotations?.['kubernetes.io/ingress.class'];
-      if (operation !== 'CREATE' || subresource !== '' || isSet !== undefined) {
+      if (!isCreate(attributes) || isSet !== undefined) {
         return ingress;
       }
       const found = newestDefault(reader.all(resources.ingressclasses), [
@@ -55,18 +54,11 @@ export function defaultIngressClass(reader: ObjectReader): AdmissionPlugin {
 }
 
 /** Of several defaults the newest wins, then the first by name. */
-function newestDefault(classes: Iterable<ApiObject>, annotations: readonly string[]): string | undefined {
-  let chosen: { readonly name: string; readonly createdAt: string } | undefined;
-  for (const { metadata } of classes) {
-    const { name = '', creationTimestamp: createdAt = '' } = metadata ?? {};
-    const isDefault = annotations.some((key) => metadata?.annotations?.[key] === 'true');
-    const isNewer =
-      chosen === undefined || createdAt > chosen.createdAt || (createdAt === chosen.createdAt && name < chosen.name);
-    if (isDefault && isNewer) {
-      chosen = { name, createdAt };
-    }
-  }
-  return chosen?.name;
+function newestDefault(classes: Iterable<Stored>, annotations: readonly string[]): string | undefined {
+  const defaults = [...classes]
+    .map(({ metadata }) => metadata)
+    .filter((meta) => annotations.some((key) => meta.annotations?.[key] === 'true'));
+  return defaults.sort((a, b) => byBytes(b.creationTimestamp, a.creationTimestamp) || byBytes(a.name, b.name))[0]?.name;
 }
 
 const protections: Readonly<Record<string, string>> = {
@@ -102,11 +94,8 @@ export function persistentVolumeClaimResize(reader: ObjectReader): AdmissionPlug
       if (before.status?.phase !== 'Bound') {
         throw forbidden(storedKind, name, 'Only bound persistent volume claims can be expanded');
       }
-      const className = classOf(next);
-      const found: StorageClass | undefined =
-        className === '' || className !== classOf(before)
-          ? undefined
-          : reader.read(resources.storageclasses, '', className);
+      const className = claimClass(next);
+      const found = className === claimClass(before) ? reader.read(resources.storageclasses, '', className) : undefined;
       if (found?.allowVolumeExpansion !== true) {
         throw forbidden(
           storedKind,
@@ -121,8 +110,4 @@ export function persistentVolumeClaimResize(reader: ObjectReader): AdmissionPlug
 function grows(next: PersistentVolumeClaim, old: PersistentVolumeClaim): boolean {
   const size = next.spec?.resources?.requests?.['storage'] ?? '0';
   return compareQuantities(size, old.spec?.resources?.requests?.['storage'] ?? '0') > 0;
-}
-
-function classOf({ metadata, spec }: PersistentVolumeClaim): string {
-  return metadata?.annotations?.[CLASS_ANNOTATION] ?? spec?.storageClassName ?? '';
 }

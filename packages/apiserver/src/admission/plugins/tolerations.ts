@@ -1,7 +1,7 @@
 // Upstream: plugin/pkg/admission/defaulttolerationseconds, plugin/pkg/admission/nodetaint and
 // plugin/pkg/admission/extendedresourcetoleration.
 import { allContainers, type Node, type Pod, type PodSpec, type Toleration } from '@wherry/api';
-import { type AdmissionPlugin, isResource } from '../chain.ts';
+import { type AdmissionPlugin, isCreate } from '../chain.ts';
 
 export interface TolerationSeconds {
   readonly notReady: number;
@@ -13,33 +13,20 @@ const UNREACHABLE = 'node.kubernetes.io/unreachable';
 
 /** Adds tolerations for not-ready and unreachable nodes, five minutes by default, to pods that have none. */
 export function defaultTolerationSeconds(seconds: TolerationSeconds): AdmissionPlugin {
+  const defaults = [
+    { key: NOT_READY, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: seconds.notReady },
+    { key: UNREACHABLE, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: seconds.unreachable },
+  ] as const;
   return {
     name: 'DefaultTolerationSeconds',
     resources: ['/pods'],
-    admit(attributes, object) {
-      if (attributes.operation === 'DELETE' || !isResource(attributes, '', 'pods')) {
-        return object;
-      }
-      const pod = object as Pod;
+    admit({ subresource }, pod: Pod) {
+      if (subresource !== '') return pod;
       const tolerations = pod.spec?.tolerations ?? [];
-      const missing = [
-        [NOT_READY, seconds.notReady],
-        [UNREACHABLE, seconds.unreachable],
-      ].flatMap(([key, tolerationSeconds]): Toleration[] =>
-        tolerations.some((toleration) => toleratesNoExecute(toleration, String(key)))
-          ? []
-          : [
-              {
-                key: String(key),
-                operator: 'Exists',
-                effect: 'NoExecute',
-                tolerationSeconds: Number(tolerationSeconds),
-              },
-            ],
+      return withTolerations(
+        pod,
+        defaults.filter(({ key }) => !tolerations.some((each) => toleratesNoExecute(each, key))),
       );
-      return missing.length === 0 || pod.spec === undefined
-        ? pod
-        : { ...pod, spec: { ...pod.spec, tolerations: [...tolerations, ...missing] } };
     },
   };
 }
@@ -56,7 +43,7 @@ export const taintNodesByCondition: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   resources: ['/nodes'],
   admit(attributes, object) {
-    if (attributes.operation !== 'CREATE' || !isResource(attributes, '', 'nodes')) {
+    if (!isCreate(attributes)) {
       return object;
     }
     const node = object as Node;
@@ -71,20 +58,14 @@ export const taintNodesByCondition: AdmissionPlugin = {
 export const extendedResourceToleration: AdmissionPlugin = {
   name: 'ExtendedResourceToleration',
   resources: ['/pods'],
-  admit(attributes, object) {
-    if (attributes.operation === 'DELETE' || attributes.subresource !== '') {
-      return object;
-    }
-    const pod = object as Pod;
-    const { spec } = pod;
-    const missing = extendedResources(spec).filter(
-      (name) => !(spec?.tolerations ?? []).some((toleration) => isToleration(toleration, name)),
+  admit({ subresource }, pod: Pod) {
+    if (subresource !== '') return pod;
+    const tolerations = pod.spec?.tolerations ?? [];
+    const missing = extendedResources(pod.spec).filter((name) => !tolerations.some((each) => isToleration(each, name)));
+    return withTolerations(
+      pod,
+      missing.map((key) => ({ key, operator: 'Exists', effect: 'NoSchedule' })),
     );
-    if (spec === undefined || missing.length === 0) {
-      return pod;
-    }
-    const added = missing.map((key): Toleration => ({ key, operator: 'Exists', effect: 'NoSchedule' }));
-    return { ...pod, spec: { ...spec, tolerations: [...(spec.tolerations ?? []), ...added] } };
   },
 };
 
@@ -95,4 +76,13 @@ function extendedResources(spec: PodSpec | undefined): readonly string[] {
 
 function isToleration({ key, operator, effect }: Toleration, name: string): boolean {
   return key === name && operator === 'Exists' && effect === 'NoSchedule';
+}
+
+function withTolerations(pod: Pod, added: readonly Toleration[]): Pod {
+  const { spec } = pod;
+  if (spec === undefined || added.length === 0) return pod;
+  return {
+    ...pod,
+    spec: { ...spec, tolerations: [...(spec.tolerations ?? []), ...added.map((each) => ({ ...each }))] },
+  };
 }

@@ -1,31 +1,33 @@
 // The checks of the baseline Pod Security Standard, which prevents known privilege escalations.
 // Upstream: k8s.io/pod-security-admission/policy.
-import type { Container, LifecycleHandler, PodSpec, Probe } from '@wherry/api';
+import type { Container, PodSpec } from '@wherry/api';
 import {
   containerNamesWhere,
   containersText,
   everyContainer,
+  offenders,
   type PodCheck,
   plural,
   quoted,
   settersText,
   sortedUnique,
-  usesUserNamespace,
+  usersText,
 } from './violation.ts';
 
 const profileTypes = new Set(['RuntimeDefault', 'Localhost']);
 const appArmorPrefix = 'container.apparmor.security.beta.kubernetes.io/';
 
+function forbiddenProfiles(spec: PodSpec, profile: 'appArmorProfile' | 'seccompProfile') {
+  const badTypes = ({ securityContext }: PodSpec | Container): readonly string[] => {
+    const type = securityContext?.[profile]?.type;
+    return type === undefined || profileTypes.has(type) ? [] : [type];
+  };
+  const { containers, values } = offenders(spec, badTypes);
+  return { isBadPod: badTypes(spec).length > 0, containers, types: sortedUnique([...badTypes(spec), ...values]) };
+}
+
 export const appArmor: PodCheck = (spec, metadata) => {
-  const podType = spec.securityContext?.appArmorProfile?.type;
-  const isBadPod = podType !== undefined && !profileTypes.has(podType);
-  const values = new Set(isBadPod ? [podType] : []);
-  const containers = containerNamesWhere(spec, ({ securityContext }) => {
-    const type = securityContext?.appArmorProfile?.type;
-    const isBad = type !== undefined && !profileTypes.has(type);
-    if (isBad) values.add(type);
-    return isBad;
-  });
+  const { isBadPod, containers, types } = forbiddenProfiles(spec, 'appArmorProfile');
   const annotations = Object.entries(metadata.annotations ?? {})
     .filter(([key, value]) => key.startsWith(appArmorPrefix) && !isAppArmorAnnotation(value))
     .map(([key, value]) => `${key}=${JSON.stringify(value)}`)
@@ -36,7 +38,7 @@ export const appArmor: PodCheck = (spec, metadata) => {
   ];
   const named = setters.filter((text) => text !== '');
   if (named.length === 0) return undefined;
-  const bad = [...sortedUnique(values), ...annotations];
+  const bad = [...types, ...annotations];
   return {
     reason: plural('forbidden AppArmor profile', bad.length),
     detail: `${named.join(' and ')} must not set AppArmor profile type to ${quoted(bad)}`,
@@ -64,18 +66,18 @@ const defaultCapabilities = new Set([
 ]);
 
 export const capabilities: PodCheck = (spec) => {
-  const bad = new Set<string>();
-  const containers = containerNamesWhere(spec, ({ securityContext }) => {
-    const added = (securityContext?.capabilities?.add ?? []).filter((name) => !defaultCapabilities.has(name));
-    for (const name of added) bad.add(name);
-    return added.length > 0;
-  });
-  if (containers.length === 0) return undefined;
-  return {
-    reason: 'non-default capabilities',
-    detail: `${containersText(containers)} must not include ${quoted(sortedUnique(bad))} in securityContext.capabilities.add`,
-  };
+  const detail = addedCapabilities(spec, defaultCapabilities);
+  return detail === undefined ? undefined : { reason: 'non-default capabilities', detail };
 };
+
+/** The detail for containers that add other capabilities than the allowed ones. */
+export function addedCapabilities(spec: PodSpec, allowed: ReadonlySet<string>): string | undefined {
+  const { containers, values } = offenders(spec, ({ securityContext }) =>
+    (securityContext?.capabilities?.add ?? []).filter((name) => !allowed.has(name)),
+  );
+  if (containers.length === 0) return undefined;
+  return `${containersText(containers)} must not include ${quoted(values)} in securityContext.capabilities.add`;
+}
 
 export const hostNamespaces: PodCheck = (spec) => {
   const used = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((name) => spec[name] === true);
@@ -90,42 +92,24 @@ export const hostPathVolumes: PodCheck = (spec) => {
 };
 
 export const hostPorts: PodCheck = (spec) => {
-  const ports = new Set<string>();
-  const containers = containerNamesWhere(spec, (container) => {
-    const used = (container.ports ?? []).filter(({ hostPort }) => (hostPort ?? 0) !== 0);
-    for (const { hostPort } of used) ports.add(String(hostPort));
-    return used.length > 0;
-  });
+  const { containers, values } = offenders(spec, ({ ports = [] }) =>
+    ports.flatMap(({ hostPort }) => (hostPort ? [String(hostPort)] : [])),
+  );
   if (containers.length === 0) return undefined;
-  const uses = containers.length === 1 ? 'uses' : 'use';
-  const detail = `${containersText(containers)} ${uses} ${plural('hostPort', ports.size)} ${sortedUnique(ports).join(', ')}`;
+  const detail = `${usersText('container', containers)} ${plural('hostPort', values.length)} ${values.join(', ')}`;
   return { reason: 'hostPort', detail };
 };
 
 export const hostProbes: PodCheck = (spec) => {
-  const hosts = new Set<string>();
-  const containers = containerNamesWhere(spec, (container) => {
-    const found = hostsOf(container);
-    for (const host of found) hosts.add(host);
-    return found.length > 0;
-  });
+  const { containers, values } = offenders(spec, hostsOf);
   if (containers.length === 0) return undefined;
-  const uses = containers.length === 1 ? 'uses' : 'use';
-  const noun = plural('probe or lifecycle host', hosts.size);
-  return {
-    reason: 'probe or lifecycle host',
-    detail: `${containersText(sortedUnique(containers))} ${uses} ${noun} ${quoted(sortedUnique(hosts))}`,
-  };
+  const reason = 'probe or lifecycle host';
+  const users = usersText('container', sortedUnique(containers));
+  return { reason, detail: `${users} ${plural(reason, values.length)} ${quoted(values)}` };
 };
 
 function hostsOf({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): readonly string[] {
-  const handlers: readonly (Probe | LifecycleHandler | undefined)[] = [
-    livenessProbe,
-    readinessProbe,
-    startupProbe,
-    lifecycle?.postStart,
-    lifecycle?.preStop,
-  ];
+  const handlers = [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop];
   return handlers.flatMap((handler) =>
     [handler?.httpGet?.host ?? '', handler?.tcpSocket?.host ?? ''].filter((host) => host !== ''),
   );
@@ -141,21 +125,15 @@ export const privileged: PodCheck = (spec) => {
 };
 
 export const procMount: PodCheck = (spec) => {
-  const types = new Set<string>();
-  const containers = containerNamesWhere(spec, ({ securityContext }) => {
-    const type = securityContext?.procMount ?? 'Default';
-    if (type !== 'Default') types.add(type);
-    return type !== 'Default';
-  });
+  const { containers, values } = offenders(spec, ({ securityContext }) =>
+    [securityContext?.procMount ?? 'Default'].filter((type) => type !== 'Default'),
+  );
   if (containers.length === 0) return undefined;
   return {
     reason: 'procMount',
-    detail: `${containersText(containers)} must not set securityContext.procMount to ${quoted(sortedUnique(types))}`,
+    detail: `${containersText(containers)} must not set securityContext.procMount to ${quoted(values)}`,
   };
 };
-
-export const procMountWithUsers: PodCheck = (spec, metadata) =>
-  usesUserNamespace(spec) ? undefined : procMount(spec, metadata);
 
 const seLinuxTypes = ['', 'container_t', 'container_init_t', 'container_kvm_t'];
 
@@ -166,9 +144,7 @@ function seLinuxViolation(spec: PodSpec, allowed: readonly string[]) {
   const types = new Set<string>();
   let setsUser = false;
   let setsRole = false;
-  const isBad = ({
-    securityContext,
-  }: Pick<Container, 'securityContext'> | Pick<PodSpec, 'securityContext'>): boolean => {
+  const isBad = ({ securityContext }: Container | PodSpec): boolean => {
     const { type = '', user = '', role = '' } = securityContext?.seLinuxOptions ?? {};
     const isBadType = !allowed.includes(type);
     if (isBadType) types.add(type);
@@ -210,18 +186,11 @@ function isSeccompAnnotation(value: string): boolean {
 }
 
 export const seccomp: PodCheck = (spec) => {
-  const values = new Set<string>();
-  const isBad = (type: string | undefined): boolean => {
-    const bad = type !== undefined && !profileTypes.has(type);
-    if (bad) values.add(type);
-    return bad;
-  };
-  const isBadPod = isBad(spec.securityContext?.seccompProfile?.type);
-  const containers = containerNamesWhere(spec, ({ securityContext }) => isBad(securityContext?.seccompProfile?.type));
+  const { isBadPod, containers, types } = forbiddenProfiles(spec, 'seccompProfile');
   if (!isBadPod && containers.length === 0) return undefined;
   return {
     reason: 'seccompProfile',
-    detail: `${settersText(isBadPod, containers)} must not set securityContext.seccompProfile.type to ${quoted(sortedUnique(values))}`,
+    detail: `${settersText(isBadPod, containers)} must not set securityContext.seccompProfile.type to ${quoted(types)}`,
   };
 };
 
@@ -249,13 +218,13 @@ function sysctlCheck(safe: readonly string[]): PodCheck {
   };
 }
 
-/** Each check with the minor version from which it applies. */
-export const sysctls: readonly (readonly [number, PodCheck])[] = [
-  [0, sysctlCheck(sysctls10)],
-  [27, sysctlCheck(sysctls27)],
-  [29, sysctlCheck(sysctls29)],
-  [32, sysctlCheck(sysctls32)],
-];
+/** By the minor version from which each applies. */
+export const sysctls = {
+  0: sysctlCheck(sysctls10),
+  27: sysctlCheck(sysctls27),
+  29: sysctlCheck(sysctls29),
+  32: sysctlCheck(sysctls32),
+};
 
 export const windowsHostProcess: PodCheck = (spec) => {
   const isBadPod = spec.securityContext?.windowsOptions?.hostProcess === true;

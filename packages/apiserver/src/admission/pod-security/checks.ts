@@ -2,12 +2,11 @@ import type { ObjectMeta, PodSpec } from '@wherry/api';
 import * as baseline from './baseline.ts';
 import type { LevelVersion } from './policy.ts';
 import * as restricted from './restricted.ts';
-import type { PodCheck, Violation } from './violation.ts';
+import { type PodCheck, unlessUserNamespace, unlessWindows, type Violation } from './violation.ts';
 
 interface VersionedCheck {
-  readonly level: 'baseline' | 'restricted';
-  /** Each revision of the check with the minor version from which it applies, in ascending order. */
-  readonly revisions: readonly (readonly [number, PodCheck])[];
+  /** Each revision of the check, by the minor version from which it applies. */
+  readonly since: Readonly<Record<number, PodCheck>>;
   /** For a baseline check: the minor version from which a restricted check supersedes it. */
   readonly supersededFrom?: number;
 }
@@ -16,74 +15,29 @@ interface VersionedCheck {
 const NEWEST = 35;
 
 /** In the order in which upstream reports them. */
-const checks: readonly VersionedCheck[] = [
-  { level: 'baseline', revisions: [[0, baseline.appArmor]] },
-  { level: 'baseline', revisions: [[0, baseline.capabilities]], supersededFrom: 22 },
-  { level: 'baseline', revisions: [[0, baseline.hostNamespaces]] },
-  { level: 'baseline', revisions: [[0, baseline.hostPathVolumes]], supersededFrom: 0 },
-  { level: 'baseline', revisions: [[0, baseline.hostPorts]] },
-  { level: 'baseline', revisions: [[34, baseline.hostProbes]] },
-  { level: 'baseline', revisions: [[0, baseline.privileged]] },
-  {
-    level: 'baseline',
-    revisions: [
-      [0, baseline.procMount],
-      [35, baseline.procMountWithUsers],
-    ],
-  },
-  {
-    level: 'baseline',
-    revisions: [
-      [0, baseline.seLinux],
-      [31, baseline.seLinuxWithEngine],
-    ],
-  },
-  {
-    level: 'baseline',
-    revisions: [
-      [0, baseline.seccompAnnotations],
-      [19, baseline.seccomp],
-    ],
-    supersededFrom: 19,
-  },
-  { level: 'baseline', revisions: baseline.sysctls },
-  { level: 'baseline', revisions: [[0, baseline.windowsHostProcess]] },
-  {
-    level: 'restricted',
-    revisions: [
-      [8, restricted.privilegeEscalation],
-      [25, restricted.privilegeEscalationOnLinux],
-    ],
-  },
-  {
-    level: 'restricted',
-    revisions: [
-      [22, restricted.capabilities],
-      [25, restricted.capabilitiesOnLinux],
-    ],
-  },
-  { level: 'restricted', revisions: [[0, restricted.volumes]] },
-  {
-    level: 'restricted',
-    revisions: [
-      [0, restricted.runAsNonRoot],
-      [35, restricted.runAsNonRootWithUsers],
-    ],
-  },
-  {
-    level: 'restricted',
-    revisions: [
-      [23, restricted.runAsUser],
-      [35, restricted.runAsUserWithUsers],
-    ],
-  },
-  {
-    level: 'restricted',
-    revisions: [
-      [19, restricted.seccomp],
-      [25, restricted.seccompOnLinux],
-    ],
-  },
+const baselineChecks: readonly VersionedCheck[] = [
+  { since: { 0: baseline.appArmor } },
+  { since: { 0: baseline.capabilities }, supersededFrom: 22 },
+  { since: { 0: baseline.hostNamespaces } },
+  { since: { 0: baseline.hostPathVolumes }, supersededFrom: 0 },
+  { since: { 0: baseline.hostPorts } },
+  { since: { 34: baseline.hostProbes } },
+  { since: { 0: baseline.privileged } },
+  { since: { 0: baseline.procMount, 35: unlessUserNamespace(baseline.procMount) } },
+  { since: { 0: baseline.seLinux, 31: baseline.seLinuxWithEngine } },
+  { since: { 0: baseline.seccompAnnotations, 19: baseline.seccomp }, supersededFrom: 19 },
+  { since: baseline.sysctls },
+  { since: { 0: baseline.windowsHostProcess } },
+];
+
+const restrictedChecks: readonly VersionedCheck[] = [
+  ...baselineChecks,
+  { since: { 8: restricted.privilegeEscalation, 25: unlessWindows(restricted.privilegeEscalation) } },
+  { since: { 22: restricted.capabilities, 25: unlessWindows(restricted.capabilities) } },
+  { since: { 0: restricted.volumes } },
+  { since: { 0: restricted.runAsNonRoot, 35: unlessUserNamespace(restricted.runAsNonRoot) } },
+  { since: { 23: restricted.runAsUser, 35: unlessUserNamespace(restricted.runAsUser) } },
+  { since: { 19: restricted.seccomp, 25: unlessWindows(restricted.seccomp) } },
 ];
 
 /** The pod's violations of a level at a policy version. */
@@ -93,12 +47,9 @@ export function podViolations(policy: LevelVersion, spec: PodSpec, metadata: Obj
   }
   const version = policy.version === 'latest' ? NEWEST : Math.min(policy.version, NEWEST);
   const isRestricted = policy.level === 'restricted';
-  return checks.flatMap(({ level, revisions, supersededFrom }) => {
-    const isSuperseded = isRestricted && supersededFrom !== undefined && version >= supersededFrom;
-    if (isSuperseded || (level === 'restricted' && !isRestricted)) {
-      return [];
-    }
-    const check = revisions.findLast(([since]) => since <= version)?.[1];
+  return (isRestricted ? restrictedChecks : baselineChecks).flatMap(({ since, supersededFrom }) => {
+    if (isRestricted && supersededFrom !== undefined && version >= supersededFrom) return [];
+    const check = Object.entries(since).findLast(([minor]) => Number(minor) <= version)?.[1];
     return check?.(spec, metadata) ?? [];
   });
 }

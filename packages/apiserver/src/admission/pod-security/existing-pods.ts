@@ -1,6 +1,8 @@
 import type { Pod } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import { podViolations, reasonText } from './checks.ts';
 import { type LevelVersion, policyText } from './policy.ts';
+import { plural } from './violation.ts';
 
 const PODS_MAX = 3_000;
 const TIME_MS_MAX = 1_000;
@@ -29,14 +31,7 @@ export function existingPodWarnings(
       continue;
     }
     const reason = reasonText(podViolations(enforce, spec, metadata));
-    if (reason !== '') {
-      const names = namesByReason.get(reason);
-      if (names === undefined) {
-        namesByReason.set(reason, [metadata.name ?? '']);
-      } else {
-        names.push(metadata.name ?? '');
-      }
-    }
+    if (reason !== '') getOrInsert(namesByReason, reason, () => []).push(metadata.name ?? '');
   }
   const lines = [...namesByReason].map(([reason, names]) => `${namesText(names)}: ${reason}`).sort();
   return [
@@ -53,13 +48,6 @@ export function existingPodWarnings(
 }
 
 function namesText(names: readonly string[]): string {
-  const [first = ''] = [...names].sort();
-  switch (names.length) {
-    case 1:
-      return first;
-    case 2:
-      return `${first} (and 1 other pod)`;
-    default:
-      return `${first} (and ${names.length - 1} other pods)`;
-  }
+  const [first = '', ...others] = names.toSorted();
+  return others.length === 0 ? first : `${first} (and ${others.length} other ${plural('pod', others.length)})`;
 }

@@ -14,12 +14,13 @@ import {
   resources,
 } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { getOrInsert } from '@wherry/formats';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import { type AdmissionAttributes, type AdmissionPlugin, objectName } from '../chain.ts';
 import { detailText, podViolations } from './checks.ts';
 import { existingPodWarnings } from './existing-pods.ts';
 import { isSignificantUpdate } from './pod-update.ts';
-import { isSame, isStricter, type LevelVersion, type Policy, policyOf, policyText } from './policy.ts';
+import { isStricter, type LevelVersion, type Policy, policyOf, policyText } from './policy.ts';
 import type { Violation } from './violation.ts';
 
 /** The plugin's part of the AdmissionConfiguration. */
@@ -63,13 +64,12 @@ export function podSecurity(
   count: CountEvaluation,
 ): AdmissionPlugin {
   const { exemptions } = options;
-  const namespaces = (): ReturnType<ObjectReader['cacheOf']> => reader.cacheOf(resources.namespaces);
   const evaluate = (attributes: AdmissionAttributes, read: (object: ApiObject) => PodLike | undefined): void => {
     const { namespace, user, object, old, storedKind } = attributes;
     if (exemptions.namespaces.has(namespace) || exemptions.usernames.has(user.name) || object === undefined) {
       return;
     }
-    const labels = namespaces().get('', namespace)?.attributes.labels ?? noLabels;
+    const labels = reader.cacheOf(resources.namespaces).get('', namespace)?.attributes.labels ?? noLabels;
     const { policy, errors } = policyOf(labels, options.defaults);
     const isPod = storedKind.resource === 'pods';
     if (errors.length === 0 && isFullyPrivileged(policy, isPod)) {
@@ -138,16 +138,9 @@ function evaluatePod(
   isPod: boolean,
   count: CountEvaluation,
 ): void {
-  const evaluated: { readonly policy: LevelVersion; readonly violations: readonly Violation[] }[] = [];
-  const violationsOf = (policy: LevelVersion): readonly Violation[] => {
-    const found = evaluated.find((each) => isSame(each.policy, policy));
-    if (found !== undefined) {
-      return found.violations;
-    }
-    const violations = podViolations(policy, spec, metadata);
-    evaluated.push({ policy, violations });
-    return violations;
-  };
+  const evaluated = new Map<string, readonly Violation[]>();
+  const violationsOf = (policy: LevelVersion) =>
+    getOrInsert(evaluated, policyText(policy), () => podViolations(policy, spec, metadata));
   if (violationsOf(audit).length > 0) {
     count('deny', audit, 'audit', attributes);
   }
@@ -155,9 +148,8 @@ function evaluatePod(
     const violations = violationsOf(enforce);
     count(violations.length === 0 ? 'allow' : 'deny', enforce, 'enforce', attributes);
     if (violations.length > 0) {
-      const { storedKind, object, name } = attributes;
       const text = `violates PodSecurity "${policyText(enforce)}": ${detailText(violations)}`;
-      throw forbidden(storedKind, object?.metadata?.name ?? name, text);
+      throw forbidden(attributes.storedKind, objectName(attributes), text);
     }
   }
   const warned = violationsOf(warn);

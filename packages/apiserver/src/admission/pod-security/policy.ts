@@ -76,10 +76,6 @@ export function policyText({ level, version }: LevelVersion): string {
   return `${level}:${version === 'latest' ? version : `v1.${version}`}`;
 }
 
-export function isSame(left: LevelVersion, right: LevelVersion): boolean {
-  return left.level === right.level && left.version === right.version;
-}
-
 export function isStricter(left: Level, right: Level): boolean {
   return levels.indexOf(left) > levels.indexOf(right);
 }

@@ -1,25 +1,17 @@
 // The checks of the restricted Pod Security Standard, which enforces hardening best practices.
 // Upstream: k8s.io/pod-security-admission/policy.
 import type { Volume } from '@wherry/api';
+import { addedCapabilities, seccomp as baselineSeccomp } from './baseline.ts';
 import {
   containerNamesWhere,
   containersText,
-  isWindows,
   type PodCheck,
   plural,
   quoted,
   settersText,
   sortedUnique,
-  usesUserNamespace,
+  usersText,
 } from './violation.ts';
-
-function unlessWindows(check: PodCheck): PodCheck {
-  return (spec, metadata) => (isWindows(spec) ? undefined : check(spec, metadata));
-}
-
-function unlessUserNamespace(check: PodCheck): PodCheck {
-  return (spec, metadata) => (usesUserNamespace(spec) ? undefined : check(spec, metadata));
-}
 
 export const privilegeEscalation: PodCheck = (spec) => {
   const containers = containerNamesWhere(
@@ -32,32 +24,22 @@ export const privilegeEscalation: PodCheck = (spec) => {
     detail: `${containersText(containers)} must set securityContext.allowPrivilegeEscalation=false`,
   };
 };
-export const privilegeEscalationOnLinux = unlessWindows(privilegeEscalation);
+
+const allowedCapabilities = new Set(['NET_BIND_SERVICE']);
 
 export const capabilities: PodCheck = (spec) => {
   const notDropping = containerNamesWhere(
     spec,
     ({ securityContext }) => securityContext?.capabilities?.drop?.includes('ALL') !== true,
   );
-  const forbidden = new Set<string>();
-  const adding = containerNamesWhere(spec, ({ securityContext }) => {
-    const added = (securityContext?.capabilities?.add ?? []).filter((name) => name !== 'NET_BIND_SERVICE');
-    for (const name of added) forbidden.add(name);
-    return added.length > 0;
-  });
   const details = [
-    ...(notDropping.length > 0
-      ? [`${containersText(notDropping)} must set securityContext.capabilities.drop=["ALL"]`]
-      : []),
-    ...(adding.length > 0
-      ? [
-          `${containersText(adding)} must not include ${quoted(sortedUnique(forbidden))} in securityContext.capabilities.add`,
-        ]
-      : []),
-  ];
+    notDropping.length > 0
+      ? `${containersText(notDropping)} must set securityContext.capabilities.drop=["ALL"]`
+      : undefined,
+    addedCapabilities(spec, allowedCapabilities),
+  ].filter((detail) => detail !== undefined);
   return details.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: details.join('; ') };
 };
-export const capabilitiesOnLinux = unlessWindows(capabilities);
 
 const allowedVolumes = [
   'configMap',
@@ -74,11 +56,10 @@ export const volumes: PodCheck = (spec) => {
   const bad = (spec.volumes ?? []).filter((volume) => allowedVolumes.every((type) => volume[type] === undefined));
   if (bad.length === 0) return undefined;
   const types = sortedUnique(bad.map(typeOf));
-  const uses = bad.length === 1 ? 'uses' : 'use';
-  const named = `${plural('volume', bad.length)} ${quoted(bad.map(({ name }) => name))}`;
+  const names = bad.map(({ name }) => name);
   return {
     reason: 'restricted volume types',
-    detail: `${named} ${uses} ${plural('restricted volume type', types.length)} ${quoted(types)}`,
+    detail: `${usersText('volume', names)} ${plural('restricted volume type', types.length)} ${quoted(types)}`,
   };
 };
 
@@ -104,7 +85,6 @@ export const runAsNonRoot: PodCheck = (spec) => {
     detail: `pod or ${containersText(unset)} must set securityContext.runAsNonRoot=true`,
   };
 };
-export const runAsNonRootWithUsers = unlessUserNamespace(runAsNonRoot);
 
 export const runAsUser: PodCheck = (spec) => {
   const isBadPod = spec.securityContext?.runAsUser === 0;
@@ -112,36 +92,14 @@ export const runAsUser: PodCheck = (spec) => {
   if (!isBadPod && containers.length === 0) return undefined;
   return { reason: 'runAsUser=0', detail: `${settersText(isBadPod, containers)} must not set runAsUser=0` };
 };
-export const runAsUserWithUsers = unlessUserNamespace(runAsUser);
 
-const allowedProfiles = new Set(['RuntimeDefault', 'Localhost']);
-
-export const seccomp: PodCheck = (spec) => {
-  const values = new Set<string>();
-  const isBad = (type: string | undefined): boolean => {
-    const bad = type !== undefined && !allowedProfiles.has(type);
-    if (bad) values.add(type);
-    return bad;
-  };
-  const podValue = spec.securityContext?.seccompProfile?.type;
-  const isBadPod = isBad(podValue);
-  const offending = containerNamesWhere(spec, ({ securityContext }) => isBad(securityContext?.seccompProfile?.type));
-  if (isBadPod || offending.length > 0) {
-    const setters = settersText(isBadPod, offending);
-    const types = quoted(sortedUnique(values));
-    return {
-      reason: 'seccompProfile',
-      detail: `${setters} must not set securityContext.seccompProfile.type to ${types}`,
-    };
-  }
-  const unset =
-    podValue === undefined
-      ? containerNamesWhere(spec, ({ securityContext }) => securityContext?.seccompProfile === undefined)
-      : [];
+export const seccomp: PodCheck = (spec, metadata) => {
+  const violation = baselineSeccomp(spec, metadata);
+  if (violation !== undefined || spec.securityContext?.seccompProfile?.type !== undefined) return violation;
+  const unset = containerNamesWhere(spec, ({ securityContext }) => securityContext?.seccompProfile === undefined);
   if (unset.length === 0) return undefined;
   return {
     reason: 'seccompProfile',
     detail: `pod or ${containersText(unset)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
   };
 };
-export const seccompOnLinux = unlessWindows(seccomp);

@@ -43,20 +43,29 @@ export function settersText(pod: boolean, containers: readonly string[]): string
 }
 
 export function containerNamesWhere(spec: PodSpec, isBad: (container: Container) => boolean): readonly string[] {
-  const names: string[] = [];
-  for (const container of everyContainer(spec)) {
-    if (isBad(container)) {
-      names.push(container.name);
-    }
-  }
-  return names;
+  return everyContainer(spec)
+    .filter(isBad)
+    .map(({ name }) => name);
+}
+
+/** The containers for which `badValuesOf` finds any values, and those values, sorted. */
+export function offenders(spec: PodSpec, badValuesOf: (container: Container) => readonly string[]) {
+  return {
+    containers: containerNamesWhere(spec, (container) => badValuesOf(container).length > 0),
+    values: sortedUnique(everyContainer(spec).flatMap(badValuesOf)),
+  };
+}
+
+/** `container "a" uses`, `containers "a", "b" use`. */
+export function usersText(noun: string, names: readonly string[]): string {
+  return `${plural(noun, names.length)} ${quoted(names)} ${names.length === 1 ? 'uses' : 'use'}`;
 }
 
 /** Root in a pod's own user namespace is not root on the host. */
-export function usesUserNamespace(spec: PodSpec): boolean {
-  return spec.hostUsers === false;
+export function unlessUserNamespace(check: PodCheck): PodCheck {
+  return (spec, metadata) => (spec.hostUsers === false ? undefined : check(spec, metadata));
 }
 
-export function isWindows(spec: PodSpec): boolean {
-  return spec.os?.name === 'windows';
+export function unlessWindows(check: PodCheck): PodCheck {
+  return (spec, metadata) => (spec.os?.name === 'windows' ? undefined : check(spec, metadata));
 }

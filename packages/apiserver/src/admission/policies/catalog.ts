@@ -1,16 +1,14 @@
-import type { LabelFilter, Resource, ValidatingAdmissionPolicyBinding } from '@wherry/api';
+import type { Resource, Stored, ValidatingAdmissionPolicyBinding } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { selectorFilter } from '../matching/selectors.ts';
+import { compileSelectors, type Selectors } from '../matching/selectors.ts';
 import type { CompiledPolicy, PolicyObject } from './compiled-policy.ts';
 
 /** Mutating bindings have the same fields, except validationActions. */
 type BindingObject = ValidatingAdmissionPolicyBinding;
 
-export interface Binding {
+export interface Binding extends Selectors {
   readonly name: string;
   readonly spec: NonNullable<BindingObject['spec']>;
-  readonly namespaces: LabelFilter | undefined;
-  readonly objects: LabelFilter | undefined;
 }
 
 /** A policy with at least one binding. */
@@ -32,7 +30,7 @@ interface CachedPolicy<C> {
   readonly compiled: C;
 }
 
-/** The bound policies of one kind. Each is compiled once per generation, on the first request after a change. */
+/** The bound policies of one kind, by name. Each is compiled once per generation, on the first request after a change. */
 export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
   readonly #reader: ObjectReader;
   readonly #kind: PolicyKind<P, C>;
@@ -56,12 +54,9 @@ export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
   }
 
   #read(): readonly BoundPolicy<C>[] {
-    const bindings = Map.groupBy(
-      byName([...this.#reader.all(this.#kind.bindings)]),
-      ({ spec }) => spec?.policyName ?? '',
-    );
+    const bindings = Map.groupBy(this.#reader.all(this.#kind.bindings), ({ spec }) => spec?.policyName ?? '');
     const cached = new Map<string, CachedPolicy<C>>();
-    const bound = byName([...this.#reader.all(this.#kind.policies)]).flatMap((policy) => {
+    const bound = [...this.#reader.all(this.#kind.policies)].flatMap((policy) => {
       const name = policy.metadata.name;
       const policyBindings = bindings.get(name);
       if (policyBindings === undefined) return [];
@@ -81,16 +76,6 @@ export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
   }
 }
 
-function bindingOf({ metadata, spec = {} }: BindingObject): Binding {
-  return {
-    name: metadata?.name ?? '',
-    spec,
-    namespaces: selectorFilter(spec.matchResources?.namespaceSelector),
-    objects: selectorFilter(spec.matchResources?.objectSelector),
-  };
-}
-
-function byName<T extends Pick<PolicyObject, 'metadata'>>(objects: readonly T[]): readonly T[] {
-  const nameOf = ({ metadata }: T): string => metadata?.name ?? '';
-  return objects.toSorted((left, right) => (nameOf(left) < nameOf(right) ? -1 : 1));
+function bindingOf({ metadata, spec = {} }: Stored<BindingObject>): Binding {
+  return { name: metadata.name, spec, ...compileSelectors(spec.matchResources) };
 }

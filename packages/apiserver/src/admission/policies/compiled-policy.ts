@@ -1,4 +1,4 @@
-import type { LabelFilter, MatchCondition, MatchResources, ObjectMeta, ParamKind, Variable } from '@wherry/api';
+import type { MatchCondition, MatchResources, ObjectMeta, ParamKind, Variable } from '@wherry/api';
 import {
   admissionEnvironment,
   type Condition,
@@ -9,7 +9,7 @@ import {
   type Type,
 } from '@wherry/cel';
 import { compileConditions } from '../matching/compiled-conditions.ts';
-import { selectorFilter } from '../matching/selectors.ts';
+import { compileSelectors, type Selectors } from '../matching/selectors.ts';
 
 /** The fields that validating and mutating policies share. */
 export interface PolicyObject {
@@ -24,13 +24,11 @@ export interface PolicyObject {
 }
 
 /** A policy with its selectors and expressions compiled. */
-export interface CompiledPolicy {
+export interface CompiledPolicy extends Selectors {
   readonly name: string;
   readonly ignoresFailures: boolean;
   readonly paramKind: ParamKind | undefined;
   readonly constraints: MatchResources | undefined;
-  readonly namespaces: LabelFilter | undefined;
-  readonly objects: LabelFilter | undefined;
   readonly conditions: readonly Condition[];
   readonly variables: ReadonlyMap<string, Expression>;
 }
@@ -57,8 +55,7 @@ export function compilePolicy(
     ignoresFailures: failurePolicy === 'Ignore',
     paramKind,
     constraints,
-    namespaces: selectorFilter(constraints?.namespaceSelector),
-    objects: selectorFilter(constraints?.objectSelector),
+    ...compileSelectors(constraints),
     conditions: compileConditions(spec.matchConditions, admissionEnvironment({ ...params, authorizer: true })),
     variables,
   };

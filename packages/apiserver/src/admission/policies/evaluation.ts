@@ -14,6 +14,3 @@ export function withBudget<T>(
   const all = variables.size === 0 ? others : { ...others, variables: new LazyVariables(variables, others, budget) };
   return use(all, budget);
 }
-
-/** The buckets of upstream's policy histograms. */
-export const EXPRESSION_SECONDS = [0.0000005, 0.001, 0.01, 0.1, 1];

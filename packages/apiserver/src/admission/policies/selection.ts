@@ -4,8 +4,8 @@ import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { RequestAttributes } from '../chain.ts';
 import { type AdmissionRequest, admissionRequestOf, type TargetVersion } from '../matching/admission-request.ts';
 import { matchingVersion } from '../matching/match-policy.ts';
-import { namespaceMatches, objectMatches } from '../matching/selectors.ts';
-import type { VersionedObject } from '../matching/versioned-object.ts';
+import { type Selectors, selectorsMatch } from '../matching/selectors.ts';
+import type { Subject } from '../matching/versioned-object.ts';
 import type { Binding, BoundPolicy, PolicyCatalog } from './catalog.ts';
 import type { CompiledPolicy, PolicyObject } from './compiled-policy.ts';
 import { ConfigurationError, type Parameters } from './parameters.ts';
@@ -65,13 +65,11 @@ export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
 
   /** Applies selectors and resolves parameters. The result is in evaluation order. */
   async find(
-    { request, matched }: MatchedPolicies<C>,
-    object: ApiObject | undefined,
-    next: VersionedObject,
-    old: VersionedObject,
+    matched: readonly MatchedPolicy<C>[],
+    subject: Subject,
   ): Promise<readonly (Invocation<C> | Misconfiguration<C>)[]> {
-    const isSelected = async ({ namespaces, objects }: C | Binding): Promise<boolean> =>
-      objectMatches(objects, next, old) && (await namespaceMatches(namespaces, request, object, this.#reader));
+    const { request } = subject;
+    const isSelected = (selectors: Selectors) => selectorsMatch(selectors, subject, this.#reader);
     const found: (Invocation<C> | Misconfiguration<C>)[] = [];
     for (const { policy, bindings, target } of matched) {
       if (!(await isSelected(policy))) continue;

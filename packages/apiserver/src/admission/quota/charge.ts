@@ -67,19 +67,12 @@ export function chargeQuotas(
     return refused(`quota usage is negative for resource(s): ${negative.sort().join(',')}`);
   }
   const deltas = new Map(matching.map(({ index }) => [index, deltaFor(quotas[index], request, usage, nowMs)]));
-  if (
-    [...deltas.values()].every(({ size }) => size === 0) &&
-    (matching.length > 0 || isUnchanged(request, usage, nowMs))
-  ) {
+  const addsNothing = [...deltas.values()].every(({ size }) => size === 0);
+  if (addsNothing && (matching.length > 0 || isUnchanged(request, usage, nowMs))) {
     return { kind: 'fits', quotas, changed: [] };
   }
-  const uncovered = missingCoverage(
-    quotas,
-    matching.flatMap(({ names }) => names),
-    request,
-    usage,
-    limitedResources,
-  );
+  const coveredNames = matching.flatMap(({ names }) => names);
+  const uncovered = missingCoverage(quotas, coveredNames, request, usage, limitedResources);
   return uncovered === undefined ? addUsage(quotas, request, deltas) : refused(uncovered);
 }
 

@@ -14,7 +14,7 @@ export function resourceQuota(reservations: QuotaReservations): AdmissionPlugin 
   return {
     name: 'ResourceQuota',
     validate(attributes) {
-      const { storedKind, namespace, operation, object } = attributes;
+      const { storedKind, namespace, name, operation, subresource, object, old, dryRun } = attributes;
       if (namespace === '' || operation === 'DELETE' || object === undefined || !affectsUsage(attributes)) {
         return undefined;
       }
@@ -22,28 +22,12 @@ export function resourceQuota(reservations: QuotaReservations): AdmissionPlugin 
       if (ignored.has(resource) || !reservations.isNeeded(namespace)) {
         return undefined;
       }
-      return charge(attributes, { operation, object, resource }, reservations);
+      const request = { evaluator: quotaEvaluatorOf(storedKind), resource, operation, subresource, object, old };
+      return reservations.reserve(namespace, request, dryRun).then((reason) => {
+        if (reason !== '') throw forbidden(storedKind, name, reason);
+      });
     },
   };
-}
-
-type Charged = {
-  readonly operation: 'CREATE' | 'UPDATE';
-  readonly object: NonNullable<AdmissionAttributes['object']>;
-  readonly resource: string;
-};
-
-async function charge(
-  attributes: AdmissionAttributes,
-  charged: Charged,
-  reservations: QuotaReservations,
-): Promise<void> {
-  const { storedKind, namespace, subresource, old, dryRun, name } = attributes;
-  const request = { ...charged, evaluator: quotaEvaluatorOf(storedKind), subresource, old };
-  const reason = await reservations.reserve(namespace, request, dryRun);
-  if (reason !== '') {
-    throw forbidden(storedKind, name, reason);
-  }
 }
 
 /** Whether the write can change the object's quota usage. */

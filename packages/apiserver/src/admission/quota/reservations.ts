@@ -1,5 +1,6 @@
-import { conflict, isConflict, isNotFound, type ResourceQuota, resources, StatusError } from '@wherry/api';
+import { conflict, isConflict, isNotFound, type ResourceQuota, resources, StatusError, type Stored } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ObjectStore } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
@@ -34,7 +35,7 @@ interface Waiter {
 export class QuotaReservations {
   readonly #options: QuotaReservationsOptions;
   readonly #waiting = new Map<string, Waiter[]>();
-  readonly #written = new Map<string, ResourceQuota>();
+  readonly #written = new Map<string, Stored<ResourceQuota>>();
 
   constructor(options: QuotaReservationsOptions) {
     this.#options = options;
@@ -42,7 +43,8 @@ export class QuotaReservations {
 
   /** Whether requests in this namespace need a quota check; only reads the cache. */
   isNeeded(namespace: string): boolean {
-    return this.#options.limitedResources.length > 0 || this.#options.quotas.cache.snapshot(namespace).some(isNonEmpty);
+    const { limitedResources, quotas } = this.#options;
+    return limitedResources.length > 0 || quotas.cache.snapshot(namespace).some((entries) => entries.length > 0);
   }
 
   /**
@@ -140,11 +142,11 @@ export class QuotaReservations {
     try {
       const { entry } = await objects.update(quotas, namespace, name, { dryRun: false }, (current) => {
         if (String(current.revision) !== resourceVersion) {
-          throw changedMeanwhile(name);
+          throw conflict(resources.resourcequotas, name);
         }
         return { kind: 'write', object: quota };
       });
-      this.#remember(`${namespace}/${name}`, entry.object() as ResourceQuota);
+      setNewest(this.#written, `${namespace}/${name}`, entry.object() as Stored<ResourceQuota>, REMEMBERED_MAX);
       return undefined;
     } catch (error) {
       if (error instanceof StatusError && (isConflict(error) || isNotFound(error))) {
@@ -155,31 +157,14 @@ export class QuotaReservations {
     }
   }
 
-  #remember(key: string, quota: ResourceQuota): void {
-    this.#written.delete(key);
-    this.#written.set(key, quota);
-    const oldest = this.#written.keys().next().value;
-    if (this.#written.size > REMEMBERED_MAX && oldest !== undefined) {
-      this.#written.delete(oldest);
-    }
-  }
-
   /** The cached quotas, replaced by this server's own writes where those are newer. */
   #quotasIn(namespace: string): readonly ResourceQuota[] {
     return [...this.#options.reader.all(resources.resourcequotas, namespace)].map((quota) => {
-      const { name = '', uid, resourceVersion = '0' } = quota.metadata ?? {};
+      const { name, uid, resourceVersion } = quota.metadata;
       const written = this.#written.get(`${namespace}/${name}`);
       const isNewer =
-        written?.metadata?.uid === uid && Number(written?.metadata?.resourceVersion ?? 0) > Number(resourceVersion);
-      return isNewer && written !== undefined ? written : quota;
+        written?.metadata.uid === uid && Number(written.metadata.resourceVersion) > Number(resourceVersion);
+      return isNewer ? written : quota;
     });
   }
-}
-
-function isNonEmpty(entries: readonly unknown[]): boolean {
-  return entries.length > 0;
-}
-
-function changedMeanwhile(name: string): StatusError {
-  return conflict(resources.resourcequotas, name);
 }

@@ -1,31 +1,31 @@
 // The webhooks of all configurations of one kind, compiled again only after a configuration changes.
 import type {
-  LabelFilter,
   MutatingWebhook,
   MutatingWebhookConfiguration,
   Resource,
+  Stored,
   ValidatingWebhookConfiguration,
 } from '@wherry/api';
 import type { Condition } from '@wherry/cel';
+import { getOrInsert } from '@wherry/formats';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
-import type { AdmissionRequest, TargetVersion } from '../matching/admission-request.ts';
+import type { RequestAttributes } from '../chain.ts';
+import { type AdmissionRequest, admissionRequestOf, type TargetVersion } from '../matching/admission-request.ts';
 import { compileConditions } from '../matching/compiled-conditions.ts';
 import { matchingVersion } from '../matching/match-policy.ts';
-import { selectorFilter } from '../matching/selectors.ts';
+import { compileSelectors, type Selectors } from '../matching/selectors.ts';
 
 /** Validating webhooks have the same fields, except reinvocationPolicy. */
 export type Webhook = MutatingWebhook;
 
-export interface Hook {
+export interface Hook extends Selectors {
   /** `configuration/webhook/2`; old configurations may repeat a name. */
   readonly id: string;
   readonly configuration: string;
   readonly webhook: Webhook;
   /** The position in the call order. */
   readonly index: number;
-  readonly namespaces: LabelFilter | undefined;
-  readonly objects: LabelFilter | undefined;
   readonly conditions: readonly Condition[];
 }
 
@@ -33,6 +33,11 @@ export interface Hook {
 export interface MatchedWebhook {
   readonly hook: Hook;
   readonly target: TargetVersion;
+}
+
+export interface MatchedWebhooks {
+  readonly request: AdmissionRequest;
+  readonly matched: readonly MatchedWebhook[];
 }
 
 type Configuration = MutatingWebhookConfiguration | ValidatingWebhookConfiguration;
@@ -54,45 +59,29 @@ export class WebhookConfigurations {
     });
   }
 
-  get isEmpty(): boolean {
-    return this.#all().length === 0;
-  }
-
-  /** The matching webhooks, in call order. */
-  matching(request: AdmissionRequest): readonly MatchedWebhook[] {
-    const { served } = request.original;
-    let byOperation = this.#matched.get(served);
-    if (byOperation === undefined) {
-      byOperation = new Map();
-      this.#matched.set(served, byOperation);
-    }
-    const key = `${request.attributes.operation}/${request.subresource}`;
-    let found = byOperation.get(key);
-    if (found === undefined) {
-      found = this.#all().flatMap((hook) => {
+  /** The webhooks whose rules match, in call order; undefined when there are none. */
+  match(attributes: RequestAttributes): MatchedWebhooks | undefined {
+    const request = this.#all().length === 0 ? undefined : admissionRequestOf(attributes);
+    if (request === undefined) return undefined;
+    const byOperation = getOrInsert(this.#matched, request.original.served, () => new Map());
+    const matched = getOrInsert(byOperation, `${attributes.operation}/${request.subresource}`, () =>
+      this.#all().flatMap((hook) => {
         const target = matchingVersion(hook.webhook.rules, hook.webhook.matchPolicy, request);
         return target === undefined ? [] : [{ hook, target }];
-      });
-      byOperation.set(key, found);
-    }
-    return found;
+      }),
+    );
+    return matched.length === 0 ? undefined : { request, matched };
   }
 
+  /** Ordered by the names of their configurations, as the cache is. */
   #all(): readonly Hook[] {
-    this.#hooks ??= [...this.#reader.all(this.#resource)]
-      .sort((left, right) => (nameOf(left) < nameOf(right) ? -1 : 1))
-      .flatMap(hooksOf)
-      .map((hook, index) => ({ ...hook, index }));
+    this.#hooks ??= [...this.#reader.all(this.#resource)].flatMap(hooksOf).map((hook, index) => ({ ...hook, index }));
     return this.#hooks;
   }
 }
 
-function nameOf({ metadata }: Configuration): string {
-  return metadata?.name ?? '';
-}
-
-function hooksOf(object: Configuration): readonly Omit<Hook, 'index'>[] {
-  const configuration = nameOf(object);
+function hooksOf(object: Stored<Configuration>): readonly Omit<Hook, 'index'>[] {
+  const configuration = object.metadata.name;
   const webhooks: readonly Webhook[] = object.webhooks ?? [];
   return webhooks.map((webhook, position) => {
     const before = webhooks.slice(0, position).filter(({ name }) => name === webhook.name).length;
@@ -100,8 +89,7 @@ function hooksOf(object: Configuration): readonly Omit<Hook, 'index'>[] {
       id: `${configuration}/${webhook.name}/${before}`,
       configuration,
       webhook,
-      namespaces: selectorFilter(webhook.namespaceSelector),
-      objects: selectorFilter(webhook.objectSelector),
+      ...compileSelectors(webhook),
       conditions: compileConditions(webhook.matchConditions),
     };
   });

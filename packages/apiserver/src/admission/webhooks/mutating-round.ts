@@ -1,78 +1,82 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go.
 import { type ApiObject, internalError, jsonKind } from '@wherry/api';
-import { isList, type Json, jsonSyntaxProblem, parseJson } from '@wherry/formats';
+import { isList, type Json, jsonEqual, jsonSyntaxProblem, parseJson } from '@wherry/formats';
+import { applyJsonPatch } from '../../patch/json-patch.ts';
+import { PatchError } from '../../patch/patch-error.ts';
 import type { Round } from '../chain.ts';
-import type { AdmissionRequest } from '../matching/admission-request.ts';
+import { decodeMutated } from '../matching/decode-mutated.ts';
 import type { Reinvocation } from '../matching/reinvocation.ts';
-import { VersionedObject, versionedOld } from '../matching/versioned-object.ts';
-import { applyWebhookPatch } from './apply-patch.ts';
-import type { MatchedWebhook } from './configurations.ts';
-import type { ObjectTexts } from './review.ts';
+import { type Subject, subjectOf } from '../matching/versioned-object.ts';
+import type { MatchedWebhook, MatchedWebhooks } from './configurations.ts';
 import type { WebhookSelection } from './selection.ts';
 import type { WebhookResult } from './verify-response.ts';
 import { CallFailure, type WebhookCaller } from './webhook-caller.ts';
 
 export interface MutatingRoundOptions {
-  readonly request: AdmissionRequest;
   readonly round: Round;
   readonly reinvocation: Reinvocation;
   readonly selection: WebhookSelection;
   readonly caller: WebhookCaller;
 }
 
-/** One round of mutating webhooks; each sees the result of those before it. */
-export class MutatingRound {
-  readonly #options: MutatingRoundOptions;
-
-  constructor(options: MutatingRoundOptions) {
-    this.#options = options;
+/**
+ * One round of mutating webhooks; each sees the result of those before it.
+ * @returns the mutated object, or the same one if nothing changed
+ */
+export async function mutatingRound(
+  options: MutatingRoundOptions,
+  { request, matched }: MatchedWebhooks,
+  object: ApiObject | undefined,
+): Promise<ApiObject | undefined> {
+  const { round, reinvocation, selection } = options;
+  let subject = subjectOf(request, object);
+  for (const match of matched) {
+    const { id, webhook } = match.hook;
+    if (round === 'second' && !reinvocation.isDue(id)) continue;
+    if (!(await selection.shouldCall('admit', match, subject))) continue;
+    const next = await mutate(options, match, subject);
+    reinvocation.invoked(id, next !== subject.object, webhook.reinvocationPolicy === 'IfNeeded');
+    if (next !== subject.object) subject = subjectOf(request, next, subject.old);
   }
+  return subject.object;
+}
 
-  /** @returns the mutated object, or the same one if nothing changed */
-  async run(matched: readonly MatchedWebhook[], object: ApiObject | undefined): Promise<ApiObject | undefined> {
-    const { request, round, reinvocation, selection } = this.#options;
-    const old = versionedOld(request);
-    let current = object;
-    let versioned = new VersionedObject(request, current);
-    for (const match of matched) {
-      const { id, webhook } = match.hook;
-      if (round === 'second' && !reinvocation.isDue(id)) continue;
-      if (!(await selection.shouldCall('admit', match, { request, object: current, next: versioned, old }))) continue;
-      const texts = { object: await versioned.text(match.target), old: await old.text(match.target) };
-      const next = await this.#call(match, texts, current);
-      reinvocation.invoked(id, next !== current, webhook.reinvocationPolicy === 'IfNeeded');
-      if (next === current) continue;
-      current = next;
-      versioned = new VersionedObject(request, current);
-    }
-    return current;
+async function mutate(
+  { round, caller }: MutatingRoundOptions,
+  matched: MatchedWebhook,
+  subject: Subject,
+): Promise<ApiObject | undefined> {
+  const { request, object } = subject;
+  const { hook, target } = matched;
+  const texts = { object: await subject.next.text(target), old: await subject.old.text(target) };
+  const auditKey = `round_${round === 'first' ? 0 : 1}_index_${hook.index}`;
+  const source = { configuration: hook.configuration, webhook: hook.webhook.name };
+  const annotate = (prefix: string, value: object, level?: 'Request') =>
+    request.context.trail?.annotate(`${prefix}.webhook.admission.k8s.io/${auditKey}`, JSON.stringify(value), level);
+  let mutated = false;
+  try {
+    const next = await caller.call({ type: 'admit', matched, request, texts, auditKey }, async (outcome) => {
+      const patch = patchOf(outcome, hook.webhook.name, object);
+      if (patch === undefined || object === undefined) return object;
+      const before = parseJson(texts.object) as Json;
+      const after = applyPatch(before, patch);
+      const result = jsonEqual(before, after) ? object : await decodeMutated(after, target, request, object, 'Ignore');
+      mutated = result !== object;
+      annotate('patch', { ...source, patch, patchType: 'JSONPatch' }, 'Request');
+      return result;
+    });
+    return next ?? object;
+  } finally {
+    annotate('mutation', { ...source, mutated });
   }
+}
 
-  async #call(
-    matched: MatchedWebhook,
-    texts: ObjectTexts,
-    object: ApiObject | undefined,
-  ): Promise<ApiObject | undefined> {
-    const { request, round, caller } = this.#options;
-    const { hook, target } = matched;
-    const auditKey = `round_${round === 'first' ? 0 : 1}_index_${hook.index}`;
-    const source = { configuration: hook.configuration, webhook: hook.webhook.name };
-    const annotate = (prefix: string, value: object, level?: 'Request') =>
-      request.context.trail?.annotate(`${prefix}.webhook.admission.k8s.io/${auditKey}`, JSON.stringify(value), level);
-    let mutated = false;
-    try {
-      const next = await caller.call({ type: 'admit', matched, request, texts, auditKey }, async (outcome) => {
-        const patch = patchOf(outcome, hook.webhook.name, object);
-        if (patch === undefined || object === undefined) return object;
-        const result = await applyWebhookPatch(patch, target, request, texts.object, object);
-        mutated = result !== object;
-        annotate('patch', { ...source, patch, patchType: 'JSONPatch' }, 'Request');
-        return result;
-      });
-      return next ?? object;
-    } finally {
-      annotate('mutation', { ...source, mutated });
-    }
+/** @throws StatusError InternalError */
+function applyPatch(document: Json, patch: Json): Json {
+  try {
+    return applyJsonPatch(document, patch);
+  } catch (error) {
+    throw error instanceof PatchError ? internalError(error.message, { cause: error }) : error;
   }
 }
 

@@ -1,10 +1,9 @@
 import { type ApiObject, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { RequestAttributes, Round, UniversalPlugin } from '../chain.ts';
-import { admissionRequestOf } from '../matching/admission-request.ts';
 import { FirstRounds } from '../matching/reinvocation.ts';
 import { WebhookConfigurations } from './configurations.ts';
-import { MutatingRound } from './mutating-round.ts';
+import { mutatingRound } from './mutating-round.ts';
 import type { WebhookSelection } from './selection.ts';
 import type { WebhookCaller } from './webhook-caller.ts';
 
@@ -19,11 +18,10 @@ export function mutatingAdmissionWebhook(
 
   /** @returns undefined when no webhook matches */
   function dispatch(attributes: RequestAttributes, object: ApiObject | undefined, round: Round) {
-    const request = configurations.isEmpty ? undefined : admissionRequestOf(attributes);
-    const matched = request === undefined ? [] : configurations.matching(request);
-    if (request === undefined || matched.length === 0) return undefined;
+    const matches = configurations.match(attributes);
+    if (matches === undefined) return undefined;
     return firstRounds.during(attributes, object, round, (reinvocation) =>
-      new MutatingRound({ request, round, reinvocation, selection, caller }).run(matched, object),
+      mutatingRound({ round, reinvocation, selection, caller }, matches, object),
     );
   }
 

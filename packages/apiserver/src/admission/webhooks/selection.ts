@@ -1,21 +1,12 @@
-import { type ApiObject, forbidden } from '@wherry/api';
+import { forbidden } from '@wherry/api';
 import type { Authorizer } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { AdmissionRequest } from '../matching/admission-request.ts';
 import type { MatchConditions } from '../matching/conditions.ts';
 import { RequestVariables } from '../matching/expression-variables.ts';
-import { namespaceMatches, objectMatches } from '../matching/selectors.ts';
-import type { VersionedObject } from '../matching/versioned-object.ts';
+import { selectorsMatch } from '../matching/selectors.ts';
+import type { Subject } from '../matching/versioned-object.ts';
 import type { MatchedWebhook } from './configurations.ts';
 import type { WebhookType } from './webhook-metrics.ts';
-
-export interface Subject {
-  readonly request: AdmissionRequest;
-  /** As plugins see it. */
-  readonly object: ApiObject | undefined;
-  readonly next: VersionedObject;
-  readonly old: VersionedObject;
-}
 
 /** Decides whether to call a webhook whose rules match: by its selectors, then its match conditions. */
 export class WebhookSelection {
@@ -31,15 +22,12 @@ export class WebhookSelection {
 
   /** @throws StatusError Forbidden when a match condition fails to evaluate and failurePolicy is Fail */
   async shouldCall(type: WebhookType, matched: MatchedWebhook, subject: Subject): Promise<boolean> {
-    const { namespaces, objects, conditions } = matched.hook;
-    const { request, object, next, old } = subject;
-    if (!objectMatches(objects, next, old)) return false;
-    if (!(await namespaceMatches(namespaces, request, object, this.#reader))) return false;
-    return conditions.length === 0 || (await this.#meetsConditions(type, matched, subject));
+    if (!(await selectorsMatch(matched.hook, subject, this.#reader))) return false;
+    return matched.hook.conditions.length === 0 || (await this.#meetsConditions(type, matched, subject));
   }
 
   async #meetsConditions(type: WebhookType, { hook, target }: MatchedWebhook, subject: Subject): Promise<boolean> {
-    const { request, object, next, old } = subject;
+    const { request, object } = subject;
     const { name, failurePolicy } = hook.webhook;
     const owner = {
       name,
@@ -47,7 +35,7 @@ export class WebhookSelection {
       type: type === 'admit' ? type : 'validate',
       operation: request.attributes.operation,
     } as const;
-    const variables = await new RequestVariables(request, next, old, this.#authorizer).in(target);
+    const variables = await new RequestVariables(subject, this.#authorizer).in(target);
     const match = this.#conditions.evaluate(owner, hook.conditions, variables);
     if ('matches' in match) return match.matches;
     if (failurePolicy === 'Ignore') return false;

@@ -2,9 +2,8 @@
 import { resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { UniversalPlugin } from '../chain.ts';
-import { type AdmissionRequest, admissionRequestOf } from '../matching/admission-request.ts';
-import { VersionedObject, versionedOld } from '../matching/versioned-object.ts';
-import { type MatchedWebhook, WebhookConfigurations } from './configurations.ts';
+import { subjectOf } from '../matching/versioned-object.ts';
+import { type MatchedWebhook, type MatchedWebhooks, WebhookConfigurations } from './configurations.ts';
 import type { WebhookSelection } from './selection.ts';
 import type { WebhookCaller } from './webhook-caller.ts';
 
@@ -19,30 +18,26 @@ export function validatingAdmissionWebhook(
     name: 'ValidatingAdmissionWebhook',
     isUniversal: true,
     validate(attributes) {
-      const request = configurations.isEmpty ? undefined : admissionRequestOf(attributes);
-      const matched = request === undefined ? [] : configurations.matching(request);
-      return request === undefined || matched.length === 0 ? undefined : validate(request, matched, selection, caller);
+      const matches = configurations.match(attributes);
+      return matches && validate(matches, selection, caller);
     },
   };
 }
 
 /** Waits for all calls, so that none is cancelled midway, and throws the first error. @throws StatusError */
 async function validate(
-  request: AdmissionRequest,
-  matched: readonly MatchedWebhook[],
+  { request, matched }: MatchedWebhooks,
   selection: WebhookSelection,
   caller: WebhookCaller,
 ): Promise<void> {
-  const { object } = request.attributes;
-  const next = new VersionedObject(request, object);
-  const old = versionedOld(request);
+  const subject = subjectOf(request, request.attributes.object);
   const selected: MatchedWebhook[] = [];
   for (const match of matched) {
-    if (await selection.shouldCall('validating', match, { request, object, next, old })) selected.push(match);
+    if (await selection.shouldCall('validating', match, subject)) selected.push(match);
   }
   const errors: unknown[] = [];
   const callOne = async (match: MatchedWebhook, index: number): Promise<void> => {
-    const texts = { object: await next.text(match.target), old: await old.text(match.target) };
+    const texts = { object: await subject.next.text(match.target), old: await subject.old.text(match.target) };
     const call = { type: 'validating', matched: match, request, texts, auditKey: `round_0_index_${index}` } as const;
     await caller.call(call, () => undefined);
   };

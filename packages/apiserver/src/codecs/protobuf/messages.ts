@@ -60,10 +60,7 @@ function index(): Index {
       if (line.startsWith('=')) {
         currentPackage = line.slice(1);
       } else {
-        byKind.set(
-          `${currentPackage}/${line.slice(0, line.indexOf('|') === -1 ? line.length : line.indexOf('|'))}`,
-          number,
-        );
+        byKind.set(`${currentPackage}/${line.split('|', 1)[0]}`, number);
       }
       packages.push(currentPackage);
     }
@@ -86,12 +83,8 @@ export function messageOf(apiVersion: string, kind: string): Message | undefined
 }
 
 export function messageAt(line: number): Message {
-  let message = parsed[line];
-  if (message === undefined) {
-    message = parseMessage(line);
-    parsed[line] = message;
-  }
-  return message;
+  parsed[line] ??= parseMessage(line);
+  return parsed[line];
 }
 
 const listWrappers = new Set(['ExtraValue', 'Verbs']);

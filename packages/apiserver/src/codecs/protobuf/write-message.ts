@@ -1,5 +1,4 @@
-import type { ReverseWriter } from '@wherry/formats';
-import { isInt64, isJsonNumber } from '@wherry/formats';
+import { isInt64, isJsonNumber, type ReverseWriter } from '@wherry/formats';
 import { type Fields, isFields } from '../../managedfields/values.ts';
 import { emptySlots, type Field, type Plan, planOf } from './encode-plan.ts';
 import type { SpecialCode } from './messages.ts';
@@ -85,7 +84,15 @@ function makeEmpty(writer: ReverseWriter, field: Field): void {
     case 'B':
       writeValue(writer, field, false);
       break;
-    default:
+    case 's':
+    case 'y':
+    case 'b':
+    case 'i':
+    case 't':
+    case 'm':
+    case 'r':
+    case 'A':
+    case 'S':
       // The empty string, false, 0, or an empty message (times, raw JSON and the other unions).
       writer.byte(0);
   }
@@ -170,7 +177,14 @@ function writeValue(writer: ReverseWriter, field: Field, value: unknown): void {
       writer.unsigned(bytes.length);
       return;
     }
-    default: {
+    case 'q':
+    case 't':
+    case 'm':
+    case 'x':
+    case 'r':
+    case 'A':
+    case 'B':
+    case 'S': {
       const before = writer.size;
       writeSpecial(writer, field, code, value);
       writer.unsigned(writer.size - before);
@@ -207,7 +221,11 @@ function writeSpecial(writer: ReverseWriter, field: Field, code: SpecialCode, va
       writer.byte(value === false ? 0 : 1);
       writer.byte(0x08);
       return;
-    default:
+    case 'q':
+    case 't':
+    case 'm':
+    case 'x':
+    case 'r':
       writeLeaf(writer, field, code, value);
   }
 }

@@ -1,4 +1,4 @@
-import { familyOfIp, formatIp, type IpBytes, type IpFamily, parseCidr, parseIp, unmapIp } from '@wherry/formats';
+import { familyOfIp, formatIpNumber, type IpBytes, type IpFamily, parseCidr, parseIp, unmapIp } from '@wherry/formats';
 
 /** A service CIDR, as text and as numbers. */
 export interface IpRange {
@@ -56,9 +56,7 @@ function toNumber(address: IpBytes): bigint {
 }
 
 export function addressAt({ base, family }: IpRange, offset: number): string {
-  const number = base + BigInt(offset);
-  const length = family === 'IPv4' ? 4 : 16;
-  return formatIp(Array.from({ length }, (_, index) => Number((number >> BigInt(8 * (length - 1 - index))) & 0xffn)));
+  return formatIpNumber(family, base + BigInt(offset));
 }
 
 /** Whether an address can be given to a Service. */

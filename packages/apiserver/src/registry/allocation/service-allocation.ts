@@ -12,7 +12,7 @@ import {
   type Service,
 } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
-import { canonicalIp, type IpFamily, isIpv6, rfc3339 } from '@wherry/formats';
+import { canonicalIp, type IpFamily, isIpv6, rfc3339, withoutUndefined } from '@wherry/formats';
 import { type ClusterIpNeed, grantService, type PortNeed, serviceNeeds } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ObjectStore } from '../../resources/object-store.ts';
@@ -45,8 +45,6 @@ export interface ServiceAllocationOptions {
   readonly logger: Logger;
 }
 
-const noop = async (): Promise<void> => {};
-
 /**
  * Allocates the cluster IPs and node ports of Services. An IP is claimed by creating the IPAddress object of that name
  * (KEP-1880), a node port in the bitmap of `NodePorts`.
@@ -63,54 +61,36 @@ export class ServiceAllocation {
     return this.#options.ranges.map(({ family }) => family);
   }
 
-  /** Fills in a Service's cluster IPs and node ports; other kinds pass unchanged. @throws StatusError Invalid */
-  async allocate(
-    storedKind: StoredKind,
-    object: ApiObject,
-    old: ApiObject | undefined,
-    dryRun: boolean,
-  ): Promise<Allocated> {
-    if (!isServices(storedKind)) {
-      return { object, rollback: noop, releaseOld: noop };
-    }
-    const service = object as Service;
-    const needs = serviceNeeds(service, old as Service | undefined);
-    const claimed: Claimed = { addresses: [], ports: [] };
+  /** Fills in a Service's cluster IPs and node ports. @throws StatusError Invalid */
+  async allocate(service: Service, old: Service | undefined, dryRun: boolean): Promise<Allocated> {
+    const needs = serviceNeeds(service, old);
+    const claims: Claims = { service, dryRun, addresses: [], ports: [] };
     try {
-      const clusterIPs = await this.#allocateIps(service, needs.clusterIPs, claimed, dryRun);
+      const clusterIPs = await this.#allocateIps(claims, needs.clusterIPs);
       const nodePorts = new Map<number, number>();
       for (const { index, need, sameAs } of needs.nodePorts) {
         const shared = sameAs === undefined ? undefined : nodePorts.get(sameAs);
         const path = `spec.ports[${index}].nodePort`;
-        nodePorts.set(index, shared ?? (await this.#allocatePort(service, need, path, claimed, dryRun)));
+        nodePorts.set(index, shared ?? (await this.#allocatePort(claims, need, path)));
       }
       const health = needs.healthCheckNodePort;
       const healthCheckNodePort =
-        health === undefined
-          ? undefined
-          : await this.#allocatePort(service, health, 'spec.healthCheckNodePort', claimed, dryRun);
-      const allocated = grantService(service, {
-        clusterIPs,
-        nodePorts,
-        ...(healthCheckNodePort === undefined ? {} : { healthCheckNodePort }),
-      });
+        health === undefined ? undefined : await this.#allocatePort(claims, health, 'spec.healthCheckNodePort');
+      const allocated = grantService(service, withoutUndefined({ clusterIPs, nodePorts, healthCheckNodePort }));
       return {
         object: allocated,
-        rollback: () => this.#release(claimed.addresses, claimed.ports),
-        releaseOld: dryRun || old === undefined ? noop : () => this.#releaseDifference(old as Service, allocated),
+        rollback: () => this.#release(claims.addresses, claims.ports),
+        releaseOld: async () => (dryRun || old === undefined ? undefined : this.#releaseDifference(old, allocated)),
       };
     } catch (error) {
-      await this.#release(claimed.addresses, claimed.ports);
+      await this.#release(claims.addresses, claims.ports);
       throw error;
     }
   }
 
   /** Frees everything a deleted Service held. */
-  async release(storedKind: StoredKind, object: ApiObject): Promise<void> {
-    if (isServices(storedKind)) {
-      const service = object as Service;
-      await this.#release(addressesOf(service), portsOf(service));
-    }
+  release(service: Service): Promise<void> {
+    return this.#release(addressesOf(service), portsOf(service));
   }
 
   async #releaseDifference(old: Service, next: Service): Promise<void> {
@@ -122,24 +102,19 @@ export class ServiceAllocation {
     );
   }
 
-  async #allocateIps(
-    service: Service,
-    needs: readonly ClusterIpNeed[],
-    claimed: Claimed,
-    dryRun: boolean,
-  ): Promise<readonly string[]> {
+  async #allocateIps(claims: Claims, needs: readonly ClusterIpNeed[]): Promise<readonly string[]> {
     const addresses: string[] = [];
     for (const need of needs) {
       if (need.kind === 'auto') {
-        addresses.push(await this.#allocateIp(need.family, service, claimed, dryRun));
+        addresses.push(await this.#allocateIp(claims, need.family));
         continue;
       }
       const { address } = need;
-      const problem = need.kind === 'kept' ? undefined : await this.#claimSpecific(address, service, claimed, dryRun);
+      const problem = need.kind === 'kept' ? undefined : await this.#claimSpecific(claims, address);
       if (problem !== undefined) {
         const requested = needs.map((candidate) => (candidate.kind === 'auto' ? '' : candidate.address));
         const detail = `failed to allocate IP ${address}: ${problem}`;
-        throw invalidService(service, invalidValue('spec.clusterIPs', requested, detail));
+        throw invalidService(claims.service, invalidValue('spec.clusterIPs', requested, detail));
       }
       addresses.push(address);
     }
@@ -147,26 +122,21 @@ export class ServiceAllocation {
   }
 
   /** Claims a specific address. Returns the reason if that fails. */
-  async #claimSpecific(
-    address: string,
-    service: Service,
-    claimed: Claimed,
-    dryRun: boolean,
-  ): Promise<string | undefined> {
+  async #claimSpecific(claims: Claims, address: string): Promise<string | undefined> {
     if (!this.#ranges().some((range) => isUsable(range, address))) {
       return 'the provided network does not match the current range';
     }
-    const isClaimed = await this.#claim(service, canonicalIp(address), claimed, dryRun);
+    const isClaimed = await this.#claim(claims, canonicalIp(address));
     return isClaimed ? undefined : 'provided IP is already allocated';
   }
 
-  async #allocateIp(family: IpFamily, service: Service, claimed: Claimed, dryRun: boolean): Promise<string> {
+  async #allocateIp(claims: Claims, family: IpFamily): Promise<string> {
     for (const range of this.#ranges().filter((candidate) => candidate.family === family)) {
       // As upstream, a dry run returns a placeholder instead of an address that another Service could get.
-      if (dryRun) {
+      if (claims.dryRun) {
         return addressAt(range, 0);
       }
-      const address = await this.#allocateInRange(range, service, claimed);
+      const address = await this.#allocateInRange(claims, range);
       if (address !== undefined) {
         return address;
       }
@@ -179,18 +149,15 @@ export class ServiceAllocation {
   }
 
   /** Undefined when the range is full. */
-  async #allocateInRange(range: IpRange, service: Service, claimed: Claimed): Promise<string | undefined> {
+  async #allocateInRange(claims: Claims, range: IpRange): Promise<string | undefined> {
+    const isTaken = (address: string) => this.#isTaken(address);
     for (let pick = 0; pick < PICKS_MAX; pick += 1) {
-      const offset = freeOffset(
-        range,
-        (address) => this.#isTaken(address),
-        (max) => this.#options.random.integer(max),
-      );
+      const offset = freeOffset(range, isTaken, (max) => this.#options.random.integer(max));
       if (offset === undefined) {
         return undefined;
       }
       const address = addressAt(range, offset);
-      if (await this.#claim(service, address, claimed, false)) {
+      if (await this.#claim(claims, address)) {
         return address;
       }
     }
@@ -202,7 +169,7 @@ export class ServiceAllocation {
   }
 
   /** Returns false if the address is already allocated. */
-  async #claim(service: Service, address: string, claimed: Claimed, dryRun: boolean): Promise<boolean> {
+  async #claim({ service, dryRun, addresses: claimed }: Claims, address: string): Promise<boolean> {
     const { objects, addresses } = this.#options;
     try {
       await objects.create(addresses, this.#ipAddress(service, address), dryRun);
@@ -213,7 +180,7 @@ export class ServiceAllocation {
       throw error;
     }
     if (!dryRun) {
-      claimed.addresses.push(address);
+      claimed.push(address);
     }
     return true;
   }
@@ -238,13 +205,7 @@ export class ServiceAllocation {
     };
   }
 
-  async #allocatePort(
-    service: Service,
-    need: PortNeed,
-    path: string,
-    claimed: Claimed,
-    dryRun: boolean,
-  ): Promise<number> {
+  async #allocatePort({ service, dryRun, ports: claimed }: Claims, need: PortNeed, path: string): Promise<number> {
     const { nodePorts } = this.#options;
     if (need.kind === 'auto') {
       if (dryRun) {
@@ -255,25 +216,19 @@ export class ServiceAllocation {
       if (port === undefined) {
         throw internalError('failed to allocate a nodePort: range is full');
       }
-      claimed.ports.push(port);
+      claimed.push(port);
       return port;
     }
     const { from, to } = nodePorts.range;
     if (!nodePorts.inRange(need.port)) {
-      throw invalidService(
-        service,
-        invalidValue(
-          path,
-          need.port,
-          `provided port is not in the valid range. The range of valid ports is ${from}-${to}`,
-        ),
-      );
+      const detail = `provided port is not in the valid range. The range of valid ports is ${from}-${to}`;
+      throw invalidService(service, invalidValue(path, need.port, detail));
     }
     if (!dryRun) {
       if (!(await nodePorts.take(need.port))) {
         throw invalidService(service, invalidValue(path, need.port, 'provided port is already allocated'));
       }
-      claimed.ports.push(need.port);
+      claimed.push(need.port);
     }
     return need.port;
   }
@@ -309,7 +264,7 @@ export class ServiceAllocation {
       for (const address of addressesOf(service)) {
         held.add(address);
         if (ranges.some((range) => isUsable(range, address)) && !this.#isTaken(address)) {
-          await this.#claim(service, address, { addresses: [], ports: [] }, false);
+          await this.#claim({ service, dryRun: false, addresses: [], ports: [] }, address);
         }
       }
       for (const port of portsOf(service)) {
@@ -331,13 +286,12 @@ export class ServiceAllocation {
   }
 }
 
-interface Claimed {
+/** What one write of a Service has claimed so far. */
+interface Claims {
+  readonly service: Service;
+  readonly dryRun: boolean;
   readonly addresses: string[];
   readonly ports: number[];
-}
-
-function isServices(storedKind: StoredKind): boolean {
-  return storedKind.group === '' && storedKind.resource === 'services';
 }
 
 function invalidService(service: Service, error: FieldError): Error {

@@ -1,4 +1,4 @@
-import { resources, type ServiceCIDR } from '@wherry/api';
+import { getCondition, resources, type ServiceCIDR } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type IpRange, ipRange } from './ip-range.ts';
 
@@ -14,6 +14,6 @@ export function serviceRanges(reader: Pick<ObjectReader, 'all'>, configured: rea
 
 /** A ServiceCIDR without a Ready condition counts as ready, since its controller may not be running. */
 function isReady({ metadata, status }: ServiceCIDR): boolean {
-  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+  const ready = getCondition(status?.conditions, 'Ready');
   return metadata?.deletionTimestamp === undefined && (ready === undefined || ready.status === 'True');
 }

@@ -1,6 +1,6 @@
 // Conversion strategy None: versions differ in apiVersion and in what their schemas prune.
 import { type ApiObject, type CustomResourceDefinitionVersion, parseGroupVersion } from '@wherry/api';
-import { type Json, jsonEqual, privateCopy } from '@wherry/formats';
+import { getOrInsert, type Json, jsonEqual, privateCopy } from '@wherry/formats';
 import { type CoercionMode, SchemaCoercer, type StructuralSchema } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
 import type { CustomConverter } from '../../resources/custom-conversion.ts';
@@ -17,20 +17,14 @@ export function noneConverter(
   storage: VersionParts,
 ): CustomConverter | undefined {
   if (name === storage.version.name) return undefined;
-  const isSameSchema = jsonEqual(schema as Json | undefined, storage.version.schema as Json | undefined);
+  const isSameSchema = jsonEqual(schema, storage.version.schema);
+  const fromStored = (object: ApiObject) => inVersion(name, isSameSchema ? undefined : structure, object);
   const converted = new WeakMap<Entry, ApiObject>();
   return {
     prepare: () => undefined,
     isStoredInVersion: () => false,
-    read: (entry) => {
-      let object = converted.get(entry);
-      if (object === undefined) {
-        object = inVersion(name, isSameSchema ? undefined : structure, entry.object());
-        converted.set(entry, object);
-      }
-      return object;
-    },
-    fromStored: (object) => inVersion(name, isSameSchema ? undefined : structure, object),
+    read: (entry) => getOrInsert(converted, entry, () => fromStored(entry.object())),
+    fromStored,
     // Stored objects carry the defaults of the storage version.
     toStored: (object) =>
       inVersion(storage.version.name, isSameSchema ? undefined : storage.structure, object, 'prune and default'),

@@ -148,14 +148,8 @@ function resourceOf(
   preferred: boolean,
 ): ServedResource {
   const { group } = spec;
-  const {
-    plural,
-    singular = '',
-    kind,
-    listKind,
-    shortNames = [],
-    categories = [],
-  } = status?.acceptedNames ?? spec.names;
+  const names = status?.acceptedNames ?? spec.names;
+  const { plural, singular = '', kind, listKind, shortNames = [], categories = [] } = names;
   const parts = [
     ...(subresources?.status === undefined ? [] : [{ name: 'status', group, version, kind, verbs: subresourceVerbs }]),
     ...(subresources?.scale === undefined

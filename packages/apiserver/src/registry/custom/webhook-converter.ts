@@ -23,11 +23,8 @@ export function webhookConverter(served: CodedVersion, storage: CodedVersion, co
     return bytes.compare(prefix, 0, prefix.length, 0, prefix.length) === 0;
   };
   const convertBatch = async (entries: readonly Entry[]): Promise<void> => {
-    const objects = await inVersion(
-      served,
-      entries.map((entry) => entry.object()),
-      convert,
-    );
+    const stored = entries.map((entry) => entry.object());
+    const objects = await inVersion(served, stored, convert);
     for (const [index, entry] of entries.entries()) cache.set(entry, objects[index] as ApiObject);
   };
   return {

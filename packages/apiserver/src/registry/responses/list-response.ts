@@ -1,14 +1,14 @@
 import { type ListMeta, notAcceptable } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import { mediaTypes } from '../../codecs/negotiate.ts';
-import { encodeValue, valueResponse } from '../../codecs/respond.ts';
+import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { awaitConversion } from '../../resources/custom-conversion.ts';
 import { servedBytes, servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
-import { tableOf } from './object-response.ts';
 import { goType, metaApiVersion, partialOf } from './partial-metadata.ts';
 import { CHUNK_BYTES, protobufList } from './protobuf-list.ts';
+import { tableOf } from './table.ts';
 
 /** Lists up to this size are sent in one piece. */
 const UNCHUNKED_BYTES_MAX = 64 * 1024;
@@ -41,12 +41,7 @@ export async function listResponse(
     const items = entries.map((entry) =>
       partial ? partialOf(entry.object(), representation) : servedObject(kind, entry),
     );
-    return {
-      kind: 'bytes',
-      status: 200,
-      headers: { 'content-type': mediaTypes[representation.encoding] },
-      body: encodeValue({ ...head, items }, representation),
-    };
+    return valueResponse(200, { ...head, items }, representation);
   }
   const headBytes = Buffer.from(`${JSON.stringify(head).slice(0, -1)},"items":[`);
   const encode = jsonEncoder(context);

@@ -1,15 +1,15 @@
-import { notAcceptable, type Table, type TableRow } from '@wherry/api';
+import { notAcceptable } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import { mediaTypes } from '../../codecs/negotiate.ts';
 import { ENVELOPE_END, envelopeStart } from '../../codecs/protobuf/encode.ts';
 import { jsonBytesResponse, valueResponse } from '../../codecs/respond.ts';
 import type { BytesResponse, Headers } from '../../request/exchange.ts';
 import { isMutating } from '../../request/request-info.ts';
-import { awaitConversion, strategyObject } from '../../resources/custom-conversion.ts';
-import { servedBytes, servedObject } from '../../resources/served-object.ts';
+import { awaitConversion } from '../../resources/custom-conversion.ts';
+import { servedBytes } from '../../resources/served-object.ts';
 import type { RequestContext } from '../context.ts';
-import { goType, metaApiVersion, partialOf } from './partial-metadata.ts';
-import { columnsOf, type IncludeObject, tableRow } from './table.ts';
+import { goType, partialOf } from './partial-metadata.ts';
+import { tableOf } from './table.ts';
 
 /** The response for one stored object. */
 export async function entryResponse(
@@ -41,13 +41,10 @@ function rendered(context: RequestContext, status: number, entry: Entry, headers
         );
       }
       return valueResponse(status, partialOf(entry.object(), representation), representation, headers);
-    case 'table':
-      return valueResponse(
-        status,
-        tableOf(context, [entry], { resourceVersion: String(entry.revision) }),
-        representation,
-        headers,
-      );
+    case 'table': {
+      const table = tableOf(context, [entry], { resourceVersion: String(entry.revision) });
+      return valueResponse(status, table, representation, headers);
+    }
   }
 }
 
@@ -58,35 +55,4 @@ function protobufResponse(context: RequestContext, status: number, entry: Entry,
   const start = envelopeStart(kind.apiVersion, kind.resource.kind, message.length);
   const body = Buffer.concat([start, message, ENVELOPE_END]);
   return { kind: 'bytes', status, headers: { 'content-type': mediaTypes.protobuf, ...headers }, body };
-}
-
-/** A Table in either version of `meta.k8s.io`. */
-type AnyTable = Omit<Table, 'apiVersion'> & { readonly apiVersion: string };
-
-export function tableOf(context: RequestContext, entries: readonly Entry[], metadata: Table['metadata']): AnyTable {
-  const nowMs = context.registry.clock.now();
-  const include = includeObject(context.query);
-  const { strategy } = context.kind;
-  return {
-    kind: 'Table',
-    apiVersion: metaApiVersion(context.representation),
-    metadata,
-    columnDefinitions: columnsOf(strategy),
-    rows: entries.map(
-      (entry): TableRow =>
-        tableRow(
-          strategy,
-          strategyObject(context.kind, entry),
-          servedObject(context.kind, entry),
-          include,
-          nowMs,
-          context.representation,
-        ),
-    ),
-  };
-}
-
-export function includeObject(query: URLSearchParams): IncludeObject {
-  const value = query.get('includeObject');
-  return value === 'None' || value === 'Object' ? value : 'Metadata';
 }

@@ -1,9 +1,10 @@
-import type { ApiObject, TableColumnDefinition, TableRow } from '@wherry/api';
+import type { ApiObject, Table, TableColumnDefinition } from '@wherry/api';
 import type { Column, Strategy } from '@wherry/kinds';
-import type { Representation } from '../../codecs/negotiate.ts';
-import { partialOf } from './partial-metadata.ts';
-
-export type IncludeObject = 'None' | 'Metadata' | 'Object';
+import { Entry } from '../../cache/entry.ts';
+import { strategyObject } from '../../resources/custom-conversion.ts';
+import { servedObject } from '../../resources/served-object.ts';
+import type { RequestContext } from '../context.ts';
+import { metaApiVersion, partialOf } from './partial-metadata.ts';
 
 const defaultColumns: readonly Column[] = [
   {
@@ -21,41 +22,52 @@ const defaultColumns: readonly Column[] = [
   },
 ];
 
-const definitions = new WeakMap<readonly Column[], readonly TableColumnDefinition[]>();
+/** A Table in either version of `meta.k8s.io`. */
+type AnyTable = Omit<Table, 'apiVersion'> & { readonly apiVersion: string };
 
-export function columnsOf(strategy: Strategy | undefined): readonly TableColumnDefinition[] {
-  const columns = strategy?.columns ?? defaultColumns;
-  let result = definitions.get(columns);
-  if (result === undefined) {
-    result = columns.map(({ name, type, format = '', description, priority = 0 }) => ({
-      name,
-      type,
-      format,
-      description,
-      priority,
-    }));
-    definitions.set(columns, result);
-  }
-  return result;
+interface Row {
+  /** In the version that the strategy works on. */
+  readonly object: ApiObject;
+  /** In the requested version, if that is another one. */
+  readonly served?: ApiObject;
 }
 
-/**
- * @param object in the version that the strategy works on
- * @param served in the requested version
- */
-export function tableRow(
-  strategy: Strategy | undefined,
-  object: ApiObject,
-  served: ApiObject,
-  include: IncludeObject,
-  nowMs: number,
-  representation: Representation,
-): TableRow {
-  const columns = strategy?.columns ?? defaultColumns;
-  const conditions = strategy?.rowConditions?.(object);
+export function table(
+  { registry, query, representation }: RequestContext,
+  { columns = defaultColumns, rowConditions }: Strategy,
+  rows: readonly Row[],
+  metadata: Table['metadata'],
+): AnyTable {
+  const nowMs = registry.clock.now();
+  const include = includeObject(query);
   return {
-    cells: columns.map((column) => column.cell(object, nowMs)),
-    ...(conditions === undefined || conditions.length === 0 ? {} : { conditions }),
-    ...(include === 'None' ? {} : { object: include === 'Object' ? served : partialOf(served, representation) }),
+    kind: 'Table',
+    apiVersion: metaApiVersion(representation),
+    metadata,
+    columnDefinitions: columns.map(definitionOf),
+    rows: rows.map(({ object, served = object }) => {
+      const conditions = rowConditions?.(object) ?? [];
+      return {
+        cells: columns.map((column) => column.cell(object, nowMs)),
+        ...(conditions.length === 0 ? {} : { conditions }),
+        ...(include === 'None' ? {} : { object: include === 'Object' ? served : partialOf(served, representation) }),
+      };
+    }),
   };
+}
+
+/** The Table of stored objects. */
+export function tableOf(context: RequestContext, entries: readonly Entry[], metadata: Table['metadata']): AnyTable {
+  const { kind } = context;
+  const rows = entries.map((entry) => ({ object: strategyObject(kind, entry), served: servedObject(kind, entry) }));
+  return table(context, kind.strategy, rows, metadata);
+}
+
+function definitionOf({ name, type, format = '', description, priority = 0 }: Column): TableColumnDefinition {
+  return { name, type, format, description, priority };
+}
+
+export function includeObject(query: URLSearchParams): 'None' | 'Metadata' | 'Object' {
+  const value = query.get('includeObject');
+  return value === 'None' || value === 'Object' ? value : 'Metadata';
 }

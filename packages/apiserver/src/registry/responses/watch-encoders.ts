@@ -7,8 +7,8 @@ import { ENVELOPE_END, encodeObject, envelopeStart, watchFrame } from '../../cod
 import { awaitConversion } from '../../resources/custom-conversion.ts';
 import { servedBytes, servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
-import { includeObject, tableOf } from './object-response.ts';
 import { metaApiVersion, partialOf } from './partial-metadata.ts';
+import { includeObject, tableOf } from './table.ts';
 
 type FrameType = EventType | 'BOOKMARK' | 'ERROR';
 

@@ -5,22 +5,23 @@ import {
   badRequest,
   conflict,
   invalid,
+  isBeingDeleted,
   notSupported,
   type Pod,
   pathSegmentProblems,
   quote,
   required,
   resources,
+  type Stored,
   setCondition,
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
-import { topologyLabels } from '../../admission/plugins/pod-topology-labels.ts';
+import { withTopologyLabels } from '../../admission/plugins/pod-topology-labels.ts';
 import { success, valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
-import type { Updated } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
-import type { Registry, RequestContext } from '../context.ts';
+import { type RequestContext, requestAttributes } from '../context.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { writtenBy } from '../responses/object-response.ts';
@@ -36,44 +37,19 @@ export async function bind(context: RequestContext, pods: StoredKind): Promise<A
   }
   if (context.info.subresource === '') checkPodName(podName);
   checkTarget(binding, podName);
-  const admitted = await context.registry.admission.admitPosted(
-    {
-      operation: 'CREATE',
-      storedKind: pods,
-      subresource: 'binding',
-      namespace: context.info.namespace,
-      name: podName,
-      object: binding,
-      old: undefined,
-      user: context.user,
-      dryRun: options.dryRun,
-      warnings: context.warnings,
-      context,
-    },
-    binding,
-  );
-  const { entry } = await assign(
-    context.registry,
-    pods,
-    context.info.namespace,
-    podName,
-    admitted as Binding,
-    options.dryRun,
-  );
-  return { ...valueResponse(201, { ...success(), code: 201 }, context.representation), written: writtenBy(entry) };
-}
-
-type Labels = Readonly<Record<string, string>>;
-
-/** Of a Binding's labels, only the topology labels are copied to the pod. */
-function withTopology(podLabels: Labels | undefined, bindingLabels: Labels = {}): { readonly labels?: Labels } {
-  const present = topologyLabels.filter((label) => bindingLabels[label] !== undefined);
-  if (present.length === 0) {
-    return {};
-  }
-  return {
-    labels: { ...podLabels, ...Object.fromEntries(present.map((label) => [label, bindingLabels[label] ?? ''])) },
+  const { registry, info } = context;
+  const attributes = {
+    ...requestAttributes(context, options.dryRun),
+    storedKind: pods,
+    subresource: 'binding',
+    name: podName,
   };
+  const admitted = await registry.admission.admitPosted(attributes, binding);
+  const { entry } = await registry.objects.update(pods, info.namespace, podName, options, (current) => ({
+    kind: 'write',
+    object: assigned(current.object() as Stored<Pod>, admitted, rfc3339(registry.clock.now())),
+  }));
+  return { ...valueResponse(201, { ...success(), code: 201 }, context.representation), written: writtenBy(entry) };
 }
 
 /** With the `bindings` resource, the pod's name comes from the body and has not been checked as a path segment. */
@@ -95,52 +71,37 @@ function checkTarget(binding: Binding, name: string): void {
   }
 }
 
-async function assign(
-  registry: Registry,
-  pods: StoredKind,
-  namespace: string,
-  name: string,
-  binding: Binding,
-  dryRun: boolean,
-): Promise<Updated> {
-  return registry.objects.update(pods, namespace, name, { dryRun }, (current) => {
-    const pod = current.object() as Pod;
-    const uid = binding.metadata?.uid ?? '';
-    if (uid !== '' && uid !== pod.metadata?.uid) {
-      throw conflict(
-        resources.pods,
-        name,
-        `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${pod.metadata?.uid ?? ''}`,
-      );
-    }
-    const bindConflict = (reason: string) => conflict({ group: '', resource: 'pods/binding' }, name, reason);
-    if (pod.metadata?.deletionTimestamp !== undefined) {
-      throw bindConflict(`pod ${name} is being deleted, cannot be assigned to a host`);
-    }
-    if ((pod.spec?.nodeName ?? '') !== '') {
-      throw bindConflict(`pod ${name} is already assigned to node ${JSON.stringify(pod.spec?.nodeName)}`);
-    }
-    if ((pod.spec?.schedulingGates ?? []).length > 0) {
-      throw bindConflict(`pod ${name} has non-empty .spec.schedulingGates`);
-    }
-    const conditions = setCondition(pod.status?.conditions, {
-      type: 'PodScheduled',
-      status: 'True',
-      lastTransitionTime: rfc3339(registry.clock.now()),
-    });
-    // Binding clears the nomination.
-    const { nominatedNodeName: _, ...status } = pod.status ?? {};
-    const annotations = { ...pod.metadata?.annotations, ...binding.metadata?.annotations };
-    const next: Pod = {
-      ...pod,
-      metadata: {
-        ...pod.metadata,
-        ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
-        ...withTopology(pod.metadata?.labels, binding.metadata?.labels),
-      },
-      spec: { containers: [], ...pod.spec, nodeName: binding.target.name ?? '' },
-      status: { ...status, conditions },
-    };
-    return { kind: 'write', object: next };
+/** @throws StatusError Conflict */
+function assigned(pod: Stored<Pod>, binding: Binding, now: string): Pod {
+  const { name } = pod.metadata;
+  const uid = binding.metadata?.uid ?? '';
+  if (uid !== '' && uid !== pod.metadata.uid) {
+    const detail = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${pod.metadata.uid}`;
+    throw conflict(resources.pods, name, detail);
+  }
+  const bindConflict = (reason: string) => conflict({ group: '', resource: 'pods/binding' }, name, reason);
+  if (isBeingDeleted(pod)) {
+    throw bindConflict(`pod ${name} is being deleted, cannot be assigned to a host`);
+  }
+  if ((pod.spec?.nodeName ?? '') !== '') {
+    throw bindConflict(`pod ${name} is already assigned to node ${JSON.stringify(pod.spec?.nodeName)}`);
+  }
+  if ((pod.spec?.schedulingGates ?? []).length > 0) {
+    throw bindConflict(`pod ${name} has non-empty .spec.schedulingGates`);
+  }
+  const conditions = setCondition(pod.status?.conditions, {
+    type: 'PodScheduled',
+    status: 'True',
+    lastTransitionTime: now,
   });
+  // Binding clears the nomination.
+  const { nominatedNodeName: _, ...status } = pod.status ?? {};
+  const annotations = { ...pod.metadata.annotations, ...binding.metadata?.annotations };
+  const next: Pod = {
+    ...pod,
+    metadata: { ...pod.metadata, ...(Object.keys(annotations).length === 0 ? {} : { annotations }) },
+    spec: { containers: [], ...pod.spec, nodeName: binding.target.name ?? '' },
+    status: { ...status, conditions },
+  };
+  return withTopologyLabels(next, binding);
 }

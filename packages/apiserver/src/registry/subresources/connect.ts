@@ -1,13 +1,21 @@
 // Upstream: pkg/registry/core/pod/rest/subresources.go.
 
 import type { IncomingMessage } from 'node:http';
-import { badRequest, internalError, type KubeletAddress, notFound, type Pod, resources } from '@wherry/api';
+import {
+  badRequest,
+  internalError,
+  type KubeletAddress,
+  notFound,
+  type Pod,
+  resources,
+  type Stored,
+} from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
+import { bytesResponse } from '../../codecs/respond.ts';
 import type { Dialer } from '../../proxying/dialer.ts';
 import { forwardedHeaders, proxiedResponse } from '../../proxying/forwarding.ts';
-import type { ProxyTarget } from '../../proxying/http-proxy.ts';
-import { HttpProxy } from '../../proxying/http-proxy.ts';
+import { HttpProxy, type ProxyTarget } from '../../proxying/http-proxy.ts';
 import type { KubeletClient } from '../../proxying/kubelet-client.ts';
 import { execPath, logPath, portForwardPath } from '../../proxying/kubelet-paths.ts';
 import { withProxiedLinks } from '../../proxying/rewrite-links.ts';
@@ -58,7 +66,7 @@ export class ConnectHandler {
     const pod = await this.#pod(context);
     const path = logPath(pod, context.query);
     if ((pod.spec?.nodeName ?? '') === '') {
-      return { kind: 'bytes', status: 200, headers: { 'content-type': 'text/plain' }, body: Buffer.alloc(0) };
+      return bytesResponse(200, { 'content-type': 'text/plain' });
     }
     const address = await this.#addressOf(context, pod.spec?.nodeName ?? '');
     const response = await this.#client().request(address, 'GET', path, {}, undefined, context.signal);
@@ -102,7 +110,7 @@ export class ConnectHandler {
     }
     if (rest === '' && (request.method === 'GET' || request.method === 'HEAD')) {
       // Without the trailing slash, the page's relative links would resolve outside the proxy.
-      return { kind: 'bytes', status: 301, headers: { location: `${request.path}/${query}` }, body: Buffer.alloc(0) };
+      return bytesResponse(301, { location: `${request.path}/${query}` });
     }
     const headers = { ...forwardedHeaders(request), 'x-forwarded-uri': [request.path] };
     const response = target.kubelet
@@ -136,26 +144,18 @@ export class ConnectHandler {
     this.#logger.warn({ err: error, path: context.info.path }, 'connection to a node or pod failed');
   }
 
-  async #pod(context: RequestContext): Promise<Pod> {
-    const { info, registry } = context;
-    const pod = await registry.reader.readFresh(resources.pods, info.namespace, info.name);
-    if (pod === undefined) {
-      throw notFound(resources.pods, info.name);
-    }
-    return pod;
+  #pod({ info, registry }: RequestContext): Promise<Stored<Pod>> {
+    return registry.reader.readExisting(resources.pods, info.namespace, info.name);
   }
 
   async #addressOf(context: RequestContext, nodeName: string): Promise<KubeletAddress> {
-    const node = await context.registry.reader.readFresh(resources.nodes, '', nodeName);
-    if (node === undefined) {
-      throw notFound(resources.nodes, nodeName);
-    }
+    const node = await context.registry.reader.readExisting(resources.nodes, '', nodeName);
     return this.#client().addressOf(node);
   }
 }
 
 /** Turns a kubelet's plain-text error into a Status. */
-async function kubeletError(response: IncomingMessage, pod: Pod): Promise<Error> {
+async function kubeletError(response: IncomingMessage, pod: Stored<Pod>): Promise<Error> {
   let text = '';
   for await (const chunk of response) {
     text += String(chunk);
@@ -163,6 +163,6 @@ async function kubeletError(response: IncomingMessage, pod: Pod): Promise<Error>
       break;
     }
   }
-  const message = text.trim() || `the kubelet of pod ${pod.metadata?.name ?? ''} answered ${response.statusCode ?? 0}`;
-  return response.statusCode === 404 ? notFound(resources.pods, pod.metadata?.name ?? '') : badRequest(message);
+  const message = text.trim() || `the kubelet of pod ${pod.metadata.name} answered ${response.statusCode ?? 0}`;
+  return response.statusCode === 404 ? notFound(resources.pods, pod.metadata.name) : badRequest(message);
 }

@@ -7,11 +7,14 @@ import {
   forbidden,
   getCondition,
   internalError,
+  isBeingDeleted,
   isConflict,
+  isPodReady,
   isPodTerminal,
   labelSelectorMatches,
   type Pod,
   type PodDisruptionBudget,
+  removeCondition,
   resources,
   type StatusError,
   tooManyRequests,
@@ -23,7 +26,7 @@ import type { ApiResponse } from '../../request/exchange.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
 import type { Updated } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
-import type { StoredContext } from '../context.ts';
+import { requestAttributes, type StoredContext } from '../context.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { type Deletion, removeObject } from '../verbs/delete.ts';
@@ -55,23 +58,10 @@ export async function evict(context: StoredContext, budgets: StoredKind): Promis
   }
   const entry = await registry.objects.current(storedKind, info.namespace, info.name);
   const posted = inNamespace(body.object, info.namespace);
-  const attributes = {
-    operation: 'CREATE',
-    storedKind,
-    subresource: 'eviction',
-    namespace: info.namespace,
-    name: info.name,
-    object: posted,
-    old: entry?.object(),
-    user: context.user,
-    dryRun: options.dryRun,
-    warnings: context.warnings,
-    context,
-  } as const;
+  const attributes = { ...requestAttributes(context, options.dryRun), storedKind, old: entry?.object() };
   const eviction = (await registry.admission.admitPosted(attributes, posted)) as Eviction;
   const deletion: Deletion = {
     gracePeriodSeconds: eviction.deleteOptions?.gracePeriodSeconds,
-    propagation: undefined,
     uid: eviction.deleteOptions?.preconditions?.uid,
     resourceVersion: eviction.deleteOptions?.preconditions?.resourceVersion,
     dryRun: options.dryRun || (eviction.deleteOptions?.dryRun ?? []).length > 0,
@@ -137,7 +127,7 @@ async function markDisrupted(
     const existing = getCondition(conditions, DISRUPTED.type);
     if (!matchesPreconditions || (existing?.status === DISRUPTED.status && existing.reason === DISRUPTED.reason))
       return { kind: 'keep' };
-    const others = conditions.filter(({ type }) => type !== DISRUPTED.type);
+    const others = removeCondition(conditions, DISRUPTED.type);
     const status = { ...pod.status, conditions: [...others, { ...DISRUPTED, lastTransitionTime: now }] };
     return { kind: 'write', object: { ...pod, status } };
   });
@@ -151,24 +141,12 @@ async function checkBudget(
   pod: Pod,
   dryRun: boolean,
 ): Promise<Permission> {
-  if (isPodTerminal(pod) || pod.metadata?.deletionTimestamp !== undefined) return 'allowed';
-  return pod.status?.phase === 'Pending' ? 'while pending' : checkAndDecrement(context, budgets, pod, dryRun);
-}
-
-async function checkAndDecrement(
-  context: StoredContext,
-  budgets: StoredKind,
-  pod: Pod,
-  dryRun: boolean,
-): Promise<Permission> {
+  if (isPodTerminal(pod) || isBeingDeleted(pod)) return 'allowed';
+  if (pod.status?.phase === 'Pending') return 'while pending';
   const { registry, info } = context;
-  const matching: PodDisruptionBudget[] = [];
-  for (const budget of registry.reader.all(resources.poddisruptionbudgets, info.namespace)) {
-    if (labelSelectorMatches(budget.spec?.selector, pod.metadata?.labels)) {
-      matching.push(budget);
-    }
-  }
-  const budget = matching[0];
+  const all = [...registry.reader.all(resources.poddisruptionbudgets, info.namespace)];
+  const matching = all.filter(({ spec }) => labelSelectorMatches(spec?.selector, pod.metadata?.labels));
+  const [budget] = matching;
   if (budget === undefined) {
     return 'allowed';
   }
@@ -177,13 +155,11 @@ async function checkAndDecrement(
       'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
     );
   }
-  const ready = pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
-  if (!ready && mayEvictUnready(budget)) {
+  if (!isPodReady(pod) && mayEvictUnready(budget)) {
     return 'while unready';
   }
-  const name = budget.metadata?.name ?? '';
   try {
-    await registry.objects.update(budgets, info.namespace, name, { dryRun }, (current) => ({
+    await registry.objects.update(budgets, info.namespace, budget.metadata.name, { dryRun }, (current) => ({
       kind: 'write',
       object: decremented(current.object() as PodDisruptionBudget, info.name, rfc3339(registry.clock.now())),
     }));

@@ -1,13 +1,14 @@
 import { type ApiObject, badRequest, conflict, decodeObject, invalid, invalidValue, type Scale } from '@wherry/api';
-import { type Json, rfc3339 } from '@wherry/formats';
+import { type Json, rfc3339, withoutUndefined } from '@wherry/formats';
 import { type Strategy, scaleStrategy } from '@wherry/kinds';
 import type { SubresourceView } from '../../admission/chain.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { valueResponse } from '../../codecs/respond.ts';
+import type { Applied } from '../../managedfields/apply.ts';
 import { writeFilter } from '../../managedfields/reset-fields.ts';
 import { parentEntries, scaleApiVersion, scaleEntries } from '../../managedfields/scale.ts';
 import { shapeOfKind } from '../../managedfields/shape.ts';
-import { type Entries, trackUpdate, type Writer } from '../../managedfields/track-update.ts';
+import { trackUpdate, type Writer } from '../../managedfields/track-update.ts';
 import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
 import type { Fields } from '../../managedfields/values.ts';
 import type { ApiResponse, BytesResponse } from '../../request/exchange.ts';
@@ -19,9 +20,9 @@ import type { StoredContext } from '../context.ts';
 import { fieldManagerOf } from '../field-tracking.ts';
 import { checkName } from '../name-checks.ts';
 import { parseWriteOptions, type WriteOptions } from '../options.ts';
-import { includeObject, writtenBy } from '../responses/object-response.ts';
-import { metaApiVersion, partialOf } from '../responses/partial-metadata.ts';
-import { columnsOf, tableRow } from '../responses/table.ts';
+import { writtenBy } from '../responses/object-response.ts';
+import { partialOf } from '../responses/partial-metadata.ts';
+import { table } from '../responses/table.ts';
 import { readConfig } from '../verbs/applied-config.ts';
 import { applyOrConflict, decodedObject, isApply } from '../verbs/apply.ts';
 import { patchedObject, readPatch } from '../verbs/patch.ts';
@@ -51,7 +52,7 @@ export async function scale(context: StoredContext): Promise<ApiResponse> {
       const options = parseWriteOptions(context.query, 'UpdateOptions');
       const body = await readObject(context.request, expected(), options.fieldValidation);
       const desired = checkName(context, body.object) as Scale;
-      return write(context, options, () => desired);
+      return write(context, options, () => ({ scale: desired }));
     }
     default:
       return isApply(context) ? applyScale(context) : patchScale(context);
@@ -63,7 +64,7 @@ async function patchScale(context: StoredContext): Promise<ApiResponse> {
   const parsed = await readPatch(context);
   return write(context, options, (current) => {
     const present = (): Json => scaleOf(context.kind, current) as unknown as Json;
-    return patchedObject(present, parsed, expected(), options.fieldValidation).object as Scale;
+    return { scale: patchedObject(present, parsed, expected(), options.fieldValidation).object as Scale };
   });
 }
 
@@ -77,7 +78,7 @@ async function applyScale(context: StoredContext): Promise<ApiResponse> {
     const live = scaleOf(context.kind, current) as unknown as Fields;
     const managed = scaleEntries(current.object().metadata?.managedFields, scaleViewOf(context.kind).replicasPath);
     const applied = applyOrConflict({ kind, live, managed, config, writer: scaleWriter, force: options.force });
-    return { scale: decodedObject(applied, expected()) as Scale, entries: applied.managed };
+    return { scale: decodedObject(applied, expected()) as Scale, applied };
   });
 }
 
@@ -86,8 +87,11 @@ function writer(context: StoredContext, { fieldManager }: WriteOptions): Writer 
   return { manager, subresource, filter: writeFilter(resource), now: rfc3339(context.registry.clock.now()) };
 }
 
-/** The desired Scale; for an apply, with its managedFields. */
-type DesiredScale = Scale | { readonly scale: Scale; readonly entries: Entries };
+interface DesiredScale {
+  readonly scale: Scale;
+  /** The Scale's managedFields, which an apply has already computed. */
+  readonly applied?: Pick<Applied, 'managed'>;
+}
 
 async function write(
   context: StoredContext,
@@ -100,30 +104,27 @@ async function write(
   // The parent object is updated, so its strategy and validation apply.
   const parentContext: StoredContext = { ...context, info: { ...info, subresource: '' }, view: admissionView(view) };
   const result = await writeUpdate(parentContext, options.dryRun, (current) => {
-    const found = desired(current);
-    const next = 'scale' in found ? found.scale : found;
+    const { scale: next, applied } = desired(current);
     check(context, current, next);
     const replicas = next.spec?.replicas ?? 0;
     const live = current.object().metadata?.managedFields;
-    const entries =
-      'scale' in found
-        ? found.entries
-        : trackUpdate(
-            tracked(),
-            asFields(scaleOf(context.kind, current)),
-            asFields(next),
-            scaleEntries(live, view.replicasPath),
-            undefined,
-            scaleWriter,
-          );
-    const object = mutableObject(kind, current);
+    let entries = applied?.managed;
+    if (applied === undefined) {
+      const before = scaleOf(kind, current) as Fields;
+      entries = trackUpdate(
+        tracked(),
+        before,
+        next as Fields,
+        scaleEntries(live, view.replicasPath),
+        undefined,
+        scaleWriter,
+      );
+    }
+    const isTracked = live !== undefined || applied !== undefined;
     const managed = {
-      entries:
-        live === undefined && !('scale' in found)
-          ? undefined
-          : parentEntries(live, entries, kind.apiVersion, view.replicasPath),
+      entries: isTracked ? parentEntries(live, entries, kind.apiVersion, view.replicasPath) : undefined,
     };
-    return { object: view.withReplicas(object, replicas), managed };
+    return { object: view.withReplicas(mutableObject(kind, current), replicas), managed };
   });
   await awaitConversion(kind, [result.entry]);
   return { ...respond(context, result.entry), written: writtenBy(result.entry) };
@@ -136,10 +137,6 @@ function admissionView(view: ScaleView): SubresourceView {
     of: (object) => scaleOfObject(view, object),
     writeBack: (scale, object) => view.withReplicas(object, (scale as Scale).spec?.replicas ?? 0),
   };
-}
-
-function asFields(scale: Scale): Fields {
-  return scale as unknown as Fields;
 }
 
 /** @throws StatusError BadRequest, Conflict, Invalid */
@@ -163,7 +160,7 @@ function check({ info, storedKind, kind }: StoredContext, current: Entry, next: 
 }
 
 function respond(context: StoredContext, entry: Entry): BytesResponse {
-  const { representation, query, registry } = context;
+  const { representation } = context;
   const object = scaleOf(context.kind, entry);
   if (representation.form === 'object') {
     return valueResponse(200, object, representation);
@@ -171,16 +168,12 @@ function respond(context: StoredContext, entry: Entry): BytesResponse {
   if (representation.form === 'partial') {
     return valueResponse(200, partialOf(object, representation), representation);
   }
-  const strategy = scaleStrategy as unknown as Strategy;
-  const row = tableRow(strategy, object, object, includeObject(query), registry.clock.now(), representation);
-  const table = {
-    kind: 'Table',
-    apiVersion: metaApiVersion(representation),
-    metadata: { resourceVersion: String(entry.revision) },
-    columnDefinitions: columnsOf(strategy),
-    rows: [row],
-  };
-  return valueResponse(200, table, representation);
+  const metadata = { resourceVersion: String(entry.revision) };
+  return valueResponse(
+    200,
+    table(context, scaleStrategy as unknown as Strategy, [{ object }], metadata),
+    representation,
+  );
 }
 
 function scaleOf(kind: ServedKind, entry: Entry): Scale {
@@ -193,13 +186,7 @@ function scaleOfObject(view: ScaleView, object: ApiObject): Scale {
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
-    metadata: {
-      ...(name === undefined ? {} : { name }),
-      ...(namespace === undefined ? {} : { namespace }),
-      ...(uid === undefined ? {} : { uid }),
-      ...(resourceVersion === undefined ? {} : { resourceVersion }),
-      ...(creationTimestamp === undefined ? {} : { creationTimestamp }),
-    },
+    metadata: withoutUndefined({ name, namespace, uid, resourceVersion, creationTimestamp }),
     spec: { replicas: desired },
     status: { replicas: actual, ...(selector === '' ? {} : { selector }) },
   };

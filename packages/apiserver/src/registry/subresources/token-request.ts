@@ -7,16 +7,21 @@ import {
   type FieldError,
   invalid,
   invalidValue,
-  notFound,
   resources,
+  type Stored,
   type TokenRequest,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/formats';
-import type { BoundReference, ServiceAccountTokens, TokenOptions } from '../../auth/service-account-tokens.ts';
+import { rfc3339, withoutUndefined } from '@wherry/formats';
+import type {
+  BoundClaims,
+  BoundReference,
+  ServiceAccountTokens,
+  TokenOptions,
+} from '../../auth/service-account-tokens.ts';
 import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
-import type { StoredContext } from '../context.ts';
+import { requestAttributes, type StoredContext } from '../context.ts';
 import { parseWriteOptions } from '../options.ts';
 
 const GROUP = 'authentication.k8s.io';
@@ -32,10 +37,7 @@ export async function requestToken(context: StoredContext, tokens: ServiceAccoun
   const { info, registry } = context;
   const admitted = await admittedRequest(context);
   checkMetadata(admitted, info.namespace, info.name);
-  const account = await registry.reader.readFresh(resources.serviceaccounts, info.namespace, info.name);
-  if (account === undefined) {
-    throw notFound(resources.serviceaccounts, info.name);
-  }
+  const account = await registry.reader.readExisting(resources.serviceaccounts, info.namespace, info.name);
   const requestedSeconds = admitted.spec.expirationSeconds ?? EXPIRATION_SECONDS_DEFAULT;
   checkExpiration(requestedSeconds);
   // kubectl omits the field although the schema requires it.
@@ -75,16 +77,12 @@ export async function requestToken(context: StoredContext, tokens: ServiceAccoun
 }
 
 async function admittedRequest(context: StoredContext): Promise<TokenRequest> {
-  const { info, registry, user, warnings } = context;
   const options = parseWriteOptions(context.query, 'CreateOptions');
   const expected = builtInKind(GROUP, 'v1', 'TokenRequest');
   const body = await readObject(context.request, expected, options.fieldValidation);
   const request = applyDefaults(expected.group, expected.version, expected.kind, body.object as TokenRequest);
-  const common = { operation: 'CREATE', storedKind: context.storedKind, subresource: 'token', old: undefined } as const;
-  const { namespace, name } = info;
-  const { dryRun } = options;
-  const attributes = { ...common, namespace, name, object: request, user, dryRun, warnings, context };
-  return (await registry.admission.admitPosted(attributes, request)) as TokenRequest;
+  const attributes = { ...requestAttributes(context, options.dryRun), storedKind: context.storedKind };
+  return context.registry.admission.admitPosted(attributes, request);
 }
 
 function throwInvalid(name: string, errors: readonly FieldError[]): never {
@@ -120,11 +118,7 @@ function shortened(seconds: number, { expirationSecondsMax }: TokenOptions, warn
   return expirationSecondsMax;
 }
 
-interface Bound {
-  readonly pod?: BoundReference;
-  readonly node?: BoundReference;
-  readonly secret?: BoundReference;
-}
+type Bound = Pick<BoundClaims, 'pod' | 'node' | 'secret'>;
 
 /** Resolves the object that the token is bound to. For a pod, its node is recorded too. */
 async function boundObject(context: StoredContext, { spec }: TokenRequest): Promise<Bound> {
@@ -134,57 +128,32 @@ async function boundObject(context: StoredContext, { spec }: TokenRequest): Prom
   const { reader } = context.registry;
   const { namespace, name: account } = context.info;
   const { kind = '', apiVersion = '', name = '', uid = '' } = spec.boundObjectRef;
-  const reference = { kind, name, expectedUid: uid };
+  const referenceTo = ({ metadata }: Stored): BoundReference => {
+    if (uid === '' || uid === metadata.uid) return { name, uid: metadata.uid };
+    const detail = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`;
+    throw conflict({ group: '', resource: kind }, name, detail);
+  };
   switch (apiVersion.includes('/') ? '' : kind) {
     case 'Pod': {
-      const pod = await reader.readFresh(resources.pods, namespace, name);
-      if (pod === undefined) {
-        throw notFound(resources.pods, name);
-      }
+      const pod = await reader.readExisting(resources.pods, namespace, name);
       if (pod.spec?.serviceAccountName !== account) {
         throw badRequest(
           `cannot bind token for serviceaccount ${JSON.stringify(account)} to pod running with different serviceaccount name.`,
         );
       }
-      const bound = withUid(reference, pod.metadata?.uid);
+      const bound = referenceTo(pod);
       const nodeName = pod.spec.nodeName ?? '';
-      const node = nodeName === '' ? undefined : await reader.readFresh(resources.nodes, '', nodeName);
-      const nodeUid = node?.metadata?.uid;
-      return nodeName === ''
-        ? { pod: bound }
-        : { pod: bound, node: { name: nodeName, ...(nodeUid === undefined ? {} : { uid: nodeUid }) } };
+      if (nodeName === '') return { pod: bound };
+      const node = await reader.readFresh(resources.nodes, '', nodeName);
+      return { pod: bound, node: withoutUndefined({ name: nodeName, uid: node?.metadata.uid }) };
     }
-    case 'Node': {
-      const node = await reader.readFresh(resources.nodes, '', name);
-      if (node === undefined) {
-        throw notFound(resources.nodes, name);
-      }
-      return { node: withUid(reference, node.metadata?.uid) };
-    }
-    case 'Secret': {
-      const secret = await reader.readFresh(resources.secrets, namespace, name);
-      if (secret === undefined) {
-        throw notFound(resources.secrets, name);
-      }
-      return { secret: withUid(reference, secret.metadata?.uid) };
-    }
+    case 'Node':
+      return { node: referenceTo(await reader.readExisting(resources.nodes, '', name)) };
+    case 'Secret':
+      return { secret: referenceTo(await reader.readExisting(resources.secrets, namespace, name)) };
     default: {
       const groupVersion = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`;
       throw badRequest(`cannot bind token to object of type ${groupVersion}, Kind=${kind}`);
     }
   }
-}
-
-function withUid(
-  { kind, name, expectedUid }: { readonly kind: string; readonly name: string; readonly expectedUid: string },
-  uid = '',
-): BoundReference {
-  if (expectedUid !== '' && expectedUid !== uid) {
-    throw conflict(
-      { group: '', resource: kind },
-      name,
-      `the UID in the bound object reference (${expectedUid}) does not match the UID in record. The object might have been deleted and then recreated`,
-    );
-  }
-  return { name, uid };
 }

@@ -8,7 +8,6 @@ import {
   generateNameConflict,
   invalid,
   isAlreadyExists,
-  type ObjectMeta,
   type ObjectNode,
 } from '@wherry/api';
 import { randomSuffix } from '@wherry/daemon';
@@ -23,9 +22,9 @@ import { expectedOf, readObject } from '../../resources/decode.ts';
 import { genericError } from '../../resources/generic-error.ts';
 import { isTooLarge, mayHaveHappened, withoutManagedFields } from '../../resources/object-store.ts';
 import type { ServedKind, StoredKind } from '../../resources/served-kind.ts';
-import { type Registry, type RequestContext, type StoredContext, strategyContext } from '../context.ts';
+import { allocatorOf, type Registry, type RequestContext, type StoredContext, strategyContext } from '../context.ts';
 import { entriesOfNew, type FieldManager, fieldManagerOf, repairAdmittedMetadata } from '../field-tracking.ts';
-import { generatedName, metadataErrors } from '../metadata.ts';
+import { clientMetadata, generatedName, metadataErrors } from '../metadata.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
@@ -100,17 +99,18 @@ export async function createObject(registry: Registry, creation: Creation): Prom
 async function createNamed(registry: Registry, creation: Creation, admitted: ApiObject, name: string): Promise<Entry> {
   const { storedKind, dryRun } = creation;
   const object = withoutResourceVersion(await prepareAndValidate(registry, creation, admitted, name), dryRun);
-  const allocated = await registry.allocation.allocate(storedKind, object, undefined, dryRun);
+  const allocated = await allocatorOf(registry, storedKind)?.allocate(object, undefined, dryRun);
+  const complete = allocated?.object ?? object;
   try {
     const { converter } = creation.kind.custom ?? {};
-    const storable = converter === undefined ? allocated.object : await converter.toStored(allocated.object);
+    const storable = converter === undefined ? complete : await converter.toStored(complete);
     return await registry.objects.create(storedKind, storable, dryRun).catch((error: unknown) => {
       if (!isTooLarge(error) || 'entries' in creation.managed) throw error;
       return registry.objects.create(storedKind, withoutManagedFields(storable), dryRun);
     });
   } catch (error) {
     if (!mayHaveHappened(error)) {
-      await allocated.rollback();
+      await allocated?.rollback();
     }
     throw error;
   }
@@ -149,7 +149,10 @@ async function mutate(registry: Registry, creation: Creation): Promise<ApiObject
   const { managed } = creation;
   const managedFields =
     'entries' in managed ? managed.entries : entriesOfNew(registry, kind, withoutDeletion(defaulted), managed);
-  const metadata = { ...clientMetadata(creation.object, namespace), ...(managedFields && { managedFields }) };
+  const metadata = {
+    ...clientMetadata(inNamespace(creation.object, namespace)),
+    ...(managedFields && { managedFields }),
+  };
   const converted = kind.conversion?.toStored(defaulted) ?? defaulted;
   const object = { ...withoutStatus(converted, creation), ...strategyTypeMeta(kind, storedKind), metadata };
   const name = metadata.name ?? '';
@@ -168,7 +171,7 @@ async function prepareAndValidate(
   const { kind, storedKind, namespace, user, warnings } = creation;
   const { strategy } = kind;
   const metadata = {
-    ...clientMetadata(admitted, namespace),
+    ...clientMetadata(inNamespace(admitted, namespace)),
     ...(admitted.metadata?.managedFields && { managedFields: admitted.metadata.managedFields }),
     name,
     uid: registry.random.uuid(),
@@ -217,19 +220,4 @@ function withEmptyStatus(object: ApiObject, { alwaysWritten }: ObjectNode): ApiO
   const { status: _status, ...rest } = object as ApiObject & { status?: unknown };
   const field = alwaysWritten.find(({ name }) => name === 'status');
   return field === undefined ? rest : ({ ...rest, status: emptyValue(field.node) } as ApiObject);
-}
-
-/** The metadata without the fields that only the server sets. @throws StatusError BadRequest */
-function clientMetadata(object: ApiObject, namespace: string): ObjectMeta {
-  const sent = inNamespace(object, namespace).metadata ?? {};
-  const {
-    managedFields: _managed,
-    selfLink: _self,
-    uid: _uid,
-    creationTimestamp: _creation,
-    deletionTimestamp: _deletion,
-    deletionGracePeriodSeconds: _grace,
-    ...kept
-  } = sent;
-  return kept;
 }

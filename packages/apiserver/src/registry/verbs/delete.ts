@@ -12,7 +12,7 @@ import {
   notSupported,
   type Status,
 } from '@wherry/api';
-import { nextInt64, ownValue, rfc3339 } from '@wherry/formats';
+import { isObject, type Json, nextInt64, rfc3339, withoutUndefined } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import { BODY_BYTES_MAX, bodyType, parseBody } from '../../codecs/body.ts';
 import { success, valueResponse } from '../../codecs/respond.ts';
@@ -21,50 +21,21 @@ import { isTrue } from '../../request/request-info.ts';
 import { awaitConversion, strategyObject } from '../../resources/custom-conversion.ts';
 import { builtInKind, decodeValue } from '../../resources/decode.ts';
 import type { Change, Updated } from '../../resources/object-store.ts';
-import type { StoredContext } from '../context.ts';
+import { allocatorOf, requestAttributes, type StoredContext } from '../context.ts';
 import { parseNumber } from '../options.ts';
 import { entryResponse } from '../responses/object-response.ts';
-import { type Propagation, planDeletion } from './deletion-plan.ts';
+import { type DeletionRequest, type Propagation, planDeletion } from './deletion-plan.ts';
 
 const deleteOptionsKind = { group: '', version: 'v1', kind: 'DeleteOptions' };
 
 /** A DELETE's options, from its body and its query. */
-export interface Deletion {
-  readonly gracePeriodSeconds: number | bigint | undefined;
-  readonly propagation: Propagation | undefined;
-  readonly uid: string | undefined;
-  readonly resourceVersion: string | undefined;
+export interface Deletion extends DeletionRequest {
+  readonly uid?: string | undefined;
+  readonly resourceVersion?: string | undefined;
   readonly dryRun: boolean;
   /** Input for admission. Absent for evictions, which were admitted as such, and for the server's own deletions. */
   readonly admissionInput?: { readonly context: StoredContext; readonly options: DeleteOptions };
 }
-
-/** Resources whose DELETE returns the object, as upstream. The others return a Status. */
-const returnsObject: Readonly<Record<string, ReadonlySet<string>>> = {
-  '': new Set([
-    'pods',
-    'podtemplates',
-    'persistentvolumes',
-    'persistentvolumeclaims',
-    'resourcequotas',
-    'serviceaccounts',
-    'services',
-  ]),
-  'storage.k8s.io': new Set([
-    'csidrivers',
-    'csinodes',
-    'storageclasses',
-    'volumeattachments',
-    'volumeattributesclasses',
-  ]),
-  'resource.k8s.io': new Set([
-    'deviceclasses',
-    'devicetaintrules',
-    'resourceclaims',
-    'resourceclaimtemplates',
-    'resourceslices',
-  ]),
-};
 
 const orphanWarning =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
@@ -89,7 +60,7 @@ async function deleteResponse(context: StoredContext, result: Updated): Promise<
     const last = withDeletionFields(result.entry.object(), rfc3339(context.registry.clock.now()));
     return valueResponse(200, last, context.representation);
   }
-  if (result.kind !== 'removed' || ownValue(returnsObject, storedKind.group)?.has(storedKind.resource) === true) {
+  if (result.kind !== 'removed' || context.kind.resource.returnsDeleted) {
     return entryResponse(context, 200, result.entry);
   }
   return valueResponse(200, removedStatus(context, result.entry), { ...context.representation, form: 'object' });
@@ -114,12 +85,7 @@ function withDeletionFields(object: ApiObject, now: string): ApiObject {
 function removedStatus(context: StoredContext, entry: Entry): Status {
   const { group, resource } = context.storedKind;
   const uid = entry.object().metadata?.uid;
-  return success({
-    name: entry.name,
-    ...(group === '' ? {} : { group }),
-    kind: resource,
-    ...(uid === undefined ? {} : { uid }),
-  });
+  return success(withoutUndefined({ name: entry.name, group: group || undefined, kind: resource, uid }));
 }
 
 /** Removes one object, or marks it as terminating. @throws StatusError NotFound, Conflict, Forbidden */
@@ -145,7 +111,7 @@ export async function removeObject(
     },
   );
   if (result.kind === 'removed' && !deletion.dryRun) {
-    await registry.allocation.release(storedKind, result.entry.object());
+    await allocatorOf(registry, storedKind)?.release(result.entry.object());
   }
   return result;
 }
@@ -155,9 +121,10 @@ async function admitDeletion(
   current: Entry,
   dryRun: boolean,
 ): Promise<void> {
-  const { registry, storedKind, kind, user, warnings } = context;
+  const { registry, storedKind, kind } = context;
   await awaitConversion(kind, [current]);
   await registry.admission.validateDeletion({
+    ...requestAttributes(context, dryRun),
     operation: 'DELETE',
     storedKind,
     subresource: '',
@@ -165,10 +132,6 @@ async function admitDeletion(
     name: current.name,
     object: undefined,
     old: strategyObject(kind, current),
-    user,
-    dryRun,
-    warnings,
-    context,
     deleteOptions: options,
   });
 }
@@ -200,13 +163,10 @@ function checkPreconditions(
 export async function readDeletion(context: StoredContext): Promise<Deletion> {
   const { query, request } = context;
   const bytes = await request.readBody(BODY_BYTES_MAX);
-  let options: DeleteOptions;
-  if (bytes.length > 0) {
-    const { value } = parseBody(bytes, bodyType(request.header('content-type')), deleteOptionsKind);
-    options = decodeDeleteOptions(value);
-  } else {
-    options = fromQuery(query);
-  }
+  const options =
+    bytes.length === 0
+      ? fromQuery(query)
+      : decodeDeleteOptions(parseBody(bytes, bodyType(request.header('content-type')), deleteOptionsKind).value);
   const errors = optionErrors(options);
   if (errors.length > 0) {
     throw invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors);
@@ -221,10 +181,9 @@ export async function readDeletion(context: StoredContext): Promise<Deletion> {
   };
 }
 
-function decodeDeleteOptions(value: Parameters<typeof decodeValue>[0]): DeleteOptions {
+function decodeDeleteOptions(value: Json): DeleteOptions {
   // DeleteOptions is the same in every group, so any apiVersion is accepted.
-  const plain =
-    typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value, apiVersion: 'v1' } : value;
+  const plain = isObject(value) ? { ...value, apiVersion: 'v1' } : value;
   return decodeValue(plain, builtInKind('', 'v1', 'DeleteOptions'), 'Ignore', badRequest).object as DeleteOptions;
 }
 
@@ -245,13 +204,8 @@ function optionErrors(options: DeleteOptions): readonly FieldError[] {
   const errors: FieldError[] = [];
   const { propagationPolicy, orphanDependents, dryRun = [] } = options;
   if (propagationPolicy !== undefined && orphanDependents !== undefined) {
-    errors.push(
-      invalidValue(
-        'propagationPolicy',
-        propagationPolicy,
-        'orphanDependents and deletionPropagation cannot be both set',
-      ),
-    );
+    const detail = 'orphanDependents and deletionPropagation cannot be both set';
+    errors.push(invalidValue('propagationPolicy', propagationPolicy, detail));
   }
   if (propagationPolicy !== undefined && !isPropagation(propagationPolicy)) {
     errors.push(notSupported('propagationPolicy', propagationPolicy, ['Foreground', 'Background', 'Orphan', 'nil']));

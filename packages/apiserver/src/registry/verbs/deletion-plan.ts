@@ -1,14 +1,14 @@
 // Upstream: k8s.io/apiserver/pkg/registry/rest/delete.go, BeforeDelete.
 
 import type { ApiObject, ObjectMeta } from '@wherry/api';
-import { nextInt64, rfc3339 } from '@wherry/formats';
+import { jsonEqual, nextInt64, rfc3339 } from '@wherry/formats';
 import type { Strategy } from '@wherry/kinds';
 
 export type Propagation = 'Orphan' | 'Background' | 'Foreground';
 
 export interface DeletionRequest {
-  readonly gracePeriodSeconds: number | bigint | undefined;
-  readonly propagation: Propagation | undefined;
+  readonly gracePeriodSeconds?: number | bigint | undefined;
+  readonly propagation?: Propagation | undefined;
 }
 
 /** What a DELETE does to an object. */
@@ -36,7 +36,7 @@ export function planDeletion(
   // A namespace's contents are always deleted first, so propagation does not apply.
   const propagation = specFinalizers(object).length > 0 ? undefined : request.propagation;
   const finalizers = finalizersAfter(metadata.finalizers ?? [], strategy, propagation);
-  const changed = !sameList(finalizers, metadata.finalizers ?? []);
+  const changed = !jsonEqual(finalizers, metadata.finalizers ?? []);
   if (strategy.gracefulDeletion !== undefined) {
     const seconds = nextGracePeriod(object, strategy.gracefulDeletion, request.gracePeriodSeconds);
     return seconds === undefined ? { kind: 'keep' } : planGraceful(object, seconds, finalizers, nowMs);
@@ -48,14 +48,7 @@ export function planDeletion(
   if (metadata.deletionTimestamp !== undefined && !changed) {
     return { kind: 'keep' };
   }
-  const marked = mark(
-    object,
-    metadata.deletionTimestamp ?? rfc3339(nowMs),
-    0,
-    finalizers,
-    metadata.deletionTimestamp === undefined,
-  );
-  return { kind: 'mark', object: marked };
+  return mark(object, metadata.deletionTimestamp ?? rfc3339(nowMs), 0, finalizers);
 }
 
 /** The grace period to apply; undefined if the current one stays. A grace period can only be shortened. */
@@ -82,10 +75,10 @@ function planGraceful(
   if (seconds === 0 && finalizers.length === 0) {
     return { kind: 'remove' };
   }
-  const isFirst = deletionTimestamp === undefined;
   // A shortened grace period counts from the start of the deletion.
-  const startedMs = isFirst ? nowMs : Date.parse(deletionTimestamp) - durationMs(deletionGracePeriodSeconds);
-  return { kind: 'mark', object: mark(object, rfc3339(startedMs + durationMs(seconds)), seconds, finalizers, isFirst) };
+  const startedMs =
+    deletionTimestamp === undefined ? nowMs : Date.parse(deletionTimestamp) - durationMs(deletionGracePeriodSeconds);
+  return mark(object, rfc3339(startedMs + durationMs(seconds)), seconds, finalizers);
 }
 
 /** Wraps around at 292 years like Go's time.Duration, so that any int64 gives a representable time. */
@@ -98,19 +91,18 @@ function mark(
   deletionTimestamp: string,
   seconds: number | bigint,
   finalizers: readonly string[],
-  isFirst: boolean,
-): ApiObject {
+): DeletionPlan {
   const { finalizers: _old, ...rest } = object.metadata ?? {};
-  const generation = rest.generation;
+  const { generation = 0 } = rest;
   const metadata: ObjectMeta = {
     ...rest,
     deletionTimestamp,
     // Namespaces have no grace period; their controller finishes the deletion.
     ...(isNamespace(object) ? {} : { deletionGracePeriodSeconds: seconds }),
     ...(finalizers.length === 0 ? {} : { finalizers }),
-    ...(isFirst && generation !== undefined && generation > 0 ? { generation: nextInt64(generation) as number } : {}),
+    ...(rest.deletionTimestamp === undefined && generation > 0 ? { generation: nextInt64(generation) as number } : {}),
   };
-  return withPhase({ ...object, metadata });
+  return { kind: 'mark', object: withPhase({ ...object, metadata }) };
 }
 
 /** Sets a namespace's phase to Terminating. */
@@ -140,10 +132,6 @@ function finalizersAfter(
     case 'Background':
       return others;
   }
-}
-
-function sameList(left: readonly string[], right: readonly string[]): boolean {
-  return left.length === right.length && left.every((item, index) => item === right[index]);
 }
 
 function isNamespace(object: ApiObject): boolean {

@@ -5,22 +5,20 @@ const cache = new WeakMap<ObjectNode, PatchMeta>();
 
 /** A kind's patch strategies and merge keys, derived from its schema. */
 export function patchMeta(node: ObjectNode): PatchMeta {
-  let meta = cache.get(node);
-  if (meta === undefined) {
-    const fields = new Map<string, MergeField>();
-    meta = {
-      field(name) {
-        const field = node.fields.get(name);
-        if (field === undefined) {
-          return undefined;
-        }
-        const merged = fields.get(name) ?? mergeField(field);
-        fields.set(name, merged);
-        return merged;
-      },
-    };
-    cache.set(node, meta);
-  }
+  return cache.get(node) ?? cacheMeta(node);
+}
+
+/** Fields are resolved on first use, because schemas can be recursive. */
+function cacheMeta(node: ObjectNode): PatchMeta {
+  const fields = new Map<string, MergeField>();
+  const meta: PatchMeta = {
+    field(name) {
+      const field = node.fields.get(name);
+      if (field !== undefined && !fields.has(name)) fields.set(name, mergeField(field));
+      return fields.get(name);
+    },
+  };
+  cache.set(node, meta);
   return meta;
 }
 
@@ -46,7 +44,16 @@ function nestedMeta(node: SchemaNode): PatchMeta | undefined {
         ? undefined
         : { field: () => ({ meta: values, mergeKey: undefined, merge: false, replace: false, retainKeys: false }) };
     }
-    default:
+    case 'string':
+    case 'bytes':
+    case 'integer':
+    case 'number':
+    case 'boolean':
+    case 'intOrString':
+    case 'quantity':
+    case 'time':
+    case 'microTime':
+    case 'any':
       return undefined;
   }
 }

@@ -19,7 +19,7 @@ import { applyMergePatch } from '../../patch/merge-patch.ts';
 import { PatchError } from '../../patch/patch-error.ts';
 import { applyStrategicMerge } from '../../patch/strategic-merge.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
-import { unknownBodyType } from '../../request/router-errors.ts';
+import { unknownBodyType, unprocessable } from '../../request/router-errors.ts';
 import { type DecodedBody, decodeValue, type ExpectedKind, expectedOf } from '../../resources/decode.ts';
 import { mutableJson, mutableObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
@@ -169,18 +169,6 @@ function toStatusError(error: PatchError): StatusError {
     case 'tooLarge':
       return requestEntityTooLarge(error.message);
     case 'unprocessable':
-      return new StatusError(
-        {
-          kind: 'Status',
-          apiVersion: 'v1',
-          metadata: {},
-          status: 'Failure',
-          message: 'the server rejected our request due to an error in our request',
-          reason: 'Invalid',
-          details: {},
-          code: 422,
-        },
-        { cause: error },
-      );
+      return unprocessable(error);
   }
 }

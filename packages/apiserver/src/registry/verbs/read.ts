@@ -56,8 +56,8 @@ export interface Page {
   readonly entries: readonly Entry[];
   readonly revision: number;
   /** The start of the next page, relative to the resource's prefix. */
-  readonly next: string | undefined;
-  readonly remaining: number | undefined;
+  readonly next?: string;
+  readonly remaining?: number | undefined;
 }
 
 export async function list(context: StoredContext): Promise<ApiResponse> {
@@ -71,14 +71,8 @@ export async function list(context: StoredContext): Promise<ApiResponse> {
 }
 
 export async function findEntries(context: StoredContext, options: ListOptions): Promise<Page> {
-  const { kind, storedKind, info } = context;
-  const selection = selectionOf(
-    kind,
-    storedKind,
-    storedKind.namespaced ? info.namespace : '',
-    options.labels,
-    options.fields,
-  );
+  const { storedKind } = context;
+  const selection = selectionOf(context, options);
   const { watchCache } = context.registry;
   if (options.continueToken !== '') {
     const token = decodeContinue(options.continueToken);
@@ -148,22 +142,11 @@ async function findInCache(
   if (selection.name !== undefined && selection.namespace !== undefined) {
     const entry = cache.get(selection.namespace, selection.name);
     if (entry !== undefined) await selection.prepare?.([entry]);
-    return {
-      entries: entry !== undefined && selection.matches(entry) ? [entry] : [],
-      revision,
-      next: undefined,
-      remaining: undefined,
-    };
+    return { entries: entry !== undefined && selection.matches(entry) ? [entry] : [], revision };
   }
   const parts = cache.snapshot(selection.namespace);
   if (limit === 0 && start === '' && selection.selectsAll) {
-    const only = parts[0];
-    return {
-      entries: parts.length === 1 && only !== undefined ? only : parts.flat(),
-      revision,
-      next: undefined,
-      remaining: undefined,
-    };
+    return { entries: (parts.length === 1 && parts[0]) || parts.flat(), revision };
   }
   return findInSnapshot(context, selection, parts, { revision, start }, limit);
 }
@@ -192,7 +175,7 @@ async function findInSnapshot(
       entries.push(entry);
     }
   }
-  return { entries, revision, next: undefined, remaining: undefined };
+  return { entries, revision };
 }
 
 /** The smallest key after the entry's: its own with a zero byte appended. */
@@ -246,7 +229,7 @@ async function findInStore(
     }
     const last = page.items.at(-1);
     if (last === undefined || page.remaining === 0) {
-      return { entries, revision: token.revision, next: undefined, remaining: undefined };
+      return { entries, revision: token.revision };
     }
     start = `${last.key}\0`;
     registry.logger.debug({ start }, 'reading the next page of a list at a past revision');

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/update.go and k8s.io/apiserver/pkg/registry/rest/update.go,
 // BeforeUpdate.
 import { type ApiObject, applyDefaults, conflict, type FieldError, invalid, type ObjectMeta } from '@wherry/api';
-import { type Json, jsonEqual } from '@wherry/formats';
+import { jsonEqual } from '@wherry/formats';
 import { withErrorLimit } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
@@ -14,7 +14,8 @@ import {
   type Updated,
   withoutManagedFields,
 } from '../../resources/object-store.ts';
-import { type StoredContext, strategyContext } from '../context.ts';
+import type { Allocated } from '../allocation/service-allocation.ts';
+import { allocatorOf, type StoredContext, strategyContext } from '../context.ts';
 import { entriesAfter, type FieldManager, fieldManagerOf, repairAdmittedMetadata } from '../field-tracking.ts';
 import { carryOver, metadataUpdateErrors } from '../metadata.ts';
 import { checkName } from '../name-checks.ts';
@@ -59,23 +60,21 @@ export async function writeUpdate(
 ): Promise<Updated> {
   const { registry, storedKind, info } = context;
   const namespace = storedKind.namespaced ? info.namespace : '';
-  let rollback = async (): Promise<void> => {};
-  let releaseOld = async (): Promise<void> => {};
+  const allocator = allocatorOf(registry, storedKind);
+  let allocated: Allocated | undefined;
   let mayDropManagers = false;
   let dropsManagers = false;
   const change = async (current: Entry): Promise<Change> => {
-    await rollback();
+    await allocated?.rollback();
     await awaitConversion(context.kind, [current]);
     const desired = next(current);
     mayDropManagers = !('entries' in desired.managed);
     let plan = await planUpdate(context, current, desired, dryRun);
     if (dropsManagers && plan.kind === 'write') plan = { ...plan, object: withoutManagedFields(plan.object) };
-    if (plan.kind !== 'write' || info.subresource !== '') {
+    if (allocator === undefined || plan.kind !== 'write' || info.subresource !== '') {
       return plan;
     }
-    const allocated = await registry.allocation.allocate(storedKind, plan.object, current.object(), dryRun);
-    rollback = allocated.rollback;
-    releaseOld = allocated.releaseOld;
+    allocated = await allocator.allocate(plan.object, current.object(), dryRun);
     return { kind: 'write', object: allocated.object };
   };
   const createMissing = missing === undefined ? undefined : () => createOnUpdate(context, missing(), namespace, dryRun);
@@ -86,11 +85,12 @@ export async function writeUpdate(
       dropsManagers = true;
       return write();
     });
-    await releaseOld();
-    return await afterUpdate(context, updated, dryRun);
+    await allocated?.releaseOld();
+    if (updated.kind === 'removed' && !dryRun) await allocator?.release(updated.entry.object());
+    return updated;
   } catch (error) {
     if (!mayHaveHappened(error)) {
-      await rollback();
+      await allocated?.rollback();
     }
     throw error;
   }
@@ -104,11 +104,8 @@ async function createOnUpdate(
 ): Promise<Entry> {
   if ((object.metadata?.uid ?? '') !== '' || (object.metadata?.resourceVersion ?? '') !== '') {
     // The client meant to update an object that no longer exists.
-    throw conflict(
-      context.storedKind,
-      context.info.name,
-      storageErrorText(context, namespace, dryRun, 'Precondition failed'),
-    );
+    const text = storageErrorText(context, namespace, dryRun, 'Precondition failed');
+    throw conflict(context.storedKind, context.info.name, text);
   }
   const { registry, kind, storedKind, user, warnings } = context;
   return createObject(registry, { kind, storedKind, namespace, object, user, dryRun, warnings, managed, context });
@@ -123,13 +120,6 @@ function storageErrorText(
 ): string {
   const key = storedKind.cache.key(namespace, info.name).replace(dryRun ? /^\/registry(?=\/)/ : '', '');
   return `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${detail}`;
-}
-
-async function afterUpdate(context: StoredContext, updated: Updated, dryRun: boolean): Promise<Updated> {
-  if (updated.kind === 'removed' && !dryRun) {
-    await context.registry.allocation.release(context.storedKind, updated.entry.object());
-  }
-  return updated;
 }
 
 /**
@@ -252,9 +242,9 @@ function withGeneration(next: ApiObject, old: ApiObject, context: StoredContext)
 
 /** Without a status subresource, the status counts like any other field. */
 function sameSpecification(next: ApiObject, old: ApiObject, hasStatus: boolean): boolean {
-  const withoutMetadata = (object: ApiObject): Json => {
+  const withoutMetadata = (object: ApiObject): object => {
     const { metadata: _metadata, status, ...rest } = object as ApiObject & { status?: unknown };
-    return (hasStatus || status === undefined ? rest : { ...rest, status }) as unknown as Json;
+    return hasStatus ? rest : { ...rest, status };
   };
   return jsonEqual(withoutMetadata(next), withoutMetadata(old));
 }

@@ -19,15 +19,8 @@ const TIMEOUT_SECONDS_MIN = 1_800;
 type Start = WatcherStart | { readonly expired: Status };
 
 export async function watch(context: StoredContext, bookmarks: Bookmarks): Promise<ApiResponse> {
-  const { kind, storedKind, info } = context;
-  const options = withName(parseListOptions(context.query, true), info.name);
-  const selection = selectionOf(
-    kind,
-    storedKind,
-    storedKind.namespaced ? info.namespace : '',
-    options.labels,
-    options.fields,
-  );
+  const options = withName(parseListOptions(context.query, true), context.info.name);
+  const selection = selectionOf(context, options);
   const needsState = options.resourceVersion === undefined || options.sendInitialEvents === true;
   // Even with any resourceVersion, a starting server waits for its history; otherwise every watch would get 410.
   await awaitRevision(context, needsState ? options.resourceVersion : 0);

@@ -19,7 +19,8 @@ import { apiUserInfo, groups, type UserInfo } from '../../auth/user.ts';
 import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
-import type { RequestContext } from '../context.ts';
+import { type RequestContext, requestAttributes } from '../context.ts';
+import { clientMetadata } from '../metadata.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { localReviewErrors, reviewAttributes, selfReviewErrors, subjectReviewErrors } from './access-review.ts';
@@ -40,13 +41,18 @@ export class Reviews {
   async create(context: RequestContext): Promise<ApiResponse> {
     const { group, version, kind, resource } = context.kind.resource;
     const options = parseWriteOptions(context.query, 'CreateOptions');
-    const { registry, info, user, warnings } = context;
+    const { registry, info } = context;
     const body = await readObject(context.request, builtInKind(group, version, kind), options.fieldValidation);
     const object = info.namespace === '' ? withoutNamespace(body.object) : body.object;
-    const common = { operation: 'CREATE', subresource: '', namespace: info.namespace, old: undefined } as const;
-    const attributes = { ...common, name: '', object, user, dryRun: options.dryRun, warnings, context };
+    const attributes = {
+      ...requestAttributes(context, options.dryRun),
+      operation: 'CREATE',
+      name: '',
+      object,
+    } as const;
     const admitted = await registry.admission.admitUnstored(attributes, object);
-    const result = await this.#review(resource, withoutSystemFields(admitted), context);
+    // Clients may send server-set metadata, but it means nothing in a review.
+    const result = await this.#review(resource, { ...admitted, metadata: clientMetadata(admitted) }, context);
     return valueResponse(201, result, context.representation);
   }
 
@@ -55,7 +61,7 @@ export class Reviews {
       case 'selfsubjectreviews':
         return {
           ...(object as SelfSubjectReview),
-          metadata: created(context),
+          metadata: { creationTimestamp: rfc3339(context.registry.clock.now()) },
           status: { userInfo: userInfo(context.user) },
         } as ApiObject;
       case 'selfsubjectaccessreviews': {
@@ -145,24 +151,6 @@ export class Reviews {
 function withoutNamespace(object: ApiObject): ApiObject {
   const { namespace, ...metadata } = object.metadata ?? {};
   return namespace === undefined ? object : { ...object, metadata };
-}
-
-/** Drops the server-set metadata, which clients may send but which means nothing in a review. */
-function withoutSystemFields(object: ApiObject): ApiObject {
-  const {
-    creationTimestamp: _creation,
-    deletionGracePeriodSeconds: _grace,
-    deletionTimestamp: _deletion,
-    managedFields: _managed,
-    selfLink: _self,
-    uid: _uid,
-    ...metadata
-  } = object.metadata ?? {};
-  return { ...object, metadata };
-}
-
-function created(context: RequestContext): { creationTimestamp: string } {
-  return { creationTimestamp: rfc3339(context.registry.clock.now()) };
 }
 
 function subjectOf({ user = '', uid = '', groups: names = [], extra = {} }: SubjectAccessReviewSpec): UserInfo {

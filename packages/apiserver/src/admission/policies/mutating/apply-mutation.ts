@@ -9,22 +9,15 @@ import { problemsOf } from '../../../managedfields/validate.ts';
 import type { Fields } from '../../../managedfields/values.ts';
 import { applyJsonPatch, FailedTest } from '../../../patch/json-patch.ts';
 import { PatchError } from '../../../patch/patch-error.ts';
-import type { AdmissionRequest, TargetVersion } from '../../matching/admission-request.ts';
+import type { TargetVersion } from '../../matching/admission-request.ts';
 import { decodeMutated, expectedKindOf } from '../../matching/decode-mutated.ts';
+import type { Subject } from '../../matching/versioned-object.ts';
 import { withBudget } from '../evaluation.ts';
 import type { CompiledMutation, MutatingPolicy } from './compiled.ts';
 
 /** A mutation could not be evaluated or applied; the policy's failurePolicy decides what follows. */
 export class MutationFailure extends Error {
   override readonly name = 'MutationFailure';
-}
-
-/** The object to mutate: `object` as plugins see it, `text` as JSON in the target version. */
-export interface MutationInput {
-  readonly request: AdmissionRequest;
-  readonly target: TargetVersion;
-  readonly object: ApiObject;
-  readonly text: string;
 }
 
 /**
@@ -36,14 +29,23 @@ export async function applyMutation(
   policy: MutatingPolicy,
   mutation: CompiledMutation,
   variables: Variables,
-  { request, target, object, text }: MutationInput,
+  subject: Subject,
+  target: TargetVersion,
 ): Promise<ApiObject> {
+  const text = await subject.next.text(target);
+  const object = subject.object as ApiObject;
   const patchValue = evaluate(policy, mutation, variables);
   const before = parseJson(text) as Json;
   const after = mutation.type === 'JSONPatch' ? patchedBy(patchValue, before) : mergedWith(patchValue, before, target);
   if (jsonEqual(before, after)) return object;
   // Unknown fields of a custom resource are pruned, as in any write.
-  return decodeMutated(after, target, request, object, target.served.custom === undefined ? 'Strict' : 'Ignore');
+  return decodeMutated(
+    after,
+    target,
+    subject.request,
+    object,
+    target.served.custom === undefined ? 'Strict' : 'Ignore',
+  );
 }
 
 /** @throws MutationFailure */

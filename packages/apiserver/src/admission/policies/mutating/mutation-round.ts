@@ -5,26 +5,19 @@ import { displayName, type Round } from '../../chain.ts';
 import type { AdmissionRequest } from '../../matching/admission-request.ts';
 import { namespaceVariable, parameterVariable, RequestVariables } from '../../matching/expression-variables.ts';
 import type { Reinvocation } from '../../matching/reinvocation.ts';
-import { VersionedObject, versionedOld } from '../../matching/versioned-object.ts';
+import { type Subject, subjectOf } from '../../matching/versioned-object.ts';
 import type { PolicyDependencies } from '../dependencies.ts';
+import type { PolicyMetrics } from '../metrics.ts';
 import type { Invocation, MatchedPolicies, Misconfiguration, PolicySelection } from '../selection.ts';
 import { applyMutation, MutationFailure } from './apply-mutation.ts';
 import type { CompiledMutation, MutatingPolicy } from './compiled.ts';
-import type { MutationMetrics } from './metrics.ts';
 
 export interface MutationRoundOptions {
   readonly dependencies: PolicyDependencies;
   readonly selection: Pick<PolicySelection<object, MutatingPolicy>, 'find' | 'namespaceOf'>;
-  readonly metrics: MutationMetrics;
+  readonly metrics: PolicyMetrics;
   readonly round: Round;
   readonly reinvocation: Reinvocation;
-}
-
-/** The object's current state, with the views derived from it. */
-interface State {
-  readonly object: ApiObject;
-  readonly versioned: VersionedObject;
-  readonly variables: RequestVariables;
 }
 
 type PolicyAndBinding = Pick<Misconfiguration<MutatingPolicy>, 'policy' | 'binding'>;
@@ -33,27 +26,27 @@ type PolicyAndBinding = Pick<Misconfiguration<MutatingPolicy>, 'policy' | 'bindi
 export class MutationRound {
   readonly #options: MutationRoundOptions;
   readonly #request: AdmissionRequest;
-  readonly #old: VersionedObject;
-  #state: State;
+  #subject: Subject;
+  #requestVariables: RequestVariables;
   #namespace: Variables = {};
   readonly #denials: { readonly message: string; readonly reason: string }[] = [];
 
   constructor(options: MutationRoundOptions, request: AdmissionRequest, object: ApiObject) {
     this.#options = options;
     this.#request = request;
-    this.#old = versionedOld(request);
-    this.#state = this.#stateOf(object);
+    this.#subject = subjectOf(request, object);
+    this.#requestVariables = new RequestVariables(this.#subject, options.dependencies.authorizer);
   }
 
   /** @returns the mutated object, or the same one if nothing changed. @throws StatusError */
   async run(matches: MatchedPolicies<MutatingPolicy>): Promise<ApiObject> {
     const { selection } = this.#options;
-    const found = await selection.find(matches, this.#state.object, this.#state.versioned, this.#old);
+    const found = await selection.find(matches.matched, this.#subject);
     if (found.length > 0) this.#namespace = namespaceVariable(await selection.namespaceOf(this.#request));
     for (const item of found) if ('problem' in item) this.#deny(item, item.problem, 'Forbidden');
     for (const item of found) if ('target' in item) await this.#invoke(item);
     this.#throwIfDenied();
-    return this.#state.object;
+    return this.#subject.object as ApiObject;
   }
 
   async #invoke(invocation: Invocation<MutatingPolicy>): Promise<void> {
@@ -67,9 +60,9 @@ export class MutationRound {
     const { namespace = '', name = '' } = parameter?.metadata ?? {};
     const id = [policy.name, binding.name, namespace, name].join('/');
     if (round === 'second' && !reinvocation.isDue(id)) return;
-    const before = this.#state.object;
+    const before = this.#subject.object;
     for (const mutation of policy.mutations) await this.#mutate(invocation, mutation);
-    reinvocation.invoked(id, this.#state.object !== before, policy.isReinvoked);
+    reinvocation.invoked(id, this.#subject.object !== before, policy.isReinvoked);
   }
 
   async #mutate(invocation: Invocation<MutatingPolicy>, mutation: CompiledMutation): Promise<void> {
@@ -79,27 +72,22 @@ export class MutationRound {
     let isError = true;
     try {
       const variables = { ...(await this.#variables(invocation)), ...this.#namespace };
-      const text = await this.#state.versioned.text(target);
-      const input = { request: this.#request, target, object: this.#state.object, text };
-      const next = await applyMutation(policy, mutation, variables, input);
+      const next = await applyMutation(policy, mutation, variables, this.#subject, target);
       isError = false;
-      if (next !== this.#state.object) this.#state = this.#stateOf(next);
+      if (next !== this.#subject.object) {
+        this.#subject = subjectOf(this.#request, next, this.#subject.old);
+        this.#requestVariables = new RequestVariables(this.#subject, dependencies.authorizer);
+      }
     } catch (error) {
       if (!(error instanceof MutationFailure)) throw error;
       this.#deny(invocation, error.message);
     } finally {
-      metrics.mutated(policy.name, binding.name, (dependencies.clock.monotonicMs() - startedMs) / 1000, isError);
+      metrics.checked(policy.name, binding.name, (dependencies.clock.monotonicMs() - startedMs) / 1000, isError);
     }
   }
 
-  #stateOf(object: ApiObject): State {
-    const versioned = new VersionedObject(this.#request, object);
-    const variables = new RequestVariables(this.#request, versioned, this.#old, this.#options.dependencies.authorizer);
-    return { object, versioned, variables };
-  }
-
   async #variables({ policy, target, parameter }: Invocation<MutatingPolicy>): Promise<Variables> {
-    const variables = await this.#state.variables.in(target);
+    const variables = await this.#requestVariables.in(target);
     return policy.paramKind === undefined ? variables : { ...variables, ...parameterVariable(parameter) };
   }
 

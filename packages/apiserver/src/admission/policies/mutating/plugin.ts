@@ -3,13 +3,13 @@ import type { UniversalPlugin } from '../../chain.ts';
 import { FirstRounds } from '../../matching/reinvocation.ts';
 import { PolicyCatalog } from '../catalog.ts';
 import type { PolicyDependencies } from '../dependencies.ts';
+import { PolicyMetrics } from '../metrics.ts';
 import { PolicySelection } from '../selection.ts';
 import { compileMutating } from './compiled.ts';
-import type { MutationMetrics } from './metrics.ts';
 import { MutationRound } from './mutation-round.ts';
 
 /** Mutates objects by the CEL expressions of MutatingAdmissionPolicies. */
-export function mutatingAdmissionPolicy(dependencies: PolicyDependencies, metrics: MutationMetrics): UniversalPlugin {
+export function mutatingAdmissionPolicy(dependencies: PolicyDependencies, metrics: PolicyMetrics): UniversalPlugin {
   const catalog = new PolicyCatalog(dependencies.reader, {
     policies: resources.mutatingadmissionpolicies,
     bindings: resources.mutatingadmissionpolicybindings,

@@ -4,9 +4,9 @@ import { ownValue } from '@wherry/formats';
 import { displayName } from '../../chain.ts';
 import type { AdmissionRequest } from '../../matching/admission-request.ts';
 import type { Binding } from '../catalog.ts';
+import type { EnforcementAction, PolicyMetrics } from '../metrics.ts';
 import type { Misconfiguration } from '../selection.ts';
 import type { ValidatingPolicy } from './compiled.ts';
-import type { PolicyMetrics } from './metrics.ts';
 import type { ValidationFailure, ValidationResult } from './validator.ts';
 
 const CODES: Readonly<Record<string, number>> = {
@@ -74,8 +74,8 @@ export class PolicyDecisions {
 
   #applyActions(policy: ValidatingPolicy, binding: Binding, failed: ValidationFailure, seconds: number): void {
     const { message, reason, index, isError, isAnnotation } = failed;
-    const observe = (action: 'allow' | 'audit' | 'deny' | 'warn'): void =>
-      this.#metrics.checked({ policy: policy.name, binding: binding.name, seconds, isError, action });
+    const observe = (action: EnforcementAction) =>
+      this.#metrics.checked(policy.name, binding.name, seconds, isError, action);
     if (isError && policy.ignoresFailures) {
       observe('allow');
       return;

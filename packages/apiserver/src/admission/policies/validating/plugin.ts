@@ -2,13 +2,13 @@ import { resources } from '@wherry/api';
 import type { Variables } from '@wherry/cel';
 import type { UniversalPlugin } from '../../chain.ts';
 import { namespaceVariable, parameterVariable, RequestVariables } from '../../matching/expression-variables.ts';
-import { VersionedObject, versionedOld } from '../../matching/versioned-object.ts';
+import { subjectOf } from '../../matching/versioned-object.ts';
 import { PolicyCatalog } from '../catalog.ts';
 import type { PolicyDependencies } from '../dependencies.ts';
+import type { PolicyMetrics } from '../metrics.ts';
 import { type Invocation, type MatchedPolicies, PolicySelection } from '../selection.ts';
 import { compileValidating, type ValidatingPolicy } from './compiled.ts';
 import { PolicyDecisions } from './decisions.ts';
-import type { PolicyMetrics } from './metrics.ts';
 import { evaluatePolicy } from './validator.ts';
 
 /** Validates requests by the CEL expressions of ValidatingAdmissionPolicies. */
@@ -25,11 +25,10 @@ export function validatingAdmissionPolicy(dependencies: PolicyDependencies, metr
   async function validateRequest(matches: MatchedPolicies<ValidatingPolicy>): Promise<void> {
     const { request } = matches;
     const { object, operation } = request.attributes;
-    const next = new VersionedObject(request, object);
-    const old = versionedOld(request);
-    const found = await selection.find(matches, object, next, old);
+    const subject = subjectOf(request, object);
+    const found = await selection.find(matches.matched, subject);
     const namespace = namespaceVariable(found.length === 0 ? undefined : await selection.namespaceOf(request));
-    const variables = new RequestVariables(request, next, old, authorizer);
+    const variables = new RequestVariables(subject, authorizer);
     const decisions = new PolicyDecisions(request, metrics);
     const invoke = ({ policy, binding, parameter }: Invocation<ValidatingPolicy>, base: Variables): void => {
       const startedMs = clock.monotonicMs();
