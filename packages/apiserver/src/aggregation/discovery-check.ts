@@ -1,7 +1,7 @@
 // Fetches an extension API server's discovery document; a good response makes its APIService available.
 
 import type { IncomingMessage } from 'node:http';
-import { formatHostPort } from '@wherry/formats';
+import { formatHostPort, messageOf } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
 import { readBodyText } from '../proxying/send-request.ts';
 import { serverAddresses } from '../proxying/service-endpoints.ts';
@@ -57,7 +57,7 @@ export async function checkExtension(
       problem = `bad status from ${url}: ${status}`;
     } catch (error) {
       if (signal.aborted) throw error;
-      problem = error instanceof Error ? error.message : String(error);
+      problem = messageOf(error);
     }
     problem = `failing or missing response from ${url}: ${problem}`;
   }

@@ -2,6 +2,7 @@
 // Upstream: k8s.io/kube-aggregator/pkg/apiserver/handler_proxy.go.
 
 import type { Clock, Logger } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import type { UserInfo } from '../auth/user.ts';
 import { textResponse } from '../codecs/respond.ts';
 import { forwardedHeaders, proxiedResponse } from '../proxying/forwarding.ts';
@@ -61,8 +62,7 @@ export class ExtensionProxy {
       return proxiedResponse(response, {});
     } catch (error) {
       logger.warn({ err: error, apiService: server.name }, 'request to an extension API server failed');
-      const reason = error instanceof Error ? error.message : String(error);
-      return textResponse(503, `error trying to reach service: ${reason}\n`);
+      return textResponse(503, `error trying to reach service: ${messageOf(error)}\n`);
     }
   }
 }

@@ -1,6 +1,6 @@
 // Converts between managers and the entries of metadata.managedFields.
 import type { ManagedFieldsEntry } from '@wherry/api';
-import { jsonEqual } from '@wherry/formats';
+import { jsonEqual, messageOf } from '@wherry/formats';
 import { type FieldSet, readFieldSet, union } from './field-set.ts';
 import { FieldsV1, quotedElement } from './fields-v1.ts';
 import { compareText } from './path-element.ts';
@@ -103,7 +103,7 @@ export function readManagers(entries: readonly ManagedFieldsEntry[]): readonly M
     try {
       fields = readFieldSet(fieldsV1);
     } catch (error) {
-      return `error decoding versioned set: ${error instanceof Error ? error.message : String(error)}`;
+      return `error decoding versioned set: ${messageOf(error)}`;
     }
     const manager = withFields(new ListedManager(entry), fields);
     const existing = managers.findIndex((other) => sameManager(other, manager));

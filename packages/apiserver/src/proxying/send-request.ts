@@ -1,8 +1,8 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { type Agent, request as httpsRequest } from 'node:https';
 import { serviceUnavailable } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
-import { formatHostPort } from '@wherry/formats';
+import { type Clock, readAtMost } from '@wherry/daemon';
+import { formatHostPort, messageOf } from '@wherry/formats';
 import { drained } from '../request/drained.ts';
 
 /** Timeout until the response headers arrive. */
@@ -68,18 +68,10 @@ export async function pump(body: AsyncIterable<Uint8Array> | undefined, outgoing
 }
 
 export function unreachable({ host, port }: { readonly host: string; readonly port: number }, cause: unknown): Error {
-  const reason = cause instanceof Error ? cause.message : String(cause);
-  return serviceUnavailable(`error dialing backend ${formatHostPort(host, port)}: ${reason}`, { cause });
+  return serviceUnavailable(`error dialing backend ${formatHostPort(host, port)}: ${messageOf(cause)}`, { cause });
 }
 
 /** @throws Error when the body is longer than `bytesMax` */
 export async function readBodyText(response: IncomingMessage, bytesMax: number): Promise<string> {
-  const chunks: Buffer[] = [];
-  let sizeBytes = 0;
-  for await (const chunk of response as AsyncIterable<Buffer>) {
-    sizeBytes += chunk.length;
-    if (sizeBytes > bytesMax) throw new Error(`the response is longer than ${bytesMax} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString('utf8');
+  return (await readAtMost(response, bytesMax, `the response is longer than ${bytesMax} bytes`)).toString('utf8');
 }

@@ -5,7 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import { type Agent, request as httpsRequest, type RequestOptions } from 'node:https';
 import type { WebhookClientConfig } from '@wherry/api';
 import type { Clock, Random } from '@wherry/daemon';
-import { formatDuration } from '@wherry/formats';
+import { formatDuration, messageOf } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Dialer } from '../proxying/dialer.ts';
 import { addressOf, serversOf, type WebhookAddress } from './address.ts';
@@ -99,7 +99,7 @@ export class WebhookClient {
       const agent = this.#connections.agentFor(address, config, credentials);
       return { address, agent, authorization: credentials?.authorization };
     } catch (cause) {
-      throw new UnusableConfigError(cause instanceof Error ? cause.message : String(cause), 400, { cause });
+      throw new UnusableConfigError(messageOf(cause), 400, { cause });
     }
   }
 

@@ -1,3 +1,5 @@
+import { readAtMost } from '@wherry/daemon';
+
 /** One request to the API server. */
 export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
@@ -35,13 +37,6 @@ export function connectionError(code: 'ETIMEDOUT' | 'ECONNRESET', message: strin
 /** Limit for a buffered body. The full list of a large cluster fits. */
 const BODY_BYTES_MAX = 1024 * 1024 * 1024;
 
-export async function readBody(response: ApiResponse): Promise<Buffer> {
-  const chunks: Uint8Array[] = [];
-  let sizeBytes = 0;
-  for await (const chunk of response.body) {
-    sizeBytes += chunk.byteLength;
-    if (sizeBytes > BODY_BYTES_MAX) throw new Error(`Response body is larger than ${BODY_BYTES_MAX} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks, sizeBytes);
+export function readBody({ body }: ApiResponse): Promise<Buffer> {
+  return readAtMost(body, BODY_BYTES_MAX, `Response body is larger than ${BODY_BYTES_MAX} bytes`);
 }

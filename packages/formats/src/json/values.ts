@@ -34,15 +34,3 @@ export function jsonEqual(left: unknown, right: unknown): boolean {
   for (const key in right) if (right[key] !== undefined) count--;
   return count === 0;
 }
-
-/** `T`, with the fields that may be undefined made optional. */
-type Defined<T> = { [K in keyof T as undefined extends T[K] ? never : K]: T[K] } & {
-  [K in keyof T as undefined extends T[K] ? K : never]?: Exclude<T[K], undefined>;
-};
-
-/** A copy of an object literal without the keys whose value is undefined. */
-export function withoutUndefined<T extends object>(fields: T): Defined<T> {
-  const defined: Record<string, unknown> = {};
-  for (const key in fields) if (fields[key] !== undefined) defined[key] = fields[key];
-  return defined as Defined<T>;
-}

@@ -1,5 +1,6 @@
 // Upstream: plugin/pkg/admission/certificates.
 import { type CertificateSigningRequest, type ClusterTrustBundle, forbidden, type StatusError } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import { semanticEqual } from '@wherry/kinds';
 import { parseCertificateRequest } from '@wherry/pki';
 import { type Authorizer, forResource } from '../../auth/authorizer.ts';
@@ -71,7 +72,7 @@ async function organizationsOf(attributes: AdmissionAttributes, request: string)
   try {
     return (await parseCertificateRequest(Buffer.from(request, 'base64').toString())).organizations;
   } catch (error) {
-    throw deny(attributes, `failed to parse CSR: ${error instanceof Error ? error.message : String(error)}`);
+    throw deny(attributes, `failed to parse CSR: ${messageOf(error)}`);
   }
 }
 

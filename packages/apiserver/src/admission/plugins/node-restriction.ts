@@ -11,6 +11,7 @@ import {
   type ResourceSlice,
   resources,
 } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import { semanticEqual } from '@wherry/kinds';
 import { parseCertificateRequest } from '@wherry/pki';
 import type { Authorizer } from '../../auth/authorizer.ts';
@@ -204,6 +205,6 @@ async function checkCsr(attributes: AdmissionAttributes): Promise<Problem> {
     const { commonName } = await parseCertificateRequest(Buffer.from(spec.request, 'base64').toString());
     return commonName === name ? undefined : `can only create a node CSR with CN=${name}`;
   } catch (error) {
-    return `unable to parse csr: ${error instanceof Error ? error.message : String(error)}`;
+    return `unable to parse csr: ${messageOf(error)}`;
   }
 }

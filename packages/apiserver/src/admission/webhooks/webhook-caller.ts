@@ -1,6 +1,7 @@
 // Calls one admission webhook, and applies its failurePolicy.
 import { badRequest, internalError, timeout } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import type { CredentialsByHost } from '../../webhook-client/credentials.ts';
 import { UnusableConfigError, WebhookCallError, type WebhookClient } from '../../webhook-client/webhook-client.ts';
 import type { AdmissionRequest } from '../matching/admission-request.ts';
@@ -147,8 +148,7 @@ function checked<T>(name: string, stage: string, code: number, read: () => T): T
   try {
     return read();
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new CallFailure(name, `${stage}: ${reason}`, code, { cause });
+    throw new CallFailure(name, `${stage}: ${messageOf(cause)}`, code, { cause });
   }
 }
 
