@@ -1,6 +1,6 @@
 import type { ApiObject, Table, TableColumnDefinition } from '@wherry/api';
 import type { Column, Strategy } from '@wherry/kinds';
-import { Entry } from '../../cache/entry.ts';
+import type { Entry } from '../../cache/entry.ts';
 import { strategyObject } from '../../resources/custom-conversion.ts';
 import { servedObject } from '../../resources/served-object.ts';
 import type { RequestContext } from '../context.ts';

@@ -7,7 +7,7 @@ import {
   invalidValue,
   jsonKind,
   requestEntityTooLarge,
-  StatusError,
+  type StatusError,
   strictJsonProblems,
   unsupportedMediaType,
 } from '@wherry/api';

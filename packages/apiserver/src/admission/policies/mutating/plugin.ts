@@ -3,7 +3,7 @@ import type { UniversalPlugin } from '../../chain.ts';
 import { FirstRounds } from '../../matching/reinvocation.ts';
 import { PolicyCatalog } from '../catalog.ts';
 import type { PolicyDependencies } from '../dependencies.ts';
-import { PolicyMetrics } from '../metrics.ts';
+import type { PolicyMetrics } from '../metrics.ts';
 import { PolicySelection } from '../selection.ts';
 import { compileMutating } from './compiled.ts';
 import { MutationRound } from './mutation-round.ts';
