@@ -9,6 +9,7 @@ export { ApiClient } from './api/api-client.ts';
 export { createClient } from './api/create-client.ts';
 export type * from './api/options.ts';
 export { collectionPath, objectPath } from './api/paths.ts';
+export { unlessNotFound } from './api/unless-not-found.ts';
 export { lines, type WatchEvent } from './api/watch-stream.ts';
 export * from './deprecated.ts';
 export { EventRecorder, type EventRecorderOptions } from './events/event-recorder.ts';

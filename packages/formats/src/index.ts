@@ -9,6 +9,7 @@ export { privateCopy } from './json/deep-copy.ts';
 export { withoutUndefined } from './json/defined.ts';
 export { byBytes, goEscaped, goJson, withSortedKeys } from './json/go-json.ts';
 export * from './json/int64.ts';
+export { applyMergePatch } from './json/merge-patch.ts';
 export * from './json/own-keys.ts';
 export { jsonSyntaxProblem } from './json/syntax.ts';
 export { isList, isObject, type Json, type JsonObject, jsonEqual } from './json/values.ts';

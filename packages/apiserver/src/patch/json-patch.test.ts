@@ -1,7 +1,6 @@
-import type { Json } from '@wherry/formats';
+import { applyMergePatch, type Json } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
 import { applyJsonPatch, JSON_PATCH_OPERATIONS_MAX } from './json-patch.ts';
-import { applyMergePatch } from './merge-patch.ts';
 import type { PatchError } from './patch-error.ts';
 
 const document: Json = { a: { b: [1, 2, 3] }, 'x/y': 1, 'm~n': 2 };

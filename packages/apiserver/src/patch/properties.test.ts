@@ -1,7 +1,7 @@
+import { applyMergePatch } from '@wherry/formats';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyJsonPatch } from './json-patch.ts';
-import { applyMergePatch } from './merge-patch.ts';
 import { applyStrategicMerge } from './strategic-merge.ts';
 
 const key = fc.constantFrom('a', 'b', 'x/y', '~1');

@@ -1,4 +1,10 @@
-import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from 'node:http2';
+import {
+  type ClientHttp2Session,
+  type ClientHttp2Stream,
+  connect,
+  constants,
+  type OutgoingHttpHeaders,
+} from 'node:http2';
 import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls';
 import type { FaultInjector } from '@wherry/daemon';
 import { type ApiRequest, type ApiResponse, connectionError } from './transport.ts';
@@ -51,7 +57,11 @@ export class SharedConnections {
   }
 
   /** @returns undefined when the server does not support HTTP/2 */
-  async get({ path, headers, signal }: ApiRequest): Promise<ApiResponse | undefined> {
+  async get({
+    path,
+    headers,
+    signal,
+  }: Omit<ApiRequest, 'headers'> & { readonly headers?: OutgoingHttpHeaders }): Promise<ApiResponse | undefined> {
     signal?.throwIfAborted();
     const session = await this.#reserve();
     if (session === undefined) return undefined;

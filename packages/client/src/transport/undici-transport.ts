@@ -17,6 +17,8 @@ export interface ServerConnection {
   readonly tlsServerName?: string;
   readonly insecureSkipTlsVerify?: boolean;
   readonly userAgent?: string;
+  /** Sent with every request. A list is sent as repeated headers. */
+  readonly headers?: Readonly<Record<string, string | string[]>>;
   /** Limit of HTTP/1.1 connections; further requests wait for a free one. @default 512 */
   readonly connectionsMax?: number;
   /** `Host.faults`: link faults then apply to this connection. */
@@ -57,7 +59,10 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
     headersTimeoutMs: responseTimeoutMs,
   });
-  const defaultHeaders: Record<string, string> = { 'user-agent': connection.userAgent ?? 'wherry' };
+  const defaultHeaders: Record<string, string | string[]> = {
+    'user-agent': connection.userAgent ?? 'wherry',
+    ...connection.headers,
+  };
   if (connection.token !== undefined) defaultHeaders['authorization'] = `Bearer ${connection.token}`;
   const isTls = connection.server.startsWith('https:');
   return {

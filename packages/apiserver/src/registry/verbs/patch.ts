@@ -11,11 +11,18 @@ import {
   strictJsonProblems,
   unsupportedMediaType,
 } from '@wherry/api';
-import { goText, isObject, type Json, type JsonObject, jsonSyntaxProblem, parseJson } from '@wherry/formats';
+import {
+  applyMergePatch,
+  goText,
+  isObject,
+  type Json,
+  type JsonObject,
+  jsonSyntaxProblem,
+  parseJson,
+} from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import { BODY_BYTES_MAX, checkNesting, mediaType } from '../../codecs/body.ts';
 import { applyJsonPatch, unknownOperationFields } from '../../patch/json-patch.ts';
-import { applyMergePatch } from '../../patch/merge-patch.ts';
 import { PatchError } from '../../patch/patch-error.ts';
 import { applyStrategicMerge } from '../../patch/strategic-merge.ts';
 import type { ApiResponse } from '../../request/exchange.ts';

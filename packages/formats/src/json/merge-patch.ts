@@ -1,4 +1,5 @@
-import { isObject, type Json, type JsonObject, ownValue, setOwn } from '@wherry/formats';
+import { ownValue, setOwn } from './own-keys.ts';
+import { isObject, type Json, type JsonObject } from './values.ts';
 
 /** JSON merge patch (RFC 7386): null removes, objects merge, everything else replaces. */
 export function applyMergePatch(target: Json | undefined, patch: Json): Json {
