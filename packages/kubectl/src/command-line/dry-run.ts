@@ -2,10 +2,9 @@ import { CommandError } from '../errors/command-error.ts';
 
 export type DryRun = 'none' | 'server' | 'client';
 
-export function parseDryRun(text: string | boolean | undefined): DryRun {
-  if (text === undefined || text === 'none' || text === false) return 'none';
-  if (text === 'server' || text === 'client') return text;
-  throw new CommandError(`Invalid dry-run value (${String(text)}). Must be "none", "server", or "client".`);
+export function parseDryRun(text: string): DryRun {
+  if (text === 'none' || text === 'server' || text === 'client') return text;
+  throw new CommandError(`Invalid dry-run value (${text}). Must be "none", "server", or "client".`);
 }
 
 export function dryRunSuffix(strategy: DryRun): string {

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { parseDryRun } from './dry-run.ts';
+import { type DryRun, parseDryRun } from './dry-run.ts';
 import { parseOutput } from './output-format.ts';
 
 /** The flags of every command that connects to an API server: kubectl's `ConfigFlags`. */
@@ -28,7 +28,7 @@ export function withConnectionFlags(command: Command): Command {
     .option('-s, --server <url>', 'address of the API server')
     .option('--token <token>', 'bearer token for authentication')
     .option('--as <user>', 'user to impersonate')
-    .option('--as-group <group>', 'group to impersonate; may be repeated', collect)
+    .option('--as-group <group>', 'group to impersonate; may be repeated', collectArray)
     .optionsGroup('Options:');
 }
 
@@ -49,10 +49,6 @@ function connectionFlagsLast<T extends Command | Option>(
 export function checkedOutput(text: string): string {
   parseOutput(text);
   return text;
-}
-
-function checkedDryRun(text: string): string {
-  return parseDryRun(text);
 }
 
 /** Collects a repeatable flag whose values may also be separated by commas, like pflag's StringSlice. */
@@ -88,13 +84,14 @@ export function withSelector(command: Command): Command {
 }
 
 export interface WriteFlags {
-  readonly dryRun?: string | boolean;
+  readonly dryRun: DryRun;
   readonly output?: string;
+  readonly fieldManager?: string;
 }
 
 export function withWrite(command: Command): Command {
   return command
-    .option('--dry-run <strategy>', 'none, server (send without storing) or client (only print)', checkedDryRun, 'none')
+    .option('--dry-run <strategy>', 'none, server (send without storing) or client (only print)', parseDryRun, 'none')
     .option(
       '-o, --output <format>',
       'print the object as json, yaml, name, jsonpath=… instead of a message',

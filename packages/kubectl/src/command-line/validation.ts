@@ -3,8 +3,8 @@ import { CommandError } from '../errors/command-error.ts';
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
 /** Parses --validate. `true` and `false` are the legacy values for strict and ignore. */
-export function parseFieldValidation(text: string | boolean): FieldValidation {
-  switch (String(text)) {
+export function parseFieldValidation(text: string): FieldValidation {
+  switch (text) {
     case 'strict':
     case 'true':
       return 'Strict';
@@ -15,7 +15,7 @@ export function parseFieldValidation(text: string | boolean): FieldValidation {
       return 'Ignore';
     default:
       throw new CommandError(
-        `invalid - validate option "${String(text)}": must be one of: strict (or true), warn, ignore (or false)`,
+        `invalid - validate option "${text}": must be one of: strict (or true), warn, ignore (or false)`,
       );
   }
 }

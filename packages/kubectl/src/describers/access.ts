@@ -5,11 +5,8 @@ import { type Describer, describeLabels } from './describer.ts';
 export const describeRole: Describer<Role | ClusterRole> = (role, outline) => {
   outline.field('Name', role.metadata?.name);
   describeLabels(outline, role);
-  outline.block('PolicyRule', (inner) => {
-    const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
-    inner.row(...heading).row(...heading.map((word) => '-'.repeat(word.length)));
-    for (const row of ruleRows(role.rules ?? [])) inner.row(...row);
-  });
+  const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
+  outline.block('PolicyRule', (inner) => void inner.rows(heading, ruleRows(role.rules ?? [])));
 };
 /** One row per resource, in kubectl's columns: resources, non-resource URLs, resource names, verbs. */
 export function ruleRows(rules: readonly PolicyRule[]): readonly (readonly string[])[] {
@@ -72,8 +69,6 @@ export const describeBinding: Describer<RoleBinding | ClusterRoleBinding> = (bin
   outline.field('Name', binding.metadata?.name);
   describeLabels(outline, binding);
   outline.block('Role', (inner) => void inner.field('Kind', roleRef.kind).field('Name', roleRef.name));
-  outline.block('Subjects', (inner) => {
-    inner.row('Kind', 'Name', 'Namespace').row('----', '----', '---------');
-    for (const { kind, name, namespace = '' } of subjects) inner.row(kind, name, namespace);
-  });
+  const rows = subjects.map(({ kind, name, namespace = '' }) => [kind, name, namespace]);
+  outline.block('Subjects', (inner) => void inner.rows(['Kind', 'Name', 'Namespace'], rows));
 };

@@ -1,4 +1,4 @@
-import { addQuantities, type Container, type Pod, parseQuantity } from '@wherry/api';
+import { addQuantities, type Container, isSidecar, type Pod, parseQuantity } from '@wherry/api';
 
 export type Amounts = Readonly<Record<string, string>>;
 
@@ -27,7 +27,6 @@ export function sumOf(lists: readonly Amounts[]): Amounts {
  */
 export function podAmounts({ spec }: Pod, field: 'requests' | 'limits'): Amounts {
   const amountsOf = ({ resources }: Container): Amounts => resources?.[field] ?? {};
-  const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
   const initContainers = spec?.initContainers ?? [];
   let sidecars: Amounts = {};
   let peak: Amounts = {};

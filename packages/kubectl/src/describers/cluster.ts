@@ -9,15 +9,14 @@ import {
   type ServiceAccount,
 } from '@wherry/api';
 import { selectorText } from '../printers/selector-text.ts';
-import { type Describer, describeLabels, describeName } from './describer.ts';
+import { type Describer, describeLabels, describeMetadata } from './describer.ts';
 import { limitHeading, limitRows } from './limits.ts';
 import { sortedEntries } from './outline.ts';
 import { endpointsText } from './service-endpoints.ts';
 
 export const describeService: Describer<Service> = async (service, outline, { client }) => {
   const { spec, status } = service;
-  describeName(outline, service);
-  describeLabels(outline, service)
+  describeMetadata(outline, service)
     .field('Selector', selectorText(spec?.selector ?? {}) || '<none>')
     .field('Type', spec?.type)
     .field('IP Family Policy', spec?.ipFamilyPolicy)
@@ -44,8 +43,7 @@ export const describeService: Describer<Service> = async (service, outline, { cl
 };
 
 export const describeEndpointSlice: Describer<EndpointSlice> = (slice, outline) => {
-  describeName(outline, slice);
-  describeLabels(outline, slice).field('AddressType', slice.addressType);
+  describeMetadata(outline, slice).field('AddressType', slice.addressType);
   const ports = (slice.ports ?? []).map(({ name, port, protocol }) => [
     name || '<unset>',
     port ?? '<unset>',
@@ -74,8 +72,7 @@ export const describeEndpointSlice: Describer<EndpointSlice> = (slice, outline) 
 
 export const describeConfigMap: Describer<ConfigMap> = (configMap, outline) => {
   const { data, binaryData } = configMap;
-  describeName(outline, configMap);
-  describeLabels(outline, configMap);
+  describeMetadata(outline, configMap);
   outline.row('').row('Data').row('====');
   for (const [key, value] of sortedEntries(data)) outline.row(`${key}:`).row('----').row(value).row('').row('');
   outline.row('BinaryData').row('====');
@@ -87,8 +84,7 @@ export const describeConfigMap: Describer<ConfigMap> = (configMap, outline) => {
 
 /** Prints only sizes, because descriptions are often shared. */
 export const describeSecret: Describer<Secret> = (secret, outline) => {
-  describeName(outline, secret);
-  describeLabels(outline, secret);
+  describeMetadata(outline, secret);
   outline
     .row('')
     .field('Type', secret.type ?? 'Opaque')
@@ -104,16 +100,10 @@ export const describeSecret: Describer<Secret> = (secret, outline) => {
 };
 
 export const describeServiceAccount: Describer<ServiceAccount> = (account, outline) => {
-  describeName(outline, account);
-  describeLabels(outline, account)
-    .list(
-      'Image pull secrets',
-      (account.imagePullSecrets ?? []).map(({ name = '' }) => name),
-    )
-    .list(
-      'Mountable secrets',
-      (account.secrets ?? []).map(({ name = '' }) => name),
-    )
+  const names = (references: ServiceAccount['secrets'] = []) => references.map(({ name = '' }) => name);
+  describeMetadata(outline, account)
+    .list('Image pull secrets', names(account.imagePullSecrets))
+    .list('Mountable secrets', names(account.secrets))
     .list('Tokens', []);
 };
 
@@ -122,10 +112,10 @@ export const describeNamespace: Describer<Namespace> = async (namespace, outline
   outline.field('Name', name);
   describeLabels(outline, namespace).field('Status', namespace.status?.phase);
   const conditions = (namespace.status?.conditions ?? []).map(
-    ({ type, status, lastTransitionTime, reason = '', message = '' }) => [
+    ({ type, status, lastTransitionTime: time, reason = '', message = '' }) => [
       type,
       status,
-      lastTransitionTime ?? '',
+      time ?? '',
       reason,
       message,
     ],

@@ -7,21 +7,21 @@ import {
   type Probe,
   quantityToNumber,
 } from '@wherry/api';
-import type { Outline } from './outline.ts';
+import { type Outline, sortedEntries } from './outline.ts';
 import { timeText } from './times.ts';
 
 /** The pod that `fieldRef` values are resolved against; undefined for a pod template. */
 type OwningPod = Pod | undefined;
 
-/** @param isTemplate kubectl indents the containers of a pod template differently */
+/** @param pod absent for a pod template, whose containers kubectl indents differently */
 export function describeContainers(
   outline: Outline,
   label: string,
   containers: readonly Container[] | undefined,
-  statuses: readonly ContainerStatus[] | undefined,
-  pod: OwningPod,
-  isTemplate: boolean,
+  pod?: Pod,
+  statuses?: readonly ContainerStatus[],
 ): void {
+  const isTemplate = pod === undefined;
   if (containers === undefined || containers.length === 0) return;
   outline.row(`${label}:`);
   for (const container of containers) {
@@ -90,7 +90,7 @@ export function describeAmounts(
   label: string,
   amounts: Readonly<Record<string, string>> | undefined,
 ): void {
-  const entries = Object.entries(amounts ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+  const entries = sortedEntries(amounts);
   if (entries.length === 0) return;
   outline.block(label, (inner) => {
     for (const [name, amount] of entries) inner.field(name, amount);
@@ -99,13 +99,8 @@ export function describeAmounts(
 
 function probeText(probe: Probe | undefined): string | undefined {
   if (probe === undefined) return undefined;
-  const {
-    initialDelaySeconds = 0,
-    timeoutSeconds = 1,
-    periodSeconds = 10,
-    successThreshold = 1,
-    failureThreshold = 3,
-  } = probe;
+  const { initialDelaySeconds = 0, timeoutSeconds = 1, periodSeconds = 10 } = probe;
+  const { successThreshold = 1, failureThreshold = 3 } = probe;
   const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s #success=${successThreshold} #failure=${failureThreshold}`;
   return `${actionText(probe)} ${times}`;
 }

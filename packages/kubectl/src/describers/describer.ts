@@ -1,4 +1,4 @@
-import type { ApiObject } from '@wherry/api';
+import { type AnyCondition, type ApiObject, controllerOf } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Outline } from './outline.ts';
 
@@ -23,14 +23,19 @@ export function describeLabels(outline: Outline, { metadata }: ApiObject): Outli
   return outline.labels('Labels', metadata?.labels).annotations('Annotations', metadata?.annotations);
 }
 
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason?: string;
+/** The four lines with which most descriptions start. */
+export function describeMetadata(outline: Outline, object: ApiObject): Outline {
+  return describeLabels(describeName(outline, object), object);
+}
+
+/** The value of Controlled By; undefined for an object without a controller. */
+export function controllerText({ metadata }: ApiObject): string | undefined {
+  const owner = controllerOf(metadata);
+  return owner && `${owner.kind}/${owner.name}`;
 }
 
 /** The Conditions table of a workload. */
-export function describeConditions(outline: Outline, conditions: readonly Condition[] | undefined): void {
+export function describeConditions(outline: Outline, conditions: readonly AnyCondition[] | undefined): void {
   if (conditions === undefined || conditions.length === 0) return;
   const rows = conditions.map(({ type, status, reason = '' }) => [`${type} `, status, reason]);
   outline.table('Conditions', ['Type', 'Status', 'Reason'], rows);

@@ -1,7 +1,7 @@
 import type { ApiObject } from '@wherry/api';
 import { isObject } from '@wherry/formats';
-import { type Describer, describeLabels, describeName } from './describer.ts';
-import type { Outline } from './outline.ts';
+import { type Describer, describeMetadata } from './describer.ts';
+import { type Outline, sortedEntries } from './outline.ts';
 
 /** Fields that are printed separately or not at all. */
 const skipped = new Set([
@@ -15,13 +15,12 @@ const acronyms = new Set(['API', 'URL', 'UID', 'OSB', 'GUID']);
 
 /** For kinds without their own describer: prints every field, under a label derived from its name. */
 export const describeGeneric: Describer = (object, outline) => {
-  describeName(outline, object);
-  describeLabels(outline, object);
+  describeMetadata(outline, object);
   describeFields(outline, object as ApiObject & Readonly<Record<string, unknown>>, '');
 };
 
 function describeFields(outline: Outline, fields: Readonly<Record<string, unknown>>, path: string): void {
-  for (const [name, value] of Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1))) {
+  for (const [name, value] of sortedEntries(fields)) {
     const at = `${path}.${name}`;
     if (skipped.has(at)) continue;
     const label = labelOf(name);

@@ -1,5 +1,6 @@
 import type { LimitRange, ResourceQuota } from '@wherry/api';
 import { type Describer, describeName } from './describer.ts';
+import { sortedEntries } from './outline.ts';
 
 export const limitHeading = [
   'Type',
@@ -31,7 +32,6 @@ export const describeQuota: Describer<ResourceQuota> = (quota, outline) => {
   const scopes = quota.spec?.scopes ?? [];
   if (scopes.length > 0) outline.field('Scopes', scopes.join(', '));
   const { hard = {}, used = {} } = quota.status ?? {};
-  const names = Object.keys(hard).sort();
-  outline.row('Resource', 'Used', 'Hard').row('--------', '----', '----');
-  for (const name of names) outline.row(name, used[name] ?? '0', hard[name] ?? '');
+  const rows = sortedEntries(hard).map(([name, limit]) => [name, used[name] ?? '0', limit]);
+  outline.rows(['Resource', 'Used', 'Hard'], rows);
 };

@@ -1,11 +1,10 @@
-import { type Endpoints, type Ingress, type IngressBackend, isNotFound, resources, type Service } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
-import { type Describer, describeLabels, describeName } from './describer.ts';
+import { type Endpoints, type Ingress, type IngressBackend, resources } from '@wherry/api';
+import { type ApiClient, unlessNotFound } from '@wherry/client';
+import { type Describer, describeMetadata } from './describer.ts';
 import { endpointsText } from './service-endpoints.ts';
 
 export const describeEndpoints: Describer<Endpoints> = (endpoints, outline) => {
-  describeName(outline, endpoints);
-  describeLabels(outline, endpoints);
+  describeMetadata(outline, endpoints);
   outline.block('Subsets', (inner) => {
     for (const { addresses = [], notReadyAddresses = [], ports = [] } of endpoints.subsets ?? []) {
       inner
@@ -65,13 +64,8 @@ async function backendText(
     return `APIGroup: ${resource?.apiGroup ?? ''}, Kind: ${resource?.kind}, Name: ${resource?.name}`;
   const { name = '', number } = service.port ?? {};
   const text = `${service.name}:${number ?? name}`;
-  let found: Service;
-  try {
-    found = await client.get(resources.services, service.name, { namespace });
-  } catch (error) {
-    if (isNotFound(error)) return `${text} (<error: services "${service.name}" not found>)`;
-    throw error;
-  }
+  const found = await unlessNotFound(client.get(resources.services, service.name, { namespace }));
+  if (found === undefined) return `${text} (<error: services "${service.name}" not found>)`;
   const port = found.spec?.ports?.find((candidate) =>
     number === undefined ? candidate.name === name : candidate.port === number,
   );

@@ -1,4 +1,5 @@
-import { isNotFound, type Lease, type Node, type Pod, resources } from '@wherry/api';
+import { isPodTerminal, type Lease, type Node, type Pod, resources } from '@wherry/api';
+import { unlessNotFound } from '@wherry/client';
 import { humanDuration, ownValue } from '@wherry/formats';
 import { type Amounts, amountText, podAmounts, shareText, sumOf } from './amounts.ts';
 import { describeAmounts } from './container.ts';
@@ -16,7 +17,8 @@ export const describeNode: Describer<Node> = async (node, outline, { client, now
   const taints = (spec?.taints ?? []).map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`);
   outline.list('Taints', taints).field('Unschedulable', spec?.unschedulable ?? false);
   const name = metadata?.name ?? '';
-  describeLease(outline, await findLease(() => client.get(resources.leases, name, { namespace: 'kube-node-lease' })));
+  // A node that has never sent a heartbeat has no Lease.
+  describeLease(outline, await unlessNotFound(client.get(resources.leases, name, { namespace: 'kube-node-lease' })));
   const conditions = (status?.conditions ?? []).map(
     ({ type, status: value, lastHeartbeatTime, lastTransitionTime, reason = '', message = '' }) => [
       `${type} `,
@@ -41,7 +43,7 @@ export const describeNode: Describer<Node> = async (node, outline, { client, now
   describeAmounts(outline, 'Allocatable', status?.allocatable);
   describeSystem(outline, node);
   const pods = await client.list(resources.pods, { fieldSelector: `spec.nodeName=${name}` });
-  const active = pods.items.filter((pod) => pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed');
+  const active = pods.items.filter((pod) => !isPodTerminal(pod));
   describePods(outline, active, node, nowMs);
 };
 
@@ -50,16 +52,6 @@ export function rolesOf({ metadata }: Node): readonly string[] {
     .filter((key) => key.startsWith(ROLE) && key.length > ROLE.length)
     .map((key) => key.slice(ROLE.length))
     .sort();
-}
-
-/** Undefined for a node that has never sent a heartbeat. */
-async function findLease(get: () => Promise<Lease>): Promise<Lease | undefined> {
-  try {
-    return await get();
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  }
 }
 
 function describeLease(outline: Outline, lease: Lease | undefined): void {
@@ -97,23 +89,14 @@ function describePods(outline: Outline, pods: readonly Pod[], { status }: Node, 
   outline.field('Non-terminated Pods', `(${pods.length} in total)`);
   const heading = ['Namespace', 'Name', '', 'CPU Requests', 'CPU Limits', 'Memory Requests', 'Memory Limits', 'Age'];
   const inner = outline.inner();
-  inner.row(...heading).row(...heading.map((word) => '-'.repeat(word.length)));
-  for (const pod of pods) {
-    const share = (amounts: Amounts, resource: string) => shareText(amounts[resource], allocatable[resource]);
-    const [requests, limits] = [podAmounts(pod, 'requests'), podAmounts(pod, 'limits')];
-    const age = humanDuration(nowMs - Date.parse(pod.metadata?.creationTimestamp ?? ''));
-    const { namespace = '', name = '' } = pod.metadata ?? {};
-    inner.row(
-      namespace,
-      name,
-      '',
-      share(requests, 'cpu'),
-      share(limits, 'cpu'),
-      share(requests, 'memory'),
-      share(limits, 'memory'),
-      age,
-    );
-  }
+  const rows = pods.map((pod) => {
+    const amounts = [podAmounts(pod, 'requests'), podAmounts(pod, 'limits')];
+    const shares = (resource: string) => amounts.map((each) => shareText(each[resource], allocatable[resource]));
+    const { namespace = '', name = '', creationTimestamp = '' } = pod.metadata ?? {};
+    const age = humanDuration(nowMs - Date.parse(creationTimestamp));
+    return [namespace, name, '', ...shares('cpu'), ...shares('memory'), age];
+  });
+  inner.rows(heading, rows);
   const requests = sumOf(pods.map((pod) => podAmounts(pod, 'requests')));
   const limits = sumOf(pods.map((pod) => podAmounts(pod, 'limits')));
   outline.row('Allocated resources:');

@@ -1,3 +1,4 @@
+import { byBytes } from '@wherry/formats';
 import { alignTabs } from '../printers/tabs.ts';
 
 /** A longer annotation is printed below its key. */
@@ -85,8 +86,8 @@ export class Outline {
   }
 }
 
-export function sortedEntries(map: StringMap): readonly (readonly [string, string])[] {
-  return Object.entries(map ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+export function sortedEntries<T>(map: Readonly<Record<string, T>> | undefined): readonly (readonly [string, T])[] {
+  return Object.entries(map ?? {}).sort(([a], [b]) => byBytes(a, b));
 }
 
 function shorten(text: string, lengthMax: number): string {

@@ -1,4 +1,5 @@
 import type { PodTemplateSpec, Toleration } from '@wherry/api';
+import { byBytes } from '@wherry/formats';
 import { describeContainers } from './container.ts';
 import type { Outline } from './outline.ts';
 import { describeVolumes } from './volumes.ts';
@@ -14,8 +15,8 @@ export function describeTemplate(outline: Outline, template: PodTemplateSpec | u
     inner.labels('Labels', metadata?.labels);
     if (Object.keys(metadata?.annotations ?? {}).length > 0) inner.annotations('Annotations', metadata?.annotations);
     inner.field('Service Account', spec?.serviceAccountName);
-    describeContainers(inner, 'Init Containers', spec?.initContainers, undefined, undefined, true);
-    describeContainers(inner, 'Containers', spec?.containers, undefined, undefined, true);
+    describeContainers(inner, 'Init Containers', spec?.initContainers);
+    describeContainers(inner, 'Containers', spec?.containers);
     describeVolumes(inner, spec?.volumes, true);
     inner.field('Priority Class Name', spec?.priorityClassName);
     inner.labels('Node-Selectors', spec?.nodeSelector);
@@ -24,9 +25,7 @@ export function describeTemplate(outline: Outline, template: PodTemplateSpec | u
 }
 
 export function describeTolerations(outline: Outline, tolerations: readonly Toleration[] = []): void {
-  const ordered = tolerations.toSorted((a, b) =>
-    (a.key ?? '') < (b.key ?? '') ? -1 : (a.key ?? '') > (b.key ?? '') ? 1 : 0,
-  );
+  const ordered = tolerations.toSorted((a, b) => byBytes(a.key ?? '', b.key ?? ''));
   outline.list('Tolerations', ordered.map(tolerationText));
 }
 

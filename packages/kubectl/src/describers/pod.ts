@@ -1,15 +1,14 @@
-import { controllerOf, type Pod } from '@wherry/api';
+import type { Pod } from '@wherry/api';
 import { humanDuration } from '@wherry/formats';
 import { describeContainers } from './container.ts';
-import { type Describer, describeLabels, describeName } from './describer.ts';
+import { controllerText, type Describer, describeLabels, describeName } from './describer.ts';
 import type { Outline } from './outline.ts';
 import { describeTolerations } from './pod-template.ts';
 import { timeText } from './times.ts';
 import { describeVolumes } from './volumes.ts';
 
 export const describePod: Describer<Pod> = (pod, outline, { nowMs }) => {
-  const { spec, status, metadata } = pod;
-  const owner = controllerOf(metadata);
+  const { spec, status } = pod;
   describeName(outline, pod)
     .field('Priority', spec?.priority)
     .field('Priority Class Name', spec?.priorityClassName)
@@ -30,32 +29,26 @@ export const describePod: Describer<Pod> = (pod, outline, { nowMs }) => {
     outline.row('IPs:');
     for (const { ip } of ips) outline.inner().field('IP', ip);
   }
-  outline
-    .field('Controlled By', owner === undefined ? undefined : `${owner.kind}/${owner.name}`)
-    .field('NominatedNodeName', status?.nominatedNodeName);
-  describeContainers(outline, 'Init Containers', spec?.initContainers, status?.initContainerStatuses, pod, false);
-  describeContainers(outline, 'Containers', spec?.containers, status?.containerStatuses, pod, false);
+  outline.field('Controlled By', controllerText(pod)).field('NominatedNodeName', status?.nominatedNodeName);
+  describeContainers(outline, 'Init Containers', spec?.initContainers, pod, status?.initContainerStatuses);
+  describeContainers(outline, 'Containers', spec?.containers, pod, status?.containerStatuses);
   describeContainers(
     outline,
     'Ephemeral Containers',
     spec?.ephemeralContainers,
-    status?.ephemeralContainerStatuses,
     pod,
-    false,
+    status?.ephemeralContainerStatuses,
   );
   describeReadiness(outline, pod);
   describeVolumes(outline, spec?.volumes, false);
   outline.field('QoS Class', status?.qosClass).labels('Node-Selectors', spec?.nodeSelector);
   describeTolerations(outline, spec?.tolerations);
   const spreads = (spec?.topologySpreadConstraints ?? []).map(
-    ({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) =>
-      `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${
-        labelSelector === undefined
-          ? ''
-          : ` for selector ${Object.entries(labelSelector.matchLabels ?? {})
-              .map(([key, value]) => `${key}=${value}`)
-              .join(',')}`
-      }`,
+    ({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) => {
+      const labels = Object.entries(labelSelector?.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`);
+      const selector = labelSelector === undefined ? '' : ` for selector ${labels.join(',')}`;
+      return `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${selector}`;
+    },
   );
   if (spreads.length > 0) outline.list('Topology Spread Constraints', spreads);
 };

@@ -1,6 +1,12 @@
-import type { HorizontalPodAutoscaler, PodDisruptionBudget, PriorityClass } from '@wherry/api';
+import type {
+  HorizontalPodAutoscaler,
+  MetricSpec,
+  MetricStatus,
+  PodDisruptionBudget,
+  PriorityClass,
+} from '@wherry/api';
 import { selectorText } from '../printers/selector-text.ts';
-import { type Describer, describeConditions, describeLabels, describeName } from './describer.ts';
+import { type Describer, describeConditions, describeMetadata, describeName } from './describer.ts';
 import { timeText } from './times.ts';
 
 export const describeDisruptionBudget: Describer<PodDisruptionBudget> = (budget, outline) => {
@@ -28,14 +34,10 @@ export const describePriorityClass: Describer<PriorityClass> = (priorityClass, o
     .annotations('Annotations', metadata?.annotations);
 };
 
-type Metric = NonNullable<NonNullable<HorizontalPodAutoscaler['spec']>['metrics']>[number];
-type MetricStatus = NonNullable<NonNullable<HorizontalPodAutoscaler['status']>['currentMetrics']>[number];
-
 export const describeAutoscaler: Describer<HorizontalPodAutoscaler> = (autoscaler, outline) => {
   const { metadata, spec, status } = autoscaler;
   const target = spec?.scaleTargetRef;
-  describeName(outline, autoscaler);
-  describeLabels(outline, autoscaler)
+  describeMetadata(outline, autoscaler)
     .field('CreationTimestamp', timeText(metadata?.creationTimestamp))
     .field('Reference', `${target?.kind}/${target?.name}`)
     .field('Metrics', '( current / target )');
@@ -50,7 +52,7 @@ export const describeAutoscaler: Describer<HorizontalPodAutoscaler> = (autoscale
   describeConditions(outline, status?.conditions);
 };
 
-function metricRow(metric: Metric, status: MetricStatus | undefined): readonly string[] {
+function metricRow(metric: MetricSpec, status: MetricStatus | undefined): readonly string[] {
   const { resource, pods, object, external } = metric;
   if (resource !== undefined) {
     const { target, name } = resource;

@@ -12,7 +12,14 @@ import {
 import type { ApiClient } from '@wherry/client';
 import { humanDuration } from '@wherry/formats';
 import { selectorText } from '../printers/selector-text.ts';
-import { type Describer, describeConditions, describeLabels, describeName } from './describer.ts';
+import {
+  controllerText,
+  type Describer,
+  describeConditions,
+  describeLabels,
+  describeMetadata,
+  describeName,
+} from './describer.ts';
 import { describeTemplate } from './pod-template.ts';
 import { timeText } from './times.ts';
 
@@ -42,15 +49,9 @@ export const describeDeployment: Describer<Deployment> = async (deployment, outl
   const { items } = await client.list(resources.replicasets, { namespace: metadata?.namespace ?? '' });
   const owned = items.filter((replicaSet) => controllerOf(replicaSet.metadata)?.uid === metadata?.uid);
   const isNew = (set: ReplicaSet) => set.metadata?.annotations?.[REVISION] === metadata?.annotations?.[REVISION];
-  outline
-    .field(
-      'OldReplicaSets',
-      owned
-        .filter((set) => !isNew(set))
-        .map(countsText)
-        .join(', ') || '<none>',
-    )
-    .field('NewReplicaSet', owned.filter(isNew).map(countsText).join(', ') || '<none>');
+  const setsText = (sets: readonly ReplicaSet[]) => sets.map(countsText).join(', ') || '<none>';
+  outline.field('OldReplicaSets', setsText(owned.filter((set) => !isNew(set))));
+  outline.field('NewReplicaSet', setsText(owned.filter(isNew)));
 };
 
 function countsText({ metadata, spec, status }: ReplicaSet): string {
@@ -59,10 +60,9 @@ function countsText({ metadata, spec, status }: ReplicaSet): string {
 
 export const describeReplicaSet: Describer<ReplicaSet> = async (replicaSet, outline, { client }) => {
   const { spec, status, metadata } = replicaSet;
-  const owner = controllerOf(metadata);
   describeName(outline, replicaSet).field('Selector', selectorOrNone(spec?.selector));
   describeLabels(outline, replicaSet)
-    .field('Controlled By', owner === undefined ? undefined : `${owner.kind}/${owner.name}`)
+    .field('Controlled By', controllerText(replicaSet))
     .field('Replicas', `${status?.replicas ?? 0} current / ${spec?.replicas ?? 1} desired`)
     .field('Pods Status', await podsStatus(client, metadata, spec?.selector));
   describeTemplate(outline, spec?.template);
@@ -115,11 +115,10 @@ export const describeStatefulSet: Describer<StatefulSet> = async (statefulSet, o
 };
 
 export const describeJob: Describer<Job> = (job, outline) => {
-  const { spec, status, metadata } = job;
-  const owner = controllerOf(metadata);
+  const { spec, status } = job;
   describeName(outline, job).field('Selector', selectorOrNone(spec?.selector));
   describeLabels(outline, job)
-    .field('Controlled By', owner === undefined ? undefined : `${owner.kind}/${owner.name}`)
+    .field('Controlled By', controllerText(job))
     .field('Parallelism', spec?.parallelism)
     .field('Completions', spec?.completions ?? '<unset>')
     .field('Completion Mode', spec?.completionMode)
@@ -143,8 +142,7 @@ export const describeJob: Describer<Job> = (job, outline) => {
 export const describeCronJob: Describer<CronJob> = (cronJob, outline) => {
   const { spec, status } = cronJob;
   const job = spec?.jobTemplate.spec;
-  describeName(outline, cronJob);
-  describeLabels(outline, cronJob)
+  describeMetadata(outline, cronJob)
     .field('Schedule', spec?.schedule)
     .field('Time Zone', spec?.timeZone)
     .field('Concurrency Policy', spec?.concurrencyPolicy)

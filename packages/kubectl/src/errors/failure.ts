@@ -26,9 +26,9 @@ export function describeError(error: unknown): string {
   return messages.join(': ');
 }
 
-/** Whether a system call failed with this code, for example ENOENT. */
-export function hasCode(error: unknown, code: string): boolean {
-  return error instanceof Error && 'code' in error && error.code === code;
+/** Whether a system call failed with one of these codes, for example ENOENT. */
+export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
+  return error instanceof Error && 'code' in error && codes.some((code) => error.code === code);
 }
 
 /** Error codes that mean the peer is down or cannot be reached. */
@@ -46,7 +46,7 @@ const unreachable = [
   'UND_ERR_SOCKET',
 ];
 
-export const isUnreachable = (error: unknown): boolean => unreachable.some((code) => hasCode(error, code));
+export const isUnreachable = (error: unknown): boolean => hasCode(error, ...unreachable);
 
 /** The Unix socket path of a failed connection. Only Docker engines are reached through Unix sockets. */
 export function unixSocketOf(error: unknown): string | undefined {

@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import type { Context } from '../command-line/context.ts';
-import { dryRunSuffix, parseDryRun } from '../command-line/dry-run.ts';
+import { dryRunSuffix } from '../command-line/dry-run.ts';
 import type { WriteFlags } from '../command-line/flags.ts';
 import { displayName, parseOutput, printObjects } from '../printers/printer.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
@@ -16,5 +16,5 @@ export async function report(
   const format = parseOutput(flags.output);
   if (format.kind !== 'table') return context.terminal.write(printObjects(format, [{ resource, object }], true));
   const name = displayName(resource, object.metadata?.name ?? '');
-  context.terminal.out(`${name} ${operation}${dryRunSuffix(parseDryRun(flags.dryRun))}`);
+  context.terminal.out(`${name} ${operation}${dryRunSuffix(flags.dryRun)}`);
 }

@@ -1,8 +1,11 @@
 import type { ApiObject } from '@wherry/api';
-import type { FileFlags, SelectorFlags } from '../command-line/flags.ts';
+import { definedFields } from '@wherry/formats';
+import type { Context } from '../command-line/context.ts';
+import { ErrorReporter } from '../command-line/error-reporter.ts';
+import type { ConnectionFlags, FileFlags, SelectorFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
-import type { Session } from '../session/session.ts';
+import { type Session, withSession } from '../session/session.ts';
 import { mapManifest, readManifests, scopeOf } from './manifest-mapping.ts';
 import { parseSelection } from './selection.ts';
 
@@ -23,14 +26,27 @@ Example resource specifications include:
    '<resource> <name>'
    '<resource>'`;
 
+/** Opens a session and runs `work` on each target. A target that fails is reported, and does not stop the others. */
+export function forEachTarget(
+  context: Context,
+  args: readonly string[],
+  flags: ConnectionFlags & TargetsFlags,
+  work: (session: Session, target: Target) => Promise<void>,
+): Promise<void> {
+  return withSession(context, flags, async (session) => {
+    const errors = new ErrorReporter(context);
+    for (const target of await resolveTargets(session, args, flags)) await errors.attempt(() => work(session, target));
+  });
+}
+
 /** Resolves manifests, names or selectors to targets. Objects given by name are not checked for existence. */
 export async function resolveTargets(
   session: Session,
   args: readonly string[],
   flags: TargetsFlags,
 ): Promise<readonly Target[]> {
+  const targets: Target[] = [];
   if (flags.filename !== undefined) {
-    const targets: Target[] = [];
     for (const { object } of await readManifests(flags.filename, flags.recursive)) {
       const mapped = await mapManifest(session, object);
       targets.push({ ...mapped, name: object.metadata?.name ?? '' });
@@ -38,7 +54,6 @@ export async function resolveTargets(
     return targets;
   }
   if (args.length === 0) throw new CommandError(NO_RESOURCE_MESSAGE);
-  const targets: Target[] = [];
   for (const { resource, name } of await parseSelection(args, session.discovery)) {
     const namespace = resource.namespaced ? session.namespace : undefined;
     if (name !== undefined) targets.push({ resource, namespace, name });
@@ -59,13 +74,12 @@ async function listTargets(
   }
   const { items } = await session.client.list(resource, {
     ...(allNamespaces === true ? {} : scopeOf(namespace)),
-    ...(selector === undefined ? {} : { labelSelector: selector }),
-    ...(fieldSelector === undefined ? {} : { fieldSelector }),
+    ...definedFields({ labelSelector: selector, fieldSelector }),
   });
   return items.map(({ metadata }) => ({
     resource,
-    namespace: resource.namespaced ? (metadata?.namespace ?? namespace) : undefined,
-    name: metadata?.name ?? '',
+    namespace: resource.namespaced ? (metadata.namespace ?? namespace) : undefined,
+    name: metadata.name,
   }));
 }
 

@@ -1,4 +1,4 @@
-import { type ApiObject, type LabelSelector, type Pod, resources } from '@wherry/api';
+import { type ApiObject, isPodTerminal, type LabelSelector, type Pod, resources } from '@wherry/api';
 import { CommandError } from '../errors/command-error.ts';
 import { parseSelection } from '../objects/selection.ts';
 import { selectorText } from '../printers/selector-text.ts';
@@ -26,6 +26,12 @@ export async function resolvePods(
   if (labelSelector === '') throw new CommandError(`${target} selects no pods`);
   const { items } = await client.list(resources.pods, { namespace, labelSelector });
   return items.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** @param action for the message, such as `exec into` */
+export function requireNotTerminal(pod: Pod, action: string): Pod {
+  if (!isPodTerminal(pod)) return pod;
+  throw new CommandError(`cannot ${action} a container in a completed pod; current phase is ${pod.status?.phase}`);
 }
 
 function rank(pod: Pod): number {

@@ -3,19 +3,17 @@ import type { Status } from '@wherry/api';
 import { WebSocket } from 'ws';
 import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
-import { onSocketError, openSocket } from './websocket.ts';
+import { onSocketError, openSocket, sendInput, writeOutput } from './websocket.ts';
 
 export interface RemoteOptions {
   readonly stdin: boolean;
   readonly tty: boolean;
-  readonly signal: AbortSignal;
 }
 
-/** The local ends of a remote command's streams. */
+/** The local ends of a remote command's streams. Its standard error always goes to this process's. */
 export interface RemoteStreams {
   readonly stdin: NodeJS.ReadableStream | undefined;
   readonly stdout: NodeJS.WritableStream;
-  readonly stderr: NodeJS.WritableStream;
 }
 
 /** Channel numbers, the first byte of each message in the channel.k8s.io protocols. */
@@ -27,27 +25,16 @@ const RESIZE = 4;
 const CLOSE = 255;
 /** Only v5 can signal the end of standard input. */
 const V5 = 'v5.channel.k8s.io';
-/** Reading standard input pauses while this many bytes are unsent. */
-const BUFFERED_BYTES_MAX = 1024 * 1024;
 
 /** Runs a command in a container, connected to this process's standard streams. @returns its exit code */
 export async function runRemote(session: Session, path: string, options: RemoteOptions): Promise<number> {
   const isRaw = options.tty && options.stdin && process.stdin.isTTY === true;
+  const streams = { stdin: options.stdin ? process.stdin : undefined, stdout: process.stdout };
   try {
-    return await runWithStreams(
-      session,
-      path,
-      {
-        stdin: options.stdin ? process.stdin : undefined,
-        stdout: process.stdout,
-        stderr: process.stderr,
-      },
-      options.signal,
-      (socket) => {
-        if (isRaw) process.stdin.setRawMode(true);
-        if (options.tty) forwardTerminalSize(socket);
-      },
-    );
+    return await runWithStreams(session, path, streams, (socket) => {
+      if (isRaw) process.stdin.setRawMode(true);
+      if (options.tty) forwardTerminalSize(socket);
+    });
   } finally {
     if (isRaw) process.stdin.setRawMode(false);
     process.stdin.destroy();
@@ -59,13 +46,12 @@ export function runWithStreams(
   session: Session,
   path: string,
   streams: RemoteStreams,
-  signal: AbortSignal,
   onOpen: (socket: WebSocket) => void = () => undefined,
 ): Promise<number> {
   const socket = openSocket(session, path, [V5, 'v4.channel.k8s.io']);
   return new Promise<number>((resolve, reject) => {
     let code: number | undefined;
-    signal.addEventListener('abort', () => socket.close());
+    session.signal.addEventListener('abort', () => socket.close());
     onSocketError(socket, reject);
     socket.on('open', () => {
       onOpen(socket);
@@ -74,20 +60,13 @@ export function runWithStreams(
     socket.on('message', (data: Buffer) => {
       const payload = data.subarray(1);
       if (data[0] === STDOUT) writeOutput(socket, payload, streams.stdout);
-      else if (data[0] === STDERR) writeOutput(socket, payload, streams.stderr);
+      else if (data[0] === STDERR) writeOutput(socket, payload, process.stderr);
       else if (data[0] === ERROR) code = exitCode(JSON.parse(payload.toString('utf8')) as Status, reject);
     });
     socket.on('close', () =>
       code === undefined ? reject(new CommandError('the connection was lost before the command ended')) : resolve(code),
     );
   }).finally(() => socket.terminate());
-}
-
-/** Writes with backpressure: a slow reader pauses the socket. */
-function writeOutput(socket: WebSocket, bytes: Buffer, stream: NodeJS.WritableStream): void {
-  if (stream.write(bytes)) return;
-  socket.pause();
-  stream.once('drain', () => socket.resume());
 }
 
 function exitCode(status: Status, reject: (error: Error) => void): number | undefined {
@@ -100,13 +79,7 @@ function exitCode(status: Status, reject: (error: Error) => void): number | unde
 }
 
 function pumpInput(socket: WebSocket, input: NodeJS.ReadableStream): void {
-  input.on('data', (chunk: Buffer) => {
-    if (socket.readyState !== WebSocket.OPEN) return;
-    input.pause();
-    socket.send(Buffer.concat([Buffer.of(STDIN), chunk]), () => {
-      if (socket.bufferedAmount < BUFFERED_BYTES_MAX) input.resume();
-    });
-  });
+  sendInput(socket, STDIN, input);
   input.on('end', () => {
     if (socket.protocol === V5 && socket.readyState === WebSocket.OPEN) socket.send(Buffer.of(CLOSE, STDIN));
   });

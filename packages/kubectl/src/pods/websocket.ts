@@ -1,18 +1,37 @@
+import { definedFields } from '@wherry/formats';
 import { WebSocket } from 'ws';
 import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
+
+/** Reading input pauses while this many bytes are unsent. */
+const BUFFERED_BYTES_MAX = 1024 * 1024;
 
 /** Opens a WebSocket to the API server with the session's credentials. Handle errors with `onSocketError`. */
 export function openSocket({ connection, headers }: Session, path: string, protocols: readonly string[]): WebSocket {
   const { ca, cert, key, token, tlsServerName } = connection;
   return new WebSocket(connection.server.replace(/^http/, 'ws') + path, [...protocols], {
-    ...(ca === undefined ? {} : { ca }),
-    ...(cert === undefined ? {} : { cert }),
-    ...(key === undefined ? {} : { key }),
-    ...(tlsServerName === undefined ? {} : { servername: tlsServerName }),
+    ...definedFields({ ca, cert, key, servername: tlsServerName }),
     headers: { ...headers, ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) },
     rejectUnauthorized: connection.insecureSkipTlsVerify !== true,
   });
+}
+
+/** Sends the input on one channel, with backpressure. */
+export function sendInput(socket: WebSocket, channel: number, input: NodeJS.ReadableStream): void {
+  input.on('data', (chunk: Buffer) => {
+    if (socket.readyState !== WebSocket.OPEN) return;
+    input.pause();
+    socket.send(Buffer.concat([Buffer.of(channel), chunk]), () => {
+      if (socket.bufferedAmount < BUFFERED_BYTES_MAX) input.resume();
+    });
+  });
+}
+
+/** Writes with backpressure: a slow reader pauses the socket. */
+export function writeOutput(socket: WebSocket, bytes: Buffer, stream: NodeJS.WritableStream): void {
+  if (stream.write(bytes)) return;
+  socket.pause();
+  stream.once('drain', () => socket.resume());
 }
 
 /** Reports a rejected upgrade or a connection error as a CommandError. */

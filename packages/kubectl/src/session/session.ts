@@ -15,18 +15,20 @@ import { describeError, isUnreachable } from '../errors/failure.ts';
 import { Discovery } from './discovery.ts';
 import { parseWarnings } from './warnings.ts';
 
-/** A command's connection to a cluster. */
-export interface Session {
+/** A command's context, with its connection to a cluster. */
+export interface Session extends Context {
   readonly client: ApiClient;
   readonly discovery: Discovery;
   readonly connection: ServerConnection;
   /** Impersonation headers, sent with every request. */
-  readonly headers: Readonly<Record<string, string>>;
+  readonly headers: RequestHeaders;
   /** From --namespace, else from the kubeconfig's context, else `default`. */
   readonly namespace: string;
   /** Whether --namespace was given. If so, a manifest must not specify another namespace. */
   readonly namespaceGiven: boolean;
 }
+
+type RequestHeaders = NonNullable<ServerConnection['headers']>;
 
 /** Opens a session, runs `work`, and closes the session. */
 export async function withSession<T>(
@@ -44,12 +46,14 @@ export async function withSession<T>(
   } as ServerConnection;
   const headers = impersonation(flags);
   const client = new ApiClient(
-    withHeadersAndWarnings(undiciTransport({ ...connection, userAgent: 'wherry' }), headers, (warning) =>
+    withWarnings(undiciTransport({ ...connection, userAgent: 'wherry', headers }), (warning) =>
       context.terminal.err(`Warning: ${warning}`),
     ),
   );
   try {
     return await work({
+      ...context,
+
       client,
       discovery: new Discovery(client),
       connection,
@@ -62,22 +66,16 @@ export async function withSession<T>(
   }
 }
 
-/** Wraps a transport to add headers to requests, and to report each distinct server warning once. */
-function withHeadersAndWarnings(
-  inner: Transport,
-  headers: Readonly<Record<string, string>>,
-  warn: (text: string) => void,
-): Transport {
+/** Wraps a transport to report each distinct server warning once. */
+function withWarnings(inner: Transport, warn: (text: string) => void): Transport {
   const reported = new Set<string>();
   return {
     async request(request) {
-      const response = await inner
-        .request({ ...request, headers: { ...request.headers, ...headers } })
-        .catch((cause: unknown) => {
-          if (request.signal?.aborted === true || isUnreachable(cause)) throw cause;
-          // For example an untrusted certificate, or a server without TLS.
-          throw new CommandError(`Unable to connect to the server: ${describeError(cause)}`, { cause, plain: true });
-        });
+      const response = await inner.request(request).catch((cause: unknown) => {
+        if (request.signal?.aborted === true || isUnreachable(cause)) throw cause;
+        // For example an untrusted certificate, or a server without TLS.
+        throw new CommandError(`Unable to connect to the server: ${describeError(cause)}`, { cause, plain: true });
+      });
       for (const warning of parseWarnings(response.headers['warning'])) {
         if (!reported.has(warning)) warn(warning);
         reported.add(warning);
@@ -88,12 +86,12 @@ function withHeadersAndWarnings(
   };
 }
 
-function impersonation({ as, asGroup = [] }: ConnectionFlags): Readonly<Record<string, string>> {
+function impersonation({ as, asGroup = [] }: ConnectionFlags): RequestHeaders {
   if (as === undefined) {
     if (asGroup.length > 0) throw new CommandError('requesting groups without impersonating a user: add --as');
     return {};
   }
-  return { 'impersonate-user': as, ...(asGroup.length === 0 ? {} : { 'impersonate-group': asGroup.join(',') }) };
+  return { 'impersonate-user': as, ...(asGroup.length === 0 ? {} : { 'impersonate-group': [...asGroup] }) };
 }
 
 /** The path of the kubeconfig to use. @throws CommandError if there is none */

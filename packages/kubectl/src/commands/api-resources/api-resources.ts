@@ -20,12 +20,9 @@ export function apiResources(context: Context, flags: ApiResourcesFlags): Promis
   }
   return withSession(context, flags, async ({ discovery }) => {
     const shown = preferred(await discovery.all()).filter((resource) => matchesFilters(resource, flags));
+    const key = sortBy === 'name' ? 'resource' : sortBy;
     shown.sort((a, b) =>
-      sortBy === 'kind'
-        ? byBytes(a.kind, b.kind)
-        : sortBy === 'name'
-          ? byBytes(a.resource, b.resource)
-          : byBytes(a.group, b.group) || byBytes(a.resource, b.resource),
+      key === undefined ? byBytes(a.group, b.group) || byBytes(a.resource, b.resource) : byBytes(a[key], b[key]),
     );
     if (output === 'name') {
       for (const resource of shown) context.terminal.out(qualified(resource));
@@ -33,14 +30,8 @@ export function apiResources(context: Context, flags: ApiResourcesFlags): Promis
     }
     const isWide = output === 'wide';
     const rows = shown.map((resource) => row(resource, isWide));
-    const heading = [
-      'NAME',
-      'SHORTNAMES',
-      'APIVERSION',
-      'NAMESPACED',
-      'KIND',
-      ...(isWide ? ['VERBS', 'CATEGORIES'] : []),
-    ];
+    const heading = ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND'];
+    if (isWide) heading.push('VERBS', 'CATEGORIES');
     for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) context.terminal.out(line);
   });
 }

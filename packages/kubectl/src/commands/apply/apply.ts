@@ -1,12 +1,13 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/apply/apply.go.
-import { type ApiObject, facts, isNotFound, labelsMatch, parseLabelSelector } from '@wherry/api';
+
+import { type ApiObject, facts, labelsMatch, parseLabelSelector } from '@wherry/api';
+import { unlessNotFound } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
-import { type DryRun, parseDryRun } from '../../command-line/dry-run.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
-import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { type MappedObject, mapManifest, readManifests, scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
+import { writeOptions } from '../../objects/write.ts';
 import { type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ApplyFlags } from './command.ts';
@@ -17,7 +18,6 @@ import { threeWayPatch } from './three-way.ts';
 type Json = Readonly<Record<string, unknown>>;
 
 const FIELD_MANAGER = 'wherry-client-side-apply';
-const SERVER_SIDE_MANAGER = 'wherry';
 
 export async function apply(context: Context, flags: ApplyFlags): Promise<void> {
   if (flags.filename === undefined) throw new CommandError('must specify one of -f and -k');
@@ -38,7 +38,7 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
       let stage = 'applying';
       const applied = await errors.attempt(
         () =>
-          applyOne(context, session, mapped, flags, (name) => {
+          applyOne(session, mapped, flags, (name) => {
             stage = name;
           }),
         () => `when ${stage} "${source}"`,
@@ -57,7 +57,7 @@ function checkServerSide({ serverSide, forceConflicts, dryRun }: ApplyFlags): vo
   if (forceConflicts === true && serverSide !== true) {
     throw new CommandError('--force-conflicts only works with --server-side');
   }
-  if (serverSide === true && parseDryRun(dryRun) === 'client') {
+  if (serverSide === true && dryRun === 'client') {
     throw new CommandError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");
   }
 }
@@ -69,7 +69,6 @@ interface Applied {
 
 /** @param setStage called before each request, so that an error message can name the stage that failed */
 async function applyOne(
-  context: Context,
   session: Session,
   mapped: MappedObject,
   flags: ApplyFlags,
@@ -83,70 +82,31 @@ async function applyOne(
       prefix === undefined ? 'resource name may not be empty' : `from ${prefix}: cannot use generate name with apply`,
     );
   }
-  const strategy = parseDryRun(flags.dryRun);
   if (flags.serverSide === true) {
     setStage('applying');
-    return { object: await sendServerSide(session, mapped, flags), done: 'serverside-applied' };
+    return { object: await applyServerSide(session, mapped, flags), done: 'serverside-applied' };
   }
   const object = withLastApplied(mapped.object);
-  const options = {
-    ...scopeOf(namespace),
-    dryRun: strategy === 'server',
-    fieldManager: FIELD_MANAGER,
-    fieldValidation: parseFieldValidation(flags.validate),
-  };
-  const live = await getLiveObject(session, mapped, name);
+  const options = writeOptions(flags, namespace, FIELD_MANAGER);
+  const live = await unlessNotFound(session.client.get(resource, name, scopeOf(namespace)));
   if (live === undefined) {
-    if (strategy === 'client') return { object, done: 'created' };
+    if (flags.dryRun === 'client') return { object, done: 'created' };
     setStage('creating');
     return { object: await session.client.create(resource, withoutNullFields(object), options), done: 'created' };
   }
   const last = lastAppliedOf(live);
-  if (last === undefined && strategy !== 'client') {
-    context.terminal.err(
+  if (last === undefined && flags.dryRun !== 'client') {
+    session.terminal.err(
       `Warning: resource ${resource.resource}/${name} is missing the kubectl.kubernetes.io/last-applied-configuration annotation which is required by wherry apply. wherry apply should only be used on resources created declaratively by either wherry create --save-config or wherry apply. The missing annotation will be patched automatically.`,
     );
   }
   setStage('patching');
-  return patch(session, mapped, { object, live, last: last ?? {}, name }, strategy, options);
-}
-
-function sendServerSide(session: Session, mapped: MappedObject, flags: ApplyFlags): Promise<ApiObject> {
-  return applyServerSide(session, mapped, {
-    fieldManager: flags.fieldManager ?? SERVER_SIDE_MANAGER,
-    clientSideManager: FIELD_MANAGER,
-    force: flags.forceConflicts === true,
-    dryRun: parseDryRun(flags.dryRun) === 'server',
-    fieldValidation: parseFieldValidation(flags.validate),
-  });
-}
-
-async function patch(
-  session: Session,
-  { resource }: MappedObject,
-  { object, live, last, name }: { object: ApiObject; live: ApiObject; last: Json; name: string },
-  strategy: DryRun,
-  options: Parameters<Session['client']['patch']>[3],
-): Promise<Applied> {
   const schema = facts.ofKind(resource.group, resource.version, resource.kind);
-  const changes = threeWayPatch(last, object as Json, live as Json, schema);
+  const changes = threeWayPatch(last ?? {}, object as Json, { ...live }, schema);
   if (Object.keys(changes).length === 0) return { object: live, done: 'unchanged' };
-  if (strategy === 'client') return { object, done: 'configured' };
+  if (flags.dryRun === 'client') return { object, done: 'configured' };
   const type = schema === undefined ? 'merge' : 'strategic';
   const patched = await session.client.patch(resource, name, changes, { ...options, type });
-  const isUnchanged = patched.metadata?.resourceVersion === live.metadata?.resourceVersion;
-  return { object: patched, done: isUnchanged && strategy === 'none' ? 'unchanged' : 'configured' };
-}
-
-async function getLiveObject(
-  session: Session,
-  { resource, namespace }: MappedObject,
-  name: string,
-): Promise<ApiObject | undefined> {
-  try {
-    return await session.client.get(resource, name, scopeOf(namespace));
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  }
+  const isUnchanged = patched.metadata.resourceVersion === live.metadata.resourceVersion;
+  return { object: patched, done: isUnchanged && flags.dryRun === 'none' ? 'unchanged' : 'configured' };
 }

@@ -1,24 +1,16 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  type FileFlags,
-  type WriteFlags,
-  withConnectionFlags,
-  withFiles,
-  withWrite,
-} from '../../command-line/flags.ts';
+import { type WriteFlags, withWrite } from '../../command-line/flags.ts';
+import { type ObjectFlags, objectCommand } from '../../command-line/object-command.ts';
 
-export interface ApplyFlags extends ConnectionFlags, FileFlags, WriteFlags {
+export interface ApplyFlags extends ObjectFlags, WriteFlags {
   readonly selector?: string;
-  readonly validate: string | boolean;
-  readonly overwrite?: boolean;
+  readonly validate: string;
   readonly serverSide?: boolean;
   readonly forceConflicts?: boolean;
-  readonly fieldManager?: string;
 }
 
 export const applyCommand: CommandDefinition = (parent, context) => {
-  withWrite(withFiles(withConnectionFlags(parent.command('apply'))))
+  withWrite(objectCommand(parent, 'apply'))
     .description('Create or update objects from manifests')
     .option('-l, --selector <labels>', 'apply only the objects that match this label selector')
     .option('--validate <strategy>', 'how to treat unknown fields: strict, warn or ignore', 'strict')

@@ -1,7 +1,17 @@
 // Upstream: k8s.io/client-go/util/csaupgrade/upgrade.go, UpgradeManagedFieldsPatch.
+
 import type { ApiObject, ManagedFieldsEntry } from '@wherry/api';
+import { LAST_APPLIED } from './last-applied.ts';
 
 type Fields = { readonly [element: string]: Fields };
+
+/** The manager of the last client-side apply, which owns the last-applied annotation; undefined if there was none. */
+export function clientSideManager({ metadata }: ApiObject): string | undefined {
+  return metadata?.managedFields?.find(({ operation, fieldsV1 = {} }) => {
+    const annotations = (fieldsV1 as Fields)['f:metadata']?.['f:annotations'];
+    return operation === 'Update' && annotations?.[`f:${LAST_APPLIED}`] !== undefined;
+  })?.manager;
+}
 
 /**
  * A JSON patch that transfers the client-side manager's fields to the server-side manager; undefined if there are none.

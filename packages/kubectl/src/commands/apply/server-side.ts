@@ -2,19 +2,12 @@ import { type ApiObject, isConflict, isNotFound } from '@wherry/api';
 import { CommandError } from '../../errors/command-error.ts';
 import type { MappedObject } from '../../objects/manifest-mapping.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
+import { writeOptions } from '../../objects/write.ts';
 import type { Session } from '../../session/session.ts';
-import { LAST_APPLIED } from './last-applied.ts';
-import { migrationPatch } from './migrate.ts';
+import type { ApplyFlags } from './command.ts';
+import { clientSideManager, migrationPatch } from './migrate.ts';
 
-export interface ServerSideOptions {
-  readonly fieldManager: string;
-  /** The field manager of client-side apply, whose fields are migrated first. */
-  readonly clientSideManager: string;
-  readonly force: boolean;
-  readonly dryRun: boolean;
-  readonly fieldValidation: 'Strict' | 'Warn' | 'Ignore';
-}
-
+const FIELD_MANAGER = 'wherry';
 /** Attempts at the migration when it conflicts with another writer. */
 const MIGRATIONS_MAX = 5;
 
@@ -29,16 +22,13 @@ are the ways you can resolve this warning:
   value; in this case, you'll become the manager if the other manager(s)
   stop managing the field (remove it from their configuration).`;
 
-export async function applyServerSide(
-  session: Session,
-  mapped: MappedObject,
-  settings: ServerSideOptions,
-): Promise<ApiObject> {
+export async function applyServerSide(session: Session, mapped: MappedObject, flags: ApplyFlags): Promise<ApiObject> {
   const { resource, namespace, object } = mapped;
-  const { clientSideManager, ...options } = settings;
-  if (!settings.dryRun) await migrate(session, mapped, clientSideManager, settings.fieldManager);
+  const { fieldManager = FIELD_MANAGER } = flags;
+  const options = { ...writeOptions(flags, namespace), fieldManager, force: flags.forceConflicts === true };
+  if (flags.dryRun === 'none') await migrate(session, mapped, fieldManager);
   try {
-    return await session.client.apply(resource, object, { ...scopeOf(namespace), ...options });
+    return await session.client.apply(resource, object, options);
   } catch (error) {
     throw isConflict(error)
       ? new CommandError(`${(error as Error).message}\n${conflictHelp}`, { cause: error })
@@ -46,16 +36,14 @@ export async function applyServerSide(
   }
 }
 
-async function migrate(session: Session, mapped: MappedObject, fromManager: string, toManager: string): Promise<void> {
+async function migrate(session: Session, mapped: MappedObject, toManager: string): Promise<void> {
   const { resource, namespace, object } = mapped;
   const name = object.metadata?.name ?? '';
   for (let attempt = 0; attempt < MIGRATIONS_MAX; attempt += 1) {
     try {
       const live = await session.client.get(resource, name, scopeOf(namespace));
-      const patch =
-        live.metadata?.annotations?.[LAST_APPLIED] === undefined
-          ? undefined
-          : migrationPatch(live, fromManager, toManager);
+      const fromManager = clientSideManager(live);
+      const patch = fromManager === undefined ? undefined : migrationPatch(live, fromManager, toManager);
       if (patch !== undefined)
         await session.client.patch(resource, name, patch, { ...scopeOf(namespace), type: 'json' });
       return;

@@ -13,15 +13,6 @@ type JsonObject = Readonly<Record<string, Json>>;
  * @returns a strategic merge patch, or a JSON merge patch without a schema; empty if nothing changes
  */
 export function threeWayPatch(
-  lastApplied: JsonObject,
-  manifest: JsonObject,
-  live: JsonObject,
-  schema: SchemaNode | undefined,
-): JsonObject {
-  return diffObjects(lastApplied, manifest, live, schema);
-}
-
-function diffObjects(
   last: JsonObject,
   desired: JsonObject,
   live: JsonObject,
@@ -50,7 +41,7 @@ function diffObjects(
 /** The patch for one value; undefined if the live value already matches. */
 function diffValue(last: Json, desired: Json, live: Json, meta: PatchMeta | undefined): Json | undefined {
   if (isObject(desired) && isObject(live)) {
-    const patch = diffObjects(isObject(last) ? last : {}, desired, live, meta?.schema);
+    const patch = threeWayPatch(isObject(last) ? last : {}, desired, live, meta?.schema);
     return Object.keys(patch).length === 0 ? undefined : patch;
   }
   if (Array.isArray(desired) && Array.isArray(live) && meta?.merges === true && meta.mergeKey !== undefined) {
@@ -74,7 +65,7 @@ function diffKeyed(
     const current = liveItems.get(id);
     if (current === undefined) changes.push(item);
     else {
-      const difference = diffObjects(lastItems.get(id) ?? {}, item, current, schema);
+      const difference = threeWayPatch(lastItems.get(id) ?? {}, item, current, schema);
       if (Object.keys(difference).length > 0) changes.push({ ...difference, [key]: id });
     }
   }

@@ -6,7 +6,7 @@ import type {
   SelfSubjectReview,
   SelfSubjectRulesReview,
 } from '@wherry/api';
-import { goJson } from '@wherry/formats';
+import { definedFields, goJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ruleRows } from '../../describers/access.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -27,7 +27,7 @@ function reviewResource<T extends ApiObject>(
 
 export function canI(context: Context, args: readonly string[], flags: CanIFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    if (flags.list === true) return listRules(context, session, flags);
+    if (flags.list === true) return listRules(session, flags);
     const [verb, resourceArg, name, ...more] = args;
     if (verb === undefined || resourceArg === undefined || more.length > 0) {
       throw new CommandError(
@@ -36,7 +36,7 @@ export function canI(context: Context, args: readonly string[], flags: CanIFlags
     }
     const spec = resourceArg.startsWith('/')
       ? { nonResourceAttributes: { verb, path: resourceArg } }
-      : { resourceAttributes: await resourceAttributes(context, session, verb, resourceArg, name, flags) };
+      : { resourceAttributes: await resourceAttributes(session, verb, resourceArg, name, flags) };
     const request: SelfSubjectAccessReview = { spec };
     const { status } = await session.client.create(
       reviewResource<SelfSubjectAccessReview>('selfsubjectaccessreviews', 'SelfSubjectAccessReview'),
@@ -50,7 +50,6 @@ export function canI(context: Context, args: readonly string[], flags: CanIFlags
 }
 
 async function resourceAttributes(
-  context: Context,
   session: Session,
   verb: string,
   resourceArg: string,
@@ -59,36 +58,34 @@ async function resourceAttributes(
 ) {
   const [type = '', slashName] = resourceArg.split('/');
   const name = nameArg ?? slashName;
-  const found = await findResource(context, session, type);
+  const found = await findResource(session, type);
   if (flags.allNamespaces !== true && found?.namespaced === false && flags.quiet !== true) {
-    context.terminal.err(
+    session.terminal.err(
       `Warning: resource '${found.resource}' is not namespace scoped${found.group === '' ? '' : ` in group '${found.group}'`}\n`,
     );
   }
-  const allNamespaces = flags.allNamespaces === true;
+  const namespace = flags.allNamespaces === true ? undefined : session.namespace;
   return {
     verb,
     group: found?.group ?? (type === '*' ? '*' : ''),
     resource: found?.resource ?? type,
-    ...(allNamespaces ? {} : { namespace: session.namespace }),
-    ...(name === undefined ? {} : { name }),
-    ...(flags.subresource === undefined ? {} : { subresource: flags.subresource }),
+    ...definedFields({ namespace, name, subresource: flags.subresource }),
   };
 }
 
 /** An unknown resource type is only a warning, because RBAC rules may still name it. */
-async function findResource(context: Context, session: Session, type: string): Promise<DiscoveredResource | undefined> {
+async function findResource(session: Session, type: string): Promise<DiscoveredResource | undefined> {
   if (type === '*') return undefined;
   try {
     return await session.discovery.find(type);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    context.terminal.err(`Warning: the server doesn't have a resource type '${type}'\n`);
+    session.terminal.err(`Warning: the server doesn't have a resource type '${type}'\n`);
     return undefined;
   }
 }
 
-async function listRules(context: Context, session: Session, flags: CanIFlags): Promise<void> {
+async function listRules(session: Session, flags: CanIFlags): Promise<void> {
   const request: SelfSubjectRulesReview = { spec: { namespace: session.namespace } };
   const { status } = await session.client.create(
     reviewResource<SelfSubjectRulesReview>('selfsubjectrulesreviews', 'SelfSubjectRulesReview'),
@@ -96,9 +93,9 @@ async function listRules(context: Context, session: Session, flags: CanIFlags): 
   );
   const rows = ruleRows([...(status?.resourceRules ?? []), ...(status?.nonResourceRules ?? [])]);
   const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
-  for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) context.terminal.out(line);
+  for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) session.terminal.out(line);
   if (status?.incomplete === true) {
-    context.terminal.err(`warning: the list may be incomplete: ${status.evaluationError ?? ''}`);
+    session.terminal.err(`warning: the list may be incomplete: ${status.evaluationError ?? ''}`);
   }
 }
 

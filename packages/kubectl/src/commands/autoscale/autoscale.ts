@@ -1,11 +1,12 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/autoscale/autoscale.go.
+
 import type { ApiObject } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, resolveTargets } from '../../objects/targets.ts';
+import { writeOptions } from '../../objects/write.ts';
 import { withSession } from '../../session/session.ts';
 import { parseInteger } from '../create/generators.ts';
 import type { AutoscaleFlags } from './command.ts';
@@ -15,7 +16,6 @@ export function autoscale(context: Context, args: readonly string[], flags: Auto
   if (max < 1) throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
   if (max < min)
     throw new CommandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-  const strategy = parseDryRun(flags.dryRun);
   return withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);
     const resource = await session.discovery.find('horizontalpodautoscalers');
@@ -35,9 +35,9 @@ export function autoscale(context: Context, args: readonly string[], flags: Auto
               : { metrics: [cpuMetric(parseInteger('--cpu-percent', flags.cpuPercent))] }),
           },
         } as ApiObject;
-        const options = { namespace: target.namespace ?? session.namespace, dryRun: strategy === 'server' };
+        const options = writeOptions(flags, target.namespace ?? session.namespace);
         const created =
-          strategy === 'client' ? autoscaler : await session.client.create<ApiObject>(resource, autoscaler, options);
+          flags.dryRun === 'client' ? autoscaler : await session.client.create(resource, autoscaler, options);
         await report(context, flags, resource, created, 'autoscaled');
       });
     }

@@ -1,4 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/cp/cp.go.
+
 import { stat } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -7,6 +8,7 @@ import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
+import { requireNotTerminal } from '../../pods/choose-pods.ts';
 import { runWithStreams } from '../../pods/remote-command.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import { packFiles, readArchive, unpackEntry } from './archive.ts';
@@ -25,8 +27,8 @@ export function copy(context: Context, src: string, dest: string, flags: CopyFla
     throw new CommandError('one of src or dest must be a local file specification');
   if (source.path === '' || target.path === '') throw new CommandError('filepath can not be empty');
   return withSession(context, flags, async (session) => {
-    if (target.pod !== undefined) return copyToPod(context, session, source.path, target, flags);
-    if (source.pod !== undefined) return copyFromPod(context, session, source, target.path, flags);
+    if (target.pod !== undefined) return copyToPod(session, source.path, target, flags);
+    if (source.pod !== undefined) return copyFromPod(session, source, target.path, flags);
     throw new CommandError('one of src or dest must be a remote file specification');
   });
 }
@@ -43,12 +45,7 @@ function parseFileSpec(text: string): FileSpec {
 }
 
 async function getPod(session: Session, { namespace = session.namespace, pod = '' }: FileSpec): Promise<Pod> {
-  const found = await session.client.get(resources.pods, pod, { namespace });
-  const phase = found.status?.phase;
-  if (phase === 'Succeeded' || phase === 'Failed') {
-    throw new CommandError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
-  }
-  return found;
+  return requireNotTerminal(await session.client.get(resources.pods, pod, { namespace }), 'exec into');
 }
 
 function execPath(context: Context, pod: Pod, flags: CopyFlags, command: readonly string[], stdin: boolean): string {
@@ -59,72 +56,44 @@ function execPath(context: Context, pod: Pod, flags: CopyFlags, command: readonl
   return `${objectPath(resources.pods, pod.metadata?.name ?? '', pod.metadata?.namespace, 'exec')}?${query}`;
 }
 
-async function copyToPod(
-  context: Context,
-  session: Session,
-  src: string,
-  spec: FileSpec,
-  flags: CopyFlags,
-): Promise<void> {
+async function copyToPod(session: Session, src: string, spec: FileSpec, flags: CopyFlags): Promise<void> {
   const found = await stat(src).catch((cause: unknown) => {
     throw new CommandError(`${src} doesn't exist in local filesystem`, { cause });
   });
   const pod = await getPod(session, spec);
   let path = posix.normalize(spec.path);
   // If the destination is an existing directory, copy into it; otherwise it is the name of the copy.
-  const isDirectory = (await execInPod(context, session, pod, flags, ['test', '-d', path])) === 0;
+  const isDirectory = (await execInPod(session, pod, flags, ['test', '-d', path])) === 0;
   if (isDirectory) path = posix.join(path, basename(found.isDirectory() ? join(src, '.') : src));
   const owner = flags.preserve ? [] : ['--no-same-permissions', '--no-same-owner'];
   const command = ['tar', ...owner, '-xmf', '-', '-C', posix.dirname(path)];
   const stdin = packFiles(src, posix.basename(path));
-  const code = await execInPod(context, session, pod, flags, command, stdin);
+  const code = await execInPod(session, pod, flags, command, stdin);
   if (code !== 0) throw new CommandError(`command terminated with exit code ${code}`);
 }
 
 async function execInPod(
-  context: Context,
   session: Session,
   pod: Pod,
   flags: CopyFlags,
   command: readonly string[],
   stdin?: NodeJS.ReadableStream,
 ): Promise<number> {
-  const path = execPath(context, pod, flags, command, stdin !== undefined);
-  const streams = {
-    stdin,
-    stdout: new PassThrough().resume(),
-    stderr: process.stderr,
-  };
-  return runWithStreams(session, path, streams, context.signal);
+  const path = execPath(session, pod, flags, command, stdin !== undefined);
+  return runWithStreams(session, path, { stdin, stdout: new PassThrough().resume() });
 }
 
-async function copyFromPod(
-  context: Context,
-  session: Session,
-  spec: FileSpec,
-  dest: string,
-  flags: CopyFlags,
-): Promise<void> {
+async function copyFromPod(session: Session, spec: FileSpec, dest: string, flags: CopyFlags): Promise<void> {
   const pod = await getPod(session, spec);
   const path = posix.normalize(spec.path).replace(/\/$/, '');
   const command = ['tar', 'cf', '-', path === '' ? '/' : path];
   const archive = new PassThrough();
-  const streams = {
-    stdin: undefined,
-    stdout: archive,
-    stderr: process.stderr,
-  };
+  const streams = { stdin: undefined, stdout: archive };
   const existing = await stat(dest).catch(() => undefined);
   const target = existing?.isDirectory() === true ? join(dest, posix.basename(path)) : dest;
-  const running = runWithStreams(
-    session,
-    execPath(context, pod, flags, command, false),
-    streams,
-    context.signal,
-  ).finally(() => archive.end());
   const [ended, unpacked] = await Promise.allSettled([
-    running,
-    unpack(context, archive, path.replace(/^\/+/, ''), target),
+    runWithStreams(session, execPath(session, pod, flags, command, false), streams).finally(() => archive.end()),
+    unpack(session, archive, path.replace(/^\/+/, ''), target),
   ]);
   // If tar failed, that explains a truncated archive, so report it first.
   if (ended.status === 'rejected') throw ended.reason;
@@ -136,16 +105,9 @@ async function copyFromPod(
 async function unpack(context: Context, archive: AsyncIterable<Buffer>, prefix: string, target: string): Promise<void> {
   for await (const entry of readArchive(archive)) {
     const path = posix.normalize(entry.header.name).replace(/^\/+|\/+$/g, '');
-    const relative =
-      prefix === ''
-        ? path
-        : path === prefix
-          ? ''
-          : path.startsWith(`${prefix}/`)
-            ? path.slice(prefix.length + 1)
-            : undefined;
-    const skipReason =
-      relative === undefined ? 'it is outside the requested path' : await unpackEntry(target, relative, entry);
+    const isRequested = prefix === '' || path === prefix || path.startsWith(`${prefix}/`);
+    const relative = prefix === '' ? path : path.slice(prefix.length + 1);
+    const skipReason = isRequested ? await unpackEntry(target, relative, entry) : 'it is outside the requested path';
     if (skipReason !== undefined) context.terminal.err(`warning: skipping ${entry.header.name}: ${skipReason}`);
   }
 }

@@ -12,8 +12,7 @@ import { createKinds } from './kind-commands.ts';
 
 export interface CreateFlags extends ConnectionFlags, FileFlags, WriteFlags {
   readonly saveConfig?: boolean;
-  readonly validate?: string | boolean;
-  readonly raw?: string;
+  readonly validate: string;
 }
 
 export const createCommand: CommandDefinition = (parent, context) => {

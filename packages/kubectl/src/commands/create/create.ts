@@ -1,12 +1,12 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/create/create.go.
+
 import type { ApiObject } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
-import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { type Manifest, mapManifest, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
+import { type Manifest, mapManifest, readManifests, withoutVersion } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
+import { writeOptions } from '../../objects/write.ts';
 import { withSession } from '../../session/session.ts';
 import { withLastApplied } from '../apply/last-applied.ts';
 import type { CreateFlags } from './command.ts';
@@ -24,7 +24,6 @@ export function createOne(context: Context, flags: CreateFlags, object: ApiObjec
 }
 
 async function createAll(context: Context, flags: CreateFlags, manifests: readonly Manifest[]): Promise<void> {
-  const strategy = parseDryRun(flags.dryRun);
   await withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);
     for (const { object: manifest, source } of manifests) {
@@ -35,14 +34,10 @@ async function createAll(context: Context, flags: CreateFlags, manifests: readon
       // A client dry run prints the manifest's own metadata, without the default namespace.
       const shown =
         namespace !== undefined && !session.namespaceGiven ? { ...object, metadata: manifest.metadata } : object;
-      const options = {
-        ...scopeOf(namespace),
-        dryRun: strategy === 'server',
-        fieldManager: 'wherry-create',
-        fieldValidation: parseFieldValidation(flags.validate ?? true),
-      };
+      const options = writeOptions(flags, namespace, 'wherry-create');
       const created = await errors.attempt(
-        async () => (strategy === 'client' ? (shown as ApiObject) : session.client.create(resource, object, options)),
+        async () =>
+          flags.dryRun === 'client' ? (shown as ApiObject) : session.client.create(resource, object, options),
         source === '' ? undefined : `when creating "${source}"`,
       );
       if (created === undefined) continue;

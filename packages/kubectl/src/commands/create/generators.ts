@@ -1,8 +1,10 @@
 // Builds the objects of `wherry create KIND` from flags.
 // Upstream: k8s.io/kubectl/pkg/cmd/create/create_deployment.go and its siblings.
+
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ApiObject, Container } from '@wherry/api';
+import { definedFields } from '@wherry/formats';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
 
@@ -73,10 +75,7 @@ export function quota(
   name: string,
   flags: { readonly hard?: readonly string[]; readonly scopes?: readonly string[] },
 ): ApiObject {
-  const spec = {
-    ...(flags.hard === undefined ? {} : { hard: parseLabelPairs(flags.hard) }),
-    ...(flags.scopes === undefined ? {} : { scopes: flags.scopes }),
-  };
+  const spec = definedFields({ hard: flags.hard && parseLabelPairs(flags.hard), scopes: flags.scopes });
   return { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name }, spec } as ApiObject;
 }
 
@@ -168,7 +167,7 @@ export function registrySecret(
 ): ApiObject {
   const { dockerServer, dockerUsername: username, dockerPassword: password, dockerEmail: email } = flags;
   const auth = Buffer.from(`${username}:${password}`).toString('base64');
-  const account = { username, password, ...(email === undefined ? {} : { email }), auth };
+  const account = { username, password, email, auth };
   const config = Buffer.from(JSON.stringify({ auths: { [dockerServer]: account } }));
   return newSecret(name, [['.dockerconfigjson', config]], 'kubernetes.io/dockerconfigjson');
 }

@@ -1,5 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/create/create_job.go.
-import type { ApiObject, CronJob } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
 import { resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -41,15 +41,9 @@ function jobFromCronJob(context: Context, name: string, from: string, flags: Job
     const { resource } = await discovery.find(type);
     if (resource !== 'cronjobs')
       throw new CommandError(`unknown object type ${type}: from must be an existing cronjob`);
-    const { metadata, spec }: CronJob = await client.get(resources.cronjobs, cronJobName, { namespace });
+    const { metadata, spec } = await client.get(resources.cronjobs, cronJobName, { namespace });
     const template = spec?.jobTemplate;
-    const owner = {
-      apiVersion: 'batch/v1',
-      kind: 'CronJob',
-      name: metadata?.name ?? '',
-      uid: metadata?.uid ?? '',
-      controller: true,
-    };
+    const owner = { apiVersion: 'batch/v1', kind: 'CronJob', name: metadata.name, uid: metadata.uid, controller: true };
     return {
       apiVersion: 'batch/v1',
       kind: 'Job',

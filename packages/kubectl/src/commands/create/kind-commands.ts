@@ -8,73 +8,35 @@ import { createServices } from './service-commands.ts';
 
 /** Defines the subcommands of `wherry create`. */
 export const createKinds: DefineSubcommands = (create, context) => {
-  const builders = () => import('./generators.ts');
-  defineGenerator(create, context, 'namespace <name>', 'ns', 'A namespace', async () => (await builders()).namespace);
-  defineGenerator(
-    create,
-    context,
-    'serviceaccount <name>',
-    'sa',
-    'A service account',
-    async () => (await builders()).serviceAccount,
+  const define = generatorsOf(create, context, () => import('./generators.ts'));
+  define('namespace <name>', 'A namespace', (module) => module.namespace).alias('ns');
+  define('serviceaccount <name>', 'A service account', (module) => module.serviceAccount).alias('sa');
+  withDataSources(
+    define('configmap <name>', 'A config map from literals and files', (module) => module.configMap).alias('cm'),
   );
-  defineGenerator(
-    create,
-    context,
-    'configmap <name>',
-    'cm',
-    'A config map from literals and files',
-    async () => (await builders()).configMap,
-  )
-    .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectArray)
-    .option('--from-file <path>', 'a file or directory, keyed by file name, or key=path; may be repeated', collect)
-    .option('--from-env-file <file>', 'a file of KEY=value lines; may be repeated', collect);
-  defineGenerator(
-    create,
-    context,
-    'deployment <name>',
-    'deploy',
-    'A deployment',
-    async () => (await builders()).deployment,
-  )
+  define('deployment <name>', 'A deployment', (module) => module.deployment)
+    .alias('deploy')
     .argument('[command...]', 'command of the container, after --')
     .requiredOption('--image <image>', 'image to run; may be repeated', collect)
     .option('-r, --replicas <count>', 'number of pods', '1')
     .option('--port <port>', 'port that the container listens on');
-  defineGenerator(create, context, 'cronjob <name>', 'cj', 'A cron job', async () => (await builders()).cronJob)
+  define('cronjob <name>', 'A cron job', (module) => module.cronJob)
+    .alias('cj')
     .argument('[command...]', 'command of the container, after --')
     .requiredOption('--image <image>', 'image to run')
     .requiredOption('--schedule <cron>', 'cron schedule, for example "*/5 * * * *"')
     .option('--restart <policy>', 'OnFailure or Never', 'OnFailure');
-  defineGenerator(
-    create,
-    context,
-    'quota <name>',
-    'resourcequota',
-    'A resource quota',
-    async () => (await builders()).quota,
-  )
+  define('quota <name>', 'A resource quota', (module) => module.quota)
+    .alias('resourcequota')
     .option('--hard <limits>', 'hard limits, for example pods=10,requests.cpu=4', collect)
     .option('--scopes <scopes>', 'quota scopes', collect);
-  defineGenerator(
-    create,
-    context,
-    'poddisruptionbudget <name>',
-    'pdb',
-    'A pod disruption budget',
-    async () => (await builders()).disruptionBudget,
-  )
+  define('poddisruptionbudget <name>', 'A pod disruption budget', (module) => module.disruptionBudget)
+    .alias('pdb')
     .requiredOption('--selector <labels>', 'label selector of the pods')
     .option('--min-available <count>', 'number or percentage of pods that must stay available')
     .option('--max-unavailable <count>', 'number or percentage of pods that may be unavailable');
-  defineGenerator(
-    create,
-    context,
-    'priorityclass <name>',
-    'pc',
-    'A priority class',
-    async () => (await builders()).priorityClass,
-  )
+  define('priorityclass <name>', 'A priority class', (module) => module.priorityClass)
+    .alias('pc')
     .requiredOption('--value <number>', 'priority value; higher is more important')
     .option('--global-default', 'use it for pods without a priority class')
     .option('--description <text>', 'description of the class')
@@ -85,59 +47,39 @@ export const createKinds: DefineSubcommands = (create, context) => {
   createRbac(create, context);
 };
 
-/** Defines a subcommand whose object is generated from its flags alone. */
-export function defineGenerator(
-  create: Command,
-  context: Context,
-  usage: string,
-  alias: string | undefined,
-  description: string,
-  load: () => Promise<(name: string, flags: never, command: readonly string[]) => ApiObject>,
-): Command {
-  const command = withCreate(create.command(usage)).description(description);
-  if (alias !== undefined) command.alias(alias);
-  return command.action(async (name: string, ...rest: readonly unknown[]) => {
-    const commandArgs = Array.isArray(rest[0]) ? (rest[0] as readonly string[]) : [];
-    const flags = command.opts<CreateFlags>();
-    const build = await load();
-    const { createOne } = await import('./create.ts');
-    await createOne(context, flags, build(name, flags as never, commandArgs));
-  });
+/** Returns a function that defines a subcommand of `parent` whose object is generated from its flags alone. */
+export function generatorsOf<Module>(parent: Command, context: Context, load: () => Promise<Module>) {
+  return (usage: string, description: string, pick: (module: Module) => Generate): Command => {
+    const command = withCreate(parent.command(usage)).description(description);
+    return command.action(async (name: string, next: unknown) => {
+      const flags = command.opts<CreateFlags>();
+      const generate = pick(await load());
+      const { createOne } = await import('./create.ts');
+      await createOne(context, flags, generate(name, flags as never, Array.isArray(next) ? next : []));
+    });
+  };
+}
+
+type Generate = (name: string, flags: never, command: readonly string[]) => ApiObject;
+
+function withDataSources(command: Command): Command {
+  return command
+    .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectArray)
+    .option('--from-file <path>', 'a file or directory, keyed by file name, or key=path; may be repeated', collect)
+    .option('--from-env-file <file>', 'a file of KEY=value lines; may be repeated', collect);
 }
 
 function createSecrets(create: Command, context: Context): void {
   const secret = create.command('secret').description('A secret: generic, tls or docker-registry');
-  const builders = () => import('./generators.ts');
-  defineGenerator(
-    secret,
-    context,
-    'generic <name>',
-    undefined,
-    'A secret from literals and files',
-    async () => (await builders()).secret,
-  )
-    .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectArray)
-    .option('--from-file <path>', 'a file or directory, keyed by file name, or key=path; may be repeated', collect)
-    .option('--from-env-file <file>', 'a file of KEY=value lines; may be repeated', collect)
-    .option('--type <type>', 'type of the secret');
-  defineGenerator(
-    secret,
-    context,
-    'tls <name>',
-    undefined,
-    'A TLS secret from a certificate and its key',
-    async () => (await builders()).tlsSecret,
-  )
+  const define = generatorsOf(secret, context, () => import('./generators.ts'));
+  withDataSources(define('generic <name>', 'A secret from literals and files', (module) => module.secret)).option(
+    '--type <type>',
+    'type of the secret',
+  );
+  define('tls <name>', 'A TLS secret from a certificate and its key', (module) => module.tlsSecret)
     .requiredOption('--cert <file>', 'certificate in PEM')
     .requiredOption('--key <file>', 'key in PEM');
-  defineGenerator(
-    secret,
-    context,
-    'docker-registry <name>',
-    undefined,
-    'A secret with credentials for an image registry',
-    async () => (await builders()).registrySecret,
-  )
+  define('docker-registry <name>', 'A secret with credentials for an image registry', (module) => module.registrySecret)
     .option('--docker-server <url>', 'address of the registry', 'https://index.docker.io/v1/')
     .requiredOption('--docker-username <name>', 'user name')
     .requiredOption('--docker-password <password>', 'password')

@@ -1,15 +1,13 @@
+import type { Command } from 'commander';
 import { collect } from '../../command-line/flags.ts';
 import { type CreateFlags, type DefineSubcommands, withCreate } from './command.ts';
-import { defineGenerator } from './kind-commands.ts';
+import { generatorsOf } from './kind-commands.ts';
 
 /** Defines the subcommands for roles, role bindings and tokens. */
 export const createRbac: DefineSubcommands = (create, context) => {
   const load = () => import('./rbac.ts');
-  for (const [usage, kind] of [
-    ['role <name>', 'Role'],
-    ['clusterrole <name>', 'ClusterRole'],
-  ] as const) {
-    const command = withCreate(create.command(usage))
+  for (const kind of ['Role', 'ClusterRole'] as const) {
+    const command = withCreate(create.command(`${kind.toLowerCase()} <name>`))
       .description(kind === 'Role' ? 'A role in one namespace' : 'A cluster role')
       .option('--verb <verbs>', 'allowed verbs', collect)
       .option('--resource <types>', 'resources, for example pods,deployments.apps,pods/log', collect)
@@ -21,27 +19,24 @@ export const createRbac: DefineSubcommands = (create, context) => {
     }
     command.action(async (name: string, flags: CreateFlags) => (await load()).createRole(context, kind, name, flags));
   }
-  for (const [usage, kind] of [
-    ['rolebinding <name>', 'RoleBinding'],
-    ['clusterrolebinding <name>', 'ClusterRoleBinding'],
-  ] as const) {
-    const command = defineGenerator(
-      create,
-      context,
-      usage,
-      undefined,
-      'A binding of a role to users, groups or service accounts',
-      async () => (kind === 'RoleBinding' ? (await load()).roleBinding : (await load()).clusterRoleBinding),
-    )
-      .option('--clusterrole <name>', 'cluster role to bind')
-      .option('--user <names>', 'users', collect)
-      .option('--group <names>', 'groups', collect)
-      .option('--serviceaccount <namespace:name>', 'service accounts', collect);
-    if (kind === 'RoleBinding') command.option('--role <name>', 'role to bind');
-  }
+  const define = generatorsOf(create, context, load);
+  const BINDING = 'A binding of a role to users, groups or service accounts';
+  withBinding(define('rolebinding <name>', BINDING, (module) => module.roleBinding)).option(
+    '--role <name>',
+    'role to bind',
+  );
+  withBinding(define('clusterrolebinding <name>', BINDING, (module) => module.clusterRoleBinding));
   withCreate(create.command('token <serviceaccount>'))
     .description('Request a service account token')
     .option('--duration <duration>', 'lifetime of the token, for example 10m')
     .option('--audience <names>', 'audiences of the token', collect)
     .action(async (name: string, flags: CreateFlags) => (await load()).createToken(context, name, flags));
 };
+
+function withBinding(command: Command): Command {
+  return command
+    .option('--clusterrole <name>', 'cluster role to bind')
+    .option('--user <names>', 'users', collect)
+    .option('--group <names>', 'groups', collect)
+    .option('--serviceaccount <namespace:name>', 'service accounts', collect);
+}

@@ -29,12 +29,8 @@ export async function createRole(
   const object = { apiVersion: `${RBAC}/v1`, kind, metadata: { name } };
   if (flags.aggregationRule !== undefined) {
     const matchLabels = parseLabelPairs(flags.aggregationRule.split(','));
-    await createOne(context, flags, {
-      ...object,
-      aggregationRule: { clusterRoleSelectors: [{ matchLabels }] },
-      rules: [],
-    } as ApiObject);
-    return;
+    const aggregationRule = { clusterRoleSelectors: [{ matchLabels }] };
+    return createOne(context, flags, { ...object, aggregationRule, rules: [] } as ApiObject);
   }
   const verbs = flags.verb?.includes('*') === true ? ['*'] : (flags.verb ?? []);
   if (verbs.length === 0) throw new CommandError('at least one verb must be specified');
@@ -132,11 +128,8 @@ export function createToken(context: Context, name: string, flags: TokenFlags): 
       kind: 'TokenRequest',
       spec: { audiences: flags.audience, expirationSeconds: ms === undefined ? undefined : Math.ceil(ms / 1000) },
     } as ApiObject;
-    const response = await client.create<ApiObject>(resources.serviceaccounts, request, {
-      namespace,
-      name,
-      subresource: 'token',
-    });
+    const options = { namespace, name, subresource: 'token' };
+    const response = await client.create<ApiObject>(resources.serviceaccounts, request, options);
     const format = parseOutput(flags.output);
     const resource = await discovery.find('serviceaccounts');
     if (format.kind === 'table') context.terminal.out((response as TokenRequest).status?.token ?? '');

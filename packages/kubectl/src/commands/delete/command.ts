@@ -1,14 +1,8 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  type FileFlags,
-  type SelectorFlags,
-  withConnectionFlags,
-  withFiles,
-  withSelector,
-} from '../../command-line/flags.ts';
+import { type SelectorFlags, withSelector } from '../../command-line/flags.ts';
+import { type ObjectFlags, objectCommand, targetAction } from '../../command-line/object-command.ts';
 
-export interface DeleteFlags extends ConnectionFlags, FileFlags, SelectorFlags {
+export interface DeleteFlags extends ObjectFlags, SelectorFlags {
   readonly fieldSelector?: string;
   readonly allNamespaces?: boolean;
   readonly gracePeriod: string;
@@ -18,12 +12,12 @@ export interface DeleteFlags extends ConnectionFlags, FileFlags, SelectorFlags {
   readonly wait: string | boolean;
   readonly timeout: string;
   readonly ignoreNotFound?: boolean;
-  readonly dryRun?: string;
+  readonly dryRun: string;
   readonly output?: string;
 }
 
 export const deleteCommand: CommandDefinition = (parent, context) => {
-  withSelector(withFiles(withConnectionFlags(parent.command('delete'))))
+  withSelector(objectCommand(parent, 'delete'))
     .description('Delete objects by name, selector or manifest, and wait until they are gone')
     .argument('[type]', 'type or type/name')
     .argument('[names...]', 'names of objects of this type')
@@ -38,7 +32,5 @@ export const deleteCommand: CommandDefinition = (parent, context) => {
     .option('--ignore-not-found', 'do not fail if an object does not exist')
     .option('--dry-run <strategy>', 'none, server or client', 'none')
     .option('-o, --output <format>', 'name prints type/name only')
-    .action(async (type: string | undefined, names: readonly string[], flags: DeleteFlags) =>
-      (await import('./delete.ts')).remove(context, type === undefined ? [] : [type, ...names], flags),
-    );
+    .action(targetAction(context, async () => (await import('./delete.ts')).remove));
 };

@@ -1,15 +1,16 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/delete/delete.go.
+
 import { type ApiObject, isNotFound } from '@wherry/api';
 import type { DeleteOptions, PropagationPolicy } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { type DryRun, dryRunSuffix, parseDryRun } from '../../command-line/dry-run.ts';
-import { durationMs } from '../../command-line/durations.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
 import { displayName, qualifiedName } from '../../printers/printer.ts';
+import { deadlineAfter } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { DeleteFlags } from './command.ts';
 
@@ -43,9 +44,8 @@ export function remove(context: Context, args: readonly string[], flags: DeleteF
       if (strategy === 'none') deleted.push(result);
     }
     if (String(flags.wait) !== 'true') return;
-    const timeoutMs = durationMs('--timeout', flags.timeout);
-    const untilMs = timeoutMs > 0 ? context.clock.monotonicMs() + timeoutMs : undefined;
-    for (const result of deleted) await errors.attempt(async () => waitUntilGone(context, session, result, untilMs));
+    const untilMs = deadlineAfter(context, flags.timeout);
+    for (const result of deleted) await errors.attempt(async () => waitUntilGone(session, result, untilMs));
   });
 }
 
@@ -67,12 +67,8 @@ async function deleteOne(
       await fetchTarget(session, target);
       return { ...target, uid: undefined };
     }
-    const dryRun = strategy === 'server';
-    const response = await session.client.delete(target.resource, target.name, {
-      ...scopeOf(target.namespace),
-      ...options,
-      dryRun,
-    });
+    const request = { ...scopeOf(target.namespace), ...options, dryRun: strategy === 'server' };
+    const response = await session.client.delete(target.resource, target.name, request);
     const uid = 'details' in response ? response.details?.uid : (response as ApiObject).metadata?.uid;
     return { ...target, uid };
   } catch (error) {

@@ -8,7 +8,6 @@ import { Outline } from '../../describers/outline.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { seenText } from '../../objects/event-times.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
-import { parseSelection } from '../../objects/selection.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -24,10 +23,11 @@ export function describeAll(context: Context, args: readonly string[], flags: De
     const errors = new ErrorReporter(context);
     let described = 0;
     let failed = 0;
-    for (const target of await describeTargets(session, args, flags)) {
+    // A type without names selects all objects of that type.
+    for (const target of await resolveTargets(session, args, { ...flags, all: true })) {
       const texts = await errors.attempt(async () => {
         const objects = await findObjects(session, target);
-        return Promise.all(objects.map((object) => describe(context, session, target.resource, object, flags)));
+        return Promise.all(objects.map((object) => describe(session, target.resource, object, flags)));
       });
       if (texts === undefined) failed++;
       for (const text of texts ?? []) {
@@ -40,17 +40,6 @@ export function describeAll(context: Context, args: readonly string[], flags: De
       flags.allNamespaces === true ? 'No resources found' : `No resources found in ${session.namespace} namespace.`,
     );
   });
-}
-
-async function describeTargets(
-  session: Session,
-  args: readonly string[],
-  flags: DescribeFlags,
-): Promise<readonly Target[]> {
-  if (flags.filename !== undefined) return resolveTargets(session, args, flags);
-  const selections = await parseSelection(args, session.discovery);
-  const selectsAll = selections.some(({ name }) => name === undefined);
-  return resolveTargets(session, args, selectsAll && flags.selector === undefined ? { ...flags, all: true } : flags);
 }
 
 /** The object with this name, or else all objects that have it as a name prefix. */
@@ -68,14 +57,13 @@ async function findObjects(session: Session, target: Target): Promise<readonly A
 }
 
 async function describe(
-  context: Context,
   session: Session,
   resource: DiscoveredResource,
   object: ApiObject,
   flags: DescribeFlags,
 ): Promise<string> {
   const outline = new Outline();
-  const nowMs = context.clock.now();
+  const nowMs = session.clock.now();
   const key = qualified(resource);
   const describer = describers[key] ?? describeGeneric;
   await describer(object, outline, { client: session.client, nowMs });

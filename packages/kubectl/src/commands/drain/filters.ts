@@ -1,5 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/drain/filters.go.
-import { controllerOf, type Pod } from '@wherry/api';
+import { controllerOf, isPodTerminal, type Pod } from '@wherry/api';
 
 export interface DrainOptions {
   readonly ignoreDaemonSets: boolean;
@@ -22,8 +22,8 @@ const MIRROR = 'kubernetes.io/config.mirror';
 
 /** Decides whether a drain evicts a pod, skips it, or fails because of it. */
 export function podDeleteStatus(pod: Pod, options: DrainOptions): PodDeleteStatus {
-  const { metadata, spec, status } = pod;
-  const isFinished = status?.phase === 'Succeeded' || status?.phase === 'Failed';
+  const { metadata, spec } = pod;
+  const isFinished = isPodTerminal(pod);
   if (metadata?.annotations?.[MIRROR] !== undefined) return { kind: 'leave' };
   const owner = controllerOf(metadata);
   if (owner?.kind === 'DaemonSet' && !isFinished) {

@@ -4,13 +4,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ApiObject, facts } from '@wherry/api';
-import { decodeText, readYaml, yamlProblem } from '@wherry/client';
-import { goJson } from '@wherry/formats';
+import { decodeText, readYaml, withoutManagedFields, yamlProblem } from '@wherry/client';
+import { definedFields, goJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { errorText, isServerError } from '../../errors/error-text.ts';
-import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { displayName, toYaml } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -30,14 +29,13 @@ export function edit(context: Context, args: readonly string[], flags: EditFlags
     throw new CommandError(`The flag 'output' must be one of yaml|json`);
   }
   return withSession(context, flags, async (session) => {
-    for (const target of await resolveTargets(session, args, flags)) await editOne(context, session, target, flags);
+    for (const target of await resolveTargets(session, args, flags)) await editOne(session, target, flags);
   });
 }
 
 /** Reopens the editor until the result is accepted, unchanged or empty. */
-async function editOne(context: Context, session: Session, target: Target, flags: EditFlags): Promise<void> {
-  const { managedFields: _, ...metadata } = (await fetchTarget(session, target)).metadata ?? {};
-  const original: ApiObject = { ...(await fetchTarget(session, target)), metadata };
+async function editOne(session: Session, target: Target, flags: EditFlags): Promise<void> {
+  const original = withoutManagedFields(await fetchTarget(session, target));
   const folder = mkdtempSync(join(tmpdir(), 'wherry-edit-'));
   const file = join(folder, `${target.name}.${flags.output}`);
   let text = flags.output === 'json' ? `${goJson(original, 4)}\n` : toYaml(original);
@@ -46,11 +44,11 @@ async function editOne(context: Context, session: Session, target: Target, flags
   try {
     for (;;) {
       writeFileSync(file, HEADER + reason + text, { mode: 0o600 });
-      runEditor(context, file);
+      runEditor(session, file);
       const edited = withoutComments(decodeText(readFileSync(file)));
       const isUnchanged = edited.trim() === text.trim();
-      if (isUnchanged && reason === '') return context.terminal.err('Edit cancelled, no changes made.');
-      if (edited.trim() === '') return context.terminal.err('Edit cancelled, saved file was empty.');
+      if (isUnchanged && reason === '') return session.terminal.err('Edit cancelled, no changes made.');
+      if (edited.trim() === '') return session.terminal.err('Edit cancelled, saved file was empty.');
       if (isUnchanged) {
         // The invalid file was saved again unchanged, which cancels the edit.
         keepsFile = true;
@@ -63,15 +61,12 @@ async function editOne(context: Context, session: Session, target: Target, flags
         const changed = await save(session, target, original, parse(edited), flags);
         const name = displayName(target.resource, target.name);
         return changed
-          ? context.terminal.out(`${name} edited`)
-          : context.terminal.err('Edit cancelled, no changes made.');
+          ? session.terminal.out(`${name} edited`)
+          : session.terminal.err('Edit cancelled, no changes made.');
       } catch (error) {
         if (!isServerError(error) && !(error instanceof CommandError)) throw error;
-        reason = `${errorText(error)
-          .split('\n')
-          .map((line) => `# ${line}`)
-          .join('\n')}\n#\n`;
-        context.terminal.err(`${errorText(error)}`);
+        reason = `# ${errorText(error).replaceAll('\n', '\n# ')}\n#\n`;
+        session.terminal.err(errorText(error));
       }
     }
   } finally {
@@ -98,9 +93,7 @@ function parse(text: string): ApiObject {
   try {
     return readYaml(text).value as ApiObject;
   } catch (cause) {
-    throw new CommandError(`The edited file is not valid: ${yamlProblem(cause)}`, {
-      cause,
-    });
+    throw new CommandError(`The edited file is not valid: ${yamlProblem(cause)}`, { cause });
   }
 }
 
@@ -116,10 +109,8 @@ async function save(
   const schema = facts.ofKind(resource.group, resource.version, resource.kind);
   const changes = threeWayPatch(original as Json, edited as Json, original as Json, schema);
   if (Object.keys(changes).length === 0) return false;
-  const { subresource } = flags;
   await session.client.patch<ApiObject>(resource, name, changes, {
-    ...scopeOf(namespace),
-    ...(subresource === undefined ? {} : { subresource }),
+    ...definedFields({ namespace, subresource: flags.subresource }),
     type: schema === undefined ? 'merge' : 'strategic',
     fieldManager: 'wherry-edit',
     fieldValidation: parseFieldValidation(flags.validate),

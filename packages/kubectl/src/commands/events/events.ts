@@ -11,10 +11,10 @@ import type { EventFlags } from './command.ts';
 export function events(context: Context, flags: EventFlags): Promise<void> {
   const unknown = flags.types?.find((type) => !['normal', 'warning'].includes(type.toLowerCase()));
   if (unknown !== undefined) throw new CommandError(`valid --types are Normal or Warning, not "${unknown}"`);
-  return withSession(context, flags, (session) => show(context, session, flags));
+  return withSession(context, flags, (session) => show(session, flags));
 }
 
-async function show(context: Context, session: Session, flags: EventFlags): Promise<void> {
+async function show(session: Session, flags: EventFlags): Promise<void> {
   const scope = {
     ...(flags.allNamespaces === true ? {} : { namespace: session.namespace }),
     ...(await fieldSelector(session, flags)),
@@ -25,36 +25,27 @@ async function show(context: Context, session: Session, flags: EventFlags): Prom
   if (format.kind !== 'table') {
     const resource = await session.discovery.find('events');
     const objects = selected.map((object) => ({ resource, object: { apiVersion: 'v1', kind: 'Event', ...object } }));
-    return context.terminal.write(printObjects(format, objects, false));
+    return session.terminal.write(printObjects(format, objects, false));
   }
   if (selected.length === 0 && flags.watch !== true) {
-    context.terminal.err(
+    session.terminal.err(
       flags.allNamespaces === true ? 'No events found.' : `No events found in ${session.namespace} namespace.`,
     );
     return;
   }
-  const heading = [
-    ...(flags.allNamespaces === true ? ['NAMESPACE'] : []),
-    'LAST SEEN',
-    'TYPE',
-    'REASON',
-    'OBJECT',
-    'MESSAGE',
-  ];
+  const heading = ['LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE'];
+  if (flags.allNamespaces === true) heading.unshift('NAMESPACE');
   const aligner = new ColumnAligner();
-  const rows = selected.map((event) => row(context, event, flags));
-  for (const line of aligner.align(flags.headers ? [heading, ...rows] : rows)) context.terminal.out(line);
+  const rows = selected.map((event) => row(session, event, flags));
+  for (const line of aligner.align(flags.headers ? [heading, ...rows] : rows)) session.terminal.out(line);
   if (flags.watch !== true) return;
   const resourceVersion = list.metadata.resourceVersion ?? '';
-  const { signal } = context;
+  const { signal } = session;
   try {
-    for await (const { type, object } of session.client.watch(resources.events, {
-      ...scope,
-      resourceVersion,
-      signal,
-    })) {
+    const changes = session.client.watch(resources.events, { ...scope, resourceVersion, signal });
+    for await (const { type, object } of changes) {
       if (type === 'DELETED' || !matchesTypes(object, flags)) continue;
-      for (const line of aligner.align([row(context, object, flags)])) context.terminal.out(line);
+      for (const line of aligner.align([row(session, object, flags)])) session.terminal.out(line);
     }
   } catch (error) {
     if (!signal.aborted) throw error;

@@ -6,7 +6,6 @@ export interface ExecFlags extends ConnectionFlags {
   readonly stdin?: boolean;
   readonly tty?: boolean;
   readonly quiet?: boolean;
-  readonly podRunningTimeout?: string;
 }
 
 export const execCommand: CommandDefinition = (parent, context) => {

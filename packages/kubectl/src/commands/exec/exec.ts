@@ -4,7 +4,7 @@ import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
-import { resolvePods } from '../../pods/choose-pods.ts';
+import { requireNotTerminal, resolvePods } from '../../pods/choose-pods.ts';
 import { runRemote } from '../../pods/remote-command.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ExecFlags } from './command.ts';
@@ -14,7 +14,7 @@ export function exec(context: Context, target: string, command: readonly string[
   return withSession(context, flags, async (session) => {
     const pod = await runningPod(session, target, 'exec into');
     const container = chooseContainer(pod, flags.container, noticePrinter(context, flags));
-    await streamSession(context, session, pod, 'exec', { ...flags, container }, command);
+    await streamSession(session, pod, 'exec', { ...flags, container }, command);
   });
 }
 
@@ -22,20 +22,20 @@ export function attach(context: Context, target: string, flags: ExecFlags): Prom
   return withSession(context, flags, async (session) => {
     const pod = await runningPod(session, target, 'attach to');
     const container = chooseContainer(pod, flags.container, noticePrinter(context, flags));
-    await attachTo(context, session, pod, { ...flags, container });
+    await attachTo(session, pod, { ...flags, container });
   });
 }
 
 /** Attaches to a container's main process. A TTY is requested only if the container has one. */
-export async function attachTo(context: Context, session: Session, pod: Pod, flags: ExecFlags): Promise<void> {
+export async function attachTo(session: Session, pod: Pod, flags: ExecFlags): Promise<void> {
   const containerSpec = pod.spec?.containers.find(({ name }) => name === flags.container);
   const tty = flags.tty === true && containerSpec?.tty === true;
   if (flags.tty === true && !tty) {
-    context.terminal.err(`Unable to use a TTY - container ${flags.container ?? ''} did not allocate one`);
+    session.terminal.err(`Unable to use a TTY - container ${flags.container ?? ''} did not allocate one`);
   } else if (tty && flags.stdin === true && flags.quiet !== true) {
-    context.terminal.err("If you don't see a command prompt, try pressing enter.");
+    session.terminal.err("If you don't see a command prompt, try pressing enter.");
   }
-  await streamSession(context, session, pod, 'attach', { ...flags, tty }, []);
+  await streamSession(session, pod, 'attach', { ...flags, tty }, []);
 }
 
 function noticePrinter(context: Context, flags: ExecFlags): (text: string) => void {
@@ -47,15 +47,10 @@ function noticePrinter(context: Context, flags: ExecFlags): (text: string) => vo
 async function runningPod(session: Session, target: string, action: string): Promise<Pod> {
   const [pod] = await resolvePods(session, target, undefined);
   if (pod === undefined) throw new CommandError(`${target} has no pods`);
-  const phase = pod.status?.phase;
-  if (phase === 'Succeeded' || phase === 'Failed') {
-    throw new CommandError(`cannot ${action} a container in a completed pod; current phase is ${phase}`);
-  }
-  return pod;
+  return requireNotTerminal(pod, action);
 }
 
 async function streamSession(
-  context: Context,
   session: Session,
   pod: Pod,
   kind: 'exec' | 'attach',
@@ -65,7 +60,7 @@ async function streamSession(
   const { name = '', namespace } = pod.metadata ?? {};
   const isTerminal = flags.tty === true && process.stdin.isTTY === true;
   if (flags.tty === true && flags.stdin === true && !isTerminal && flags.quiet !== true) {
-    context.terminal.err('Unable to use a TTY - input is not a terminal or the right kind of file');
+    session.terminal.err('Unable to use a TTY - input is not a terminal or the right kind of file');
   }
   const tty = flags.tty === true && (isTerminal || flags.stdin !== true);
   const query = new URLSearchParams({ container: flags.container ?? '', stdout: 'true', stderr: String(!tty) });
@@ -73,9 +68,9 @@ async function streamSession(
   if (flags.stdin === true) query.set('stdin', 'true');
   if (tty) query.set('tty', 'true');
   const path = `${objectPath(resources.pods, name, namespace, kind)}?${query}`;
-  const code = await runRemote(session, path, { stdin: flags.stdin === true, tty, signal: context.signal });
+  const code = await runRemote(session, path, { stdin: flags.stdin === true, tty });
   if (code !== 0) {
-    if (flags.quiet !== true) context.terminal.err(`command terminated with exit code ${code}`);
+    if (flags.quiet !== true) session.terminal.err(`command terminated with exit code ${code}`);
     process.exitCode = code;
   }
 }

@@ -1,6 +1,8 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/explain/explain.go.
+
 import { ownValue } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
+import { sortedEntries } from '../../describers/outline.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -96,17 +98,15 @@ function formatSchema(
 }
 
 function formatFields(api: OpenApi, { properties = {}, required = [] }: OpenApiSchema): readonly string[] {
-  return Object.entries(properties)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([name, schema]) => {
-      const description = schema.description ?? api.resolve(schema).schema.description;
-      return [
-        fieldLine(api, name, schema, required, '  '),
-        ...enumLine(schema, '  '),
-        ...(description === undefined ? ['    <no description>'] : wrap(description, '    ')),
-        '',
-      ];
-    });
+  return sortedEntries(properties).flatMap(([name, schema]) => {
+    const description = schema.description ?? api.resolve(schema).schema.description;
+    return [
+      fieldLine(api, name, schema, required, '  '),
+      ...enumLine(schema, '  '),
+      ...(description === undefined ? ['    <no description>'] : wrap(description, '    ')),
+      '',
+    ];
+  });
 }
 
 /** @param seen the enclosing types, so that a recursive type is not expanded again */
@@ -116,19 +116,15 @@ function formatFieldsRecursively(
   indent: string,
   seen: ReadonlySet<string | undefined>,
 ): readonly string[] {
-  return Object.entries(properties)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([name, schema]) => {
-      const inner = api.inner(schema);
-      const isRecursion = inner.name !== undefined && seen.has(inner.name);
-      return [
-        fieldLine(api, name, schema, required, indent),
-        ...enumLine(schema, indent),
-        ...(isRecursion
-          ? []
-          : formatFieldsRecursively(api, inner.schema, `${indent}  `, new Set([...seen, inner.name]))),
-      ];
-    });
+  return sortedEntries(properties).flatMap(([name, schema]) => {
+    const inner = api.inner(schema);
+    const isRecursion = inner.name !== undefined && seen.has(inner.name);
+    return [
+      fieldLine(api, name, schema, required, indent),
+      ...enumLine(schema, indent),
+      ...(isRecursion ? [] : formatFieldsRecursively(api, inner.schema, `${indent}  `, new Set([...seen, inner.name]))),
+    ];
+  });
 }
 
 function fieldLine(

@@ -1,15 +1,8 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  collect,
-  type FileFlags,
-  type WriteFlags,
-  withConnectionFlags,
-  withFiles,
-  withWrite,
-} from '../../command-line/flags.ts';
+import { collect, type WriteFlags, withWrite } from '../../command-line/flags.ts';
+import { type ObjectFlags, targetAction, targetCommand } from '../../command-line/object-command.ts';
 
-export interface ExposeFlags extends ConnectionFlags, FileFlags, WriteFlags {
+export interface ExposeFlags extends ObjectFlags, WriteFlags {
   readonly name?: string;
   readonly port?: string;
   readonly targetPort?: string;
@@ -23,10 +16,8 @@ export interface ExposeFlags extends ConnectionFlags, FileFlags, WriteFlags {
 }
 
 export const exposeCommand: CommandDefinition = (parent, context) => {
-  withWrite(withFiles(withConnectionFlags(parent.command('expose'))))
+  withWrite(targetCommand(parent, 'expose'))
     .description('Create a service for a workload: wherry expose deployment web --port=80 --target-port=8080')
-    .argument('[type]', 'type, or type/name')
-    .argument('[names...]', 'names of objects of this type')
     .option('--name <name>', 'name of the service (default: the name of the object)')
     .option('--port <port>', 'port of the service (default: the ports of the containers)')
     .option('--target-port <port>', 'port of the containers, by number or name')
@@ -37,7 +28,5 @@ export const exposeCommand: CommandDefinition = (parent, context) => {
     .option('--cluster-ip <address>', 'cluster IP, or None')
     .option('--external-ip <address>', 'external IP of the service')
     .option('--session-affinity <kind>', 'None or ClientIP')
-    .action(async (type: string | undefined, names: readonly string[], flags: ExposeFlags) =>
-      (await import('./expose.ts')).expose(context, type === undefined ? [] : [type, ...names], flags),
-    );
+    .action(targetAction(context, async () => (await import('./expose.ts')).expose));
 };

@@ -1,13 +1,14 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/expose/expose.go.
+
 import { type ApiObject, type LabelSelector, type PodSpec, resources, type ServicePort } from '@wherry/api';
+import { definedFields } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
-import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
-import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
-import { type Session, withSession } from '../../session/session.ts';
+import { fetchTarget, forEachTarget, type Target } from '../../objects/targets.ts';
+import { writeOptions } from '../../objects/write.ts';
+import type { Session } from '../../session/session.ts';
 import { intOrString, parseInteger } from '../create/generators.ts';
 import type { ExposeFlags } from './command.ts';
 
@@ -22,15 +23,10 @@ type Exposed = ApiObject & {
 };
 
 export function expose(context: Context, args: readonly string[], flags: ExposeFlags): Promise<void> {
-  return withSession(context, flags, async (session) => {
-    const errors = new ErrorReporter(context);
-    for (const target of await resolveTargets(session, args, flags)) {
-      await errors.attempt(() => exposeOne(context, session, target, flags));
-    }
-  });
+  return forEachTarget(context, args, flags, (session, target) => exposeOne(session, target, flags));
 }
 
-async function exposeOne(context: Context, session: Session, target: Target, flags: ExposeFlags): Promise<void> {
+async function exposeOne(session: Session, target: Target, flags: ExposeFlags): Promise<void> {
   if (!KINDS.includes(target.resource.kind)) throw new CommandError(`cannot expose a ${target.resource.kind}`);
   const object = await fetchTarget<Exposed>(session, target);
   const { type, clusterIp, externalIp, sessionAffinity } = flags;
@@ -42,21 +38,14 @@ async function exposeOne(context: Context, session: Session, target: Target, fla
     spec: {
       selector: serviceSelector(object, target, flags),
       ports: servicePorts(object, flags),
-      ...(type === undefined ? {} : { type }),
-      ...(clusterIp === undefined ? {} : { clusterIP: clusterIp }),
+      ...definedFields({ type, clusterIP: clusterIp, sessionAffinity }),
       ...(externalIp === undefined ? {} : { externalIPs: [externalIp] }),
-      ...(sessionAffinity === undefined ? {} : { sessionAffinity }),
     },
   } as ApiObject;
-  const strategy = parseDryRun(flags.dryRun);
-  const options = {
-    namespace: target.namespace ?? session.namespace,
-    dryRun: strategy === 'server',
-    fieldManager: 'wherry-expose',
-  };
+  const options = writeOptions(flags, target.namespace ?? session.namespace, 'wherry-expose');
   const created =
-    strategy === 'client' ? service : await session.client.create<ApiObject>(resources.services, service, options);
-  await report(context, flags, await session.discovery.find('services'), created, 'exposed');
+    flags.dryRun === 'client' ? service : await session.client.create<ApiObject>(resources.services, service, options);
+  await report(session, flags, await session.discovery.find('services'), created, 'exposed');
 }
 
 function serviceSelector(
@@ -87,22 +76,14 @@ function serviceSelector(
 
 function servicePorts(object: Exposed, flags: ExposeFlags): readonly Readonly<Record<string, unknown>>[] {
   const { port, targetPort, protocol } = flags;
-  if (port !== undefined) {
-    const numbers = port.split(',').map((entry) => parseInteger('--port', entry));
-    return numbers.map((number, index) => ({
-      ...(numbers.length > 1 ? { name: `port-${index + 1}` } : {}),
-      port: number,
-      protocol: protocol ?? 'TCP',
-      targetPort: targetPort === undefined ? number : intOrString(targetPort),
-    }));
-  }
   const containers = object.spec?.template?.spec?.containers ?? object.spec?.containers ?? [];
-  const found =
+  const declared =
     object.kind === 'Service'
       ? (object.spec?.ports ?? []).map((entry) => ({ port: entry.port, protocol: entry.protocol }))
       : containers.flatMap(({ ports = [] }) =>
           ports.map((entry) => ({ port: entry.containerPort, protocol: entry.protocol })),
         );
+  const found = port?.split(',').map((text) => ({ port: parseInteger('--port', text), protocol })) ?? declared;
   if (found.length === 0) {
     throw new CommandError(
       "couldn't find port via --port flag or introspection\nSee 'wherry expose -h' for help and examples",

@@ -1,14 +1,8 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  checkedOutput,
-  collect,
-  type FileFlags,
-  withConnectionFlags,
-  withFiles,
-} from '../../command-line/flags.ts';
+import { checkedOutput, collect } from '../../command-line/flags.ts';
+import { type ObjectFlags, objectCommand, targetAction } from '../../command-line/object-command.ts';
 
-export interface GetFlags extends ConnectionFlags, FileFlags {
+export interface GetFlags extends ObjectFlags {
   readonly allNamespaces?: boolean;
   readonly output?: string;
   readonly selector?: string;
@@ -30,7 +24,7 @@ const OUTPUT_HELP =
   'wide, json, yaml, name, jsonpath=TEMPLATE, jsonpath-as-json=, jsonpath-file=, custom-columns=HEADING:PATH,… or custom-columns-file=';
 
 export const getCommand: CommandDefinition = (parent, context) => {
-  withFiles(withConnectionFlags(parent.command('get')))
+  objectCommand(parent, 'get')
     .description('Show objects: wherry get pods, get deploy/web -o yaml, get all -A')
     .argument('[type]', 'type, type/name, comma-separated types, or a category such as all')
     .argument('[names...]', 'names of objects of this type')
@@ -49,7 +43,5 @@ export const getCommand: CommandDefinition = (parent, context) => {
     .option('--sort-by <path>', 'sort by a JSONPath, for example .metadata.name')
     .option('--ignore-not-found', 'do not fail if an object does not exist')
     .option('--raw <path>', 'print the server’s response to a GET of this path')
-    .action(async (type: string | undefined, names: readonly string[], flags: GetFlags) =>
-      (await import('./get.ts')).get(context, type === undefined ? [] : [type, ...names], flags),
-    );
+    .action(targetAction(context, async () => (await import('./get.ts')).get));
 };

@@ -6,13 +6,13 @@ import { CommandError } from '../../errors/command-error.ts';
 import { mapManifest, readManifests } from '../../objects/manifest-mapping.ts';
 import { parseSelection, type Selection } from '../../objects/selection.ts';
 import { alignColumns } from '../../printers/columns.ts';
-import { displayName, type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
+import { type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
 import { sortBy } from '../../printers/sort-by.ts';
 import { tableCells } from '../../printers/table.ts';
 import { getJson } from '../../session/get-json.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { GetFlags } from './command.ts';
-import { includeObject, labelOptions, listOptions, requestPath, showsNamespaces, TABLE_ACCEPT } from './requests.ts';
+import { includeObject, listOptions, requestPath, TABLE_ACCEPT, tableOptions } from './requests.ts';
 import { watchObjects, watchTable } from './watch.ts';
 
 const NO_RESOURCE_MESSAGE = `You must specify the type of resource to get. Use "wherry api-resources" for a complete list of supported resources.
@@ -23,15 +23,15 @@ See 'wherry get -h' for help and examples`;
 
 export function get(context: Context, args: readonly string[], flags: GetFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    if (flags.raw !== undefined) return printRaw(context, session, flags.raw);
+    if (flags.raw !== undefined) return printRaw(session, flags.raw);
     const selections = await resolveSelections(session, args, flags);
     const format = parseOutput(flags.output);
     const isWatch = flags.watch === true || flags.watchOnly === true;
     if (isWatch && new Set(selections.map(({ resource }) => resource.resource)).size > 1) {
       throw new CommandError('you may only specify a single resource type');
     }
-    if (format.kind === 'table') return getTables(context, session, selections, flags, format.wide);
-    if (isWatch) return watchObjects(context, session, selections, flags, format);
+    if (format.kind === 'table') return getTables(session, selections, flags, format.wide);
+    if (isWatch) return watchObjects(session, selections, flags, format);
     const errors = new ErrorReporter(context);
     const objects: PrintedObject[] = [];
     for (const selection of selections) {
@@ -46,9 +46,9 @@ export function get(context: Context, args: readonly string[], flags: GetFlags):
   });
 }
 
-async function printRaw(context: Context, session: Session, path: string): Promise<void> {
-  const response = await session.client.raw({ method: 'GET', path, signal: context.signal });
-  for await (const chunk of response.body) await context.terminal.write(chunk);
+async function printRaw(session: Session, path: string): Promise<void> {
+  const response = await session.client.raw({ method: 'GET', path, signal: session.signal });
+  for await (const chunk of response.body) await session.terminal.write(chunk);
 }
 
 async function resolveSelections(
@@ -80,7 +80,7 @@ async function fetchObjects(session: Session, selection: Selection, flags: GetFl
   const { resource, name, namespace = session.namespace } = selection;
   const apiVersion = groupVersion(resource);
   if (name !== undefined) {
-    const object = await ignoreNotFoundIfSet(flags, () => session.client.get(resource, name, { namespace }));
+    const object = await ignoreNotFoundIfSet(flags, session.client.get(resource, name, { namespace }));
     return object === undefined ? [] : [{ resource, object }];
   }
   const list: ApiList<ApiObject> = await session.client.list(resource, listOptions(session, flags));
@@ -88,7 +88,6 @@ async function fetchObjects(session: Session, selection: Selection, flags: GetFl
 }
 
 async function getTables(
-  context: Context,
   session: Session,
   selections: readonly Selection[],
   flags: GetFlags,
@@ -96,17 +95,16 @@ async function getTables(
 ): Promise<void> {
   const groups = [...Map.groupBy(selections, ({ resource }) => `${resource.resource}.${resource.group}`).values()];
   const showsKind = groups.length > 1 || flags.showKind === true;
-  const errors = new ErrorReporter(context);
+  const errors = new ErrorReporter(session);
   let printed = 0;
   let failed = 0;
   let watched: Table | undefined;
   for (const group of groups) {
     const found: Table[] = [];
     for (const selection of group) {
-      const table = await errors.attempt(async () => {
-        const response = await ignoreNotFoundIfSet(flags, () => fetchTable(session, selection, flags));
-        return response ?? 'nothing';
-      });
+      const table = await errors.attempt(
+        async () => (await ignoreNotFoundIfSet(flags, fetchTable(session, selection, flags))) ?? 'nothing',
+      );
       if (table === undefined) failed++;
       else if (table !== 'nothing') found.push(table);
     }
@@ -116,23 +114,14 @@ async function getTables(
     const rows = found.flatMap((table) => table.rows);
     if (rows.length === 0 || flags.watchOnly === true || flags.watch === true) continue;
     if (flags.sortBy !== undefined) sortBy(rows, flags.sortBy, ({ object }) => object);
-    const [{ resource } = {}] = group;
-    const cells = tableCells(
-      { ...first, rows },
-      {
-        wide,
-        namePrefix: showsKind && resource !== undefined ? displayName(resource, '') : '',
-        namespaces: showsNamespaces(flags, group),
-        ...labelOptions(flags),
-      },
-    );
-    if (printed++ > 0) context.terminal.out('');
-    for (const line of alignColumns(flags.headers ? cells : cells.slice(1))) context.terminal.out(line);
+    const cells = tableCells({ ...first, rows }, tableOptions(flags, group[0]?.resource, wide, showsKind));
+    if (printed++ > 0) session.terminal.out('');
+    for (const line of alignColumns(flags.headers ? cells : cells.slice(1))) session.terminal.out(line);
   }
   if (flags.watch === true || flags.watchOnly === true) {
-    if (watched !== undefined) await watchTable(context, session, selections, flags, wide, watched);
+    if (watched !== undefined) await watchTable(session, selections, flags, wide, watched);
   } else if (printed === 0 && failed === 0 && flags.ignoreNotFound !== true) {
-    context.terminal.err(
+    session.terminal.err(
       flags.allNamespaces === true || selections.every(({ resource }) => !resource.namespaced)
         ? 'No resources found'
         : `No resources found in ${session.namespace} namespace.`,
@@ -145,11 +134,9 @@ async function fetchTable(session: Session, selection: Selection, flags: GetFlag
   return getJson<Table>(session.client, path, TABLE_ACCEPT);
 }
 
-async function ignoreNotFoundIfSet<T>(flags: GetFlags, fetch: () => Promise<T>): Promise<T | undefined> {
-  try {
-    return await fetch();
-  } catch (error) {
+function ignoreNotFoundIfSet<T>(flags: GetFlags, request: Promise<T>): Promise<T | undefined> {
+  return request.catch((error: unknown) => {
     if (flags.ignoreNotFound === true && error instanceof StatusError && error.reason === 'NotFound') return undefined;
     throw error;
-  }
+  });
 }

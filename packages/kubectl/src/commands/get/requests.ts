@@ -1,5 +1,9 @@
 import { collectionPath, type ListOptions, objectPath } from '@wherry/client';
+import { definedFields } from '@wherry/formats';
 import type { Selection } from '../../objects/selection.ts';
+import { displayName } from '../../printers/printer.ts';
+import type { TableOptions } from '../../printers/table.ts';
+import type { DiscoveredResource } from '../../session/discovery.ts';
 import type { Session } from '../../session/session.ts';
 import type { GetFlags } from './command.ts';
 
@@ -39,20 +43,21 @@ export function watchPath(
 }
 
 export function listOptions(session: Session, flags: GetFlags): ListOptions {
+  const namespace = flags.allNamespaces === true ? undefined : session.namespace;
+  return definedFields({ namespace, labelSelector: flags.selector, fieldSelector: flags.fieldSelector });
+}
+
+export function tableOptions(
+  flags: GetFlags,
+  resource: DiscoveredResource | undefined,
+  wide: boolean,
+  showsKind: boolean,
+): TableOptions {
   return {
-    ...(flags.allNamespaces === true ? {} : { namespace: session.namespace }),
-    ...(flags.selector === undefined ? {} : { labelSelector: flags.selector }),
-    ...(flags.fieldSelector === undefined ? {} : { fieldSelector: flags.fieldSelector }),
+    wide,
+    namePrefix: showsKind && resource !== undefined ? displayName(resource, '') : '',
+    namespaces: flags.allNamespaces === true && resource?.namespaced === true,
+    showLabels: flags.showLabels === true,
+    labelColumns: flags.labelColumns ?? [],
   };
-}
-
-export function labelOptions(flags: GetFlags): {
-  readonly showLabels: boolean;
-  readonly labelColumns: readonly string[];
-} {
-  return { showLabels: flags.showLabels === true, labelColumns: flags.labelColumns ?? [] };
-}
-
-export function showsNamespaces(flags: GetFlags, group: readonly Selection[]): boolean {
-  return flags.allNamespaces === true && group[0]?.resource.namespaced === true;
 }

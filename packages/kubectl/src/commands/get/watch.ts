@@ -1,14 +1,13 @@
 import { type ApiObject, groupVersion, type Status, StatusError, type Table } from '@wherry/api';
 import { lines } from '@wherry/client';
 import { parseJson } from '@wherry/formats';
-import type { Context } from '../../command-line/context.ts';
 import type { Selection } from '../../objects/selection.ts';
 import { ColumnAligner } from '../../printers/columns.ts';
-import { displayName, type OutputFormat, printObjects } from '../../printers/printer.ts';
+import { type OutputFormat, printObjects } from '../../printers/printer.ts';
 import { tableCells } from '../../printers/table.ts';
 import type { Session } from '../../session/session.ts';
 import type { GetFlags } from './command.ts';
-import { includeObject, labelOptions, listOptions, showsNamespaces, TABLE_ACCEPT, watchPath } from './requests.ts';
+import { includeObject, listOptions, TABLE_ACCEPT, tableOptions, watchPath } from './requests.ts';
 
 interface Change<T> {
   readonly type: string;
@@ -17,7 +16,6 @@ interface Change<T> {
 
 /** Prints the current rows, then a row for each change, until the watch ends or is interrupted. */
 export async function watchTable(
-  context: Context,
   session: Session,
   selections: readonly Selection[],
   flags: GetFlags,
@@ -30,21 +28,16 @@ export async function watchTable(
   let columns = first.columnDefinitions;
   let hasHeading = !flags.headers;
   const print = (table: Table, type: string): void => {
-    const cells = tableCells(table, {
-      wide,
-      namePrefix: flags.showKind === true ? displayName(selection.resource, '') : '',
-      namespaces: showsNamespaces(flags, [selection]),
-      ...labelOptions(flags),
-    });
+    const cells = tableCells(table, tableOptions(flags, selection.resource, wide, flags.showKind === true));
     const withEvents =
       flags.outputWatchEvents === true ? cells.map((row, index) => [index === 0 ? 'EVENT' : type, ...row]) : cells;
     if (withEvents.length === 1) return;
-    for (const line of aligner.align(hasHeading ? withEvents.slice(1) : withEvents)) context.terminal.out(line);
+    for (const line of aligner.align(hasHeading ? withEvents.slice(1) : withEvents)) session.terminal.out(line);
     hasHeading = true;
   };
   if (flags.watchOnly !== true) print(first, 'ADDED');
   const resourceVersion = first.metadata.resourceVersion ?? '';
-  const changes = watchChanges<Table>(context, session, selection, flags, resourceVersion, TABLE_ACCEPT);
+  const changes = watchChanges<Table>(session, selection, flags, resourceVersion, TABLE_ACCEPT);
   for await (const { type, object } of changes) {
     // The server sends the column definitions only in the first event.
     if ((object.columnDefinitions?.length ?? 0) > 0) columns = object.columnDefinitions;
@@ -54,7 +47,6 @@ export async function watchTable(
 
 /** Like `watchTable`, for the formats that print whole objects. */
 export async function watchObjects(
-  context: Context,
   session: Session,
   selections: readonly Selection[],
   flags: GetFlags,
@@ -70,31 +62,27 @@ export async function watchObjects(
     const separator = format.kind === 'yaml' && printed > 0 ? '---\n' : '';
     const options = { managedFields: flags.showManagedFields === true, headers: flags.headers && printed === 0 };
     printed++;
-    return context.terminal.write(separator + printObjects(format, [{ resource, object: typed }], true, options));
+    return session.terminal.write(separator + printObjects(format, [{ resource, object: typed }], true, options));
   };
   const options =
     name === undefined ? listOptions(session, flags) : { namespace, fieldSelector: `metadata.name=${name}` };
   const list = await session.client.list(resource, options);
   if (flags.watchOnly !== true) for (const item of list.items) await print(item);
   const resourceVersion = list.metadata.resourceVersion ?? '';
-  const changes = watchChanges<ApiObject>(context, session, selection, flags, resourceVersion, 'application/json');
+  const changes = watchChanges<ApiObject>(session, selection, flags, resourceVersion, 'application/json');
   for await (const { object } of changes) await print(object);
 }
 
 async function* watchChanges<T>(
-  context: Context,
   session: Session,
   selection: Selection,
   flags: GetFlags,
   resourceVersion: string,
   accept: string,
 ): AsyncGenerator<Change<T>> {
-  const path = watchPath(session, selection, flags, {
-    watch: 'true',
-    resourceVersion,
-    includeObject: includeObject(flags),
-  });
-  const { signal } = context;
+  const query = { watch: 'true', resourceVersion, includeObject: includeObject(flags) };
+  const path = watchPath(session, selection, flags, query);
+  const { signal } = session;
   try {
     const response = await session.client.raw({ method: 'GET', path, headers: { accept }, signal });
     for await (const line of lines(response.body)) {

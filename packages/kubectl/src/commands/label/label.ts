@@ -1,13 +1,14 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/label/label.go, and cmd/annotate/annotate.go.
+
 import type { ApiObject } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { sortedEntries } from '../../describers/outline.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
+import { writeOptions } from '../../objects/write.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { LabelFlags } from './command.ts';
 
@@ -33,7 +34,7 @@ export function change(context: Context, field: Field, args: readonly string[], 
       await errors.attempt(async () => {
         const object = await fetchTarget(session, target);
         if (flags.list === true) list(context, target, object, field, targets.length > 1);
-        if (changes.size > 0) await changeOne(context, session, target, object, field, changes, flags);
+        if (changes.size > 0) await changeOne(session, target, object, field, changes, flags);
       });
     }
   });
@@ -43,13 +44,10 @@ function list(context: Context, target: Target, object: ApiObject, field: Field,
   if (printsName)
     context.terminal.out(`Listing ${field} for ${target.resource.kind}.${target.resource.group}/${target.name}:`);
   const indent = printsName ? ' ' : '';
-  for (const [key, value] of Object.entries(object.metadata?.[field] ?? {}).sort(([a], [b]) => (a < b ? -1 : 1))) {
-    context.terminal.out(`${indent}${key}=${value}`);
-  }
+  for (const [key, value] of sortedEntries(object.metadata?.[field])) context.terminal.out(`${indent}${key}=${value}`);
 }
 
 async function changeOne(
-  context: Context,
   session: Session,
   { resource, namespace, name }: Target,
   object: ApiObject,
@@ -72,30 +70,19 @@ async function changeOne(
   }
   for (const [key, value] of changes) {
     if (field === 'labels' && value === null && ownValue(current, key) === undefined) {
-      context.terminal.out(`label "${key}" not found.`);
+      session.terminal.out(`label "${key}" not found.`);
     }
   }
   const effective = [...changes].filter(([key, value]) =>
     value === null ? ownValue(current, key) !== undefined : ownValue(current, key) !== value,
   );
-  const strategy = parseDryRun(flags.dryRun);
   let changed = object;
-  if (effective.length > 0 && strategy !== 'client') {
-    const { resourceVersion } = flags;
-    const patch = {
-      metadata: {
-        [field]: Object.fromEntries(effective),
-        ...(resourceVersion === undefined ? {} : { resourceVersion }),
-      },
-    };
-    changed = await session.client.patch(resource, name, patch, {
-      ...scopeOf(namespace),
-      type: 'merge',
-      fieldManager: `wherry-${field === 'labels' ? 'label' : 'annotate'}`,
-      dryRun: strategy === 'server',
-    });
+  if (effective.length > 0 && flags.dryRun !== 'client') {
+    const metadata = { [field]: Object.fromEntries(effective), resourceVersion: flags.resourceVersion };
+    const options = writeOptions(flags, namespace, field === 'labels' ? 'wherry-label' : 'wherry-annotate');
+    changed = await session.client.patch(resource, name, { metadata }, { ...options, type: 'merge' });
   }
-  await report(context, flags, resource, changed, doneText(field, effective, changes));
+  await report(session, flags, resource, changed, doneText(field, effective, changes));
 }
 
 function doneText(field: Field, effective: readonly (readonly [string, string | null])[], changes: Changes): string {

@@ -38,9 +38,6 @@ export const logsCommand: CommandDefinition = (parent, context) => {
     .option('--ignore-errors', 'continue with the other logs when one fails')
     .option('--max-log-requests <count>', 'maximum number of logs to follow concurrently', '5')
     .action(async (target: string | undefined, container: string | undefined, flags: LogFlags) =>
-      (await import('./logs.ts')).logs(context, target, {
-        ...flags,
-        ...(container === undefined ? {} : { container }),
-      }),
+      (await import('./logs.ts')).logs(context, target, container === undefined ? flags : { ...flags, container }),
     );
 };

@@ -37,7 +37,7 @@ export function logs(context: Context, target: string | undefined, flags: LogFla
     const all = flags.selector !== undefined || flags.allPods === true;
     if (pods.length > 1 && !all) context.terminal.err(`Found ${pods.length} pods, using pod/${first.metadata?.name}`);
     const sources = (all ? pods : [first]).flatMap((pod) => logSources(context, pod, flags));
-    await copyAll(context, session, sources, flags);
+    await copyAll(session, sources, flags);
   });
 }
 
@@ -54,13 +54,12 @@ async function findPods(session: Session, target: string | undefined, flags: Log
   }
 }
 
-async function copyAll(context: Context, session: Session, sources: readonly Source[], flags: LogFlags): Promise<void> {
-  const path = (source: Source) => logPath(source, flags);
-  const errors = new ErrorReporter(context);
+async function copyAll(session: Session, sources: readonly Source[], flags: LogFlags): Promise<void> {
+  const errors = new ErrorReporter(session);
   const copy = (source: Source): Promise<unknown> =>
     flags.ignoreErrors === true
-      ? errors.attempt(() => copyLog(context, session, source, path(source), flags))
-      : copyLog(context, session, source, path(source), flags);
+      ? errors.attempt(() => copyLog(session, source, flags))
+      : copyLog(session, source, flags);
   if (flags.follow !== true) {
     // Sequentially, so that each container's lines stay together.
     for (const source of sources) await copy(source);
@@ -104,25 +103,20 @@ function logPath({ pod, container }: Source, flags: LogFlags): string {
   return `${objectPath(resources.pods, name, namespace, 'log')}?${query}`;
 }
 
-async function copyLog(
-  context: Context,
-  session: Session,
-  { pod, container }: Source,
-  path: string,
-  flags: LogFlags,
-): Promise<void> {
+async function copyLog(session: Session, source: Source, flags: LogFlags): Promise<void> {
+  const path = logPath(source, flags);
   const isPrefixed = flags.prefix === true || flags.allPods === true;
   try {
-    const response = await session.client.raw({ method: 'GET', path, signal: context.signal });
-    if (!isPrefixed) for await (const chunk of response.body) await context.terminal.write(chunk);
+    const response = await session.client.raw({ method: 'GET', path, signal: session.signal });
+    if (!isPrefixed) for await (const chunk of response.body) await session.terminal.write(chunk);
     else {
-      const prefix = Buffer.from(`[pod/${pod.metadata?.name}/${container}] `);
+      const prefix = Buffer.from(`[pod/${source.pod.metadata?.name}/${source.container}] `);
       for await (const line of lines(response.body)) {
-        await context.terminal.write(Buffer.concat([prefix, line, Buffer.from('\n')]));
+        await session.terminal.write(Buffer.concat([prefix, line, Buffer.from('\n')]));
       }
     }
   } catch (error) {
-    if (!context.signal.aborted) throw error;
+    if (!session.signal.aborted) throw error;
     process.exitCode = 130;
   }
 }

@@ -1,14 +1,8 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  type FileFlags,
-  type WriteFlags,
-  withConnectionFlags,
-  withFiles,
-  withWrite,
-} from '../../command-line/flags.ts';
+import { type WriteFlags, withWrite } from '../../command-line/flags.ts';
+import { type ObjectFlags, targetAction, targetCommand } from '../../command-line/object-command.ts';
 
-export interface PatchFlags extends ConnectionFlags, FileFlags, WriteFlags {
+export interface PatchFlags extends ObjectFlags, WriteFlags {
   readonly patch?: string;
   readonly patchFile?: string;
   readonly type: string;
@@ -16,15 +10,11 @@ export interface PatchFlags extends ConnectionFlags, FileFlags, WriteFlags {
 }
 
 export const patchCommand: CommandDefinition = (parent, context) => {
-  withWrite(withFiles(withConnectionFlags(parent.command('patch'))))
+  withWrite(targetCommand(parent, 'patch'))
     .description(`Patch objects: wherry patch deploy web -p '{"spec":{"replicas":2}}'`)
-    .argument('[type]', 'type, or type/name')
-    .argument('[names...]', 'names of objects of this type')
     .option('-p, --patch <patch>', 'the patch, in JSON or YAML')
     .option('--patch-file <file>', 'a file with the patch')
     .option('--type <type>', 'json, merge or strategic', 'strategic')
     .option('--subresource <name>', 'subresource to patch: status or scale')
-    .action(async (type: string | undefined, names: readonly string[], flags: PatchFlags) =>
-      (await import('./patch.ts')).patch(context, type === undefined ? [] : [type, ...names], flags),
-    );
+    .action(targetAction(context, async () => (await import('./patch.ts')).patch));
 };

@@ -1,18 +1,16 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/patch/patch.go.
+
 import { readFileSync } from 'node:fs';
 import type { ApiObject } from '@wherry/api';
-import { decodeText, readDocuments, yamlProblem } from '@wherry/client';
+import { decodeText, type PatchType, readDocuments, yamlProblem } from '@wherry/client';
+import { definedFields } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
-import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
-import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
-import { type Session, withSession } from '../../session/session.ts';
+import { fetchTarget, forEachTarget, type Target } from '../../objects/targets.ts';
+import { writeOptions } from '../../objects/write.ts';
+import type { Session } from '../../session/session.ts';
 import type { PatchFlags } from './command.ts';
-
-type PatchType = 'json' | 'merge' | 'strategic';
 
 export function patch(context: Context, args: readonly string[], flags: PatchFlags): Promise<void> {
   const { type } = flags;
@@ -20,12 +18,7 @@ export function patch(context: Context, args: readonly string[], flags: PatchFla
     throw new CommandError(`--type must be one of [json merge strategic], not "${type}"`);
   }
   const changes = readPatch(flags);
-  return withSession(context, flags, async (session) => {
-    const errors = new ErrorReporter(context);
-    for (const target of await resolveTargets(session, args, flags)) {
-      await errors.attempt(() => patchOne(context, session, target, changes, type, flags));
-    }
-  });
+  return forEachTarget(context, args, flags, (session, target) => patchOne(session, target, changes, type, flags));
 }
 
 function readPatch(flags: PatchFlags): unknown {
@@ -39,14 +32,11 @@ function readPatch(flags: PatchFlags): unknown {
   try {
     return readDocuments(text)[0];
   } catch (cause) {
-    throw new CommandError(`unable to parse "${text}": ${yamlProblem(cause)}`, {
-      cause,
-    });
+    throw new CommandError(`unable to parse "${text}": ${yamlProblem(cause)}`, { cause });
   }
 }
 
 async function patchOne(
-  context: Context,
   session: Session,
   target: Target,
   changes: unknown,
@@ -54,18 +44,16 @@ async function patchOne(
   flags: PatchFlags,
 ): Promise<void> {
   const { resource, namespace, name } = target;
-  const strategy = parseDryRun(flags.dryRun);
   const { subresource } = flags;
   const before = await fetchTarget(session, target);
   const options = {
-    ...scopeOf(namespace),
-    ...(subresource === undefined ? {} : { subresource }),
+    ...writeOptions(flags, namespace, 'wherry-patch'),
+    ...definedFields({ subresource }),
     type,
-    dryRun: strategy !== 'none',
-    fieldManager: 'wherry-patch',
+    dryRun: flags.dryRun !== 'none',
   };
   const after = await session.client.patch<ApiObject>(resource, name, changes, options);
-  const isUnchanged = before.metadata?.resourceVersion === after.metadata?.resourceVersion && strategy === 'none';
+  const isUnchanged = before.metadata?.resourceVersion === after.metadata?.resourceVersion && flags.dryRun === 'none';
   const shown = subresource === 'scale' ? await session.discovery.scale() : resource;
-  await report(context, flags, shown, after, isUnchanged ? 'patched (no change)' : 'patched');
+  await report(session, flags, shown, after, isUnchanged ? 'patched (no change)' : 'patched');
 }

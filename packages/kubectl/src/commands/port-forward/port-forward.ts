@@ -1,13 +1,13 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/portforward/portforward.go.
+import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { type Pod, resources } from '@wherry/api';
 import { objectPath, pollUntil } from '@wherry/client';
-import { WebSocket } from 'ws';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { resolvePods } from '../../pods/choose-pods.ts';
-import { onSocketError, openSocket } from '../../pods/websocket.ts';
+import { onSocketError, openSocket, sendInput, writeOutput } from '../../pods/websocket.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { PortForwardFlags } from './command.ts';
 import { type ForwardedPort, parsePorts, podPort, servicePort } from './ports.ts';
@@ -17,8 +17,6 @@ const DATA = 0;
 const ERROR = 1;
 /** A channel's first message starts with the channel byte and a two-byte port number. */
 const HEADER_BYTES = 3;
-/** Reading from a local connection pauses while this many bytes are unsent. */
-const BUFFERED_BYTES_MAX = 1024 * 1024;
 const POLL_MS = 250;
 
 export function portForward(
@@ -33,18 +31,15 @@ export function portForward(
     );
   }
   return withSession(context, flags, async (session) => {
-    const pod = await runningPod(context, session, target, flags);
+    const pod = await runningPod(session, target, flags);
     const ports = parsePorts(args, await remotePortResolver(session, target, pod));
     const addresses = (flags.address ?? ['localhost']).flatMap((address) =>
       address === 'localhost' ? ['127.0.0.1', '::1'] : [address],
     );
     const servers: Server[] = [];
     try {
-      for (const port of ports) servers.push(...(await listenAll(context, session, pod, port, addresses)));
-      await new Promise<void>((resolve) => {
-        if (context.signal.aborted) resolve();
-        context.signal.addEventListener('abort', () => resolve());
-      });
+      for (const port of ports) servers.push(...(await listenAll(session, pod, port, addresses)));
+      if (!context.signal.aborted) await once(context.signal, 'abort');
       process.exitCode = 130;
     } finally {
       for (const server of servers) server.close();
@@ -52,8 +47,8 @@ export function portForward(
   });
 }
 
-async function runningPod(context: Context, session: Session, target: string, flags: PortForwardFlags): Promise<Pod> {
-  const { clock, signal } = context;
+async function runningPod(session: Session, target: string, flags: PortForwardFlags): Promise<Pod> {
+  const { clock, signal } = session;
   const untilMs = clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
   let pod: Pod | undefined;
   const done = await pollUntil(clock, POLL_MS, signal, async () => {
@@ -78,7 +73,6 @@ async function remotePortResolver(session: Session, target: string, pod: Pod): P
 
 /** Listens on every address that works, and fails only if none does: a host may lack IPv4 or IPv6 loopback. */
 async function listenAll(
-  context: Context,
   session: Session,
   pod: Pod,
   port: ForwardedPort,
@@ -89,13 +83,13 @@ async function listenAll(
   let { local } = port;
   for (const address of addresses) {
     try {
-      const server = await listen(context, session, pod, { ...port, local }, address);
+      const server = await listen(session, pod, { ...port, local }, address);
       servers.push(server);
       const bound = server.address();
       // If the port was chosen by the system, reuse it for the other addresses.
       if (typeof bound === 'object' && bound !== null) local = bound.port;
       const shown = address.includes(':') ? `[${address}]` : address;
-      context.terminal.out(`Forwarding from ${shown}:${local} -> ${port.remote}`);
+      session.terminal.out(`Forwarding from ${shown}:${local} -> ${port.remote}`);
     } catch (error) {
       failures.push(error as Error);
     }
@@ -109,10 +103,10 @@ async function listenAll(
   return servers;
 }
 
-function listen(context: Context, session: Session, pod: Pod, port: ForwardedPort, address: string): Promise<Server> {
+function listen(session: Session, pod: Pod, port: ForwardedPort, address: string): Promise<Server> {
   const server = createServer({ allowHalfOpen: true, pauseOnConnect: true, noDelay: true }, (socket) => {
-    context.terminal.out(`Handling connection for ${port.local}`);
-    forward(context, session, pod, port, socket);
+    session.terminal.out(`Handling connection for ${port.local}`);
+    forward(session, pod, port, socket);
   });
   return new Promise((resolve, reject) => {
     server.once('error', reject);
@@ -121,12 +115,12 @@ function listen(context: Context, session: Session, pod: Pod, port: ForwardedPor
 }
 
 /** Forwards one connection over its own WebSocket, so that a slow connection does not block others. */
-function forward(context: Context, session: Session, pod: Pod, port: ForwardedPort, local: Socket): void {
+function forward(session: Session, pod: Pod, port: ForwardedPort, local: Socket): void {
   const { name = '', namespace } = pod.metadata ?? {};
   const path = `${objectPath(resources.pods, name, namespace, 'portforward')}?ports=${port.remote}`;
   const remote = openSocket(session, path, [PROTOCOL]);
   const fail = (message: string): void => {
-    context.terminal.err(`error: an error occurred forwarding ${port.local} -> ${port.remote}: ${message}`);
+    session.terminal.err(`error: an error occurred forwarding ${port.local} -> ${port.remote}: ${message}`);
     local.destroy();
     remote.terminate();
   };
@@ -140,23 +134,14 @@ function forward(context: Context, session: Session, pod: Pod, port: ForwardedPo
     startedChannels.add(channel);
     if (payload.length === 0) return;
     if (channel === ERROR) return fail(payload.toString('utf8'));
-    if (!local.write(payload)) {
-      remote.pause();
-      local.once('drain', () => remote.resume());
-    }
+    writeOutput(remote, payload, local);
   });
   remote.on('close', () => local.end());
-  local.on('data', (chunk: Buffer) => {
-    if (remote.readyState !== WebSocket.OPEN) return;
-    local.pause();
-    remote.send(Buffer.concat([Buffer.of(DATA), chunk]), () => {
-      if (remote.bufferedAmount < BUFFERED_BYTES_MAX) local.resume();
-    });
-  });
+  sendInput(remote, DATA, local);
   // The protocol has no half-close, so the WebSocket stays open until the local socket is fully closed.
   local.on('close', () => remote.close());
   local.on('error', () => remote.terminate());
-  context.signal.addEventListener('abort', () => {
+  session.signal.addEventListener('abort', () => {
     local.destroy();
     remote.terminate();
   });

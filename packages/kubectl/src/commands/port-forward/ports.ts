@@ -18,15 +18,9 @@ export function parsePorts(args: readonly string[], resolveRemote: (text: string
     if (parts.length > 2) throw new CommandError(`invalid port format '${arg}'`);
     const [left = '', right = left] = parts;
     const remote = resolveRemote(right);
-    const local =
-      parts.length === 1
-        ? /^\d+$/.test(left)
-          ? parsePort(left, 'local')
-          : remote
-        : left === ''
-          ? 0
-          : parsePort(left, 'local');
-    return { local, remote };
+    // A port that is given by name alone has the same number on both sides.
+    if (parts.length === 1 && !/^\d+$/.test(left)) return { local: remote, remote };
+    return { local: left === '' ? 0 : parsePort(left, 'local'), remote };
   });
 }
 

@@ -1,24 +1,18 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  type FileFlags,
-  type WriteFlags,
-  withConnectionFlags,
-  withFiles,
-  withWrite,
-} from '../../command-line/flags.ts';
+import { type WriteFlags, withWrite } from '../../command-line/flags.ts';
+import { type ObjectFlags, objectCommand } from '../../command-line/object-command.ts';
 
-export interface ReplaceFlags extends ConnectionFlags, FileFlags, WriteFlags {
+export interface ReplaceFlags extends ObjectFlags, WriteFlags {
   readonly force?: boolean;
   readonly gracePeriod: string;
   readonly saveConfig?: boolean;
-  readonly validate: string | boolean;
+  readonly validate: string;
   readonly subresource?: string;
   readonly timeout: string;
 }
 
 export const replaceCommand: CommandDefinition = (parent, context) => {
-  withWrite(withFiles(withConnectionFlags(parent.command('replace'))))
+  withWrite(objectCommand(parent, 'replace'))
     .description('Replace existing objects with manifests')
     .option('--force', 'delete and re-create the objects')
     .option('--grace-period <seconds>', 'with --force: grace period; -1 uses the object’s own', '-1')

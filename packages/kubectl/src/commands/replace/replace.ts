@@ -1,10 +1,9 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/replace/replace.go.
-import { type ApiObject, isNotFound } from '@wherry/api';
+
+import { isNotFound } from '@wherry/api';
+import { definedFields } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
-import { durationMs } from '../../command-line/durations.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
-import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import {
   type MappedObject,
@@ -15,14 +14,16 @@ import {
 } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
+import { writeOptions } from '../../objects/write.ts';
 import { qualifiedName } from '../../printers/printer.ts';
+import { deadlineAfter } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import { LAST_APPLIED, withLastApplied } from '../apply/last-applied.ts';
 import type { ReplaceFlags } from './command.ts';
 
 export async function replace(context: Context, flags: ReplaceFlags): Promise<void> {
   if (flags.filename === undefined) throw new CommandError('must specify --filename to replace');
-  if (flags.force === true && parseDryRun(flags.dryRun) !== 'none')
+  if (flags.force === true && flags.dryRun !== 'none')
     throw new CommandError('--dry-run can not be used when --force is set');
   const manifests = await readManifests(flags.filename, flags.recursive);
   if (manifests.length === 0) throw new CommandError('no objects passed to replace');
@@ -32,15 +33,14 @@ export async function replace(context: Context, flags: ReplaceFlags): Promise<vo
     for (const { object, source } of manifests)
       mapped.push({ ...(await mapManifest(session, object, source)), source });
     // Delete all objects before creating any, so that related objects are replaced together.
-    if (flags.force === true)
-      for (const item of mapped) await errors.attempt(() => removeOne(context, session, item, flags));
+    if (flags.force === true) for (const item of mapped) await errors.attempt(() => removeOne(session, item, flags));
     for (const item of mapped) {
-      await errors.attempt(() => replaceOne(context, session, item, flags), `when replacing "${item.source}"`);
+      await errors.attempt(() => replaceOne(session, item, flags), `when replacing "${item.source}"`);
     }
   });
 }
 
-async function removeOne(context: Context, session: Session, mapped: MappedObject, flags: ReplaceFlags): Promise<void> {
+async function removeOne(session: Session, mapped: MappedObject, flags: ReplaceFlags): Promise<void> {
   const { resource, namespace } = mapped;
   const name = mapped.object.metadata?.name ?? '';
   const seconds = Number(flags.gracePeriod);
@@ -53,37 +53,19 @@ async function removeOne(context: Context, session: Session, mapped: MappedObjec
     if (isNotFound(error)) return;
     throw error;
   }
-  const timeoutMs = durationMs('--timeout', flags.timeout);
-  const untilMs = timeoutMs > 0 ? context.clock.monotonicMs() + timeoutMs : undefined;
-  await waitUntilGone(context, session, { resource, namespace, name, uid }, untilMs);
-  context.terminal.out(`${qualifiedName(resource)} "${name}" deleted`);
+
+  await waitUntilGone(session, { resource, namespace, name, uid }, deadlineAfter(session, flags.timeout));
+  session.terminal.out(`${qualifiedName(resource)} "${name}" deleted`);
 }
 
-async function replaceOne(
-  context: Context,
-  session: Session,
-  mapped: MappedObject,
-  flags: ReplaceFlags,
-): Promise<void> {
+async function replaceOne(session: Session, mapped: MappedObject, flags: ReplaceFlags): Promise<void> {
   const { resource, namespace } = mapped;
-  const strategy = parseDryRun(flags.dryRun);
   const isApplied = mapped.object.metadata?.annotations?.[LAST_APPLIED] !== undefined;
   const object = flags.saveConfig === true || isApplied ? withLastApplied(mapped.object) : mapped.object;
-  const options = {
-    ...scopeOf(namespace),
-    dryRun: strategy === 'server',
-    fieldManager: 'wherry-replace',
-    fieldValidation: parseFieldValidation(flags.validate),
-  };
-  const { subresource } = flags;
-  const replaced: ApiObject =
-    strategy === 'client'
-      ? object
-      : flags.force === true
-        ? await session.client.create(resource, withoutVersion(object), options)
-        : await session.client.update(resource, object, {
-            ...options,
-            ...(subresource === undefined ? {} : { subresource }),
-          });
-  await report(context, flags, resource, replaced, 'replaced');
+  const options = writeOptions(flags, namespace, 'wherry-replace');
+  const send = () =>
+    flags.force === true
+      ? session.client.create(resource, withoutVersion(object), options)
+      : session.client.update(resource, object, { ...options, ...definedFields({ subresource: flags.subresource }) });
+  await report(session, flags, resource, flags.dryRun === 'client' ? object : await send(), 'replaced');
 }

@@ -1,15 +1,8 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  type FileFlags,
-  type SelectorFlags,
-  type WriteFlags,
-  withConnectionFlags,
-  withFiles,
-  withWrite,
-} from '../../command-line/flags.ts';
+import { type SelectorFlags, type WriteFlags, withWrite } from '../../command-line/flags.ts';
+import { type ObjectFlags, targetCommand } from '../../command-line/object-command.ts';
 
-export interface RolloutFlags extends ConnectionFlags, FileFlags, SelectorFlags, WriteFlags {
+export interface RolloutFlags extends ObjectFlags, SelectorFlags, WriteFlags {
   readonly toRevision: string;
   readonly revision: string;
   readonly watch: string | boolean;
@@ -20,11 +13,9 @@ type Verb = 'status' | 'history' | 'undo' | 'restart' | 'pause' | 'resume';
 export const rolloutCommand: CommandDefinition = (parent, context) => {
   const rollout = parent.command('rollout').description('Watch, pause, restart or undo the rollout of a workload');
   const define = (name: Verb, description: string) =>
-    withFiles(withConnectionFlags(rollout.command(name)))
+    targetCommand(rollout, name)
       .description(description)
       .option('-l, --selector <labels>', 'label selector')
-      .argument('[type]', 'type, or type/name')
-      .argument('[names...]', 'names of objects of this type')
       .action(async (type: string | undefined, names: readonly string[], flags: RolloutFlags) =>
         (await import('./rollout.ts')).rollout(context, name, type === undefined ? [] : [type, ...names], flags),
       );

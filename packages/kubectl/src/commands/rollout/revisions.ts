@@ -1,20 +1,21 @@
 // Upstream: k8s.io/kubectl/pkg/polymorphichelpers/history.go and rollback.go.
+
 import {
   type ApiObject,
   type ControllerRevision,
-  controllerOf,
   type Deployment,
+  isControlledBy,
   type PodTemplateSpec,
+  type ReplicaSet,
   resources,
 } from '@wherry/api';
 import { goJson } from '@wherry/formats';
-import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
 import { Outline } from '../../describers/outline.ts';
 import { describeTemplate } from '../../describers/pod-template.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target } from '../../objects/targets.ts';
+import { patchAndReport } from '../../objects/write.ts';
 import { displayName, parseOutput, printObjects } from '../../printers/printer.ts';
 import { alignTabs } from '../../printers/tabs.ts';
 import type { Session } from '../../session/session.ts';
@@ -47,37 +48,27 @@ async function listRevisions(
   { resource, namespace = '' }: Target,
   owner: ApiObject,
 ): Promise<readonly Revision[]> {
-  const { client } = session;
-  const isOwned = (object: ApiObject) => controllerOf(object.metadata)?.uid === owner.metadata?.uid;
-  const byNumber = (a: Revision, b: Revision) => a.number - b.number;
-  if (resource.kind === 'Deployment') {
-    const { items } = await client.list(resources.replicasets, { namespace });
-    return items
-      .filter(isOwned)
-      .map((holder) => ({
-        number: Number(holder.metadata?.annotations?.[REVISION] ?? 0),
-        cause: holder.metadata?.annotations?.[CHANGE_CAUSE],
-        template: holder.spec?.template,
-        holder,
-      }))
-      .sort(byNumber);
-  }
-  const { items } = await client.list(resources.controllerrevisions, { namespace });
+  const type = resource.kind === 'Deployment' ? resources.replicasets : resources.controllerrevisions;
+  const { items } = await session.client.list<ApiObject>(type, { namespace });
   return items
-    .filter(isOwned)
-    .map((holder) => ({
-      number: Number(holder.revision),
-      cause: holder.metadata?.annotations?.[CHANGE_CAUSE],
-      template: (holder.data as { readonly spec?: { readonly template?: PodTemplateSpec } } | undefined)?.spec
-        ?.template,
-      holder,
-    }))
-    .sort(byNumber);
+    .filter((holder) => isControlledBy(holder, owner))
+    .map((holder) => {
+      // A ReplicaSet has `spec` and the annotation; a ControllerRevision has `data` and `revision`.
+      const { spec, data, revision } = holder as ReplicaSet & ControllerRevision;
+      const { annotations } = holder.metadata;
+      return {
+        number: Number(revision ?? annotations?.[REVISION] ?? 0),
+        cause: annotations?.[CHANGE_CAUSE],
+        template: (spec ?? (data as ReplicaSet | undefined)?.spec)?.template,
+        holder,
+      };
+    })
+    .sort((a, b) => a.number - b.number);
 }
 
 const KINDS = ['Deployment', 'DaemonSet', 'StatefulSet'];
 
-export async function history(context: Context, session: Session, target: Target, flags: RolloutFlags): Promise<void> {
+export async function history(session: Session, target: Target, flags: RolloutFlags): Promise<void> {
   const { resource, name } = target;
   if (!KINDS.includes(resource.kind)) {
     throw new CommandError(`no history viewer has been implemented for "${resource.kind}"`);
@@ -89,20 +80,20 @@ export async function history(context: Context, session: Session, target: Target
   const format = parseOutput(flags.output);
   if (format.kind !== 'table') {
     const holders = chosen.map(({ holder }) => ({ resource, object: holder }));
-    return context.terminal.write(printObjects(format, holders, holders.length === 1));
+    return session.terminal.write(printObjects(format, holders, holders.length === 1));
   }
   if (requested !== 0) {
-    context.terminal.out(`${displayName(resource, name)} with revision #${requested}`);
+    session.terminal.out(`${displayName(resource, name)} with revision #${requested}`);
     const outline = new Outline();
     describeTemplate(outline, chosen[0]?.template);
-    return context.terminal.write(`${outline.text()}\n`);
+    return session.terminal.write(`${outline.text()}\n`);
   }
   const rows = chosen.map(({ number, cause }) => `${number}\t${cause ?? '<none>'}`);
   const text = alignTabs(['REVISION\tCHANGE-CAUSE', ...rows].join('\n'), { minWidth: 0, padding: 2 });
-  context.terminal.out(`${displayName(resource, name)} \n${text}\n`);
+  session.terminal.out(`${displayName(resource, name)} \n${text}\n`);
 }
 
-export async function undo(context: Context, session: Session, target: Target, flags: RolloutFlags): Promise<void> {
+export async function undo(session: Session, target: Target, flags: RolloutFlags): Promise<void> {
   const { resource, name } = target;
   if (!KINDS.includes(resource.kind)) {
     throw new CommandError(`no rollbacker has been implemented for "${resource.kind}"`);
@@ -117,22 +108,19 @@ export async function undo(context: Context, session: Session, target: Target, f
   const requested = Number(flags.toRevision);
   const found = requested === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === requested);
   if (found === undefined) {
-    throw new CommandError(
-      requested === 0 && resource.kind !== 'Deployment'
-        ? 'no last revision to roll back to'
-        : requested === 0
-          ? `no rollout history found for ${resource.kind.toLowerCase()} "${name}"`
-          : `unable to find specified revision ${requested} in history`,
-    );
+    if (requested !== 0) throw new CommandError(`unable to find specified revision ${requested} in history`);
+    if (resource.kind !== 'Deployment') throw new CommandError('no last revision to roll back to');
+    throw new CommandError(`no rollout history found for deployment "${name}"`);
   }
-  if (resource.kind === 'Deployment') await undoDeployment(context, session, target, owner, found, flags);
-  else await undoToControllerRevision(context, session, target, owner, found, flags);
+  if (resource.kind === 'Deployment') return undoDeployment(session, target, owner, found, flags);
+  // A ControllerRevision's data is the strategic merge patch that restores it.
+  const { data } = found.holder as ControllerRevision;
+  await patchAndReport(session, target, flags, { object: owner, patch: data, done: 'rolled back' });
 }
 
 async function undoDeployment(
-  context: Context,
   session: Session,
-  { resource, namespace = '', name }: Target,
+  target: Target,
   owner: Deployment,
   found: Revision,
   flags: RolloutFlags,
@@ -141,7 +129,7 @@ async function undoDeployment(
   const template = { ...found.template, metadata: { ...found.template?.metadata, labels } };
   if (goJson(template) === goJson(owner.spec?.template)) {
     const skipped = `skipped rollback (current template already matches revision ${found.number})`;
-    return report(context, flags, resource, owner, skipped);
+    return report(session, flags, target.resource, owner, skipped);
   }
   const kept = pick(owner.metadata?.annotations, (key) => ANNOTATIONS_TO_SKIP.includes(key));
   const restored = pick(found.holder.metadata?.annotations, (key) => !ANNOTATIONS_TO_SKIP.includes(key));
@@ -149,26 +137,7 @@ async function undoDeployment(
     { op: 'replace', path: '/spec/template', value: template },
     { op: 'add', path: '/metadata/annotations', value: { ...kept, ...restored } },
   ];
-  const strategy = parseDryRun(flags.dryRun);
-  const options = { namespace, type: 'json', dryRun: strategy === 'server' } as const;
-  const patched = strategy === 'client' ? owner : await session.client.patch<ApiObject>(resource, name, patch, options);
-  await report(context, flags, resource, patched, 'rolled back');
-}
-
-/** A ControllerRevision's data is the strategic merge patch that restores it. */
-async function undoToControllerRevision(
-  context: Context,
-  session: Session,
-  { resource, namespace = '', name }: Target,
-  owner: ApiObject,
-  found: Revision,
-  flags: RolloutFlags,
-): Promise<void> {
-  const strategy = parseDryRun(flags.dryRun);
-  const { data } = found.holder as ControllerRevision;
-  const options = { namespace, type: 'strategic', dryRun: strategy === 'server' } as const;
-  const patched = strategy === 'client' ? owner : await session.client.patch<ApiObject>(resource, name, data, options);
-  await report(context, flags, resource, patched, 'rolled back');
+  await patchAndReport(session, target, flags, { object: owner, patch, type: 'json', done: 'rolled back' });
 }
 
 function pick(

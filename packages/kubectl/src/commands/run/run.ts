@@ -1,15 +1,17 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/run/run.go.
+
 import { type ApiObject, type Pod, resources } from '@wherry/api';
 import { objectPath, pollUntil } from '@wherry/client';
-import { ownValue, parseJson, setOwn } from '@wherry/formats';
+import { applyMergePatch, type Json, parseJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
+import { writeOptions } from '../../objects/write.ts';
 import { parseOutput } from '../../printers/printer.ts';
+import { pollUntilDeadline } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import { parseInteger } from '../create/generators.ts';
 import { attachTo } from '../exec/exec.ts';
@@ -27,22 +29,20 @@ export async function run(context: Context, name: string, args: readonly string[
   if (!['Always', 'OnFailure', 'Never'].includes(flags.restart)) {
     throw new CommandError(`invalid restart policy: ${flags.restart}`);
   }
-  const strategy = parseDryRun(flags.dryRun);
-  if (isAttached && strategy !== 'none')
+  if (isAttached && flags.dryRun !== 'none')
     throw new CommandError('--dry-run can’t be used with attached containers options (--attach, --stdin, or --tty)');
   await withSession(context, flags, async (session) => {
-    const { namespace } = session;
-    const options = { namespace, dryRun: strategy === 'server', fieldManager: 'wherry-run' };
+    const options = writeOptions(flags, session.namespace, 'wherry-run');
     if (flags.expose === true) {
       const service = buildService(name, flags);
       const created =
-        strategy === 'client' ? service : await session.client.create(resources.services, service, options);
+        flags.dryRun === 'client' ? service : await session.client.create(resources.services, service, options);
       await report(context, flags, await session.discovery.find('services'), created, 'created');
       if (parseOutput(flags.output).kind === 'yaml') context.terminal.out('---');
     }
     const desired = buildPod(name, args, flags);
-    const pod = strategy === 'client' ? desired : await session.client.create(resources.pods, desired, options);
-    if (isAttached) await attachOrPrintLogs(context, session, pod, flags);
+    const pod = flags.dryRun === 'client' ? desired : await session.client.create(resources.pods, desired, options);
+    if (isAttached) await attachOrPrintLogs(session, pod, flags);
     else await report(context, flags, await session.discovery.find('pods'), pod, 'created');
   });
 }
@@ -72,7 +72,9 @@ function buildPod(name: string, args: readonly string[], flags: RunFlags): Pod {
     },
     spec: { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy: flags.restart },
   } as Pod;
-  return flags.overrides === undefined ? pod : (mergePatch(pod, parseJson(flags.overrides)) as Pod);
+  return flags.overrides === undefined
+    ? pod
+    : (applyMergePatch(pod as Json, parseJson(flags.overrides) as Json) as Pod);
 }
 
 function podLabels(name: string, flags: RunFlags): Readonly<Record<string, string>> {
@@ -82,69 +84,47 @@ function podLabels(name: string, flags: RunFlags): Readonly<Record<string, strin
 function buildService(name: string, flags: RunFlags): ApiObject {
   const port = parseInteger('--port', flags.port ?? '');
   const ports = [{ port, protocol: 'TCP', targetPort: port }];
-  return {
-    apiVersion: 'v1',
-    kind: 'Service',
-    metadata: { name },
-    spec: { selector: podLabels(name, flags), ports },
-  } as ApiObject;
-}
-
-/** Applies a JSON merge patch (RFC 7386). */
-function mergePatch(base: unknown, patch: unknown): unknown {
-  if (typeof patch !== 'object' || patch === null || Array.isArray(patch)) return patch;
-  const result: Record<string, unknown> = {
-    ...(typeof base === 'object' && base !== null && !Array.isArray(base) ? base : {}),
-  };
-  for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete result[key];
-    else setOwn(result, key, mergePatch(ownValue(result, key), value));
-  }
-  return result;
+  const spec = { selector: podLabels(name, flags), ports };
+  return { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec } as ApiObject;
 }
 
 /** Attaches to the pod, or prints its log if it has already terminated. */
-async function attachOrPrintLogs(context: Context, session: Session, pod: Pod, flags: RunFlags): Promise<void> {
+async function attachOrPrintLogs(session: Session, pod: Pod, flags: RunFlags): Promise<void> {
   const { name = '', namespace, uid } = pod.metadata ?? {};
   const container = pod.spec?.containers[0]?.name ?? name;
   try {
-    const started = await waitUntilStarted(context, session, pod, flags);
+    const started = await waitUntilStarted(session, pod, flags);
     if (started.status?.phase === 'Running') {
-      await attachTo(context, session, started, { ...flags, container });
+      await attachTo(session, started, { ...flags, container });
     } else {
       const path = `${objectPath(resources.pods, name, namespace, 'log')}?container=${encodeURIComponent(container)}`;
       const response = await session.client.raw({ method: 'GET', path });
-      for await (const chunk of response.body) await context.terminal.write(chunk);
+      for await (const chunk of response.body) await session.terminal.write(chunk);
     }
-    if (flags.restart === 'Never') await propagateExitCode(context, session, pod, container);
+    if (flags.restart === 'Never') await propagateExitCode(session, pod, container);
   } finally {
     if (flags.rm === true) {
       await session.client.delete(resources.pods, name, { namespace: namespace ?? '' });
       const resource = await session.discovery.find('pods');
-      await waitUntilGone(context, session, { resource, namespace, name, uid }, undefined);
-      if (flags.quiet !== true) context.terminal.out(`pod "${name}" deleted`);
+      await waitUntilGone(session, { resource, namespace, name, uid }, Number.POSITIVE_INFINITY);
+      if (flags.quiet !== true) session.terminal.out(`pod "${name}" deleted`);
     }
   }
 }
 
-async function waitUntilStarted(context: Context, session: Session, pod: Pod, flags: RunFlags): Promise<Pod> {
-  const { clock, signal } = context;
-  const untilMs = clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
+async function waitUntilStarted(session: Session, pod: Pod, flags: RunFlags): Promise<Pod> {
+  const untilMs = session.clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
   let current = pod;
-  const done = await pollUntil(clock, POLL_MS, signal, async () => {
+  await pollUntilDeadline(session, { everyMs: POLL_MS, untilMs }, async () => {
     current = await session.client.get(resources.pods, pod.metadata?.name ?? '', { namespace: session.namespace });
-    const phase = current.status?.phase;
-    if (phase !== undefined && phase !== 'Pending') return true;
-    if (clock.monotonicMs() >= untilMs) throw new CommandError('timed out waiting for the condition');
-    return false;
+    return (current.status?.phase ?? 'Pending') !== 'Pending';
   });
-  if (!done) signal.throwIfAborted();
   return current;
 }
 
 /** Waits for the container to terminate, and makes its exit code this process's. */
-async function propagateExitCode(context: Context, session: Session, pod: Pod, container: string): Promise<void> {
-  const { clock, signal } = context;
+async function propagateExitCode(session: Session, pod: Pod, container: string): Promise<void> {
+  const { clock, signal } = session;
   let code: number | undefined;
   await pollUntil(clock, POLL_MS, signal, async () => {
     const { status } = await session.client.get(resources.pods, pod.metadata?.name ?? '', {

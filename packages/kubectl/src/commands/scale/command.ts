@@ -1,16 +1,8 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  type FileFlags,
-  type SelectorFlags,
-  type WriteFlags,
-  withConnectionFlags,
-  withFiles,
-  withSelector,
-  withWrite,
-} from '../../command-line/flags.ts';
+import { type SelectorFlags, type WriteFlags, withSelector, withWrite } from '../../command-line/flags.ts';
+import { type ObjectFlags, targetAction, targetCommand } from '../../command-line/object-command.ts';
 
-export interface ScaleFlags extends ConnectionFlags, FileFlags, SelectorFlags, WriteFlags {
+export interface ScaleFlags extends ObjectFlags, SelectorFlags, WriteFlags {
   readonly replicas: string;
   readonly currentReplicas: string;
   readonly resourceVersion?: string;
@@ -18,15 +10,11 @@ export interface ScaleFlags extends ConnectionFlags, FileFlags, SelectorFlags, W
 }
 
 export const scaleCommand: CommandDefinition = (parent, context) => {
-  withWrite(withSelector(withFiles(withConnectionFlags(parent.command('scale')))))
+  withWrite(withSelector(targetCommand(parent, 'scale')))
     .description('Set the number of replicas: wherry scale deployment/web --replicas=5')
-    .argument('[type]', 'type, or type/name')
-    .argument('[names...]', 'names of objects of this type')
     .requiredOption('--replicas <count>', 'desired number of replicas')
     .option('--current-replicas <count>', 'only if this is the current number; -1 matches any', '-1')
     .option('--resource-version <version>', 'only if the object has this resourceVersion')
     .option('--timeout <duration>', 'wait this long for the replicas to exist; 0s does not wait', '0s')
-    .action(async (type: string | undefined, names: readonly string[], flags: ScaleFlags) =>
-      (await import('./scale.ts')).scale(context, type === undefined ? [] : [type, ...names], flags),
-    );
+    .action(targetAction(context, async () => (await import('./scale.ts')).scale));
 };

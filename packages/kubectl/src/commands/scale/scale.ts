@@ -1,16 +1,15 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/scale/scale.go.
 
-import type { ApiObject, Scale } from '@wherry/api';
-import { objectPath, pollUntil } from '@wherry/client';
+import type { ReplicaSet, Scale } from '@wherry/api';
+import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
-import { durationMs } from '../../command-line/durations.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
+import { writeOptions } from '../../objects/write.ts';
 import { getJson } from '../../session/get-json.ts';
+import { deadlineAfter, pollUntilDeadline } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ScaleFlags } from './command.ts';
 
@@ -25,19 +24,12 @@ export function scale(context: Context, args: readonly string[], flags: ScaleFla
     const errors = new ErrorReporter(context);
     const targets = await resolveTargets(session, args, flags);
     if (targets.length === 0) throw new CommandError('no objects passed to scale');
-    for (const target of targets) await errors.attempt(() => scaleOne(context, session, target, replicas, flags));
+    for (const target of targets) await errors.attempt(() => scaleOne(session, target, replicas, flags));
   });
 }
 
-async function scaleOne(
-  context: Context,
-  session: Session,
-  target: Target,
-  replicas: number,
-  flags: ScaleFlags,
-): Promise<void> {
+async function scaleOne(session: Session, target: Target, replicas: number, flags: ScaleFlags): Promise<void> {
   const { resource, namespace, name } = target;
-  const strategy = parseDryRun(flags.dryRun);
   const path = objectPath(resource, name, namespace, 'scale');
   const current = await getJson<Scale>(session.client, path);
   const actual = current.spec?.replicas ?? 0;
@@ -45,38 +37,20 @@ async function scaleOne(
   if (expected !== -1 && expected !== actual) {
     throw new CommandError(`Expected replicas to be ${expected}, was ${actual}`);
   }
-  if (strategy !== 'client') {
+  if (flags.dryRun !== 'client') {
     const { resourceVersion } = flags;
     const patch = { ...(resourceVersion === undefined ? {} : { metadata: { resourceVersion } }), spec: { replicas } };
-    await session.client.patch<ApiObject>(resource, name, patch, {
-      ...scopeOf(namespace),
-      subresource: 'scale',
-      type: 'merge',
-      dryRun: strategy === 'server',
-    });
+    const options = { ...writeOptions(flags, namespace), subresource: 'scale', type: 'merge' } as const;
+    await session.client.patch(resource, name, patch, options);
   }
-  const timeoutMs = durationMs('--timeout', flags.timeout);
-  if (timeoutMs > 0) await waitUntilScaled(context, session, target, replicas, timeoutMs);
-  await report(context, flags, resource, await fetchTarget(session, target), 'scaled');
+  const untilMs = deadlineAfter(session, flags.timeout);
+  if (Number.isFinite(untilMs)) await waitUntilScaled(session, target, replicas, untilMs);
+  await report(session, flags, resource, await fetchTarget(session, target), 'scaled');
 }
 
-async function waitUntilScaled(
-  context: Context,
-  session: Session,
-  target: Target,
-  replicas: number,
-  timeoutMs: number,
-): Promise<void> {
-  const { clock, signal } = context;
-  const untilMs = clock.monotonicMs() + timeoutMs;
-  const done = await pollUntil(clock, POLL_MS, signal, async () => {
-    const { metadata, status } = await fetchTarget<
-      ApiObject & { status?: { observedGeneration?: number; replicas?: number } }
-    >(session, target);
-    if ((status?.observedGeneration ?? 0) >= (metadata?.generation ?? 0) && (status?.replicas ?? 0) === replicas)
-      return true;
-    if (clock.monotonicMs() >= untilMs) throw new CommandError('timed out waiting for the condition');
-    return false;
+function waitUntilScaled(session: Session, target: Target, replicas: number, untilMs: number): Promise<void> {
+  return pollUntilDeadline(session, { everyMs: POLL_MS, untilMs }, async () => {
+    const { metadata, status } = await fetchTarget<ReplicaSet>(session, target);
+    return (status?.observedGeneration ?? 0) >= (metadata?.generation ?? 0) && (status?.replicas ?? 0) === replicas;
   });
-  if (!done) signal.throwIfAborted();
 }

@@ -1,17 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
-  type ConnectionFlags,
   collectArray,
-  type FileFlags,
   type SelectorFlags,
   type WriteFlags,
-  withConnectionFlags,
-  withFiles,
   withSelector,
   withWrite,
 } from '../../command-line/flags.ts';
+import { type ObjectFlags, objectCommand } from '../../command-line/object-command.ts';
 
-export interface SetFlags extends ConnectionFlags, FileFlags, SelectorFlags, WriteFlags {}
+export interface SetFlags extends ObjectFlags, SelectorFlags, WriteFlags {}
 export interface SetEnvFlags extends SetFlags {
   readonly env?: readonly string[];
   readonly containers: string;
@@ -28,7 +25,7 @@ export const setCommand: CommandDefinition = (parent, context) => {
   const set = parent.command('set').description('Set a workload’s image, env, resources or serviceaccount');
   const load = () => import('./set.ts');
   const define = (name: string, description: string) =>
-    withWrite(withSelector(withFiles(withConnectionFlags(set.command(name)))))
+    withWrite(withSelector(objectCommand(set, name)))
       .description(description)
       .argument('[args...]', 'type/name or type and names, then what to set');
   define('image', 'Change images: wherry set image deployment/web web=example/web:2; * means all containers').action(

@@ -1,14 +1,12 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/set/set_image.go, set_env.go, set_resources.go and set_serviceaccount.go.
-import type { ApiObject, Container, EnvVar, PodSpec } from '@wherry/api';
+
+import { type ApiObject, allContainers, type Container, type EnvVar, type PodSpec } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { parseDryRun } from '../../command-line/dry-run.ts';
-import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { scopeOf } from '../../objects/manifest-mapping.ts';
-import { report } from '../../objects/report.ts';
-import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
-import { type Session, withSession } from '../../session/session.ts';
+import { fetchTarget, forEachTarget, resolveTargets, type Target } from '../../objects/targets.ts';
+import { patchAndReport } from '../../objects/write.ts';
+import { withSession } from '../../session/session.ts';
 import type { SetEnvFlags, SetFlags, SetResourcesFlags } from './command.ts';
 
 /** Computes a strategic merge patch of a pod spec; undefined if nothing changes. */
@@ -18,7 +16,7 @@ export function setImage(context: Context, args: readonly string[], flags: SetFl
   const images = new Map(args.filter((arg) => arg.includes('=')).map(split));
   if (images.size === 0) throw new CommandError('at least one image update is required');
   const change: Change = (spec) => {
-    const all = [...(spec.initContainers ?? []), ...spec.containers];
+    const all = allContainers(spec);
     const unknown = [...images.keys()].find((key) => key !== '*' && !all.some(({ name }) => name === key));
     if (unknown !== undefined) throw new CommandError(`unable to find container named "${unknown}"`);
     return eachContainer(spec, ({ name, image }) => {
@@ -26,13 +24,8 @@ export function setImage(context: Context, args: readonly string[], flags: SetFl
       return newImage === undefined || newImage === image ? undefined : { image: newImage };
     });
   };
-  return update(
-    context,
-    args.filter((arg) => !arg.includes('=')),
-    flags,
-    'image updated',
-    change,
-  );
+  const names = args.filter((arg) => !arg.includes('='));
+  return update(context, names, flags, 'image updated', change);
 }
 
 export function setEnv(context: Context, args: readonly string[], flags: SetEnvFlags): Promise<void> {
@@ -132,33 +125,12 @@ function update(
   done: string,
   change: Change,
 ): Promise<void> {
-  return withSession(context, flags, async (session) => {
-    const errors = new ErrorReporter(context);
-    for (const target of await resolveTargets(session, names, flags)) {
-      await errors.attempt(() => updateOne(context, session, target, flags, done, change));
-    }
+  return forEachTarget(context, names, flags, async (session, target) => {
+    const object = await fetchTarget(session, target);
+    const { spec, wrap } = findPodSpec(object, target);
+    const changes = change(spec);
+    if (changes !== undefined) await patchAndReport(session, target, flags, { object, patch: wrap(changes), done });
   });
-}
-
-async function updateOne(
-  context: Context,
-  session: Session,
-  target: Target,
-  flags: SetFlags,
-  done: string,
-  change: Change,
-): Promise<void> {
-  const object = await fetchTarget(session, target);
-  const { spec, wrap } = findPodSpec(object, target);
-  const changes = change(spec);
-  if (changes === undefined) return;
-  const strategy = parseDryRun(flags.dryRun);
-  const options = { ...scopeOf(target.namespace), type: 'strategic', dryRun: strategy === 'server' } as const;
-  const changed =
-    strategy === 'client'
-      ? object
-      : await session.client.patch<ApiObject>(target.resource, target.name, wrap(changes), options);
-  await report(context, flags, target.resource, changed, done);
 }
 
 /** An object's pod spec, and a function that nests a patch of it at the same path. */

@@ -1,5 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/metricsutil/metrics_printer.go.
+
 import { type ApiObject, parseQuantity, type Resource, resources } from '@wherry/api';
+import { definedFields } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
@@ -26,20 +28,14 @@ interface Row {
 
 export function topNodes(context: Context, name: string | undefined, flags: TopFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    const metrics = await fetchMetrics<NodeMetrics>(session, 'nodes', false, name, flags);
+    const metrics = await fetchMetrics<NodeMetrics>(session, 'nodes', name, flags);
     const nodes = await session.client.list(resources.nodes);
     const rows = metrics.map(({ metadata, usage }): Row => {
       const node = nodes.items.find((candidate) => candidate.metadata?.name === metadata?.name);
       const { cpu: cpuMax, memory: memoryMax } = node?.status?.allocatable ?? {};
       const [cpu, memory] = [amount(usage.cpu), amount(usage.memory)];
-      const cells = [
-        metadata?.name ?? '',
-        milliText(cpu),
-        percent(cpu, cpuMax),
-        mebiText(memory),
-        percent(memory, memoryMax),
-      ];
-      return { cells, cpu, memory };
+      const cells = [milliText(cpu), percent(cpu, cpuMax), mebiText(memory), percent(memory, memoryMax)];
+      return { cells: [metadata?.name ?? '', ...cells], cpu, memory };
     });
     print(context, ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'], rows, flags);
   });
@@ -47,7 +43,7 @@ export function topNodes(context: Context, name: string | undefined, flags: TopF
 
 export function topPods(context: Context, name: string | undefined, flags: TopFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    const metrics = await fetchMetrics<PodMetrics>(session, 'pods', true, name, flags);
+    const metrics = await fetchMetrics<PodMetrics>(session, 'pods', name, flags);
     if (metrics.length === 0) {
       context.terminal.err(
         flags.allNamespaces === true ? 'No resources found' : `No resources found in ${session.namespace} namespace.`,
@@ -85,7 +81,6 @@ export function topPods(context: Context, name: string | undefined, flags: TopFl
 async function fetchMetrics<T extends ApiObject>(
   session: Session,
   type: string,
-  namespaced: boolean,
   name: string | undefined,
   flags: TopFlags,
 ): Promise<readonly T[]> {
@@ -94,21 +89,12 @@ async function fetchMetrics<T extends ApiObject>(
   if (flags.sortBy !== undefined && flags.sortBy !== 'cpu' && flags.sortBy !== 'memory') {
     throw new CommandError('--sort-by accepts only cpu or memory');
   }
-  const resource: Resource<T> = {
-    group: GROUP,
-    version: served.version,
-    resource: type,
-    kind: served.kind,
-    namespaced,
-  };
+  const { version, kind, namespaced } = served;
+  const resource: Resource<T> = { group: GROUP, version, resource: type, kind, namespaced };
   const scope = namespaced && flags.allNamespaces !== true ? scopeOf(session.namespace) : {};
   if (name !== undefined) return [await session.client.get(resource, name, scope)];
-  const { items } = await session.client.list(resource, {
-    ...scope,
-    ...(flags.selector === undefined ? {} : { labelSelector: flags.selector }),
-    ...(flags.fieldSelector === undefined ? {} : { fieldSelector: flags.fieldSelector }),
-  });
-  return items;
+  const selectors = definedFields({ labelSelector: flags.selector, fieldSelector: flags.fieldSelector });
+  return (await session.client.list(resource, { ...scope, ...selectors })).items;
 }
 
 function print(context: Context, heading: readonly string[], rows: readonly Row[], flags: TopFlags): void {

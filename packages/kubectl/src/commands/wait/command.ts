@@ -1,15 +1,8 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  collectArray,
-  type FileFlags,
-  type SelectorFlags,
-  withConnectionFlags,
-  withFiles,
-  withSelector,
-} from '../../command-line/flags.ts';
+import { collectArray, type SelectorFlags, withSelector } from '../../command-line/flags.ts';
+import { type ObjectFlags, targetAction, targetCommand } from '../../command-line/object-command.ts';
 
-export interface WaitFlags extends ConnectionFlags, FileFlags, SelectorFlags {
+export interface WaitFlags extends ObjectFlags, SelectorFlags {
   readonly for?: readonly string[];
   readonly timeout: string;
   readonly allNamespaces?: boolean;
@@ -18,10 +11,8 @@ export interface WaitFlags extends ConnectionFlags, FileFlags, SelectorFlags {
 }
 
 export const waitCommand: CommandDefinition = (parent, context) => {
-  withSelector(withFiles(withConnectionFlags(parent.command('wait'))))
+  withSelector(targetCommand(parent, 'wait'))
     .description('Wait for a condition on objects: wherry wait pod/web-1 --for=condition=Ready')
-    .argument('[type]', 'type, or type/name')
-    .argument('[names...]', 'names of objects of this type')
     .option(
       '--for <condition>',
       "create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE]; may be repeated",
@@ -35,7 +26,5 @@ export const waitCommand: CommandDefinition = (parent, context) => {
     .option('-A, --all-namespaces', 'with --all or a selector: in all namespaces')
     .option('--field-selector <fields>', 'field selector')
     .option('-o, --output <format>', 'print the objects as json, yaml, name, jsonpath=…')
-    .action(async (type: string | undefined, names: readonly string[], flags: WaitFlags) =>
-      (await import('./wait.ts')).wait(context, type === undefined ? [] : [type, ...names], flags),
-    );
+    .action(targetAction(context, async () => (await import('./wait.ts')).wait));
 };

@@ -1,12 +1,14 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/wait/wait.go.
-import { type ApiObject, isNotFound } from '@wherry/api';
-import { pollUntil } from '@wherry/client';
+
+import type { ApiObject } from '@wherry/api';
+import { pollUntil, unlessNotFound } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { displayName, parseOutput, printObjects } from '../../printers/printer.ts';
+import { pollUntilDeadline } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { WaitFlags } from './command.ts';
 import { isMet, parseCondition, type WaitCondition } from './condition.ts';
@@ -20,17 +22,17 @@ export function wait(context: Context, args: readonly string[], flags: WaitFlags
   const untilMs = context.clock.monotonicMs() + (timeoutMs < 0 ? WEEK_MS : timeoutMs);
   return withSession(context, flags, async (session) => {
     const isDeletion = conditions.some(({ kind }) => kind === 'delete');
-    const targets = await waitForTargets(context, session, args, flags, conditions, untilMs);
+    const targets = await waitForTargets(session, args, flags, conditions, untilMs);
     if (targets.length === 0 && !isDeletion) throw new CommandError('no matching resources found');
     const errors = new ErrorReporter(context);
     for (const target of targets) {
       await errors.attempt(async () => {
         let object: ApiObject | undefined;
         // Remember the object's uid. If it is already gone, there is nothing to wait for.
-        const before = isDeletion ? await getIfExists(session, target) : undefined;
+        const before = isDeletion ? await unlessNotFound(fetchTarget(session, target)) : undefined;
         if (isDeletion && before === undefined) return;
         for (const condition of conditions)
-          object = await waitUntilMet(context, session, target, condition, untilMs, before?.metadata?.uid);
+          object = await waitUntilMet(session, target, condition, untilMs, before?.metadata?.uid);
         const format = parseOutput(flags.output);
         const shown = object ?? before;
         if (format.kind === 'table' || shown === undefined) {
@@ -45,14 +47,13 @@ export function wait(context: Context, args: readonly string[], flags: WaitFlags
 
 /** Resolves the targets. With --for=create, polls until the selector matches something. */
 async function waitForTargets(
-  context: Context,
   session: Session,
   args: readonly string[],
   flags: WaitFlags,
   conditions: readonly WaitCondition[],
   untilMs: number,
 ): Promise<readonly Target[]> {
-  const { clock, signal } = context;
+  const { clock, signal } = session;
   let targets = await resolveTargets(session, args, flags);
   if (!conditions.some(({ kind }) => kind === 'create')) return targets;
   await pollUntil(clock, POLL_MS, signal, async () => {
@@ -63,36 +64,21 @@ async function waitForTargets(
   return targets;
 }
 
-async function getIfExists(session: Session, target: Target): Promise<ApiObject | undefined> {
-  try {
-    return await fetchTarget(session, target);
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  }
-}
-
 /** @param uid of the object whose deletion is awaited; a new object with the same name counts as deleted */
 async function waitUntilMet(
-  context: Context,
   session: Session,
   target: Target,
   condition: WaitCondition,
   untilMs: number,
   uid: string | undefined,
 ): Promise<ApiObject | undefined> {
-  const { clock, signal } = context;
   let object: ApiObject | undefined;
   const mayBeMissing = condition.kind === 'create' || condition.kind === 'delete';
-  const done = await pollUntil(clock, POLL_MS, signal, async () => {
-    object = mayBeMissing ? await getIfExists(session, target) : await fetchTarget(session, target);
+  const on = `${target.resource.resource}/${target.name}`;
+  await pollUntilDeadline(session, { everyMs: POLL_MS, untilMs, on }, async () => {
+    object = mayBeMissing ? await unlessNotFound(fetchTarget(session, target)) : await fetchTarget(session, target);
     if (uid !== undefined && object !== undefined && object.metadata?.uid !== uid) object = undefined;
-    if (isMet(condition, object)) return true;
-    if (clock.monotonicMs() >= untilMs) {
-      throw new CommandError(`timed out waiting for the condition on ${target.resource.resource}/${target.name}`);
-    }
-    return false;
+    return isMet(condition, object);
   });
-  if (!done) signal.throwIfAborted();
   return object;
 }
