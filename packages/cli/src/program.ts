@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { commands } from './commands/registry.ts';
-import { runInsideIfNeeded } from './container/forward-hook.ts';
+import { namedCluster, runInsideIfNeeded } from './container/forward-hook.ts';
 import type { Context } from './context/context.ts';
 import { hollowWarning } from './state/config.ts';
 import { checkFormat, unknownFormat } from './state/format-version.ts';
@@ -23,18 +23,17 @@ export function createProgram(context: Context, words: readonly string[] = []): 
 
 /** Applies to every command with `--name <cluster>`. kubectl-style commands check when they resolve the kubeconfig. */
 function rejectUnknownFormat(context: Context, action: Command): void {
-  if (!action.options.some(({ flags }) => flags === '--name <cluster>')) return;
-  checkFormat(clusterLayout(context.home, action.opts<{ name: string }>().name).folder);
+  const layout = namedCluster(context, action);
+  if (layout !== undefined) checkFormat(layout.folder);
 }
 
 /**
  * If nodes fell back to the hollow runtime, every command warns, so that simulated containers are not taken for real.
  */
 function warnAboutHollowNodes(context: Context, action: Command): void {
-  const { name } = action.optsWithGlobals<{ name?: string }>();
   const isChange = ['up', 'down'].includes(action.name()) && action.parent?.parent === null;
   if (isChange) return;
-  const layout = clusterLayout(context.home, name ?? 'default');
+  const layout = namedCluster(context, action) ?? clusterLayout(context.home, 'default');
   const config = isOwnCluster(layout) && unknownFormat(layout.folder) === undefined ? readConfig(layout) : undefined;
   if (config?.hollowReason !== undefined) context.terminal.err(hollowWarning(config.hollowReason));
 }

@@ -1,5 +1,5 @@
-import { type ClusterRole, type ClusterRoleBinding, isNotFound, resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import { type ClusterRole, type ClusterRoleBinding, resources } from '@wherry/api';
+import { type ApiClient, unlessNotFound } from '@wherry/client';
 import { hollowNodeNames, hollowUser } from '../specs/hollow-nodes.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { type AddonContext, deleteIfExists, readAddon } from './manifests.ts';
@@ -21,11 +21,7 @@ export async function ensureHollowRbac(
     ...(role.rules ?? []),
     { apiGroups: [''], resources: ['users'], resourceNames, verbs: ['impersonate'] },
   ];
-  try {
-    await client.patch(resources.clusterroles, hollowUser, { rules }, { signal });
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-    await client.create(resources.clusterroles, { ...role, rules }, { signal });
-    await client.create(resources.clusterrolebindings, binding, { signal });
-  }
+  if (await unlessNotFound(client.patch(resources.clusterroles, hollowUser, { rules }, { signal }))) return;
+  await client.create(resources.clusterroles, { ...role, rules }, { signal });
+  await client.create(resources.clusterrolebindings, binding, { signal });
 }

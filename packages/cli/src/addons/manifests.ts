@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ApiObject, isNotFound, type Resource, resources } from '@wherry/api';
-import { type ApiClient, readDocuments } from '@wherry/client';
+import { type ApiObject, groupVersion, type Resource, resources } from '@wherry/api';
+import { type ApiClient, readDocuments, unlessNotFound } from '@wherry/client';
 import type { Context } from '../context/context.ts';
 
 export type AddonContext = Pick<Context, 'root' | 'signal'>;
@@ -25,12 +25,7 @@ export async function getOrCreate<T extends ApiObject>(
 ): Promise<T> {
   const { namespace, name = '' } = object.metadata ?? {};
   const scope = namespace === undefined ? { signal } : { namespace, signal };
-  try {
-    return await client.get(resource, name, scope);
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-    return client.create(resource, object, scope);
-  }
+  return (await unlessNotFound(client.get(resource, name, scope))) ?? client.create(resource, object, scope);
 }
 
 /** @returns whether the object existed */
@@ -40,20 +35,12 @@ export async function deleteIfExists<T extends ApiObject>(
   name: string,
   signal: AbortSignal,
 ): Promise<boolean> {
-  try {
-    await client.delete(resource, name, { signal });
-    return true;
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-    return false;
-  }
+  return (await unlessNotFound(client.delete(resource, name, { signal }))) !== undefined;
 }
 
 function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {
   const all: readonly Resource<ApiObject>[] = Object.values(resources);
-  const found = all.find(
-    (each) => each.kind === kind && `${each.group}/${each.version}`.replace(/^\//, '') === apiVersion,
-  );
+  const found = all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
   if (found === undefined) throw new Error(`An add-on has the unknown kind ${kind} of ${apiVersion}`);
   return found;
 }

@@ -1,5 +1,5 @@
-import { type APIService, isNotFound, resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import { type APIService, resources } from '@wherry/api';
+import { type ApiClient, unlessNotFound } from '@wherry/client';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { deleteIfExists } from './manifests.ts';
 
@@ -31,14 +31,10 @@ export async function ensureMetricsApi(
     versionPriority: 100,
   };
   const service: APIService = { apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name }, spec };
-  try {
-    const existing = await client.get(resources.apiservices, name, { signal });
-    if (existing.spec?.caBundle !== spec.caBundle || existing.spec.service?.port !== spec.service.port)
-      await client.patch(resources.apiservices, name, { spec }, { signal });
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-    await client.create(resources.apiservices, service, { signal });
-  }
+  const existing = await unlessNotFound(client.get(resources.apiservices, name, { signal }));
+  if (existing === undefined) await client.create(resources.apiservices, service, { signal });
+  else if (existing.spec?.caBundle !== spec.caBundle || existing.spec.service?.port !== spec.service.port)
+    await client.patch(resources.apiservices, name, { spec }, { signal });
 }
 
 /** An endpoint cannot be a loopback address, so a daemon on loopback is reached through an ExternalName Service. */

@@ -4,6 +4,7 @@ import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { findProgram } from '../engine/host-facts.ts';
 import { runProgram } from '../host/run-program.ts';
+import { unlessCode } from '../host/unless-code.ts';
 import type { Cgroups, Disk, Firewall, PacketFilters, Resolver } from './machine-checks.ts';
 
 const CGROUP = '/sys/fs/cgroup';
@@ -58,21 +59,14 @@ async function tryProgram(context: Context, name: string, args: readonly string[
   }
 }
 
-function readOrEmpty(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch (error) {
-    if (hasCode(error, 'ENOENT') || hasCode(error, 'EACCES')) return '';
-    throw error;
-  }
-}
+const readOrEmpty = (path: string): string => unlessCode(['ENOENT', 'EACCES'], () => readFileSync(path, 'utf8')) ?? '';
 
 function isWritable(folder: string): boolean {
   try {
     accessSync(folder, constants.W_OK);
     return true;
   } catch (error) {
-    if (['EACCES', 'EROFS', 'EPERM'].some((code) => hasCode(error, code))) return false;
+    if (hasCode(error, 'EACCES', 'EROFS', 'EPERM')) return false;
     throw error;
   }
 }

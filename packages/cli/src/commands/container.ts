@@ -11,10 +11,9 @@ export const containerCommands: CommandDefinition = (parent, context) => {
     group,
     'up <flags>',
     'in the container: start the cluster with these flags (JSON), and print the result as JSON',
-  ).action(async (flags: string, { name }: ClusterFlag) => {
-    const { runUpInside } = await import('../operations/up.ts');
-    await runUpInside(context, name, JSON.parse(flags));
-  });
+  ).action(async (flags: string, { name }: ClusterFlag) =>
+    (await import('../operations/up.ts')).runUpInside(context, name, JSON.parse(flags)),
+  );
   clusterCommand(group, 'tunnel', "on the host: forward the cluster's ports").action(async ({ name }: ClusterFlag) => {
     const layout = clusterLayout(context.home, name);
     const record = readContainerRecord(layout);

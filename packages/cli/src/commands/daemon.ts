@@ -20,11 +20,8 @@ export const daemonCommands: CommandDefinition = (parent, context) => {
     .option('--tail <lines>', 'start with the last <lines> lines')
     .action(async (daemon: string, flags: LogFlags) => {
       const { showLog } = await import('../operations/daemon-logs.ts');
-      const tail = flags.tail === undefined ? undefined : Number(flags.tail);
-      await showLog(context, flags.name, daemon, {
-        follow: flags.follow === true,
-        ...(tail === undefined ? {} : { tail }),
-      });
+      const tail = flags.tail === undefined ? {} : { tail: Number(flags.tail) };
+      await showLog(context, flags.name, daemon, { follow: flags.follow === true, ...tail });
     });
   clusterCommand(group, 'kill <daemon>', 'kill a daemon with SIGKILL; it is not restarted automatically')
     .option('--lose-data', 'for a store member: also simulate a lost disk by renaming its data directory')
@@ -45,8 +42,7 @@ export const daemonCommands: CommandDefinition = (parent, context) => {
     .description("run a daemon in the foreground with upstream's flags, for systemd, containers and manual setups")
     .helpOption(false)
     .allowUnknownOption()
-    .action(async (kind: string, flags: readonly string[]) => {
-      const { execDaemon } = await import('../daemons/exec.ts');
-      await execDaemon(context, kind, flags);
-    });
+    .action(async (kind: string, flags: readonly string[]) =>
+      (await import('../daemons/exec.ts')).execDaemon(context, kind, flags),
+    );
 };

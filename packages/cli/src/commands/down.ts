@@ -8,8 +8,7 @@ interface DownFlags extends ClusterFlag {
 export const downCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'down', 'stop a cluster and keep its data')
     .option('--delete', 'also delete its data, certificates, containers and network')
-    .action(async (flags: DownFlags) => {
-      const { runDown } = await import('../operations/down.ts');
-      await runDown(context, flags.name, flags.delete === true);
-    });
+    .action(async (flags: DownFlags) =>
+      (await import('../operations/down.ts')).runDown(context, flags.name, flags.delete === true),
+    );
 };

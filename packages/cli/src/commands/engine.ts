@@ -7,22 +7,15 @@ export const engineCommands: CommandDefinition = (parent, context) => {
     .command('start')
     .description('find a Docker engine, or install and start one')
     .option('-y, --yes', 'install missing packages without asking')
-    .action(async ({ yes }: { readonly yes?: true }) => {
-      const { provideEngine } = await import('../operations/engine.ts');
-      await provideEngine(context, yes);
-    });
+    .action(async ({ yes }: { readonly yes?: true }) =>
+      (await import('../operations/engine.ts')).provideEngine(context, yes),
+    );
   group
     .command('stop')
     .description('stop the engine that wherry started; containers keep running')
-    .action(async () => {
-      const { stopOwnEngine } = await import('../operations/engine.ts');
-      await stopOwnEngine(context);
-    });
+    .action(async () => (await import('../operations/engine.ts')).stopOwnEngine(context));
   group
     .command('runtime')
     .description('print the dockerd flags for a runtime that drops the capabilities this machine lacks, if any')
-    .action(async () => {
-      const { printRuntimeFlags } = await import('../operations/engine.ts');
-      await printRuntimeFlags(context);
-    });
+    .action(async () => (await import('../operations/engine.ts')).printRuntimeFlags(context));
 };

@@ -1,3 +1,4 @@
+import { collectArray } from '@wherry/kubectl';
 import type { Command } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
@@ -6,8 +7,6 @@ interface ImportFlags {
   readonly entrypoint: string;
   readonly env: readonly string[];
 }
-
-const collect = (value: string, before: readonly string[]): readonly string[] => [...before, value];
 
 /**
  * `wherry image`: images without a registry. Nodes on this host share its engine; a cluster in a container has its own.
@@ -32,7 +31,7 @@ export const imageCommands: CommandDefinition = (parent, context) => {
   });
   clusterCommand(group, 'import <folder> <reference>', 'build an image from the files in a folder')
     .requiredOption('--entrypoint <words>', 'program and arguments, separated by spaces')
-    .option('--env <name=value>', 'environment variable; may be repeated', collect, [])
+    .option('--env <name=value>', 'environment variable; may be repeated', collectArray, [])
     .action(async (folder: string, reference: string, flags: ImportFlags, command: Command) => {
       const entrypoint = flags.entrypoint.split(' ').filter((word) => word !== '');
       for (const name of await receivers(command))

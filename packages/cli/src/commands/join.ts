@@ -41,8 +41,7 @@ export const joinCommand: CommandDefinition = (parent, context) => {
     .option('--kubelet-arg <name=value>', 'extra flag for the kubelet; may be repeated', collectArray, [])
     .option('--proxy-arg <name=value>', 'extra flag for the proxy; may be repeated', collectArray, [])
     .option('--out <folder>', 'write the kubelet bootstrap files to this folder and start nothing (for systemd)')
-    .action(async (endpoint: string, flags: JoinFlags) => {
-      const { join } = await import('../joining/join.ts');
-      await join(context, endpoint, flags);
-    });
+    .action(async (endpoint: string, flags: JoinFlags) =>
+      (await import('../joining/join.ts')).join(context, endpoint, flags),
+    );
 };

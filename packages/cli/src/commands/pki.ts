@@ -1,4 +1,5 @@
 import { parseDuration } from '@wherry/formats';
+import { collectArray } from '@wherry/kubectl';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { CommandDefinition } from '../context/context.ts';
@@ -11,8 +12,6 @@ import type { RotateOptions } from '../pki/rotate.ts';
 import type { MemberOptions } from '../pki/store.ts';
 import { clusterCommand, clusterOption } from './options.ts';
 
-const collect = (value: string, before: readonly string[]): readonly string[] => [...before, value];
-
 /** `wherry pki`: creates certificates for clusters that are assembled by hand, and renews them. */
 export const pkiCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('pki').description('create and renew certificates and kubeconfigs');
@@ -21,36 +20,28 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .option(
       '--apiserver-address <address>',
       'additional address or name of the API server; may be repeated',
-      collect,
+      collectArray,
       [],
     )
-    .action(async (flags: InitOptions) => {
-      const { initPki } = await import('../pki/init.ts');
-      await initPki(context, flags);
-    });
+    .action(async (flags: InitOptions) => (await import('../pki/init.ts')).initPki(context, flags));
   withPkiFolder(group.command('node <node>'))
     .description("create a node's certificates; valid ones are kept")
-    .option('--address <address>', 'address of the node; may be repeated', collect, [])
+    .option('--address <address>', 'address of the node; may be repeated', collectArray, [])
     .option('--server <url>', 'URL of the API server; also writes the folder nodes/<node> to copy to the node')
-    .action(async (node: string, flags: NodeOptions) => {
-      const { nodePki } = await import('../pki/node.ts');
-      await nodePki(context, node, flags);
-    });
+    .action(async (node: string, flags: NodeOptions) => (await import('../pki/node.ts')).nodePki(context, node, flags));
   withPkiFolder(group.command('store <member>'))
     .description('create the certificates of a store member on its own host; valid ones are kept')
-    .option('--address <address>', 'address or name of the member; may be repeated', collect, [])
-    .action(async (member: string, flags: MemberOptions) => {
-      const { storePki } = await import('../pki/store.ts');
-      await storePki(context, member, flags);
-    });
+    .option('--address <address>', 'address or name of the member; may be repeated', collectArray, [])
+    .action(async (member: string, flags: MemberOptions) =>
+      (await import('../pki/store.ts')).storePki(context, member, flags),
+    );
   withPkiFolder(group.command('kubeconfig <identity>'))
     .description('write the kubeconfig of admin, scheduler, controller-manager, proxy, dns or node/<name>')
     .requiredOption('--server <url>', 'URL of the API server')
     .requiredOption('--file <file>', 'output file')
-    .action(async (identity: string, flags: KubeconfigOptions) => {
-      const { writeKubeconfig } = await import('../pki/kubeconfig.ts');
-      await writeKubeconfig(context, identity, flags);
-    });
+    .action(async (identity: string, flags: KubeconfigOptions) =>
+      (await import('../pki/kubeconfig.ts')).writeKubeconfig(context, identity, flags),
+    );
   withPkiFolder(group.command('expiration'))
     .description('show when certificates expire')
     .action(async (flags: PkiFolderOptions) => (await import('../pki/renew.ts')).showExpiration(context, flags));

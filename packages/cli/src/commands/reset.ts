@@ -9,8 +9,7 @@ interface ResetFlags extends ClusterFlag {
 export const resetCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'reset', 'undo "wherry join" on this host')
     .option('-f, --force', 'confirm that the pods of the node are stopped and its files deleted')
-    .action(async (flags: ResetFlags) => {
-      const { reset } = await import('../joining/reset.ts');
-      await reset(context, flags.name, flags.force === true);
-    });
+    .action(async (flags: ResetFlags) =>
+      (await import('../joining/reset.ts')).reset(context, flags.name, flags.force === true),
+    );
 };

@@ -77,27 +77,22 @@ const defineRecover: CommandDefinition = (group, context) => {
     .description('after a permanent loss of quorum, make the most up-to-date survivor a one-member cluster')
     .option('--data-dir <folder>', "the survivor's data directory, for a store that was not started by wherry up")
     .option('-y, --yes', 'do not ask for confirmation')
-    .action(async (flags: RecoverFlags) => {
-      const { recoverStore } = await import('../store/recover.ts');
-      await recoverStore(context, flags);
-    });
+    .action(async (flags: RecoverFlags) => (await import('../store/recover.ts')).recoverStore(context, flags));
 };
 
 const defineSnapshot: CommandDefinition = (group, context) => {
   const snapshot = group.command('snapshot').description("save and restore backups, in etcd's own format");
   withStoreConnection(snapshot.command('save <file>'))
     .description("save a member's state in a file")
-    .action(async (file: string, flags: ConnectionFlags) => {
-      const { saveSnapshot } = await import('../store/actions.ts');
-      await saveSnapshot(context, flags, file);
-    });
+    .action(async (file: string, flags: ConnectionFlags) =>
+      (await import('../store/actions.ts')).saveSnapshot(context, flags, file),
+    );
   withOutput(snapshot.command('status <file>'))
     .description('show the hash, revision, key count and size of a backup')
     .option('--skip-hash-check', 'accept a file without a checksum, such as a copy of an etcd data directory')
-    .action(async (file: string, flags: OutputFlag & { readonly skipHashCheck?: true }) => {
-      const { showSnapshot } = await import('../store/actions.ts');
-      await showSnapshot(context, file, flags.skipHashCheck === true, flags.output);
-    });
+    .action(async (file: string, flags: OutputFlag & { readonly skipHashCheck?: true }) =>
+      (await import('../store/actions.ts')).showSnapshot(context, file, flags.skipHashCheck === true, flags.output),
+    );
   withBump(snapshot.command('restore <file>'))
     .description("restore a backup into a stopped cluster on this machine, or into one member's data directory")
     .addOption(clusterOption())
@@ -110,10 +105,9 @@ const defineSnapshot: CommandDefinition = (group, context) => {
       'etcd-cluster',
     )
     .option('--skip-hash-check', 'accept a file without a checksum, such as a copy of an etcd data directory')
-    .action(async (file: string, flags: RestoreFlags) => {
-      const { restoreSnapshot } = await import('../store/restore.ts');
-      await restoreSnapshot(context, file, flags);
-    });
+    .action(async (file: string, flags: RestoreFlags) =>
+      (await import('../store/restore.ts')).restoreSnapshot(context, file, flags),
+    );
 };
 
 /**

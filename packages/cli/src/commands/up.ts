@@ -1,12 +1,11 @@
 import { isIPv4 } from 'node:net';
+import { collectArray } from '@wherry/kubectl';
 import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { UpFlags } from '../state/config.ts';
 import { extraFlagOptions } from '../state/extra-flags.ts';
 import { type ClusterFlag, clusterCommand, parseCount, parsePort } from './options.ts';
-
-const collect = (change: string, before: readonly string[] = []): readonly string[] => [...before, change];
 
 function parseAddress(text: string): string {
   if (!isIPv4(text)) throw new InvalidArgumentError('It must be an IPv4 address, such as 127.0.0.1.');
@@ -66,7 +65,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option(
       '--publish <[port:]target>',
       'forward 127.0.0.1:port to a NodePort, or to ingress port 80 or 443; "port-" removes it',
-      collect,
+      collectArray,
     )
     .option('--in-container', 'run the cluster inside a container (default: only if it cannot run on the host)')
     .option('-y, --yes', 'install missing packages without asking')
@@ -78,7 +77,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
       await runUp({ ...context, environment }, name, flags);
     });
   for (const { option, kind } of extraFlagOptions)
-    command.option(`--${option} <flag=value>`, `extra flag for each ${kind}, see below`, collect);
+    command.option(`--${option} <flag=value>`, `extra flag for each ${kind}, see below`, collectArray);
 };
 
 const profiles = `

@@ -24,11 +24,15 @@ export async function runInsideIfNeeded(context: Context, action: Command, words
 async function targetCluster(context: Context, action: Command): Promise<ClusterLayout | undefined> {
   // `down` must work even with a damaged record.
   if (commandPath(action) === 'down') return undefined;
-  if (action.options.some(({ flags }) => flags === '--name <cluster>'))
-    return clusterLayout(context.home, action.opts<{ name: string }>().name);
-  if (commandPath(action) !== 'why') return undefined;
+  if (commandPath(action) !== 'why') return namedCluster(context, action);
   const { kubeconfigFile } = await import('@wherry/kubectl/lazy');
   return layoutOfKubeconfig(kubeconfigFile(context, action.opts()));
+}
+
+/** The cluster of a command's `--name <cluster>`. Commands such as `expose` have a --name that means something else. */
+export function namedCluster({ home }: Context, action: Command): ClusterLayout | undefined {
+  const hasOption = action.options.some(({ flags }) => flags === '--name <cluster>');
+  return hasOption ? clusterLayout(home, action.opts<{ name: string }>().name) : undefined;
 }
 
 const commandPath = (command: Command): string =>

@@ -1,7 +1,9 @@
 // `up` and `down` for a cluster inside a container. The same commands run in the container, as root with its own
 // engine.
+
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { definedFields } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -110,7 +112,7 @@ async function newRecord(
   { host, context, tls }: Endpoint,
   port: number | undefined,
 ): Promise<ContainerRecord> {
-  const engine = { host, ...(context === undefined ? {} : { context }), ...(tls === undefined ? {} : { tls }) };
+  const engine = { host, ...definedFields({ context, tls }) };
   const docker = connectEngine(engine);
   const [plain, prefix] = [`wherry-${layout.name}`, resourcePrefix(layout)];
   const [sameName, own] = await Promise.all(

@@ -1,11 +1,10 @@
 import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { hasCode } from '@wherry/kubectl/failure';
 import type { Endpoint } from '../engine/endpoint.ts';
 import type { ProcessIdentity } from '../host/process-identity.ts';
 import type { PublishedPort } from '../state/config.ts';
-import { readVersioned, UnknownFormat, writeVersioned } from '../state/format-version.ts';
+import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { unreadable } from '../state/stored-config.ts';
 
@@ -38,13 +37,7 @@ export const hostPorts = ({ port, published }: ContainerRecord): readonly number
 
 /** @returns undefined for a cluster that does not run inside a container, or does not exist */
 export function readContainerRecord(layout: ClusterLayout): ContainerRecord | undefined {
-  try {
-    return readVersioned(recordFile(layout));
-  } catch (cause) {
-    if (hasCode(cause, 'ENOENT')) return undefined;
-    if (cause instanceof UnknownFormat) throw cause;
-    throw unreadable(layout, recordFile(layout), cause);
-  }
+  return readVersionedIfExists(recordFile(layout), (cause) => unreadable(layout, recordFile(layout), cause));
 }
 
 export const writeContainerRecord = (layout: ClusterLayout, record: ContainerRecord): Promise<void> =>

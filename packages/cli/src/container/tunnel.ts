@@ -1,7 +1,6 @@
 // Forwards ports of 127.0.0.1 into a cluster's container through the Docker API, for remote engines.
-import { spawn } from 'node:child_process';
+
 import { once } from 'node:events';
-import { open } from 'node:fs/promises';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
@@ -10,6 +9,7 @@ import { commandLineFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { identify, type ProcessIdentity, stateOf } from '../host/process-identity.ts';
+import { spawnDetached } from '../host/spawn-detached.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterContainer } from './cluster-container.ts';
 import { dialIn } from './exec.ts';
@@ -62,15 +62,9 @@ export async function openTunnel(
 /** Starts `wherry container tunnel` in a session of its own, and waits until it listens. */
 export async function startTunnel(context: Context, { layout, record }: ClusterContainer): Promise<ProcessIdentity> {
   const path = join(layout.folder, 'tunnel.log');
-  const log = await open(path, 'w', 0o600);
-  const child = spawn(context.node, [commandLineFile(context.root), 'container', 'tunnel', '--name', layout.name], {
-    cwd: '/',
-    detached: true,
-    stdio: ['ignore', log.fd, log.fd],
-    env: { ...context.environment, WHERRY_HOME: context.home },
-  });
-  await once(child, 'spawn').finally(() => log.close());
-  child.unref();
+  const command = [context.node, commandLineFile(context.root), 'container', 'tunnel', '--name', layout.name];
+  const env = { ...context.environment, WHERRY_HOME: context.home };
+  const child = await spawnDetached(command, { cwd: '/', env }, { path, flags: 'w' });
   const identity = identify(child.pid ?? 0);
   const deadlineMs = context.clock.monotonicMs() + waitLimitMs(context, START_MS_MAX);
   while (identity !== undefined && stateOf(identity) !== 'gone' && context.clock.monotonicMs() < deadlineMs) {

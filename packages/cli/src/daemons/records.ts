@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { hasCode } from '@wherry/kubectl/failure';
 import { writeAtomically } from '@wherry/pki';
 import { type ProcessIdentity, type ProcessState, stateOf } from '../host/process-identity.ts';
+import { unlessCode } from '../host/unless-code.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
@@ -36,15 +36,14 @@ export async function removeRecord(layout: ClusterLayout, daemon: string): Promi
 
 /** All recorded daemons, in listing order. */
 export function observeDaemons(layout: ClusterLayout): readonly ObservedDaemon[] {
-  let names: readonly string[];
-  try {
-    names = readdirSync(layout.run).filter((name) => name.endsWith('.json'));
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return [];
-    throw error;
-  }
+  const names = unlessCode(['ENOENT'], () => readdirSync(layout.run)) ?? [];
   return names
+    .filter((name) => name.endsWith('.json'))
     .map((name) => JSON.parse(readFileSync(join(layout.run, name), 'utf8')) as DaemonRecord)
     .map((record) => ({ record, state: stateOf(record.process) }))
     .sort((a, b) => a.record.spec.order - b.record.spec.order);
+}
+
+export function findDaemon(layout: ClusterLayout, name: string): ObservedDaemon | undefined {
+  return observeDaemons(layout).find(({ record }) => record.spec.name === name);
 }

@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdir, open, readFile, rename, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,6 +7,7 @@ import { isCheckout, programFile } from '../bundles/programs.ts';
 import { readRelease } from '../bundles/release-version.ts';
 import type { Context } from '../context/context.ts';
 import { identify } from '../host/process-identity.ts';
+import { spawnDetached } from '../host/spawn-detached.ts';
 import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
@@ -51,29 +51,16 @@ export async function startDaemon(
   await mkdir(layout.logs, { recursive: true, mode: 0o700 });
   const path = logPath(layout, spec.name);
   await rotateLargeLog(path);
-  const log = await open(path, 'a', 0o600);
-  try {
-    const [program = '', ...args] = command;
-    const child = spawn(program, args, {
-      cwd: layout.folder,
-      detached: true,
-      env: daemonEnvironment(context),
-      stdio: ['ignore', log.fd, log.fd],
-    });
-    await new Promise<void>((resolve, reject) => {
-      child.once('spawn', resolve);
-      child.once('error', (cause) => reject(new Failure(`Cannot start ${spec.name}`, { cause })));
-    });
-    child.unref();
-    const identity = child.pid === undefined ? undefined : identify(child.pid);
-    if (identity === undefined)
-      throw new Failure(`${spec.name} ended at once: ${await lastLogMessage(layout, spec.name)}`);
-    const record: DaemonRecord = { spec, command, digest, process: identity, startedAt: rfc3339(context.clock.now()) };
-    await writeRecord(layout, record);
-    return record;
-  } finally {
-    await log.close();
-  }
+  const options = { cwd: layout.folder, env: daemonEnvironment(context) };
+  const child = await spawnDetached(command, options, { path, flags: 'a' }).catch((cause: unknown) => {
+    throw new Failure(`Cannot start ${spec.name}`, { cause });
+  });
+  const identity = child.pid === undefined ? undefined : identify(child.pid);
+  if (identity === undefined)
+    throw new Failure(`${spec.name} ended at once: ${await lastLogMessage(layout, spec.name)}`);
+  const record: DaemonRecord = { spec, command, digest, process: identity, startedAt: rfc3339(context.clock.now()) };
+  await writeRecord(layout, record);
+  return record;
 }
 
 export function logPath(layout: ClusterLayout, daemon: string): string {

@@ -56,7 +56,7 @@ export async function stopDaemon(context: Context, { record }: ObservedDaemon): 
   // A paused process handles SIGTERM only after it is resumed.
   signalProcess(record.process, 'SIGCONT');
   if (await waitForExit(context, record.process, STOP_MS_MAX)) return true;
-  await killDaemon(context, { record, state: 'running' });
+  await killProcess(context, record.process);
   return false;
 }
 
@@ -74,7 +74,8 @@ export async function killOrphans(context: Context, layout: ClusterLayout): Prom
   await Promise.all(findOrphans(layout).map((identity) => killProcess(context, identity)));
 }
 
-async function waitForExit(context: Context, identity: ProcessIdentity, msMax: number): Promise<boolean> {
+/** @returns false if the process still runs after `msMax` */
+export async function waitForExit(context: Context, identity: ProcessIdentity, msMax: number): Promise<boolean> {
   const deadlineMs = context.clock.monotonicMs() + msMax;
   while (stateOf(identity) !== 'gone') {
     if (context.clock.monotonicMs() > deadlineMs) return false;

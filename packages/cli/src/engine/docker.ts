@@ -143,15 +143,10 @@ const VERSION_MS_MAX = 3000;
 export async function engineVersion(host: string): Promise<string | undefined> {
   if (!isLocalSocket(host)) return undefined;
   try {
-    const { Version: version } = await getJson<Docker.DockerVersion>(
-      dockerAt(host),
-      '/version',
-      AbortSignal.timeout(VERSION_MS_MAX),
-    );
-    return version;
+    const signal = AbortSignal.timeout(VERSION_MS_MAX);
+    return (await getJson<Docker.DockerVersion>(dockerAt(host), '/version', signal)).Version;
   } catch (error) {
-    if (['ENOENT', 'ECONNREFUSED', 'EACCES', 'ECONNRESET', 'ABORT_ERR'].some((code) => hasCode(error, code)))
-      return undefined;
+    if (hasCode(error, 'ENOENT', 'ECONNREFUSED', 'EACCES', 'ECONNRESET', 'ABORT_ERR')) return undefined;
     throw error;
   }
 }

@@ -61,7 +61,7 @@ function readJson<T>(path: string): T | undefined {
   try {
     return JSON.parse(readFileSync(path, 'utf8').trim() || '{}');
   } catch (cause) {
-    if (['ENOENT', 'ENOTDIR', 'EACCES'].some((code) => hasCode(cause, code))) return undefined;
+    if (hasCode(cause, 'ENOENT', 'ENOTDIR', 'EACCES')) return undefined;
     throw new Failure(`Cannot read Docker's ${path}`, { cause });
   }
 }

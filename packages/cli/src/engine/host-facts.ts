@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { hostname, release } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { unlessCode } from '../host/unless-code.ts';
 import { type Capability, capabilityNames, missingCapabilities } from './capabilities.ts';
 
 /** The facts about this machine that decide how it can run a Docker engine. */
@@ -54,11 +54,6 @@ export function findProgram(name: string, path = ''): string | undefined {
 }
 
 function isExecutable(path: string): boolean {
-  try {
-    const found = statSync(path, { throwIfNoEntry: false });
-    return found?.isFile() === true && (found.mode & 0o111) !== 0;
-  } catch (error) {
-    if (hasCode(error, 'ENOTDIR') || hasCode(error, 'EACCES')) return false;
-    throw error;
-  }
+  const found = unlessCode(['ENOTDIR', 'EACCES'], () => statSync(path, { throwIfNoEntry: false }));
+  return found?.isFile() === true && (found.mode & 0o111) !== 0;
 }

@@ -1,13 +1,15 @@
-import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, open, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Failure, hasCode } from '@wherry/kubectl/failure';
+import { Failure } from '@wherry/kubectl/failure';
 import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
+import { waitForExit } from '../daemons/stop.ts';
 import { identify, type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
 import { runProgram } from '../host/run-program.ts';
+import { spawnDetached } from '../host/spawn-detached.ts';
+import { unlessCode } from '../host/unless-code.ts';
 import { engineFolderName } from '../state/layout.ts';
 import { engineVersion } from './docker.ts';
 import { defaultDockerHost } from './endpoint.ts';
@@ -52,53 +54,31 @@ export async function startEngine(context: Context, facts: HostFacts): Promise<v
 export async function stopEngine(context: Context): Promise<boolean> {
   const identity = readStarted(context);
   if (identity === undefined) return false;
-  const deadlineMs = context.clock.monotonicMs() + STOP_MS_MAX;
   signalProcess(identity, 'SIGTERM');
-  while (stateOf(identity) !== 'gone') {
-    if (context.clock.monotonicMs() > deadlineMs)
-      throw new Failure(
-        `Cannot stop the Docker engine: process ${identity.pid} did not end within ${STOP_MS_MAX / 1000} s`,
-      );
-    await context.clock.sleep(POLL_MS);
-  }
+  if (!(await waitForExit(context, identity, STOP_MS_MAX)))
+    throw new Failure(
+      `Cannot stop the Docker engine: process ${identity.pid} did not end within ${STOP_MS_MAX / 1000} s`,
+    );
   await rm(recordPath(context), { force: true });
   return true;
 }
 
 /** The engine process that wherry started, if it is still running. */
 export function readStarted(context: Context): ProcessIdentity | undefined {
-  try {
-    const identity: ProcessIdentity = JSON.parse(readFileSync(recordPath(context), 'utf8'));
-    return stateOf(identity) === 'gone' ? undefined : identity;
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
-    throw error;
-  }
+  const read = (): ProcessIdentity => JSON.parse(readFileSync(recordPath(context), 'utf8'));
+  const identity = unlessCode(['ENOENT'], read);
+  return identity === undefined || stateOf(identity) === 'gone' ? undefined : identity;
 }
 
 async function spawnDockerd(context: Context, facts: HostFacts): Promise<ProcessIdentity> {
   const dockerd = findProgram('dockerd', context.environment['PATH']);
   if (dockerd === undefined) throw new Failure('Cannot start the Docker engine: dockerd is not installed');
-  const args = [`--host=${defaultDockerHost}`, '--live-restore', ...(await runtimeFlags(facts))];
-  const log = await open(logPath(context), 'w', 0o600);
-  try {
-    const child = spawn(dockerd, args, {
-      detached: true,
-      stdio: ['ignore', log.fd, log.fd],
-      cwd: '/',
-      env: { ...context.environment, PATH: `${context.environment['PATH'] ?? ''}:/usr/sbin:/sbin` },
-    });
-    await new Promise<void>((resolve, reject) => {
-      child.once('spawn', resolve);
-      child.once('error', reject);
-    });
-    child.unref();
-    const identity = child.pid === undefined ? undefined : identify(child.pid);
-    if (identity === undefined) throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)}`);
-    return identity;
-  } finally {
-    await log.close();
-  }
+  const command = [dockerd, `--host=${defaultDockerHost}`, '--live-restore', ...(await runtimeFlags(facts))];
+  const env = { ...context.environment, PATH: `${context.environment['PATH'] ?? ''}:/usr/sbin:/sbin` };
+  const child = await spawnDetached(command, { cwd: '/', env }, { path: logPath(context), flags: 'w' });
+  const identity = child.pid === undefined ? undefined : identify(child.pid);
+  if (identity === undefined) throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)}`);
+  return identity;
 }
 
 /** Installs the runtime wrapper if this machine lacks capabilities. @returns the `dockerd` flags that select it */

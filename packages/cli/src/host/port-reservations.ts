@@ -36,7 +36,7 @@ function bind(port: number): Promise<boolean> {
     const socket = createSocket('udp4').unref();
     socket.on('error', (error) => {
       socket.close();
-      if (hasCode(error, 'EADDRINUSE') || hasCode(error, 'EACCES')) resolve(false);
+      if (hasCode(error, 'EADDRINUSE', 'EACCES')) resolve(false);
       else reject(error);
     });
     socket.bind({ port, address: '127.0.0.1', exclusive: true }, () => resolve(true));

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { hasCode } from '@wherry/kubectl/failure';
 import { psEnvironment } from './process-list.ts';
+import { unlessCode } from './unless-code.ts';
 
 /** Identifies a process uniquely: PIDs are reused, and after a reboot even the start time can repeat. */
 export interface ProcessIdentity {
@@ -32,13 +32,7 @@ export function stateOf(identity: ProcessIdentity): ProcessState {
  */
 export function signalProcess(identity: ProcessIdentity, signal: NodeJS.Signals): boolean {
   if (stateOf(identity) === 'gone') return false;
-  try {
-    process.kill(identity.pid, signal);
-    return true;
-  } catch (error) {
-    if (hasCode(error, 'ESRCH')) return false;
-    throw error;
-  }
+  return unlessCode(['ESRCH'], () => process.kill(identity.pid, signal)) ?? false;
 }
 
 interface ProcessInfo {
@@ -51,13 +45,8 @@ function readProcess(pid: number): ProcessInfo | undefined {
 }
 
 function readProc(pid: number): ProcessInfo | undefined {
-  let text: string;
-  try {
-    text = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  } catch (error) {
-    if (hasCode(error, 'ENOENT') || hasCode(error, 'ESRCH')) return undefined;
-    throw error;
-  }
+  const text = unlessCode(['ENOENT', 'ESRCH'], () => readFileSync(`/proc/${pid}/stat`, 'utf8'));
+  if (text === undefined) return undefined;
   // The second field is the command name in parentheses and may contain anything, so parse after the last `)`.
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   const state = fields[0] ?? '';

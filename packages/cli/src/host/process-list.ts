@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { hasCode } from '@wherry/kubectl/failure';
+import { unlessCode } from './unless-code.ts';
 
 export interface ListedProcess {
   readonly pid: number;
@@ -30,11 +30,7 @@ export function listProcesses(platform = process.platform): readonly ListedProce
 }
 
 function commandLine(pid: string): readonly string[] {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0');
-  } catch (error) {
-    // With the mount option hidepid, other users' processes cannot be read.
-    if (['ENOENT', 'ESRCH', 'EACCES', 'EPERM'].some((code) => hasCode(error, code))) return [];
-    throw error;
-  }
+  // With the mount option hidepid, other users' processes cannot be read.
+  const text = unlessCode(['ENOENT', 'ESRCH', 'EACCES', 'EPERM'], () => readFileSync(`/proc/${pid}/cmdline`, 'utf8'));
+  return text?.split('\0') ?? [];
 }

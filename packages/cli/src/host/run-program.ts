@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { Failure } from '@wherry/kubectl/failure';
 
 /** How much of a failed program's output appears in the error. */
@@ -29,10 +30,7 @@ export async function runProgram(
     append(text);
   });
   child.stderr.setEncoding('utf8').on('data', append);
-  const code = await new Promise<number | null>((resolve, reject) => {
-    child.once('error', reject);
-    child.once('close', resolve);
-  });
+  const [code] = await once(child, 'close');
   if (code !== 0)
     throw new Failure(`"${[command, ...args].join(' ')}" failed with ${code ?? 'a signal'}: ${combined.trim()}`);
   return out;

@@ -1,7 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
-import { hasCode } from '@wherry/kubectl/failure';
-import { writeAtomically } from '@wherry/pki';
+import { readIfExists, writeAtomically } from '@wherry/pki';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import type { Context } from '../context/context.ts';
 import { type TokenText, tokenText } from './bootstrap-token.ts';
@@ -42,10 +40,6 @@ function bootstrapKubeconfig({ server, authority }: ClusterInfo, token: TokenTex
 
 /** Whether the node has an unexpired client certificate. */
 export async function hasCertificate(context: Context, path: string): Promise<boolean> {
-  try {
-    return new X509Certificate(await readFile(path)).validToDate.getTime() > context.clock.now();
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return false;
-    throw error;
-  }
+  const pem = await readIfExists(path);
+  return pem !== undefined && new X509Certificate(pem).validToDate.getTime() > context.clock.now();
 }

@@ -149,7 +149,7 @@ const trustCodes = [
 
 function connectionProblem({ server }: ServerConnection, error: unknown): Outcome {
   const has = (codes: readonly string[]): boolean =>
-    codes.some((code) => hasCode(error, code) || (error instanceof Error && hasCode(error.cause, code)));
+    hasCode(error, ...codes) || (error instanceof Error && hasCode(error.cause, ...codes));
   const message = describeError(error);
   if (has(clockCodes)) {
     return {

@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join as joinPath, resolve } from 'node:path';
-import { isNotFound, isUnauthorized, type Node, resources } from '@wherry/api';
+import { isConditionTrue, isNotFound, isUnauthorized, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient } from '@wherry/client';
 import { formatHostPort } from '@wherry/formats';
 import { durationMs, Progress } from '@wherry/kubectl';
@@ -52,10 +52,7 @@ export async function join(context: Context, target: string, flags: JoinFlags): 
   const name = checkNodeName(flags.nodeName ?? hostname().toLowerCase());
   const progress = new Progress(context.terminal, context.clock);
   const attempt: Attempt = { endpoint, token, name, flags, progress };
-  if (flags.out !== undefined) {
-    await writeJoinFiles(context, attempt, resolve(flags.out));
-    return;
-  }
+  if (flags.out !== undefined) return writeJoinFiles(context, attempt, resolve(flags.out));
   const layout = clusterLayout(context.home, flags.name);
   if (readConfig(layout) !== undefined)
     throw new Failure(`${layout.folder} holds a cluster of this machine: choose another name with --name`);
@@ -190,8 +187,7 @@ async function checkNameIsFree(context: Context, info: ClusterInfo, { name, toke
   const client = createClient({ server: info.server, ca: info.authority, token: tokenText(token) });
   try {
     const found = await findNode(context, client, name, token);
-    const isReady = found?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
-    if (isReady !== true) return;
+    if (!isConditionTrue(found?.status?.conditions, 'Ready')) return;
     throw new Failure(
       `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );

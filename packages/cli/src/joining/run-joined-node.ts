@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { resources } from '@wherry/api';
+import { isConditionTrue, resources } from '@wherry/api';
 import { createClient, loadKubeconfig } from '@wherry/client';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { observeDaemons } from '../daemons/records.ts';
+import { findDaemon } from '../daemons/records.ts';
 import { lastLogMessage } from '../daemons/start.ts';
 import { startDaemons } from '../lifecycle/start-daemons.ts';
 import { Undo } from '../lifecycle/undo.ts';
@@ -30,13 +30,8 @@ export async function runJoinedNode(
 ): Promise<void> {
   const specs = joinedSpecs(node, layout);
   const { certificate } = joinedFiles(layout);
-  await startDaemons(
-    context,
-    layout,
-    specs.filter(({ kind }) => kind === 'kubelet'),
-    new Map(),
-    new Undo(),
-  );
+  const kubelets = specs.filter(({ kind }) => kind === 'kubelet');
+  await startDaemons(context, layout, kubelets, new Map(), new Undo());
   await progress.step(
     'waiting for the kubelet to perform the TLS Bootstrap',
     () =>
@@ -62,7 +57,7 @@ async function isReady(context: Context, layout: ClusterLayout, { name }: Joined
   const client = createClient(loadKubeconfig(readFileSync(kubeconfig), readBeside).connection);
   try {
     const { status } = await client.get(resources.nodes, name, { signal: context.signal });
-    return status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') === true;
+    return isConditionTrue(status?.conditions, 'Ready');
   } finally {
     await client.close();
   }
@@ -88,7 +83,7 @@ async function pollWhileKubeletRuns(
       signal.throwIfAborted();
       problem = `: ${describeError(error)}`;
     }
-    const found = observeDaemons(layout).find(({ record }) => record.spec.name === kubelet);
+    const found = findDaemon(layout, kubelet);
     if (found === undefined || found.state === 'gone')
       throw new Failure(`${kubelet} ended: ${await lastLogMessage(layout, kubelet)}`);
     if (clock.monotonicMs() > deadlineMs) {

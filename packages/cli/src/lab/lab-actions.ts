@@ -9,23 +9,10 @@ import { allExperiments, findExperiment } from './experiments.ts';
 import { allRuns, findRun } from './runs.ts';
 
 export function list(context: Context, output: 'json' | undefined): void {
-  const experiments = allExperiments(context);
-  if (output === 'json') {
-    context.terminal.out(
-      JSON.stringify(
-        experiments.map(({ name, title }) => ({ name, title })),
-        undefined,
-        2,
-      ),
-    );
-    return;
-  }
-  context.terminal.out(
-    table(
-      ['NAME', 'WHAT HAPPENS'],
-      experiments.map(({ name, title }) => [name, title]),
-    ),
-  );
+  const experiments = allExperiments(context).map(({ name, title }) => ({ name, title }));
+  const rows = experiments.map(({ name, title }) => [name, title]);
+  if (output === 'json') context.terminal.out(JSON.stringify(experiments, undefined, 2));
+  else context.terminal.out(table(['NAME', 'WHAT HAPPENS'], rows));
 }
 
 export function show(context: Context, name: string): void {
@@ -56,12 +43,8 @@ export function compare(context: Context, firstRun: string, secondRun: string): 
     const match = second.expectations.find((each) => each.what === what);
     return [what, figure(observedMs), figure(match?.observedMs), wanted];
   });
-  context.terminal.out(
-    table(
-      ['WHAT', firstRun, secondRun, 'EXPECTED'].map((name) => name.toUpperCase()),
-      rows,
-    ),
-  );
+  const header = ['WHAT', firstRun, secondRun, 'EXPECTED'].map((name) => name.toUpperCase());
+  context.terminal.out(table(header, rows));
 }
 
 /** Prints the latest run of each experiment as a Markdown table. */

@@ -17,7 +17,6 @@ import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
-import type { UpFlags } from '../state/config.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { findExperiment, isExperimentFile } from './experiments.ts';
@@ -69,17 +68,8 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   const record = readContainerRecord(layout);
   if (record !== undefined) {
     const { forward } = await import('../container/forward.ts');
-    const words = [
-      'lab',
-      'run',
-      '--cluster',
-      layout.name,
-      '--seed',
-      String(run.seed),
-      ...(own ? ['--own-cluster'] : []),
-      '--',
-      run.name,
-    ];
+    const ownCluster = own ? ['--own-cluster'] : [];
+    const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(run.seed), ...ownCluster, '--', run.name];
     const command = { words, changes: 'runs', ...(isExperimentFile(run.name) ? { reads: run.name } : {}) } as const;
     throw new Exit(
       await forward(context, layout, record, command).finally(() => keepCluster || remove(cleanupContext, layout)),
@@ -126,19 +116,14 @@ async function start(
   context: Context,
   layout: ClusterLayout,
   { cluster }: Experiment,
-  profile: UpFlags['profile'],
+  profile: RunFlags['profile'],
 ): Promise<void> {
   // Left by a killed run, so its state is unknown.
   if (existsSync(layout.folder)) await remove(context, layout);
   const { runUp } = await import('../operations/up.ts');
   // Suppress the "Next:" hints of `up`.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
-  await runUp(quiet, layout.name, {
-    ...cluster,
-    ...(profile === undefined ? {} : { profile }),
-    enableFaultInjection: true,
-    bindAddress: LOOPBACK,
-  });
+  await runUp(quiet, layout.name, { ...cluster, profile, enableFaultInjection: true, bindAddress: LOOPBACK });
 }
 
 async function remove(context: Context, layout: ClusterLayout): Promise<void> {

@@ -28,3 +28,13 @@ export const REMOVAL_ID = 0;
 
 /** The value is the kubeconfig's path for `start`, and standard output for `run`. */
 export type Reply = { readonly id: number } & ({ readonly value: string } | { readonly error: string });
+
+/** @returns undefined for a partial line, which a process leaves when it is killed mid-write */
+export function parseLine<T extends NumberedRequest | Reply>(line: string): T | undefined {
+  try {
+    return JSON.parse(line);
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}

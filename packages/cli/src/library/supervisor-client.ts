@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { CHANNEL_FD, REMOVAL_ID, type Reply, type Request } from './protocol.ts';
+import { CHANNEL_FD, parseLine, REMOVAL_ID, type Reply, type Request } from './protocol.ts';
 
 /** How much of the supervisor's standard error is kept for the error message when it exits. */
 const ERROR_CHARACTERS_MAX = 4000;
@@ -82,7 +82,7 @@ export class SupervisorClient {
 
   #receive(line: string): void {
     // A supervisor killed mid-write leaves a partial line; its exit is reported when the socket closes.
-    const reply = parseReply(line);
+    const reply = parseLine<Reply>(line);
     if (reply?.id === REMOVAL_ID) this.#removal = reply;
     else if (reply !== undefined) this.#waiting.get(reply.id)?.(reply);
   }
@@ -98,14 +98,5 @@ export class SupervisorClient {
   #endMessage(): string {
     if (this.#state === 'closing' || this.#removal !== undefined) return 'The cluster was stopped';
     return `The cluster's supervisor process ended: ${this.#errorText.trim() || 'it was killed'}`;
-  }
-}
-
-function parseReply(line: string): Reply | undefined {
-  try {
-    return JSON.parse(line);
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
   }
 }

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -17,14 +16,9 @@ import { readConfig } from '../state/stored-config.ts';
 import { removeFolder } from './remove-folder.ts';
 import { removeServerAddresses } from './server-addresses.ts';
 
-export interface DownResult {
-  readonly existed: boolean;
-  /** Daemons that did not exit on SIGTERM. */
-  readonly killed: readonly string[];
-}
-
 /**
  * Stops all processes and containers of a cluster. With `remove` it also deletes all of the cluster's data.
+ * @returns the daemons that did not exit on SIGTERM
  * @throws Failure when containers must be removed and their engine does not respond
  */
 export async function down(
@@ -32,8 +26,7 @@ export async function down(
   layout: ClusterLayout,
   remove: boolean,
   progress: Progress,
-): Promise<DownResult> {
-  const existed = existsSync(layout.folder);
+): Promise<readonly string[]> {
   const daemons = observeDaemons(layout);
   const killed = await progress.step(
     'stopping daemons',
@@ -51,10 +44,8 @@ export async function down(
   const config = safeConfig(layout);
   if (config !== undefined) await removeServerAddresses(context, config);
   await stopOrRemoveContainers(context, layout, config, remove, progress);
-  if (remove) {
-    await removeFolder(context, layout.folder);
-  }
-  return { existed, killed };
+  if (remove) await removeFolder(context, layout.folder);
+  return killed;
 }
 
 async function stopOrRemoveContainers(
@@ -81,10 +72,7 @@ async function stopOrRemoveContainers(
   await progress.step(
     'stopping containers',
     async () => {
-      if (!remove) {
-        await stopContainers(docker, layout.name);
-        return;
-      }
+      if (!remove) return stopContainers(docker, layout.name);
       await removeContainersAndNetwork(docker, layout.name);
       await removeControlGroups(context, layout.name);
     },

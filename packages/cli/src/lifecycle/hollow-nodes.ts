@@ -9,7 +9,7 @@ import { lastLogMessage } from '../daemons/start.ts';
 import { surplusNodes } from '../specs/hollow-nodes.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { adminClient } from './wait.ts';
+import { withAdminClient } from './wait.ts';
 
 const POLL_MS = 200;
 /** The time limit is this plus `READY_MS_PER_NODE` for each node. */
@@ -23,18 +23,11 @@ const CONCURRENCY = 16;
  * those left by an interrupted `up`.
  * @returns how many were deleted
  */
-export async function removeSurplusNodes(
-  layout: ClusterLayout,
-  config: ClusterConfig,
-  signal: AbortSignal,
-): Promise<number> {
-  const client = adminClient(layout);
-  try {
+export function removeSurplusNodes(layout: ClusterLayout, config: ClusterConfig, signal: AbortSignal): Promise<number> {
+  return withAdminClient(layout, async (client) => {
     const { items } = await client.list(resources.nodes, { labelSelector: 'type=hollow', signal });
-    const pending = surplusNodes(
-      items.map(({ metadata }) => metadata.name),
-      config,
-    );
+    const names = items.map(({ metadata }) => metadata.name);
+    const pending = surplusNodes(names, config);
     let removed = 0;
     const work = async (): Promise<void> => {
       for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
@@ -43,9 +36,7 @@ export async function removeSurplusNodes(
     };
     await Promise.all(Array.from({ length: CONCURRENCY }, work));
     return removed;
-  } finally {
-    await client.close();
-  }
+  });
 }
 
 /** Polls the daemon's /readyz, because repeatedly listing a thousand nodes would slow their registration. */

@@ -1,6 +1,6 @@
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { observeDaemons } from '../daemons/records.ts';
+import { findDaemon } from '../daemons/records.ts';
 import { daemonProgram, desiredDaemon, startDaemon } from '../daemons/start.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -10,7 +10,7 @@ import type { ClusterLayout } from '../state/layout.ts';
  * @throws Failure if its node's anchor is not running, or the Docker engine does not respond
  */
 export async function restartDaemon(context: Context, layout: ClusterLayout, spec: DaemonSpec): Promise<boolean> {
-  const found = observeDaemons(layout).find(({ record }) => record.spec.name === spec.name);
+  const found = findDaemon(layout, spec.name);
   if (found !== undefined && found.state !== 'gone') return false;
   const namespace = spec.namespace === undefined ? undefined : await findAnchorPid(context, layout, spec.namespace);
   const program = await daemonProgram(context, spec.kind);

@@ -20,10 +20,8 @@ export async function ensureServerAddresses(context: Context, config: ClusterCon
     );
   }
   const present = presentAddresses(config);
-  await removeAddresses(
-    context,
-    present.filter((address) => !wanted.includes(address)),
-  );
+  const obsolete = present.filter((address) => !wanted.includes(address));
+  await removeAddresses(context, obsolete);
   const missing = config.subnet === undefined ? [] : wanted.filter((address) => !present.includes(address));
   for (const address of missing) {
     try {

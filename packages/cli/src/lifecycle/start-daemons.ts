@@ -50,18 +50,20 @@ export async function stopObsoleteDaemons(
 }
 
 async function perform(context: Context, layout: ClusterLayout, action: DaemonAction, undo: Undo): Promise<void> {
-  if (action.kind === 'resume') {
-    signalProcess(action.running.record.process, 'SIGCONT');
-    return;
+  switch (action.kind) {
+    case 'resume':
+      signalProcess(action.running.record.process, 'SIGCONT');
+      return;
+    case 'stop':
+      await stopDaemon(context, action.running);
+      return;
+    case 'replace':
+      // A daemon that ran before this command must keep running even if the command fails, so register no undo.
+      await startDaemon(context, layout, action.daemon);
+      return;
+    case 'start': {
+      const record = await startDaemon(context, layout, action.daemon);
+      undo.add(record.spec.name, () => stopDaemons(context, layout, [{ record, state: 'running' }]));
+    }
   }
-  if (action.kind === 'stop') {
-    await stopDaemon(context, action.running);
-    return;
-  }
-  const record = await startDaemon(context, layout, action.daemon);
-  // A daemon that ran before this command must keep running even if the command fails, so register no undo.
-  if (action.kind === 'replace') return;
-  undo.add(record.spec.name, async () => {
-    await stopDaemons(context, layout, [{ record, state: 'running' }]);
-  });
 }

@@ -29,8 +29,7 @@ export async function startNodes(
     await ensureImages(docker, [sandboxImage(architectureOf((await docker.version()).Arch))]);
   };
   await allSettledOrThrow([prepareNetwork(), prepareImage()]);
-  const anchors = await allSettledOrThrow(
-    nodeNames(config).map((node, index) => ensureAnchor(docker, layout, node, nodeAddresses(config, index))),
-  );
-  return new Map(anchors.map((anchor) => [anchor.node, anchor.pid]));
+  const startAnchor = async (node: string, index: number) =>
+    [node, await ensureAnchor(docker, layout, node, nodeAddresses(config, index))] as const;
+  return new Map(await allSettledOrThrow(nodeNames(config).map(startAnchor)));
 }

@@ -43,7 +43,7 @@ import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
 import { startDaemons, stopObsoleteDaemons } from './start-daemons.ts';
 import { type AnchorPids, startNodes } from './start-nodes.ts';
 import { Undo } from './undo.ts';
-import { adminClient, retryUntilDone, Unhealthy, waitForApi, waitForHealth, waitForNodes } from './wait.ts';
+import { retryUntilDone, Unhealthy, waitForApi, waitForHealth, waitForNodes, withAdminClient } from './wait.ts';
 
 export interface UpResult {
   readonly config: ClusterConfig;
@@ -164,14 +164,9 @@ class Startup {
     const api = servers.then(() => this.#waitForApi(config));
     // Build the remaining bundles while the servers start.
     const programs = servers.then(() => allSettledOrThrow(specs.map((spec) => daemonProgram(context, spec.kind))));
+    const others = specs.filter((spec) => !isServer(spec));
     const clients = allSettledOrThrow([anchors, api, programs]).then(([pids]) =>
-      startDaemons(
-        context,
-        layout,
-        specs.filter((spec) => !isServer(spec)),
-        pids,
-        undo,
-      ),
+      startDaemons(context, layout, others, pids, undo),
     );
     const firewall = allSettledOrThrow([anchors, api]).then(([pids]) => this.#checkFirewall(config, pids));
     const [first, second] = await allSettledOrThrow([servers, clients, firewall]);
@@ -222,21 +217,16 @@ class Startup {
     return outcome.engine.host;
   }
 
-  async #waitForApi(config: ClusterConfig): Promise<void> {
-    const client = adminClient(this.#layout);
-    try {
+  #waitForApi(config: ClusterConfig): Promise<void> {
+    const addresses = apiAddresses(config).map((address) => `${address}:${config.ports.apiserver}`);
+    return withAdminClient(this.#layout, async (client) => {
       await this.#progress.step(
         'waiting for the API server',
         () => waitForApi(this.#context, this.#layout, client),
-        () =>
-          `API server listens on ${apiAddresses(config)
-            .map((address) => `${address}:${config.ports.apiserver}`)
-            .join(', ')}`,
+        () => `API server listens on ${addresses.join(', ')}`,
       );
       await retryUntilDone(this.#context, this.#layout, 'the add-ons', () => this.#addons(client, config));
-    } finally {
-      await client.close();
-    }
+    });
   }
 
   async #addons(client: ApiClient, config: ClusterConfig): Promise<void> {
@@ -259,18 +249,13 @@ class Startup {
     return { server: `https://${address}:${config.ports.apiserver}`, authority };
   }
 
-  async #waitForNodes(names: readonly string[]): Promise<readonly Node[]> {
-    const client = adminClient(this.#layout);
+  #waitForNodes(names: readonly string[]): Promise<readonly Node[]> {
     const report = (detail: string): void => this.#progress.detail(detail);
-    try {
-      return await this.#progress.step(
-        'waiting for nodes',
-        () => waitForNodes(this.#context, this.#layout, client, names, report),
-        (nodes) => `${nodes.length} nodes are Ready`,
-      );
-    } finally {
-      await client.close();
-    }
+    return this.#progress.step(
+      'waiting for nodes',
+      () => withAdminClient(this.#layout, (client) => waitForNodes(this.#context, this.#layout, client, names, report)),
+      (nodes) => `${nodes.length} nodes are Ready`,
+    );
   }
 }
 

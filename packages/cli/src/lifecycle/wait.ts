@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type Lease, type Node, resources } from '@wherry/api';
+import { isConditionTrue, type Lease, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, loadKubeconfig } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -17,10 +17,11 @@ const API_MS_MAX = 30_000;
 const NODES_MS_MAX = 60_000;
 const HEALTH_MS_MAX = 30_000;
 
-/** An admin client. The caller must close it. */
-export function adminClient(layout: ClusterLayout): ApiClient {
+/** Runs `work` with an admin client, and closes the client. */
+export async function withAdminClient<T>(layout: ClusterLayout, work: (client: ApiClient) => Promise<T>): Promise<T> {
   const text = readFileSync(layout.kubeconfig, 'utf8');
-  return createClient(loadKubeconfig(text, (path) => readFileSync(path, 'utf8')).connection);
+  const client = createClient(loadKubeconfig(text, (path) => readFileSync(path, 'utf8')).connection);
+  return work(client).finally(() => client.close());
 }
 
 /** Waits until /readyz succeeds. @throws Failure on timeout, or when a store or API server exits */
@@ -132,7 +133,7 @@ function isFresh(layout: ClusterLayout, lease: Lease): boolean {
 }
 
 export function isReady(node: Node): boolean {
-  return node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
+  return isConditionTrue(node.status?.conditions, 'Ready');
 }
 
 export const notReadyReason = (node: Node): string | undefined =>

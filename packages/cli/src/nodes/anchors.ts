@@ -1,37 +1,31 @@
 import { readFileSync } from 'node:fs';
 import { createRequest, sandboxImageReference } from '@wherry/images';
-import { Failure, hasCode } from '@wherry/kubectl/failure';
+import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { unlessMissing } from '../engine/docker.ts';
+import { unlessCode } from '../host/unless-code.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { anchorName } from './anchor-name.ts';
 import { clusterLabel, homeLabel, networkName, nodeLabel, roleLabel } from './network.ts';
 
 /**
- * The anchor of a virtual node: a pause container that holds the node's network namespace and address. The kubelet and
- * the proxy run in that namespace, and pods are connected to it.
+ * Creates or starts a virtual node's anchor: a pause container that holds the node's network namespace and address. The
+ * kubelet and the proxy run in that namespace, and pods are connected to it.
+ * @param addresses the IPv4 address, then the IPv6 address if any
+ * @returns the process that owns the namespace
  */
-export interface Anchor {
-  readonly node: string;
-  /** The process that owns the node's network namespace. */
-  readonly pid: number;
-  /** Whether this call started the anchor, in which case its namespace is new. */
-  readonly started: boolean;
-}
-
-/** Creates or starts the anchor as needed. @param addresses the IPv4 address, then the IPv6 address if any */
 export async function ensureAnchor(
   docker: Docker,
   layout: ClusterLayout,
   node: string,
   addresses: readonly string[],
-): Promise<Anchor> {
+): Promise<number> {
   const container = docker.getContainer(anchorName(layout.name, node));
   const found = await unlessMissing(container.inspect());
-  if (found?.State.Running === true) return { node, pid: checkedPid(found), started: false };
+  if (found?.State.Running === true) return checkedPid(found);
   if (found === undefined) await create(docker, layout, node, addresses);
   await container.start();
-  return { node, pid: checkedPid(await container.inspect()), started: true };
+  return checkedPid(await container.inspect());
 }
 
 /** The PID of the node's anchor; undefined if it is not running. */
@@ -86,12 +80,8 @@ const forwardIpv6 = { 'net.ipv6.conf.all.forwarding': '1', 'net.ipv6.conf.defaul
 /** @throws Failure if the engine is in another PID namespace, as one inside a container is */
 function checkedPid(found: Docker.ContainerInspectInfo): number {
   const pid = found.State.Pid;
-  try {
-    // A container's cgroup path contains its ID from the start.
-    if (readFileSync(`/proc/${pid}/cgroup`, 'utf8').includes(found.Id)) return pid;
-  } catch (error) {
-    if (!hasCode(error, 'ENOENT')) throw error;
-  }
+  // A container's cgroup path contains its ID from the start.
+  if (unlessCode(['ENOENT'], () => readFileSync(`/proc/${pid}/cgroup`, 'utf8'))?.includes(found.Id)) return pid;
   throw new Failure(
     `The Docker engine does not share this host's processes: nodes cannot be entered (container ${found.Name})`,
   );

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, rmdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
+import { unlessCode } from '../host/unless-code.ts';
 
 /** Removes the cgroups that the kubelets of virtual nodes created for pods. Remove the containers first. */
 export async function removeControlGroups(context: Context, cluster: string): Promise<void> {
@@ -40,25 +40,12 @@ export async function stopSlices(
 
 /** Depth first, with rmdir: a cgroup's control files disappear with it. */
 function removeGroup(folder: string): void {
-  for (const name of foldersIn(folder)) removeGroup(join(folder, name));
+  const entries = unlessCode(['ENOENT'], () => readdirSync(folder, { withFileTypes: true })) ?? [];
+  for (const entry of entries) if (entry.isDirectory()) removeGroup(join(folder, entry.name));
   removeIfEmpty(folder);
 }
 
-function foldersIn(folder: string): readonly string[] {
-  try {
-    const entries = readdirSync(folder, { withFileTypes: true });
-    return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return [];
-    throw error;
-  }
-}
-
 function removeIfEmpty(folder: string): void {
-  try {
-    rmdirSync(folder);
-  } catch (error) {
-    // Other clusters still have cgroups there, or the hierarchy is read-only.
-    if (!['ENOENT', 'EBUSY', 'ENOTEMPTY', 'EROFS', 'EPERM', 'EACCES'].some((code) => hasCode(error, code))) throw error;
-  }
+  // Other clusters may still have cgroups there, or the hierarchy may be read-only.
+  unlessCode(['ENOENT', 'EBUSY', 'ENOTEMPTY', 'EROFS', 'EPERM', 'EACCES'], () => rmdirSync(folder));
 }

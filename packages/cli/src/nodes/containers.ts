@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import { hasStatus } from '../engine/docker.ts';
+import { hasStatus, unlessMissing } from '../engine/docker.ts';
 import { clusterLabel, networkName, nodeLabel } from './network.ts';
 
 /** Selects containers by label only, so that unrelated containers are never touched. */
@@ -23,28 +23,22 @@ export async function killContainers(docker: Docker, cluster: string, node?: str
 
 const STOP_SECONDS = 5;
 
-/** Stops a cluster's containers, killing those that do not exit in time. @returns how many */
-export async function stopContainers(docker: Docker, cluster: string): Promise<number> {
+/** Stops a cluster's containers, killing those that do not exit in time. */
+export async function stopContainers(docker: Docker, cluster: string): Promise<void> {
   const ids = await listContainerIds(docker, cluster, undefined, true);
   await Promise.all(ids.map((id) => docker.getContainer(id).stop({ t: STOP_SECONDS }).catch(unlessGone)));
-  return ids.length;
 }
 
-/** Removes every container of one node of a cluster. */
-export async function removeContainers(docker: Docker, cluster: string, node: string): Promise<void> {
+/** Removes every container of a cluster, or of one node. */
+export async function removeContainers(docker: Docker, cluster: string, node?: string): Promise<void> {
   const ids = await listContainerIds(docker, cluster, node, false);
   await Promise.all(ids.map((id) => docker.getContainer(id).remove({ force: true, v: true }).catch(unlessGone)));
 }
 
 /** Removes every container and the network of a cluster. */
 export async function removeContainersAndNetwork(docker: Docker, cluster: string): Promise<void> {
-  const ids = await listContainerIds(docker, cluster, undefined, false);
-  await Promise.all(ids.map((id) => docker.getContainer(id).remove({ force: true, v: true }).catch(unlessGone)));
-  try {
-    await docker.getNetwork(networkName(cluster)).remove();
-  } catch (error) {
-    if (!hasStatus(error, 404)) throw error;
-  }
+  await removeContainers(docker, cluster);
+  await unlessMissing(docker.getNetwork(networkName(cluster)).remove());
 }
 
 /** Ignores 404 (already removed), 304 (already stopped) and 409 (being stopped or removed). */

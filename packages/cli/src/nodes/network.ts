@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import { hasStatus } from '../engine/docker.ts';
+import { unlessMissing } from '../engine/docker.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import type { Subnet } from '../state/subnet.ts';
 
@@ -62,18 +62,12 @@ export async function ensureNetwork(
   isPublic: boolean,
 ): Promise<boolean> {
   const name = networkName(layout.name);
-  try {
-    const found = await docker.getNetwork(name).inspect();
-    const labels: Readonly<Record<string, string>> = found.Labels ?? {};
-    const owner = labels[homeLabel];
-    if (owner !== layout.folder) {
-      throw new Failure(
-        `Docker network "${name}" belongs to ${owner === undefined ? 'something else' : `the cluster in ${owner}`}: choose another --name`,
-      );
-    }
-    return false;
-  } catch (error) {
-    if (!hasStatus(error, 404)) throw error;
+  const found = await unlessMissing(docker.getNetwork(name).inspect());
+  if (found !== undefined) {
+    const owner = found.Labels?.[homeLabel];
+    if (owner === layout.folder) return false;
+    const other = owner === undefined ? 'something else' : `the cluster in ${owner}`;
+    throw new Failure(`Docker network "${name}" belongs to ${other}: choose another --name`);
   }
   const routed = isPublic && Number.parseInt((await docker.version()).Version, 10) >= 28;
   await docker.createNetwork({
@@ -107,12 +101,6 @@ export async function claimIpv6Gateway(docker: Docker, cluster: string): Promise
 
 /** Whether the network exists and belongs to this cluster, not to one of the same name in another folder. */
 export async function ownsNetwork(docker: Docker, layout: ClusterLayout): Promise<boolean> {
-  try {
-    const found = await docker.getNetwork(networkName(layout.name)).inspect();
-    const labels: Readonly<Record<string, string>> = found.Labels ?? {};
-    return labels[homeLabel] === layout.folder;
-  } catch (error) {
-    if (hasStatus(error, 404)) return false;
-    throw error;
-  }
+  const found = await unlessMissing(docker.getNetwork(networkName(layout.name)).inspect());
+  return found?.Labels?.[homeLabel] === layout.folder;
 }

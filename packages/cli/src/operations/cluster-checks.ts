@@ -6,7 +6,7 @@ import { connectArguments } from '../checks/connect-script.ts';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { adminClient, diagnoseDaemon, notReadyReason } from '../lifecycle/wait.ts';
+import { diagnoseDaemon, notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
 import { clusterDomain } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
@@ -26,13 +26,12 @@ export async function checkCluster(
   hasRealNodes: boolean,
 ): Promise<readonly Check[]> {
   const daemons = await checkDaemons(layout);
-  const client = adminClient(layout);
   const withTimeout = (name: string, msMax: number, check: (signal: AbortSignal) => Promise<Check>): Promise<Check> =>
     check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
       context.signal.throwIfAborted();
       return fail(name, `the API request failed: ${describeError(error)}`, 'see "wherry daemon logs apiserver"');
     });
-  try {
+  return withAdminClient(layout, async (client) => {
     const nodes = await withTimeout('nodes', waitLimitMs(context, REQUEST_MS_MAX), (signal) =>
       checkNodes(client, signal),
     );
@@ -43,9 +42,7 @@ export async function checkCluster(
         )
       : skip('service', 'no node runs containers');
     return [daemons, nodes, service];
-  } finally {
-    await client.close();
-  }
+  });
 }
 
 export async function checkDaemons(layout: ClusterLayout): Promise<Check> {

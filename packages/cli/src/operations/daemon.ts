@@ -59,11 +59,8 @@ export async function start(context: Context, cluster: string, name: string): Pr
 function requireRunning(context: Context, cluster: string, name: string): ObservedDaemon {
   const layout = clusterLayout(context.home, cluster);
   const daemons = observeDaemons(layout);
-  const spec = select(
-    daemons.map(({ record }) => record.spec),
-    name,
-    layout,
-  );
+  const specs = daemons.map(({ record }) => record.spec);
+  const spec = select(specs, name, layout);
   const daemon = daemons.find(({ record }) => record.spec.name === spec.name);
   if (daemon === undefined || daemon.state === 'gone') {
     throw new Failure(`${spec.name} does not run: start it with "wherry daemon start ${spec.name}"`);

@@ -32,7 +32,7 @@ export async function runDown(context: Context, name: string, remove: boolean): 
       const done = () => `container ${container.record.container} ${remove ? 'removed with its volumes' : 'stopped'}`;
       return progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
     }
-    const { killed } = await down(context, layout, remove, progress);
+    const killed = await down(context, layout, remove, progress);
     if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
   });
   terminal.err(remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; "wherry up" resumes it`);

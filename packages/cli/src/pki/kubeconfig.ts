@@ -26,13 +26,8 @@ export async function writeKubeconfig(
     throw new Failure(`${pki} has no certificate ${certificate}: make it with "wherry ${command}"`);
   }
   const authority = await readFile(join(pki, 'ca.crt'), 'utf8');
-  const text = renderKubeconfig({
-    cluster: `wherry-${options.name}`,
-    user,
-    server: options.server,
-    authority,
-    identity,
-  });
+  const { name, server } = options;
+  const text = renderKubeconfig({ cluster: `wherry-${name}`, user, server, authority, identity });
   await writeAtomically(options.file, text, 0o600);
   context.terminal.out(`${options.file}: written`);
 }

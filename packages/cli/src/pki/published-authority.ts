@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Context } from '../context/context.ts';
-import { adminClient, waitUntil } from '../lifecycle/wait.ts';
+import { waitUntil, withAdminClient } from '../lifecycle/wait.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 const NAME = 'kube-root-ca.crt';
@@ -18,16 +18,16 @@ export async function waitForPublishedAuthority(
 ): Promise<void> {
   const { signal } = context;
   const authority = readFileSync(join(layout.pki, 'ca.crt'), 'utf8');
-  const client = adminClient(layout);
   const wait = { context, layout, needed: () => true, msMax: PUBLISHED_MS_MAX, everyMs: 500, what: NAME };
-  await waitUntil(wait, async () => {
+  const check = async (client: ApiClient) => {
     const namespace = await findStaleNamespace(client, authority, signal);
     if (namespace !== undefined) return { done: false, detail: `namespace ${namespace} has an outdated one` };
     if (!inPods) return { done: true, detail: '' };
     const { items } = await client.list(resources.pods, { fieldSelector: 'status.phase=Running', signal });
     const stale = items.find((pod) => hasStaleAuthority(layout, pod, authority))?.metadata;
     return { done: stale === undefined, detail: `pod ${stale?.namespace}/${stale?.name} has an outdated one` };
-  }).finally(() => client.close());
+  };
+  await withAdminClient(layout, (client) => waitUntil(wait, () => check(client)));
 }
 
 async function findStaleNamespace(

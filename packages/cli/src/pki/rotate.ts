@@ -7,7 +7,7 @@ import { observeDaemons } from '../daemons/records.ts';
 import { stopDaemons } from '../daemons/stop.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
 import { up } from '../lifecycle/up.ts';
-import { adminClient } from '../lifecycle/wait.ts';
+import { withAdminClient } from '../lifecycle/wait.ts';
 import { hollowNodeNames } from '../specs/hollow-nodes.ts';
 import { type ClusterConfig, nodeNames } from '../state/config.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
@@ -70,8 +70,7 @@ async function applyPhase(context: Context, layout: ClusterLayout, phase: Rotati
 
 /** The certificates of joined nodes are on other hosts, and cannot be reissued from here. */
 async function rejectJoinedNodes({ signal }: Context, layout: ClusterLayout, config: ClusterConfig): Promise<void> {
-  const client = adminClient(layout);
-  const { items } = await client.list(resources.nodes, { signal }).finally(() => client.close());
+  const { items } = await withAdminClient(layout, (client) => client.list(resources.nodes, { signal }));
   const own = new Set([...nodeNames(config), ...hollowNodeNames(config)]);
   const joined = items.map(({ metadata }) => metadata.name).filter((name) => !own.has(name));
   if (joined.length === 0) return;

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { Failure, hasCode } from '@wherry/kubectl/failure';
+import { Failure } from '@wherry/kubectl/failure';
 import {
   type CertificateSpec,
   clientIdentities,
@@ -10,6 +10,7 @@ import {
   type IssuedCertificate,
   nodeCertificates,
   nodeClientName,
+  readIfExists,
   readPair,
   renderKubeconfig,
   writeAtomically,
@@ -76,18 +77,12 @@ async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): P
   const remote = config.runtime === 'docker' ? nodeServer(config) : local;
   const files = [
     { path: layout.kubeconfig, user: 'kubernetes-admin', identity: clientIdentities.admin.name, server: local },
-    ...localClients.map((name) => ({
+    ...([...localClients, 'proxy'] as const).map((name) => ({
       path: kubeconfigFile(layout, name),
       user: clientIdentities[name].commonName,
       identity: clientIdentities[name].name,
-      server: local,
+      server: name === 'proxy' ? remote : local,
     })),
-    {
-      path: kubeconfigFile(layout, 'proxy'),
-      user: clientIdentities.proxy.commonName,
-      identity: clientIdentities.proxy.name,
-      server: remote,
-    },
     ...nodeNames(config).map((node) => ({
       path: kubeconfigFile(layout, node),
       user: `system:node:${node}`,
@@ -105,13 +100,4 @@ async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): P
       if ((await readIfExists(path)) !== text) await writeAtomically(path, text, 0o600);
     }),
   );
-}
-
-async function readIfExists(path: string): Promise<string | undefined> {
-  try {
-    return await readFile(path, 'utf8');
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
-    throw error;
-  }
 }

@@ -1,13 +1,14 @@
 import { join } from 'node:path';
-import { Failure, hasCode } from '@wherry/kubectl/failure';
+import { Failure } from '@wherry/kubectl/failure';
 import { clusterCidr, clusterCidrFlag, clusterDomain, dnsIp } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { readVersioned, UnknownFormat, writeVersioned } from '../state/format-version.ts';
+import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { ipv6PodNetwork } from '../state/subnet.ts';
 import { LOOPBACK } from './addresses.ts';
 import type { HostInfo } from './host-info.ts';
+import { KUBELET_HEALTH_PORT, KUBELET_PORT, PROXY_HEALTH_PORT, PROXY_METRICS_PORT } from './node-specs.ts';
 import { daemonSpecs } from './specs.ts';
 
 /** joined.json: the configuration of this host as a node of a remote cluster. */
@@ -29,15 +30,8 @@ const recordFile = (layout: ClusterLayout): string => join(layout.folder, 'joine
 
 /** @returns undefined when this folder holds no joined node */
 export function readJoined(layout: ClusterLayout): JoinedNode | undefined {
-  try {
-    return readVersioned(recordFile(layout));
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
-    if (error instanceof UnknownFormat) throw error;
-    throw new Failure(`Cannot read ${recordFile(layout)}: "wherry reset --force" removes what is left of the node`, {
-      cause: error,
-    });
-  }
+  const problem = `Cannot read ${recordFile(layout)}: "wherry reset --force" removes what is left of the node`;
+  return readVersionedIfExists(recordFile(layout), (cause) => new Failure(problem, { cause }));
 }
 
 /** @throws Failure when the folder holds neither a cluster nor a joined node */
@@ -64,11 +58,6 @@ export function joinedFiles(layout: ClusterLayout) {
     certificate: join(layout.pki, 'kubelet-client-current.pem'),
   };
 }
-
-const KUBELET_PORT = 10250;
-const KUBELET_HEALTH_PORT = 10248;
-const PROXY_HEALTH_PORT = 10256;
-const PROXY_METRICS_PORT = 10249;
 
 /** The daemons of a joined node. Its containers are labelled with the folder's name. */
 export function joinedSpecs(node: JoinedNode, layout: ClusterLayout): readonly DaemonSpec[] {

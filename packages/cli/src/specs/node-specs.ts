@@ -24,10 +24,10 @@ export function nodeSpecs(config: ClusterConfig, layout: ClusterLayout, host: Ho
     .flatMap((node) => [kubelet(config, layout, host, node), ...proxies(config, layout, node)]);
 }
 
-const KUBELET_PORT = 10250;
-const KUBELET_HEALTH_PORT = 10248;
+export const KUBELET_PORT = 10250;
+export const KUBELET_HEALTH_PORT = 10248;
 export const PROXY_HEALTH_PORT = 10256;
-const PROXY_METRICS_PORT = 10249;
+export const PROXY_METRICS_PORT = 10249;
 
 /** Where a node listens: on its own address or, with the hollow runtime, on its own ports of this host. */
 interface NodeEndpoint {
@@ -43,30 +43,16 @@ interface NodeEndpoint {
 }
 
 function nodeEndpoint(config: ClusterConfig, name: string, index: number): NodeEndpoint {
-  const common = { name, order: ORDER + 2 * index };
+  const node = { name, order: ORDER + 2 * index };
   const addresses = nodeAddresses(config, index);
   const [address] = addresses;
   if (address !== undefined) {
-    return {
-      ...common,
-      isVirtual: true,
-      address,
-      addresses,
-      bind: '0.0.0.0',
-      port: KUBELET_PORT,
-      healthPort: KUBELET_HEALTH_PORT,
-    };
+    const listener = { bind: '0.0.0.0', port: KUBELET_PORT, healthPort: KUBELET_HEALTH_PORT };
+    return { ...node, isVirtual: true, address, addresses, ...listener };
   }
   const port = config.ports.hollowNodes + 2 * index;
-  return {
-    ...common,
-    isVirtual: false,
-    address: LOOPBACK,
-    addresses: [LOOPBACK],
-    bind: LOOPBACK,
-    port,
-    healthPort: port + 1,
-  };
+  const listener = { bind: LOOPBACK, port, healthPort: port + 1 };
+  return { ...node, isVirtual: false, address: LOOPBACK, addresses: [LOOPBACK], ...listener };
 }
 
 function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, node: NodeEndpoint): DaemonSpec {

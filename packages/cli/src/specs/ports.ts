@@ -54,7 +54,6 @@ export async function choosePorts(request: PortRequest): Promise<Ports> {
   const apiserver =
     request.apiserver ?? recorded?.apiserver ?? (await chooseApiserverPort(isDefault, request.random, request.isFree));
   allocator.take(apiserver);
-  const defaultPort = (port: number, offset = 0): number | undefined => (isDefault ? port + offset : undefined);
   const stores: StorePorts[] = [];
   for (let index = 0; index < request.stores; index++) {
     stores.push(await allocator.store(`store-${index + 1}`, recorded?.stores[index], index));
@@ -67,7 +66,7 @@ export async function choosePorts(request: PortRequest): Promise<Ports> {
   ): Promise<number[]> => {
     const ports: number[] = [];
     for (let index = 0; index < count; index++) {
-      ports.push(await allocator.port(`${name}-${index + 1}`, previous[index], defaultPort(first, index * STEP)));
+      ports.push(await allocator.port(`${name}-${index + 1}`, previous[index], first + index * STEP));
     }
     return ports;
   };
@@ -77,12 +76,8 @@ export async function choosePorts(request: PortRequest): Promise<Ports> {
   const kubelet = [...held].find((name) => name.startsWith('kubelet-')) ?? 'kubelet';
   return {
     apiserver,
-    balanced: await allocator.port(balanced ?? 'apiserver', recorded?.balanced, defaultPort(defaultPorts.balanced)),
-    balancerHealth: await allocator.port(
-      'balancer',
-      recorded?.balancerHealth,
-      defaultPort(defaultPorts.balancerHealth),
-    ),
+    balanced: await allocator.port(balanced ?? 'apiserver', recorded?.balanced, defaultPorts.balanced),
+    balancerHealth: await allocator.port('balancer', recorded?.balancerHealth, defaultPorts.balancerHealth),
     stores,
     schedulers: await replicaPorts('scheduler', request.schedulers, recorded?.schedulers ?? [], scheduler),
     controllerManagers: await replicaPorts(
@@ -91,28 +86,20 @@ export async function choosePorts(request: PortRequest): Promise<Ports> {
       recorded?.controllerManagers ?? [],
       controllerManager,
     ),
-    dns: await allocator.port('dns', recorded?.dns, defaultPort(defaultPorts.dns)),
-    dnsHealth: await allocator.port('dns', recorded?.dnsHealth, defaultPort(defaultPorts.dnsHealth)),
+    dns: await allocator.port('dns', recorded?.dns, defaultPorts.dns),
+    dnsHealth: await allocator.port('dns', recorded?.dnsHealth, defaultPorts.dnsHealth),
     ...(await moreDns(request, allocator)),
-    metricsServer: await allocator.port(
-      'metrics-server',
-      recorded?.metricsServer,
-      defaultPort(defaultPorts.metricsServer ?? 0),
-    ),
-    localPath: await allocator.port('local-path', recorded?.localPath, defaultPort(defaultPorts.localPath ?? 0)),
+    metricsServer: await allocator.port('metrics-server', recorded?.metricsServer, defaultPorts.metricsServer),
+    localPath: await allocator.port('local-path', recorded?.localPath, defaultPorts.localPath),
     ingress: {
       http: await allocator.ownAddressPort('ingress', recorded?.ingress?.http, 80),
       https: await allocator.ownAddressPort('ingress', recorded?.ingress?.https, 443),
-      health: await allocator.port(
-        'ingress',
-        recorded?.ingress?.health,
-        defaultPort(defaultPorts.ingress?.health ?? 0),
-      ),
+      health: await allocator.port('ingress', recorded?.ingress?.health, defaultPorts.ingress?.health),
     },
     hollowNodes: await allocator.port(
       kubelet,
       recorded?.hollowNodes,
-      defaultPort(defaultPorts.hollowNodes),
+      defaultPorts.hollowNodes,
       2 * Math.max(1, request.hollowNodes),
     ),
     ...(await hollowProcess(request, allocator)),
@@ -188,7 +175,7 @@ class PortAllocator {
     this.#chosen.add(port);
   }
 
-  /** Chooses `count` consecutive free ports and returns the first. */
+  /** Chooses `count` consecutive free ports and returns the first. Only the cluster "default" gets `defaultPort`. */
   async port(
     daemon: string,
     recorded: number | undefined,
@@ -199,7 +186,7 @@ class PortAllocator {
       this.#chosen.add(recorded);
       return recorded;
     }
-    const preferred = recorded ?? defaultPort;
+    const preferred = recorded ?? (this.#request.isDefault ? defaultPort : undefined);
     for (let tries = 0; tries < TRIES_MAX; tries++) {
       const random = RANDOM_PORTS_FROM + this.#request.random.integer(RANDOM_PORTS_COUNT - count);
       const port = tries === 0 && preferred !== undefined ? preferred : random;
@@ -224,8 +211,7 @@ class PortAllocator {
 
   async store(daemon: string, recorded: StorePorts | undefined, index: number): Promise<StorePorts> {
     const [first] = defaultPorts.stores;
-    const defaultPort = (port: number | undefined): number | undefined =>
-      this.#request.isDefault && port !== undefined ? port + index * STORE_STEP : undefined;
+    const defaultPort = (port: number | undefined) => port && port + index * STORE_STEP;
     return {
       client: await this.port(daemon, recorded?.client, defaultPort(first?.client)),
       peer: await this.port(daemon, recorded?.peer, defaultPort(first?.peer)),

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { definedFields } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterConfig } from './config.ts';
 
@@ -59,8 +60,7 @@ export function chooseEtcd(
   if ((files.certfile === undefined) !== (files.keyfile === undefined)) {
     throw new Failure('Cannot use one of --etcd-certfile and --etcd-keyfile without the other');
   }
-  const given = Object.entries({ prefix, ...files }).filter(([, value]) => value !== undefined);
-  return { servers, ...Object.fromEntries(given) };
+  return { servers, ...definedFields({ prefix, ...files }) };
 }
 
 function resolveFile(

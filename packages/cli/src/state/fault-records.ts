@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { hasCode } from '@wherry/kubectl/failure';
 import type { DoneStep, FaultRequest } from '@wherry/lab';
 import { writeAtomically } from '@wherry/pki';
 import type { ProcessIdentity } from '../host/process-identity.ts';
+import { unlessCode } from '../host/unless-code.ts';
 
 /** The record of a fault. It is written before the fault starts, so that any later process can end it. */
 export interface FaultRecord {
@@ -45,27 +45,15 @@ export async function removeFaultRecords(site: Site): Promise<void> {
 
 /** Oldest first. */
 export function readFaults(site: Site): readonly FaultRecord[] {
-  return namesIn(faultsFolder(site))
+  const names = unlessCode(['ENOENT'], () => readdirSync(faultsFolder(site))) ?? [];
+  return names
+    .filter((name) => name.endsWith('.json'))
     .map((name) => readRecord(join(faultsFolder(site), name)))
     .filter((record) => record !== undefined)
     .sort((a, b) => a.startedAt - b.startedAt);
 }
 
-function namesIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder).filter((name) => name.endsWith('.json'));
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return [];
-    throw error;
-  }
-}
-
 /** @returns undefined if the fault has just ended */
 function readRecord(path: string): FaultRecord | undefined {
-  try {
-    return JSON.parse(readFileSync(path, 'utf8'));
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
-    throw error;
-  }
+  return unlessCode(['ENOENT'], () => JSON.parse(readFileSync(path, 'utf8')));
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Failure } from '@wherry/kubectl/failure';
+import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { writeAtomically } from '@wherry/pki';
 
 /**
@@ -16,12 +16,22 @@ export class UnknownFormat extends Failure {}
  * @returns the file's fields without `formatVersion`
  * @throws UnknownFormat, or the error of reading or parsing the file
  */
-export function readVersioned<T>(file: string): T {
+function readVersioned<T>(file: string): T {
   const { formatVersion = 1, ...fields } = JSON.parse(readFileSync(file, 'utf8'));
   if (Number.isInteger(formatVersion) && formatVersion >= 1 && formatVersion <= FORMAT_VERSION) return fields;
   throw new UnknownFormat(
     `${file} has format version ${JSON.stringify(formatVersion)}, and this wherry reads versions up to ${FORMAT_VERSION}: it was written by a newer release. Upgrade wherry to use this cluster. Nothing was changed`,
   );
+}
+
+/** @param unreadable makes the error for a file that is damaged or may not be read @throws UnknownFormat */
+export function readVersionedIfExists<T>(file: string, unreadable: (cause: unknown) => Failure): T | undefined {
+  try {
+    return readVersioned(file);
+  } catch (error) {
+    if (hasCode(error, 'ENOENT')) return undefined;
+    throw error instanceof UnknownFormat ? error : unreadable(error);
+  }
 }
 
 export async function writeVersioned(file: string, fields: object): Promise<void> {

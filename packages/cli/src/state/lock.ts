@@ -1,7 +1,8 @@
-import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { mkdir, rm, rmdir } from 'node:fs/promises';
+import { linkSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdir, rm } from 'node:fs/promises';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { identify, type ProcessIdentity, stateOf } from '../host/process-identity.ts';
+import { unlessCode } from '../host/unless-code.ts';
 import { checkFormat } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';
 
@@ -21,7 +22,7 @@ export async function withLock<T>(layout: Lockable, pid: number, work: () => Pro
     await mkdir(layout.folder, { recursive: true, mode: 0o700 });
     acquire(layout, pid);
   } catch (cause) {
-    if (!['EACCES', 'EROFS'].some((code) => hasCode(cause, code))) throw cause;
+    if (!hasCode(cause, 'EACCES', 'EROFS')) throw cause;
     throw new Failure(
       `Cannot write to ${layout.folder}: use sudo if root made it, or set WHERRY_HOME to a folder of yours`,
     );
@@ -30,16 +31,8 @@ export async function withLock<T>(layout: Lockable, pid: number, work: () => Pro
     return await work();
   } finally {
     await rm(layout.lock, { force: true });
-    await removeIfEmpty(layout.folder);
-  }
-}
-
-/** So that a rejected command leaves no empty cluster folder behind. */
-async function removeIfEmpty(folder: string): Promise<void> {
-  try {
-    await rmdir(folder);
-  } catch (error) {
-    if (!hasCode(error, 'ENOTEMPTY') && !hasCode(error, 'ENOENT')) throw error;
+    // So that a rejected command leaves no empty cluster folder behind.
+    unlessCode(['ENOTEMPTY', 'ENOENT'], () => rmdirSync(layout.folder));
   }
 }
 

@@ -1,18 +1,12 @@
 import { accessSync, constants } from 'node:fs';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { ClusterConfig } from './config.ts';
-import { readVersioned, UnknownFormat, writeVersioned } from './format-version.ts';
+import { readVersionedIfExists, writeVersioned } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';
 
 /** Reads cluster.json; undefined if there is no such cluster. */
 export function readConfig(layout: ClusterLayout): ClusterConfig | undefined {
-  try {
-    return readVersioned(layout.config);
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
-    if (error instanceof UnknownFormat) throw error;
-    throw unreadable(layout, layout.config, error);
-  }
+  return readVersionedIfExists(layout.config, (cause) => unreadable(layout, layout.config, cause));
 }
 
 export function unreadable({ name }: ClusterLayout, file: string, cause: unknown): Failure {
@@ -28,7 +22,7 @@ export function isOwnCluster({ config }: ClusterLayout): boolean {
     accessSync(config, constants.R_OK);
     return true;
   } catch (error) {
-    if (['ENOENT', 'ENOTDIR', 'EACCES'].some((code) => hasCode(error, code))) return false;
+    if (hasCode(error, 'ENOENT', 'ENOTDIR', 'EACCES')) return false;
     throw error;
   }
 }

@@ -4,7 +4,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { type ConnectionFlags, storeConnection } from './connection.ts';
 import { recordAddedMember, recordRemovedMember, setAsideData } from './membership.ts';
-import { operate } from './operate.ts';
+import { operate, operateOnStore } from './operate.ts';
 
 interface Member {
   readonly id: string;
@@ -52,8 +52,7 @@ export function quoted(text: string): string {
 }
 
 export async function showStatus(context: Context, flags: ConnectionFlags, output?: 'json'): Promise<void> {
-  const request = { kind: 'status', connection: storeConnection(context, flags) };
-  const result = await operate<{ members: readonly MemberStatus[] }>(context, request);
+  const result = await operateOnStore<{ members: readonly MemberStatus[] }>(context, flags, { kind: 'status' });
   if (output === 'json') context.terminal.out(JSON.stringify(result, undefined, 2));
   else {
     const header = ['MEMBER', 'ENDPOINT', 'ROLE', 'REVISION', 'TERM', 'INDEX', 'APPLIED', 'SIZE', 'VERSION', 'ERRORS'];
@@ -76,15 +75,13 @@ function formatSize(bytes: number): string {
 }
 
 export async function moveLeader(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
-  const request = { kind: 'moveLeader', connection: storeConnection(context, flags), member };
-  const { leader } = await operate<{ leader: string }>(context, request);
+  const { leader } = await operateOnStore<{ leader: string }>(context, flags, { kind: 'moveLeader', member });
   context.terminal.out(`${leader} leads the store`);
 }
 
 export async function compactStore(context: Context, flags: ConnectionFlags, wanted?: number): Promise<void> {
-  const connection = storeConnection(context, flags);
-  const request = { kind: 'compact', connection, ...(wanted === undefined ? {} : { revision: wanted }) };
-  const { revision } = await operate<{ revision: number }>(context, request);
+  const request = { kind: 'compact', revision: wanted };
+  const { revision } = await operateOnStore<{ revision: number }>(context, flags, request);
   context.terminal.out(`Compacted the history before revision ${revision}`);
 }
 
@@ -93,23 +90,19 @@ interface Alarms {
 }
 
 export async function listAlarms(context: Context, flags: ConnectionFlags): Promise<void> {
-  const { alarms } = await operate<Alarms>(context, {
-    kind: 'alarmList',
-    connection: storeConnection(context, flags),
-  });
+  const { alarms } = await operateOnStore<Alarms>(context, flags, { kind: 'alarmList' });
   const rows = alarms.map(({ member, alarm }) => [member, alarm]);
   context.terminal.out(rows.length === 0 ? 'No alarm is on' : table(['MEMBER', 'ALARM'], rows));
 }
 
 export async function disarmAlarms(context: Context, flags: ConnectionFlags): Promise<void> {
-  const request = { kind: 'alarmDisarm', connection: storeConnection(context, flags) };
-  const { alarms } = await operate<Alarms>(context, request);
+  const { alarms } = await operateOnStore<Alarms>(context, flags, { kind: 'alarmDisarm' });
   for (const { member, alarm } of alarms) context.terminal.out(`Lifted ${alarm} of ${member}`);
   if (alarms.length === 0) context.terminal.out('No alarm was on');
 }
 
 export async function listMembers(context: Context, flags: ConnectionFlags, output?: 'json'): Promise<void> {
-  const result = await operate<Members>(context, { kind: 'memberList', connection: storeConnection(context, flags) });
+  const result = await operateOnStore<Members>(context, flags, { kind: 'memberList' });
   if (output === 'json') context.terminal.out(JSON.stringify(result, undefined, 2));
   else showMembers(context, result);
 }
@@ -120,8 +113,8 @@ export async function addMember(
   peerUrl: string,
   isLearner: boolean,
 ): Promise<void> {
-  const request = { kind: 'memberAdd', connection: storeConnection(context, flags), peerUrls: [peerUrl], isLearner };
-  const result = await operate<Members & { readonly added: string }>(context, request);
+  const request = { kind: 'memberAdd', peerUrls: [peerUrl], isLearner };
+  const result = await operateOnStore<Members & { readonly added: string }>(context, flags, request);
   showMembers(context, result);
   const own = flags.endpoints === undefined ? await recordAddedMember(context, flags.name, peerUrl) : undefined;
   if (own !== undefined) {
@@ -138,8 +131,7 @@ export async function addMember(
 }
 
 export async function removeMember(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
-  const request = { kind: 'memberRemove', connection: storeConnection(context, flags), member };
-  const result = await operate<Members>(context, request);
+  const result = await operateOnStore<Members>(context, flags, { kind: 'memberRemove', member });
   showMembers(context, result);
   const remaining = result.members.flatMap(({ peerUrls }) => peerUrls);
   if (flags.endpoints === undefined) await recordRemovedMember(context, flags.name, remaining);
@@ -151,13 +143,12 @@ export async function updateMember(
   member: string,
   peerUrl: string,
 ): Promise<void> {
-  const request = { kind: 'memberUpdate', connection: storeConnection(context, flags), member, peerUrls: [peerUrl] };
-  showMembers(context, await operate<Members>(context, request));
+  const request = { kind: 'memberUpdate', member, peerUrls: [peerUrl] };
+  showMembers(context, await operateOnStore<Members>(context, flags, request));
 }
 
 export async function promoteMember(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
-  const request = { kind: 'memberPromote', connection: storeConnection(context, flags), member };
-  showMembers(context, await operate<Members>(context, request));
+  showMembers(context, await operateOnStore<Members>(context, flags, { kind: 'memberPromote', member }));
 }
 
 function showMembers(context: Context, { members }: Members): void {
@@ -174,8 +165,8 @@ function showMembers(context: Context, { members }: Members): void {
 }
 
 export async function saveSnapshot(context: Context, flags: ConnectionFlags, file: string): Promise<void> {
-  const request = { kind: 'snapshotSave', connection: storeConnection(context, flags), file: resolve(file) };
-  const saved = await operate<{ revision: number; sizeBytes: number }>(context, request);
+  const request = { kind: 'snapshotSave', file: resolve(file) };
+  const saved = await operateOnStore<{ revision: number; sizeBytes: number }>(context, flags, request);
   context.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
 }
 
@@ -194,15 +185,8 @@ export async function showSnapshot(
 ): Promise<void> {
   const request = { kind: 'snapshotStatus', file: resolve(file), skipHashCheck };
   const status = await operate<SnapshotStatus>(context, request);
-  if (output === 'json') {
-    context.terminal.out(JSON.stringify(status));
-    return;
-  }
-  const row = [
-    status.hash.toString(16),
-    String(status.revision),
-    String(status.totalKey),
-    formatSize(status.totalSize),
-  ];
+  if (output === 'json') return context.terminal.out(JSON.stringify(status));
+  const { hash, revision, totalKey, totalSize } = status;
+  const row = [hash.toString(16), String(revision), String(totalKey), formatSize(totalSize)];
   context.terminal.out(table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], [row]));
 }

@@ -2,15 +2,14 @@ import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { StoreHash } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
-import { type ConnectionFlags, storeConnection } from './connection.ts';
-import { operate } from './operate.ts';
+import type { ConnectionFlags } from './connection.ts';
+import { operateOnStore } from './operate.ts';
 
 type HashResult = StoreHash | { readonly endpoint: string; readonly error: string };
 
 /** Each member's hash of its key history, all at one revision. */
 export async function fetchHashes(context: Context, flags: ConnectionFlags): Promise<readonly HashResult[]> {
-  const request = { kind: 'hashKv', connection: storeConnection(context, flags) };
-  return (await operate<{ members: readonly HashResult[] }>(context, request)).members;
+  return (await operateOnStore<{ members: readonly HashResult[] }>(context, flags, { kind: 'hashKv' })).members;
 }
 
 export async function showHashes(context: Context, flags: ConnectionFlags): Promise<void> {

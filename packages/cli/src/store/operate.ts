@@ -1,7 +1,9 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { daemonProgram } from '../daemons/start.ts';
+import { type ConnectionFlags, storeConnection } from './connection.ts';
 
 /**
  * Runs an operation in the store's own program, which alone knows the store's protocols and file formats.
@@ -19,12 +21,18 @@ export async function operate<T extends object>(context: Context, request: objec
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     out += text;
   });
-  const code = await new Promise<number | null>((resolve, reject) => {
-    child.once('error', reject);
-    child.once('close', resolve);
-  });
+  const [code] = await once(child, 'close');
   if (code !== 0) throw new Failure(`The store's program ended with ${code ?? 'a signal'}`);
   const result = JSON.parse(out) as T & { readonly error?: string };
   if (result.error !== undefined) throw new Failure(result.error);
   return result;
+}
+
+/** `operate` for a request to the running store that the flags select. */
+export function operateOnStore<T extends object>(
+  context: Context,
+  flags: ConnectionFlags,
+  request: object,
+): Promise<T> {
+  return operate(context, { ...request, connection: storeConnection(context, flags) });
 }

@@ -43,33 +43,23 @@ export async function restoreSnapshot(context: Context, file: string, flags: Res
     bumpRevisions: flags.bumpRevision,
     ...target,
   };
-  const staged = target.members.map(({ name, dataDir }) => ({
-    name,
-    dataDir: `${dataDir}.restored`,
-    finalDir: dataDir,
-  }));
-  if (!isLocalCluster) report(context, file, await operate<Restored>(context, request));
-  else {
-    // Left over from an interrupted attempt.
-    for (const { dataDir } of staged) await rm(dataDir, { recursive: true, force: true });
-    const members = staged.map(({ name, dataDir }) => ({ name, dataDir }));
-    const restored = await operate<Restored>(context, { ...request, members });
-    // Swap only after the restore has succeeded, and all members together: a mix of old and new would not form a
-    // cluster.
-    const aside = `.before-restore-${context.clock.now()}`;
-    const before = staged.map(({ finalDir }) => finalDir).filter(existsSync);
-    for (const finalDir of before) await rename(finalDir, `${finalDir}${aside}`);
-    for (const { dataDir, finalDir } of staged) await rename(dataDir, finalDir);
-    await writeMembers(clusterLayout(context.home, flags.name), undefined);
-    report(context, file, restored);
-    if (before.length > 0) {
-      context.terminal.out(
-        `The store's previous data is in ${before.map((finalDir) => `${finalDir}${aside}`).join(', ')}`,
-      );
-    }
-    await leaveEtcd(context, flags.name);
-    context.terminal.out(`"wherry up${flags.name === 'default' ? '' : ` --name ${flags.name}`}" starts the cluster`);
-  }
+  if (!isLocalCluster) return report(context, file, await operate<Restored>(context, request));
+  const members = target.members.map(({ name, dataDir }) => ({ name, dataDir: `${dataDir}.restored` }));
+  // Left over from an interrupted attempt.
+  for (const { dataDir } of members) await rm(dataDir, { recursive: true, force: true });
+  const restored = await operate<Restored>(context, { ...request, members });
+  // Swap only after the restore has succeeded, and all members together: a mix of old and new would not form a cluster.
+  const aside = `.before-restore-${context.clock.now()}`;
+  const dataDirs = target.members.map(({ dataDir }) => dataDir);
+  const before = dataDirs.filter(existsSync);
+  for (const dataDir of before) await rename(dataDir, dataDir + aside);
+  for (const dataDir of dataDirs) await rename(`${dataDir}.restored`, dataDir);
+  await writeMembers(clusterLayout(context.home, flags.name), undefined);
+  report(context, file, restored);
+  if (before.length > 0)
+    context.terminal.out(`The store's previous data is in ${before.map((dataDir) => dataDir + aside).join(', ')}`);
+  await leaveEtcd(context, flags.name);
+  context.terminal.out(`"wherry up${flags.name === 'default' ? '' : ` --name ${flags.name}`}" starts the cluster`);
 }
 
 /** After a restore, a cluster that used an external etcd uses its own store. */

@@ -1,5 +1,5 @@
-import { type ApiObject, isNotFound, resources } from '@wherry/api';
-import { pollUntil } from '@wherry/client';
+import { type ApiObject, isConditionTrue, resources } from '@wherry/api';
+import { pollUntil, unlessNotFound } from '@wherry/client';
 import { CommandError, errorText, isServerError } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import {
@@ -48,22 +48,21 @@ export function applyManifests(context: Context, manifests: readonly Manifest[])
   const first = new Set([...namespaces, ...definitions]);
   return withSession(context, {}, async (session) => {
     const names = ['default'];
-    for (const manifest of namespaces) names.push(nameOf(await send(context, session, manifest)));
-    for (const manifest of definitions) await send(context, session, manifest);
+    for (const manifest of namespaces) names.push(nameOf(await send(session, manifest)));
+    for (const manifest of definitions) await send(session, manifest);
     for (const name of names)
-      await waitFor(context, `ServiceAccount "default" in namespace "${name}"`, () =>
-        hasAccount(context, session, name),
-      );
+      await waitFor(context, `ServiceAccount "default" in namespace "${name}"`, () => hasAccount(session, name));
     for (const { object } of definitions)
-      await waitFor(context, `CustomResourceDefinition "${nameOf(object)}"`, () => isServed(context, session, object));
+      await waitFor(context, `CustomResourceDefinition "${nameOf(object)}"`, () => isServed(session, object));
     const withNewKinds = { ...session, discovery: new Discovery(session.client) };
-    for (const manifest of manifests) if (!first.has(manifest)) await send(context, withNewKinds, manifest);
+    for (const manifest of manifests) if (!first.has(manifest)) await send(withNewKinds, manifest);
   });
 }
 
-async function send({ signal }: Context, session: Session, { object, source }: Manifest): Promise<ApiObject> {
+async function send(session: Session, { object, source }: Manifest): Promise<ApiObject> {
   try {
     const placed = await mapManifest(session, object);
+    const { signal } = session;
     const options = {
       ...scopeOf(placed.namespace),
       fieldManager: 'wherry',
@@ -80,22 +79,16 @@ async function send({ signal }: Context, session: Session, { object, source }: M
   }
 }
 
-async function hasAccount({ signal }: Context, { client }: Session, namespace: string): Promise<boolean> {
-  try {
-    await client.get(resources.serviceaccounts, 'default', { namespace, signal });
-    return true;
-  } catch (error) {
-    if (isNotFound(error)) return false;
-    throw error;
-  }
+async function hasAccount({ client, signal }: Session, namespace: string): Promise<boolean> {
+  return (await unlessNotFound(client.get(resources.serviceaccounts, 'default', { namespace, signal }))) !== undefined;
 }
 
-async function isServed({ signal }: Context, { client }: Session, definition: ApiObject): Promise<boolean> {
+async function isServed({ client, signal }: Session, definition: ApiObject): Promise<boolean> {
   const name = nameOf(definition);
   const { spec, status } = (await client.get(resources.customresourcedefinitions, name, { signal })) as Definition;
   const conflict = status?.conditions?.find((each) => each.type === 'NamesAccepted' && each.status === 'False');
   if (conflict !== undefined) throw new Failure(`Cannot apply CustomResourceDefinition "${name}": ${conflict.message}`);
-  if (status?.conditions?.some((each) => each.type === 'Established' && each.status === 'True') !== true) return false;
+  if (!isConditionTrue(status?.conditions, 'Established')) return false;
   const found = (await new Discovery(client).all()).filter(({ resource, group }) => `${resource}.${group}` === name);
   return (spec?.versions ?? []).every((each) => !each.served || found.some(({ version }) => version === each.name));
 }

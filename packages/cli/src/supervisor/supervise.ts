@@ -2,7 +2,7 @@ import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { describeError } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { CHANNEL_FD, type NumberedRequest, REMOVAL_ID, type Reply } from '../library/protocol.ts';
+import { CHANNEL_FD, type NumberedRequest, parseLine, REMOVAL_ID, type Reply } from '../library/protocol.ts';
 import { SupervisedCluster } from './supervised-cluster.ts';
 
 /**
@@ -29,7 +29,7 @@ export async function supervise(context: Context, name: string): Promise<void> {
   const inFlight = new Set<Promise<void>>();
   const lines = createInterface({ input: channel }).on('line', (line) => {
     if (ending.signal.aborted) return;
-    const request = parseRequest(line);
+    const request = parseLine<NumberedRequest>(line);
     if (request === undefined) return end();
     const served = respond(request.id, () => cluster.serve(request)).finally(() => inFlight.delete(served));
     inFlight.add(served);
@@ -44,14 +44,4 @@ export async function supervise(context: Context, name: string): Promise<void> {
   await respond(REMOVAL_ID, () => cluster.remove().then(() => ''));
   // Closed by this process's exit, so that stop() returns after it.
   channel.unref();
-}
-
-/** @returns undefined for a partial line, which a process leaves when it is killed mid-write */
-function parseRequest(line: string): NumberedRequest | undefined {
-  try {
-    return JSON.parse(line);
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
 }

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasCode } from '@wherry/kubectl/failure';
 import { daemonKindAt } from '../../bundles/programs.ts';
 import { identify, type ProcessIdentity } from '../../host/process-identity.ts';
+import { unlessCode } from '../../host/unless-code.ts';
 
 /** A daemon started by `wherry daemon exec`, with everything needed to restart it. */
 export interface HostDaemon {
@@ -21,14 +21,7 @@ export interface HostDaemon {
 export function hostDaemons(): readonly HostDaemon[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
-    .flatMap((pid) => {
-      try {
-        return readDaemon(Number(pid)) ?? [];
-      } catch (error) {
-        if (['ENOENT', 'ESRCH', 'EACCES'].some((code) => hasCode(error, code))) return [];
-        throw error;
-      }
-    });
+    .flatMap((pid) => unlessCode(['ENOENT', 'ESRCH', 'EACCES'], () => readDaemon(Number(pid))) ?? []);
 }
 
 function readDaemon(pid: number): HostDaemon | undefined {

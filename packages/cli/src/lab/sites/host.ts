@@ -1,7 +1,5 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { open, readFile, rm } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planOnHost } from '@wherry/lab';
@@ -12,6 +10,7 @@ import { killProcess } from '../../daemons/stop.ts';
 import { findProgram } from '../../engine/host-facts.ts';
 import { signalProcess, stateOf } from '../../host/process-identity.ts';
 import { runProgram } from '../../host/run-program.ts';
+import { spawnDetached } from '../../host/spawn-detached.ts';
 import { type HostDaemon, hostDaemons } from './host-daemons.ts';
 import { leaderProbes } from './leader-probes.ts';
 import { type FaultSite, outsideFolder } from './site.ts';
@@ -74,23 +73,9 @@ async function start(context: Context, folder: string, kind: string): Promise<vo
   if (!existsSync(file)) return;
   const daemon: HostDaemon = JSON.parse(await readFile(file, 'utf8'));
   if (daemon.unit !== undefined) await runProgram('systemctl', ['start', daemon.unit], context);
-  else if (ofKind(kind).length === 0) await startAsBefore(daemon, daemon.log ?? join(folder, `${kind}.log`));
-  await rm(file, { force: true });
-}
-
-async function startAsBefore({ command, environment, folder }: HostDaemon, logPath: string): Promise<void> {
-  const [program = '', ...args] = command;
-  const log = await open(logPath, 'a', 0o600);
-  try {
-    const child = spawn(program, args, {
-      cwd: folder,
-      env: environment,
-      detached: true,
-      stdio: ['ignore', log.fd, log.fd],
-    });
-    await once(child, 'spawn');
-    child.unref();
-  } finally {
-    await log.close();
+  else if (ofKind(kind).length === 0) {
+    const path = daemon.log ?? join(folder, `${kind}.log`);
+    await spawnDetached(daemon.command, { cwd: daemon.folder, env: daemon.environment }, { path, flags: 'a' });
   }
+  await rm(file, { force: true });
 }

@@ -33,7 +33,7 @@ export async function withdrawFault(socket: string, id: string): Promise<void> {
   try {
     await send(socket, 'DELETE', `/faults/${id}`);
   } catch (error) {
-    if (!['ENOENT', 'ECONNREFUSED', 'ECONNRESET', 'ABORT_ERR'].some((code) => hasCode(error, code))) throw error;
+    if (!hasCode(error, 'ENOENT', 'ECONNREFUSED', 'ECONNRESET', 'ABORT_ERR')) throw error;
   }
 }
 

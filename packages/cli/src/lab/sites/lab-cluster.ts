@@ -8,7 +8,7 @@ import type { LabCluster, Member } from '@wherry/lab';
 import { commandLineFile } from '../../bundles/programs.ts';
 import type { Context } from '../../context/context.ts';
 import { daemonStatuses } from '../../daemons/health.ts';
-import { type ObservedDaemon, observeDaemons } from '../../daemons/records.ts';
+import { findDaemon, observeDaemons } from '../../daemons/records.ts';
 import { killDaemon } from '../../daemons/stop.ts';
 import { dockerAt } from '../../engine/docker.ts';
 import { dockerHost } from '../../engine/provider.ts';
@@ -37,10 +37,8 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
   const { name } = layout;
   // The lab prints its own progress.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
-  const find = (member: string): ObservedDaemon | undefined =>
-    observeDaemons(layout).find(({ record }) => record.spec.name === member);
   const signal = async (member: string, signal: NodeJS.Signals) => {
-    const daemon = find(member);
+    const daemon = findDaemon(layout, member);
     if (daemon !== undefined) signalProcess(daemon.record.process, signal);
   };
   return {
@@ -48,7 +46,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     folder: layout.folder,
     members: () => members(layout),
     async kill(member) {
-      const daemon = find(member);
+      const daemon = findDaemon(layout, member);
       if (daemon !== undefined) await killDaemon(context, daemon);
     },
     readdress: (member) => withLock(layout, context.pid, () => readdress(layout, member)),

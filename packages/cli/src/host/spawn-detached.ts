@@ -1,0 +1,23 @@
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { open } from 'node:fs/promises';
+
+/**
+ * Starts a program in its own session, so that it outlives this process and its terminal.
+ * @param log the file for its output, which is appended to (`a`) or replaced (`w`)
+ */
+export async function spawnDetached(
+  [program = '', ...args]: readonly string[],
+  options: Pick<SpawnOptions, 'cwd' | 'env'>,
+  log: { readonly path: string; readonly flags: 'a' | 'w' },
+): Promise<ChildProcess> {
+  const file = await open(log.path, log.flags, 0o600);
+  try {
+    const child = spawn(program, args, { ...options, detached: true, stdio: ['ignore', file.fd, file.fd] });
+    await once(child, 'spawn');
+    child.unref();
+    return child;
+  } finally {
+    await file.close();
+  }
+}
