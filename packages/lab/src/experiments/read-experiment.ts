@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import { readDocuments, yamlProblem } from '@wherry/client';
-import { parseDuration } from '@wherry/formats';
+import { definedFields, parseDuration } from '@wherry/formats';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { checkRequest, type FaultName, type FaultRequest } from '../faults/request.ts';
 import type { ClusterSize, Condition, Expectation, Experiment, ProfileTime, Step } from './experiment.ts';
@@ -75,7 +75,7 @@ export function readExperiment(name: string, text: string): Experiment {
     new BadExperiment(`${name}: line ${lineOf(text, path)}: ${problem}`);
   const steps = raw.steps.map((step, index): Step => {
     try {
-      return { ...common(step), ...parseStep(step) };
+      return { ...definedFields({ as: step.as, note: step.note }), ...parseStep(step) };
     } catch (error) {
       throw errorAt(['steps', index], error instanceof Error ? error.message : String(error));
     }
@@ -135,11 +135,6 @@ function formatErrors(name: string, text: string, errors: readonly ErrorObject[]
   return lines.length > 0 ? [...new Set(lines)] : [`${name}: ${errors[0]?.instancePath} ${errors[0]?.message}`];
 }
 
-const common = ({ as, note }: RawStep) => ({
-  ...(as === undefined ? {} : { as }),
-  ...(note === undefined ? {} : { note }),
-});
-
 /** @throws SyntaxError for an invalid regular expression */
 function checkPatterns({ says, until, holds }: RawStep): void {
   const condition = until ?? holds;
@@ -160,8 +155,12 @@ function parseStep(step: RawStep) {
     return { kind: 'apply', objects: expandObjects(step.apply, step), fails: step.fails === true } as const;
   if (step.run !== undefined) {
     const { says, remember } = step;
-    const printed = { ...(says === undefined ? {} : { says }), ...(remember === undefined ? {} : { remember }) };
-    return { kind: 'run', command: step.run, fails: step.fails === true, ...printed } as const;
+    return {
+      kind: 'run',
+      command: step.run,
+      fails: step.fails === true,
+      ...definedFields({ says, remember }),
+    } as const;
   }
   if (step.crowd !== undefined) {
     const request = { clients: step.crowd, path: step.request ?? '/', slowly: step.slowly === true };
@@ -191,11 +190,8 @@ function parseFault(step: RawStep, kind: FaultName): FaultRequest {
     forMs: durationMs(step.for ?? '0s'),
     ...(delay === undefined ? {} : { delayMs: durationMs(delay) }),
     ...(jitter === undefined ? {} : { jitterMs: durationMs(jitter) }),
-    ...(percent === undefined ? {} : { percent }),
     ...(skew === undefined ? {} : { skewMs: durationMs(skew) }),
-    ...(rate === undefined ? {} : { rate }),
-    ...(oneWay === undefined ? {} : { oneWay }),
-    ...(field === undefined ? {} : { field }),
+    ...definedFields({ percent, rate, oneWay, field }),
   };
   checkRequest(request);
   return request;

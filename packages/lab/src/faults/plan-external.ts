@@ -32,7 +32,17 @@ export function planInCompose(request: FaultRequest, members: readonly Member[],
     case 'cut':
     case 'drop':
       return betweenContainers(request, members, fault);
-    default:
+    case 'move':
+    case 'delay':
+    case 'slow-disk':
+    case 'full-disk':
+    case 'failing-disk':
+    case 'torn-write':
+    case 'corrupt-disk':
+    case 'clock':
+    case 'stale-cache':
+    case 'drop-watches':
+    case 'corrupt-field':
       throw unsupportedFault(request, 'in docker-compose', 'kill, pause, kill-node, unplug, cut and drop');
   }
 }
@@ -57,7 +67,19 @@ export function planOnHost(request: FaultRequest, members: readonly Member[], fa
       const oneDirection = first === HOST ? { to: others } : { from: others };
       return [lossStep(request, HOST, { fault, ...(oneWay ? oneDirection : { from: others, to: others }) })];
     }
-    default:
+    case 'kill-node':
+    case 'unplug':
+    case 'move':
+    case 'delay':
+    case 'slow-disk':
+    case 'full-disk':
+    case 'failing-disk':
+    case 'torn-write':
+    case 'corrupt-disk':
+    case 'clock':
+    case 'stale-cache':
+    case 'drop-watches':
+    case 'corrupt-field':
       throw unsupportedFault(request, 'on a standalone host', 'kill, pause, cut and drop');
   }
 }

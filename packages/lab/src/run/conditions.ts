@@ -1,5 +1,6 @@
-import { type ApiObject, isNotFound, type Resource, resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import { type ApiObject, isPodReady, type Resource, resources } from '@wherry/api';
+import { type ApiClient, unlessNotFound } from '@wherry/client';
+import { ownValue } from '@wherry/formats';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 import type { Condition } from '../experiments/experiment.ts';
 import type { Crowd } from '../load/crowd.ts';
@@ -56,13 +57,14 @@ export async function checkCondition(
   if ('pods' in condition) {
     const { namespace = 'default', onNode, notOnNode } = condition;
     const { items } = await client.list(resources.pods, { namespace, labelSelector: condition.pods, signal });
-    const ready = items.filter(
-      ({ status, spec, metadata }) =>
-        metadata?.deletionTimestamp === undefined &&
-        status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true &&
-        (onNode === undefined || spec?.nodeName === onNode) &&
-        (notOnNode === undefined || spec?.nodeName !== notOnNode),
-    );
+    const ready = items
+      .filter(isPodReady)
+      .filter(
+        ({ spec, metadata }) =>
+          metadata.deletionTimestamp === undefined &&
+          (onNode === undefined || spec?.nodeName === onNode) &&
+          (notOnNode === undefined || spec?.nodeName !== notOnNode),
+      );
     return ready.length === condition.ready || `${ready.length} of ${items.length} pods are ready there`;
   }
   if ('endpoints' in condition) {
@@ -96,7 +98,8 @@ export async function checkCondition(
     if (crowd === undefined) return `there is no crowd "${condition.crowd}"`;
     return crowd.answered(condition.answered) > 0 || crowd.summary;
   }
-  const exists = await objectExists(client, condition.object, signal);
+  const { resource, name, ...where } = parseObjectPath(condition.object);
+  const exists = (await unlessNotFound(client.get(resource, name, { ...where, signal }))) !== undefined;
   return exists === condition.exists || `${condition.object} ${exists ? 'exists' : 'does not exist'}`;
 }
 
@@ -106,23 +109,10 @@ const names = (members: readonly { readonly name: string }[]): string =>
 /** Parses `resource/name` or `resource/namespace/name`. @throws Error for an unknown resource */
 export function parseObjectPath(text: string) {
   const [plural = '', ...rest] = text.split('/');
-  const found: Resource<ApiObject> | undefined = Object.hasOwn(resources, plural)
-    ? (resources as Readonly<Record<string, Resource<ApiObject>>>)[plural]
-    : undefined;
+  const found = ownValue<Resource<ApiObject>>(resources, plural);
   if (found === undefined) throw new Error(`There is no resource "${plural}"`);
   const [first = '', second] = rest;
   const name = second ?? first;
   const namespace = second === undefined ? 'default' : first;
   return { resource: found, name, ...(found.namespaced ? { namespace } : {}) };
-}
-
-async function objectExists(client: ApiClient, text: string, signal: AbortSignal): Promise<boolean> {
-  const { resource, name, ...where } = parseObjectPath(text);
-  try {
-    await client.get(resource, name, { ...where, signal });
-    return true;
-  } catch (error) {
-    if (isNotFound(error)) return false;
-    throw error;
-  }
 }

@@ -1,6 +1,7 @@
-import { type ApiObject, isNotFound, type Resource, resources, StatusError } from '@wherry/api';
-import { type ApiClient, readBody, undiciTransport } from '@wherry/client';
+import { type ApiObject, groupVersion, type Resource, resources, StatusError } from '@wherry/api';
+import { type ApiClient, readBody, undiciTransport, unlessNotFound } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
+import { definedFields } from '@wherry/formats';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 import { type Experiment, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
@@ -152,12 +153,8 @@ class Run {
         await this.#runStep(step, startedMs);
       } catch (error) {
         this.#options.signal.throwIfAborted();
-        this.#recordStep(
-          describeStep(step),
-          startedMs,
-          error instanceof Error ? error.message : String(error),
-          step.note,
-        );
+        const problem = error instanceof Error ? error.message : String(error);
+        this.#recordStep(describeStep(step), startedMs, problem, step.note);
         return;
       }
       this.#recordStep(describeStep(step), startedMs, undefined, step.note);
@@ -166,13 +163,7 @@ class Run {
 
   #recordStep(what: string, startedMs: number, problem?: string, note?: string): void {
     const endedMs = this.#options.clock.now();
-    const result: StepResult = {
-      what,
-      startedMs,
-      endedMs,
-      ...(note === undefined ? {} : { note }),
-      ...(problem === undefined ? {} : { problem }),
-    };
+    const result: StepResult = { what, startedMs, endedMs, ...definedFields({ note, problem }) };
     this.#steps.push(result);
     this.#options.onStep(result);
   }
@@ -311,10 +302,7 @@ class Run {
 
   async #makeNamespace(): Promise<void> {
     await this.#until(async () => {
-      const found = await this.#client.get(resources.namespaces, NAMESPACE).catch((error: unknown) => {
-        if (isNotFound(error)) return undefined;
-        throw error;
-      });
+      const found = await unlessNotFound(this.#client.get(resources.namespaces, NAMESPACE));
       // Left over from a run that has just finished.
       if (found?.metadata?.deletionTimestamp !== undefined) return `namespace ${NAMESPACE} is still terminating`;
       if (found === undefined) await this.#client.create(resources.namespaces, { metadata: { name: NAMESPACE } });
@@ -356,10 +344,7 @@ async function fetchServerVersion(client: ApiClient): Promise<string> {
 
 function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {
   const all: readonly Resource<ApiObject>[] = Object.values(resources);
-  const found = all.find(
-    ({ group, version, kind: known }) =>
-      known === kind && (group === '' ? version : `${group}/${version}`) === apiVersion,
-  );
+  const found = all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
   if (found === undefined) throw new Error(`There is no kind ${kind} in ${apiVersion}`);
   return found;
 }

@@ -8,13 +8,7 @@ const PODS_MAX = 30;
 
 /** The states of pods over time: one lane per pod, in order of appearance. */
 export function podSpans(events: readonly ObservedEvent<Pod>[], startedMs: number, endedMs: number): readonly Span[] {
-  const pods = new Map<string, ObservedEvent<Pod>[]>();
-  for (const event of events) {
-    const uid = event.object.metadata?.uid ?? '';
-    const known = pods.get(uid);
-    if (known === undefined) pods.set(uid, [event]);
-    else known.push(event);
-  }
+  const pods = Map.groupBy(events, ({ object }) => object.metadata?.uid);
   return [...pods.values()]
     .filter((changes) => (changes.at(-1)?.atMs ?? 0) >= startedMs || changes.at(-1)?.type !== 'DELETED')
     .slice(0, PODS_MAX)
