@@ -3,7 +3,7 @@
 
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -112,7 +112,7 @@ async function newRecord(
   { host, context, tls }: Endpoint,
   port: number | undefined,
 ): Promise<ContainerRecord> {
-  const engine = { host, ...definedFields({ context, tls }) };
+  const engine = { host, ...withoutUndefined({ context, tls }) };
   const docker = connectEngine(engine);
   const [plain, prefix] = [`wherry-${layout.name}`, resourcePrefix(layout)];
   const [sameName, own] = await Promise.all(

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterConfig } from './config.ts';
 
@@ -60,7 +60,7 @@ export function chooseEtcd(
   if ((files.certfile === undefined) !== (files.keyfile === undefined)) {
     throw new Failure('Cannot use one of --etcd-certfile and --etcd-keyfile without the other');
   }
-  return { servers, ...definedFields({ prefix, ...files }) };
+  return { servers, ...withoutUndefined({ prefix, ...files }) };
 }
 
 function resolveFile(

@@ -1,6 +1,6 @@
 import { getCondition, type Pod } from '@wherry/api';
 import { readBody, undiciTransport } from '@wherry/client';
-import { humanDuration } from '@wherry/formats';
+import { humanDuration, messageOf } from '@wherry/formats';
 import type { ConnectionFlags } from '@wherry/kubectl';
 import { CommandError } from '@wherry/kubectl';
 import { kubeconfigFile, parseSelection, type Session, withSession } from '@wherry/kubectl/lazy';
@@ -84,7 +84,7 @@ async function fetchAttempts(
       const attempts = body.attempts.filter((attempt) => attempt.uid === uid);
       if (attempts.length > 0) return attempts;
     } catch (error) {
-      const cause = error instanceof Error ? error.message : String(error);
+      const cause = messageOf(error);
       context.terminal.err(`Warning: scheduler ${server} returned no attempts: ${cause}`);
     } finally {
       await transport.close();

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import { ErrorReporter } from '../command-line/error-reporter.ts';
 import type { ConnectionFlags, FileFlags, SelectorFlags } from '../command-line/flags.ts';
@@ -74,7 +74,7 @@ async function listTargets(
   }
   const { items } = await session.client.list(resource, {
     ...(allNamespaces === true ? {} : scopeOf(namespace)),
-    ...definedFields({ labelSelector: selector, fieldSelector }),
+    ...withoutUndefined({ labelSelector: selector, fieldSelector }),
   });
   return items.map(({ metadata }) => ({
     resource,

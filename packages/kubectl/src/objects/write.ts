@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import type { PatchType, WriteOptions } from '@wherry/client';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { WriteFlags } from '../command-line/flags.ts';
 import { parseFieldValidation } from '../command-line/validation.ts';
 import type { Session } from '../session/session.ts';
@@ -13,7 +13,7 @@ export function writeOptions(
   namespace: string | undefined,
   defaultManager?: string,
 ): WriteOptions {
-  return definedFields({
+  return withoutUndefined({
     namespace,
     dryRun: flags.dryRun === 'server',
     fieldManager: flags.fieldManager ?? defaultManager,

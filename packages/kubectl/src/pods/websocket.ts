@@ -1,4 +1,4 @@
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import { WebSocket } from 'ws';
 import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
@@ -10,7 +10,7 @@ const BUFFERED_BYTES_MAX = 1024 * 1024;
 export function openSocket({ connection, headers }: Session, path: string, protocols: readonly string[]): WebSocket {
   const { ca, cert, key, token, tlsServerName } = connection;
   return new WebSocket(connection.server.replace(/^http/, 'ws') + path, [...protocols], {
-    ...definedFields({ ca, cert, key, servername: tlsServerName }),
+    ...withoutUndefined({ ca, cert, key, servername: tlsServerName }),
     headers: { ...headers, ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) },
     rejectUnauthorized: connection.insecureSkipTlsVerify !== true,
   });

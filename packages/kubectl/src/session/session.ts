@@ -8,6 +8,7 @@ import {
   type Transport,
   undiciTransport,
 } from '@wherry/client';
+import { messageOf } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
@@ -128,6 +129,6 @@ function readKubeconfig(file: string, contextName: string | undefined): Kubeconf
   try {
     return loadKubeconfig(bytes, readRelative, contextName);
   } catch (cause) {
-    throw new CommandError(`${file}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    throw new CommandError(`${file}: ${messageOf(cause)}`, { cause });
   }
 }

@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import { readDocuments, yamlProblem } from '@wherry/client';
-import { definedFields, parseDuration } from '@wherry/formats';
+import { messageOf, parseDuration, withoutUndefined } from '@wherry/formats';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { checkRequest, type FaultName, type FaultRequest } from '../faults/request.ts';
 import type { ClusterSize, Condition, Expectation, Experiment, ProfileTime, Step } from './experiment.ts';
@@ -75,9 +75,9 @@ export function readExperiment(name: string, text: string): Experiment {
     new BadExperiment(`${name}: line ${lineOf(text, path)}: ${problem}`);
   const steps = raw.steps.map((step, index): Step => {
     try {
-      return { ...definedFields({ as: step.as, note: step.note }), ...parseStep(step) };
+      return { ...withoutUndefined({ as: step.as, note: step.note }), ...parseStep(step) };
     } catch (error) {
-      throw errorAt(['steps', index], error instanceof Error ? error.message : String(error));
+      throw errorAt(['steps', index], messageOf(error));
     }
   });
   const marks = new Set(steps.map(({ as }) => as));
@@ -159,7 +159,7 @@ function parseStep(step: RawStep) {
       kind: 'run',
       command: step.run,
       fails: step.fails === true,
-      ...definedFields({ says, remember }),
+      ...withoutUndefined({ says, remember }),
     } as const;
   }
   if (step.crowd !== undefined) {
@@ -191,7 +191,7 @@ function parseFault(step: RawStep, kind: FaultName): FaultRequest {
     ...(delay === undefined ? {} : { delayMs: durationMs(delay) }),
     ...(jitter === undefined ? {} : { jitterMs: durationMs(jitter) }),
     ...(skew === undefined ? {} : { skewMs: durationMs(skew) }),
-    ...definedFields({ percent, rate, oneWay, field }),
+    ...withoutUndefined({ percent, rate, oneWay, field }),
   };
   checkRequest(request);
   return request;

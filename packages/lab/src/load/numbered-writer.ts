@@ -1,6 +1,7 @@
 import { type ConfigMap, isNotFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 
 /** The counter of one object: the highest value acknowledged, and the highest value sent. */
 interface Numbers {
@@ -161,7 +162,7 @@ export class NumberedWriter {
       this.#latest = { name, numbers };
       return written;
     } catch (error) {
-      const message = (error instanceof Error ? error.message : String(error)).replace(/writer-\d+-\d+/g, 'writer-…');
+      const message = messageOf(error).replace(/writer-\d+-\d+/g, 'writer-…');
       this.#failTimesMs.push(this.#options.clock.now());
       this.#failures.set(message, (this.#failures.get(message) ?? 0) + 1);
       const found = await this.#read(name);

@@ -1,7 +1,7 @@
 import { type ApiObject, groupVersion, type Resource, resources, StatusError } from '@wherry/api';
 import { type ApiClient, readBody, undiciTransport, unlessNotFound } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
-import { definedFields } from '@wherry/formats';
+import { messageOf, withoutUndefined } from '@wherry/formats';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 import { type Experiment, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
@@ -153,7 +153,7 @@ class Run {
         await this.#runStep(step, startedMs);
       } catch (error) {
         this.#options.signal.throwIfAborted();
-        const problem = error instanceof Error ? error.message : String(error);
+        const problem = messageOf(error);
         this.#recordStep(describeStep(step), startedMs, problem, step.note);
         return;
       }
@@ -163,7 +163,7 @@ class Run {
 
   #recordStep(what: string, startedMs: number, problem?: string, note?: string): void {
     const endedMs = this.#options.clock.now();
-    const result: StepResult = { what, startedMs, endedMs, ...definedFields({ note, problem }) };
+    const result: StepResult = { what, startedMs, endedMs, ...withoutUndefined({ note, problem }) };
     this.#steps.push(result);
     this.#options.onStep(result);
   }
@@ -263,7 +263,7 @@ class Run {
     const endMs = clock.now() + msMax;
     for (;;) {
       // An error during a fault only means that the condition does not hold yet.
-      const answer = await check().catch((error: unknown) => (error instanceof Error ? error.message : String(error)));
+      const answer = await check().catch(messageOf);
       if (answer === true) return;
       if (clock.now() > endMs) throw new Error(`not within ${msMax} ms: ${answer}`);
       await clock.sleep(POLL_MS, signal);

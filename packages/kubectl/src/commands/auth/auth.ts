@@ -6,7 +6,7 @@ import type {
   SelfSubjectReview,
   SelfSubjectRulesReview,
 } from '@wherry/api';
-import { definedFields, goJson } from '@wherry/formats';
+import { goJson, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ruleRows } from '../../describers/access.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -69,7 +69,7 @@ async function resourceAttributes(
     verb,
     group: found?.group ?? (type === '*' ? '*' : ''),
     resource: found?.resource ?? type,
-    ...definedFields({ namespace, name, subresource: flags.subresource }),
+    ...withoutUndefined({ namespace, name, subresource: flags.subresource }),
   };
 }
 

@@ -1,5 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/config/config.go and its subcommands.
-import { byBytes, definedFields, goJson } from '@wherry/formats';
+import { byBytes, goJson, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { alignColumns } from '../../printers/columns.ts';
@@ -85,7 +85,7 @@ export function setContext(context: Context, nameArg: string | undefined, flags:
     );
   }
   const { namespace, cluster, user } = flags;
-  const changes = definedFields({ namespace, cluster, user });
+  const changes = withoutUndefined({ namespace, cluster, user });
   const all = file.contexts ?? [];
   const exists = all.some((entry) => entry.name === name);
   const change = (entry: ContextEntry): ContextEntry => ({ ...entry, context: { ...entry.context, ...changes } });

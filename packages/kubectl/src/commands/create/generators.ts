@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ApiObject, Container } from '@wherry/api';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
 
@@ -75,7 +75,7 @@ export function quota(
   name: string,
   flags: { readonly hard?: readonly string[]; readonly scopes?: readonly string[] },
 ): ApiObject {
-  const spec = definedFields({ hard: flags.hard && parseLabelPairs(flags.hard), scopes: flags.scopes });
+  const spec = withoutUndefined({ hard: flags.hard && parseLabelPairs(flags.hard), scopes: flags.scopes });
   return { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name }, spec } as ApiObject;
 }
 

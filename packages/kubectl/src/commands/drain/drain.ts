@@ -3,6 +3,7 @@
 import { type ApiObject, controllerOf, isNotFound, objectKey, type Pod, resources, StatusError } from '@wherry/api';
 import { pollUntil, unlessNotFound } from '@wherry/client';
 import { pause } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { dryRunSuffix } from '../../command-line/dry-run.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -70,7 +71,7 @@ async function drainOne(session: Session, node: string, flags: DrainFlags, until
   const results = await Promise.allSettled(started);
   const failures = results.filter((result) => result.status === 'rejected').map(({ reason }) => reason as unknown);
   if (failures.length > 0) {
-    const texts = failures.map((error) => (error instanceof Error ? error.message : String(error)));
+    const texts = failures.map(messageOf);
     throw new CommandError(aggregate(texts), { cause: failures[0] });
   }
 }

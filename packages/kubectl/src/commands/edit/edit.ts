@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ApiObject, facts } from '@wherry/api';
 import { decodeText, readYaml, withoutManagedFields, yamlProblem } from '@wherry/client';
-import { definedFields, goJson } from '@wherry/formats';
+import { goJson, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -110,7 +110,7 @@ async function save(
   const changes = threeWayPatch(original as Json, edited as Json, original as Json, schema);
   if (Object.keys(changes).length === 0) return false;
   await session.client.patch<ApiObject>(resource, name, changes, {
-    ...definedFields({ namespace, subresource: flags.subresource }),
+    ...withoutUndefined({ namespace, subresource: flags.subresource }),
     type: schema === undefined ? 'merge' : 'strategic',
     fieldManager: 'wherry-edit',
     fieldValidation: parseFieldValidation(flags.validate),

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/expose/expose.go.
 
 import { type ApiObject, type LabelSelector, type PodSpec, resources, type ServicePort } from '@wherry/api';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -38,7 +38,7 @@ async function exposeOne(session: Session, target: Target, flags: ExposeFlags): 
     spec: {
       selector: serviceSelector(object, target, flags),
       ports: servicePorts(object, flags),
-      ...definedFields({ type, clusterIP: clusterIp, sessionAffinity }),
+      ...withoutUndefined({ type, clusterIP: clusterIp, sessionAffinity }),
       ...(externalIp === undefined ? {} : { externalIPs: [externalIp] }),
     },
   } as ApiObject;

@@ -1,5 +1,5 @@
 import { collectionPath, type ListOptions, objectPath } from '@wherry/client';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { Selection } from '../../objects/selection.ts';
 import { displayName } from '../../printers/printer.ts';
 import type { TableOptions } from '../../printers/table.ts';
@@ -44,7 +44,7 @@ export function watchPath(
 
 export function listOptions(session: Session, flags: GetFlags): ListOptions {
   const namespace = flags.allNamespaces === true ? undefined : session.namespace;
-  return definedFields({ namespace, labelSelector: flags.selector, fieldSelector: flags.fieldSelector });
+  return withoutUndefined({ namespace, labelSelector: flags.selector, fieldSelector: flags.fieldSelector });
 }
 
 export function tableOptions(

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { ApiObject } from '@wherry/api';
 import { decodeText, type PatchType, readDocuments, yamlProblem } from '@wherry/client';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
@@ -48,7 +48,7 @@ async function patchOne(
   const before = await fetchTarget(session, target);
   const options = {
     ...writeOptions(flags, namespace, 'wherry-patch'),
-    ...definedFields({ subresource }),
+    ...withoutUndefined({ subresource }),
     type,
     dryRun: flags.dryRun !== 'none',
   };

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/replace/replace.go.
 
 import { isNotFound } from '@wherry/api';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -66,6 +66,9 @@ async function replaceOne(session: Session, mapped: MappedObject, flags: Replace
   const send = () =>
     flags.force === true
       ? session.client.create(resource, withoutVersion(object), options)
-      : session.client.update(resource, object, { ...options, ...definedFields({ subresource: flags.subresource }) });
+      : session.client.update(resource, object, {
+          ...options,
+          ...withoutUndefined({ subresource: flags.subresource }),
+        });
   await report(session, flags, resource, flags.dryRun === 'client' ? object : await send(), 'replaced');
 }

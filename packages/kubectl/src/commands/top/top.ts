@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/metricsutil/metrics_printer.go.
 
 import { type ApiObject, parseQuantity, type Resource, resources } from '@wherry/api';
-import { definedFields } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
@@ -93,7 +93,7 @@ async function fetchMetrics<T extends ApiObject>(
   const resource: Resource<T> = { group: GROUP, version, resource: type, kind, namespaced };
   const scope = namespaced && flags.allNamespaces !== true ? scopeOf(session.namespace) : {};
   if (name !== undefined) return [await session.client.get(resource, name, scope)];
-  const selectors = definedFields({ labelSelector: flags.selector, fieldSelector: flags.fieldSelector });
+  const selectors = withoutUndefined({ labelSelector: flags.selector, fieldSelector: flags.fieldSelector });
   return (await session.client.list(resource, { ...scope, ...selectors })).items;
 }
 
