@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { systemClock } from '@wherry/daemon';
+import { type TestAuthority, testAuthority } from '@wherry/daemon/testing';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { type TestAuthority, testAuthority } from '../testing/certificates.ts';
 import { FakeBackend } from '../testing/fake-backend.ts';
 
 interface Line {

@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
+import type { TestAuthority } from '@wherry/daemon/testing';
 import type { BackendBehaviour, BackendOrder } from './backend-process.ts';
-import type { TestAuthority } from './certificates.ts';
 
 /** A stand-in for an API server that can be killed, paused and started again on its port. */
 export class FakeBackend {

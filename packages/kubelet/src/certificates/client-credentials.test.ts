@@ -8,8 +8,8 @@ import type { TLSSocket } from 'node:tls';
 import { resources } from '@wherry/api';
 import { loadKubeconfig, readBody } from '@wherry/client';
 import { createMetrics, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { type TestAuthority, testAuthority } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type TestAuthority, testAuthority } from '../testing/certificates.ts';
 import { SigningApi } from '../testing/signing-api.ts';
 import { connectToApi } from './client-credentials.ts';
 

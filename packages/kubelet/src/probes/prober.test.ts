@@ -4,9 +4,9 @@ import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Probe } from '@wherry/api';
 import { systemClock, systemRandom } from '@wherry/daemon';
+import { testAuthority } from '@wherry/daemon/testing';
 import { afterEach, describe, expect, it } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
-import { testAuthority } from '../testing/certificates.ts';
 import { realProber } from './prober.ts';
 
 const servers: Http2Server[] = [];

@@ -2,7 +2,7 @@
 import { type CertificateSigningRequest, type Status, unauthorized } from '@wherry/api';
 import { ApiClient, type ApiRequest, type ApiResponse, type Transport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import type { TestAuthority } from './certificates.ts';
+import type { TestAuthority } from '@wherry/daemon/testing';
 
 export type Decision = 'sign' | 'deny' | 'wait' | 'refuse';
 

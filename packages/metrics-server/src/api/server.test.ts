@@ -2,8 +2,8 @@ import { request } from 'node:https';
 import type { Node, Pod } from '@wherry/api';
 import { type Access, InformerCache } from '@wherry/client';
 import { createMetrics, Health, silentLogger } from '@wherry/daemon';
+import { type TestAuthority, type TestPair, testAuthority } from '@wherry/daemon/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type TestAuthority, type TestPair, testAuthority } from '../testing/certificates.ts';
 import { parsePoints } from '../usage/points.ts';
 import { Readings } from '../usage/readings.ts';
 import { MetricsServer } from './server.ts';
@@ -38,7 +38,7 @@ let server: MetricsServer;
 
 beforeAll(async () => {
   [clients, proxies] = await Promise.all([testAuthority('ca'), testAuthority('front-proxy-ca')]);
-  aggregator = await proxies.issue('CN=front-proxy-client');
+  aggregator = await proxies.issue('front-proxy-client');
   nodes.replace([{ metadata: { name: 'n1', labels: { zone: 'a' } } }, { metadata: { name: 'mute' } }], '1');
   const pod = {
     metadata: { name: 'web', namespace: 'shop', labels: { app: 'web' } },
@@ -49,7 +49,7 @@ beforeAll(async () => {
   server = new MetricsServer({
     host: '127.0.0.1',
     port: 0,
-    tls: await clients.issue('CN=metrics-server'),
+    tls: await clients.issue('metrics-server'),
     authorities: { clients: clients.cert, frontProxy: undefined },
     access,
     sources: { nodes, pods, readings },
@@ -144,8 +144,8 @@ describe('MetricsServer', () => {
   it('trusts identity headers only from the API server’s front proxy', async () => {
     const pretended = { 'x-remote-user': 'admin', 'x-remote-group': 'system:masters' };
     expect((await get(`${root}/nodes`, pretended)).status).toBe(401);
-    expect((await get(`${root}/nodes`, pretended, await proxies.issue('CN=somebody'))).status).toBe(401);
-    expect(await get(`${root}/nodes`, pretended, await clients.issue('CN=front-proxy-client'))).toMatchObject({
+    expect((await get(`${root}/nodes`, pretended, await proxies.issue('somebody'))).status).toBe(401);
+    expect(await get(`${root}/nodes`, pretended, await clients.issue('front-proxy-client'))).toMatchObject({
       status: 403,
       json: { message: expect.stringContaining('User "front-proxy-client" cannot list resource "nodes"') },
     });

@@ -2,19 +2,19 @@ import { once } from 'node:events';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { systemClock } from '@wherry/daemon';
+import { testAuthority } from '@wherry/daemon/testing';
 import { expect, it, onTestFinished } from 'vitest';
-import { testAuthority } from '../testing/certificates.ts';
 import { Kubelets } from './kubelets.ts';
 
 const ours = await testAuthority('ours');
 
 /** Scrapes a kubelet whose certificate names 127.0.0.1. */
 async function ask(address: string, authority: string | undefined): Promise<string> {
-  const tls = { ...(await ours.issue('CN=node')), ca: ours.cert, requestCert: true };
+  const tls = { ...(await ours.issue('node')), ca: ours.cert, requestCert: true };
   const server = createServer(tls, (_, response) => response.end('figures'));
   await once(server.listen(0, address), 'listening');
   onTestFinished(() => void server.close());
-  const credentials = { ...(await ours.issue('CN=metrics-server')), token: undefined, authority };
+  const credentials = { ...(await ours.issue('metrics-server')), token: undefined, authority };
   const kubelets = new Kubelets({ credentials, addressTypes: ['InternalIP'], timeoutMs: 5_000, clock: systemClock });
   const daemonEndpoints = { kubeletEndpoint: { Port: (server.address() as AddressInfo).port } };
   const status = { addresses: [{ type: 'InternalIP', address }], daemonEndpoints };
