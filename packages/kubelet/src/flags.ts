@@ -1,5 +1,6 @@
 // The kubelet's flags. They have upstream's names where upstream has them; the others serve virtual nodes.
 import type { FlagSpec } from '@wherry/daemon';
+import { healthzFlags } from './config/healthz.ts';
 
 export const kubeletFlags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of this node, user system:node:<name>' },
@@ -94,12 +95,7 @@ export const kubeletFlags = {
   },
   address: { kind: 'string', default: '0.0.0.0', help: 'address to serve on; 0.0.0.0 and :: are all of both families' },
   port: { kind: 'integer', default: 10250, min: 0, max: 65_535, help: 'port to serve on' },
-  'healthz-bind-address': {
-    kind: 'string',
-    default: '127.0.0.1',
-    help: 'address of /healthz and /metrics over plain HTTP',
-  },
-  'healthz-port': { kind: 'integer', default: 10248, min: 0, max: 65_535, help: 'port of /healthz; 0 switches it off' },
+  ...healthzFlags,
   'tls-cert-file': {
     kind: 'string',
     optional: true,

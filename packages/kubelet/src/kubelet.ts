@@ -1,23 +1,23 @@
 // Assembles a kubelet from its adapters and starts it. The order matters: no pod's files or containers are touched
 // before the API server has listed the node's pods.
 // Upstream: pkg/kubelet/kubelet.go, NewMainKubelet and Run.
+
 import { mkdir } from 'node:fs/promises';
-import { type Pod, resources } from '@wherry/api';
+import { type BoundPod, podCidrsOf, resources } from '@wherry/api';
 import { EventRecorder, InformerFactory } from '@wherry/client';
 import { Health } from '@wherry/daemon';
+import { boundPods } from './apiclient/pod-source.ts';
 import { assemble } from './assembly/assemble.ts';
 import { startEviction } from './assembly/eviction.ts';
 import { describeNode, type KubeletAdapters, type KubeletConfig } from './config/kubelet-config.ts';
-import { hasAppArmor, systemInfo } from './host/machine-info.ts';
+import { hasAppArmor, hostCapacity, systemInfo } from './host/machine-info.ts';
 import { primaryFirst } from './network/plan/ip-family.ts';
-import { podCidrsOf } from './network/plan/node-routes.ts';
 import { syncRoutes } from './network/sync-routes.ts';
 import { keepNodeLease } from './node/node-lease.ts';
 import { NodeStatusManager } from './node/node-status-manager.ts';
 import { newNode, nodeResources } from './node/plan/node-object.ts';
 import { MergedPodSource } from './pods/merged-pod-source.ts';
 import { keepMirrorPods } from './pods/mirror-pods.ts';
-import type { Pleg } from './pods/pleg.ts';
 import { PodAdmission } from './pods/pod-admission.ts';
 import type { PodDirectory } from './pods/pod-directory.ts';
 import { RunningCounts } from './pods/running-counts.ts';
@@ -42,10 +42,10 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     logger.error({ err: error, work }, 'background work failed'),
   );
   await mkdir(config.rootDirectory, { recursive: true });
-  const description = await describeNode(config);
+  const description = describeNode(config, await hostCapacity(config.rootDirectory));
   const factory = new InformerFactory({ client, clock, random, logger, scope });
   const informers = {
-    pods: factory.informer(resources.pods, { fieldSelector: `spec.nodeName=${config.nodeName}` }),
+    pods: factory.informer(boundPods, { fieldSelector: `spec.nodeName=${config.nodeName}` }),
     nodes: factory.informer(resources.nodes),
     services: factory.informer(resources.services),
   };
@@ -54,7 +54,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const statics = path === undefined ? undefined : new StaticPods({ path, nodeName, clock, logger });
   const pods = statics === undefined ? informers.pods : new MergedPodSource(informers.pods, statics);
   const uidInApi = (key: string) =>
-    statics?.get(key) === undefined ? undefined : informers.pods.get(key)?.metadata?.uid;
+    statics?.get(key) === undefined ? undefined : informers.pods.get(key)?.metadata.uid;
   const status = new StatusManager({ client: () => client, pods, uidInApi, clock, logger, scope });
   let pressures = (): readonly string[] => [];
   let isShuttingDown = (): boolean => false;
@@ -76,13 +76,8 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
       isShuttingDown: () => isShuttingDown(),
     }),
   };
-  const { workers, cache, network, probes, devices, volumes } = await assemble(
-    config,
-    adapters,
-    description,
-    shared,
-    scope,
-  );
+  const parts = await assemble(config, adapters, description, shared, scope);
+  const { workers, cache, network, probes, devices, volumes } = parts;
   const nodeStatus = new NodeStatusManager({
     client,
     nodes: informers.nodes,
@@ -123,7 +118,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   }
   await network.start();
   const podCidrs = () => {
-    const cidrs = config.podCidrs.length > 0 ? config.podCidrs : podCidrsOf(nodeStatus.node ?? {});
+    const cidrs = config.podCidrs.length > 0 ? config.podCidrs : podCidrsOf(nodeStatus.node);
     return primaryFirst(cidrs, config.nodeIps[0] ?? '');
   };
   const onReady = () => {
@@ -153,16 +148,12 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const persistent = (podUid: string) => volumes.persistent(podUid);
   const place = isHollow ? undefined : { rootDirectory, persistent, machine: linuxMachine(clock), run: adapters.run };
   const stats = nodeStats({ description, directory, runtime, clock, probes: () => probes.families(), place });
-  return { health: createHealth(cache), directory, stats };
-}
-
-function withStatus(pod: Pod, status: StatusManager): Pod {
-  const reported = status.get(pod.metadata?.uid ?? '');
-  return reported === undefined ? pod : { ...pod, status: { ...pod.status, ...reported } };
-}
-
-function createHealth(cache: Pleg): Health {
   const health = new Health();
   health.addLive('runtime', () => cache.problem);
-  return health;
+  return { health, directory, stats };
+}
+
+function withStatus(pod: BoundPod, status: StatusManager): BoundPod {
+  const reported = status.get(pod.metadata.uid);
+  return reported === undefined ? pod : { ...pod, status: { ...pod.status, ...reported } };
 }

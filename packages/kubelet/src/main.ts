@@ -1,11 +1,13 @@
 // The kubelet's entry point: reads the flags and builds the real adapters.
+
 import { mkdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { DelegatedAccess } from '@wherry/client';
-import { commandRunner, type FlagValues, type Host, pause, runDaemon, startOpsServer } from '@wherry/daemon';
+import { commandRunner, type FlagValues, type Host, pause, runDaemon } from '@wherry/daemon';
 import { connectToApi } from './certificates/client-credentials.ts';
-import { type ServingCredentials, servingCredentials } from './certificates/serving-credentials.ts';
+import { servingCredentials } from './certificates/serving-credentials.ts';
 import { cpuShares } from './cgroups/plan/container-cgroup.ts';
+import { serveHealthz } from './config/healthz.ts';
 import { describeNode, type KubeletAdapters, type KubeletConfig } from './config/kubelet-config.ts';
 import { configz } from './config/plan/configz.ts';
 import { listOf, parseLabels, parseNodeIps, parseTaint } from './config/plan/node-flags.ts';
@@ -14,6 +16,7 @@ import { kubeletFlags } from './flags.ts';
 import { hollowAdapters } from './hollow/adapters.ts';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { runCommand } from './host/commands.ts';
+import { hostCapacity } from './host/machine-info.ts';
 import { startKubelet } from './kubelet.ts';
 import { KernelNetworkPlugin } from './network/kernel-plugin.ts';
 import { NodeFirewall } from './network/node-firewall.ts';
@@ -75,7 +78,7 @@ function configOf(flags: Flags): KubeletConfig {
 
 /** Retries until the engine answers, since it may be restarting. */
 async function dockerRuntime(flags: Flags, config: KubeletConfig, host: Host): Promise<Runtime> {
-  const { cpuMillis, memoryBytes } = await describeNode(config);
+  const { cpuMillis, memoryBytes } = describeNode(config, await hostCapacity(config.rootDirectory));
   const owner = { cluster: flags['cluster-name'], node: flags['hostname-override'] };
   const options = {
     endpoint: flags['container-runtime-endpoint'],
@@ -100,17 +103,12 @@ async function dockerRuntime(flags: Flags, config: KubeletConfig, host: Host): P
 async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): Promise<KubeletAdapters> {
   const { clock, random, logger, metrics, scope } = host;
   const client = await connectToApi({
-    faults: host.faults,
-    nodeName: flags['hostname-override'],
+    ...host,
+    nodeName: config.nodeName,
     kubeconfig: flags.kubeconfig,
     bootstrapKubeconfig: flags['bootstrap-kubeconfig'],
     certificateDirectory: certificateDirectory(flags),
     rotate: flags['rotate-certificates'],
-    clock,
-    random,
-    logger,
-    metrics,
-    scope,
   });
   const common = { client, run: runCommand, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {
@@ -135,31 +133,20 @@ function certificateDirectory(flags: Flags): string {
   return resolve(flags['cert-dir'] ?? join(flags['root-dir'], 'pki'));
 }
 
-function loadServingCredentials(
-  flags: Flags,
-  { client, clock, random, logger, scope }: KubeletAdapters,
-): Promise<ServingCredentials> {
-  const { 'tls-cert-file': cert, 'tls-private-key-file': key } = flags;
-  return servingCredentials({
-    nodeName: flags['hostname-override'],
-    nodeIps: parseNodeIps(flags['node-ip']),
-    certificateDirectory: certificateDirectory(flags),
-    given: cert === undefined || key === undefined ? undefined : { cert, key },
-    rotate: flags['rotate-server-certificates'],
-    client,
-    clock,
-    random,
-    logger,
-    scope,
-  });
-}
-
 async function start(flags: Flags, host: Host): Promise<void> {
   const config = configOf(flags);
   await mkdir(config.rootDirectory, { recursive: true });
   const clientCa = await readFile(flags['client-ca-file'], 'utf8');
   const adapters = await createAdapters(flags, config, host);
-  const serving = await loadServingCredentials(flags, adapters);
+  const { 'tls-cert-file': cert, 'tls-private-key-file': key } = flags;
+  const serving = await servingCredentials({
+    ...adapters,
+    nodeName: config.nodeName,
+    nodeIps: config.nodeIps,
+    certificateDirectory: certificateDirectory(flags),
+    given: cert === undefined || key === undefined ? undefined : { cert, key },
+    rotate: flags['rotate-server-certificates'],
+  });
   const kubelet = await startKubelet(config, adapters);
   const { clock, logger, metrics, scope } = host;
   const configuration = configz(config);
@@ -186,14 +173,6 @@ async function start(flags: Flags, host: Host): Promise<void> {
   await server.listen();
   scope.onClose(() => server.close());
   serving.follow((pair) => server.useCertificate(pair));
-  if (flags['healthz-port'] !== 0) {
-    const ops = await startOpsServer({
-      host: flags['healthz-bind-address'],
-      port: flags['healthz-port'],
-      health: kubelet.health,
-      metrics,
-    });
-    scope.onClose(() => ops.close());
-  }
+  await serveHealthz(flags, kubelet.health, host);
   logger.info({ node: config.nodeName, ips: config.nodeIps, port: flags.port }, 'kubelet started');
 }

@@ -1,4 +1,4 @@
-import type { ObjectMeta } from '../generated/types.ts';
+import type { ObjectMeta, Pod } from '../generated/types.ts';
 import type { ApiObject } from './resource.ts';
 
 /** The metadata of a persisted object: the API server has set these four fields. */
@@ -17,3 +17,6 @@ export interface StoredMeta extends ObjectMeta {
  * metrics, the result of a dry-run create, and the object of a BOOKMARK event.
  */
 export type Stored<T extends ApiObject = ApiObject> = T & { readonly metadata: StoredMeta };
+
+/** A pod as its kubelet knows it: a stored one, or a static one, which has no resourceVersion or creationTimestamp. */
+export type BoundPod = Pod & { readonly metadata: Pick<StoredMeta, 'name' | 'uid'> & { readonly namespace: string } };

@@ -1,4 +1,4 @@
-import type { Node } from '../generated/types/core-v1.ts';
+import type { Node } from '../generated/types.ts';
 
 /** Where a node's kubelet listens. */
 export interface KubeletAddress {

@@ -1,5 +1,4 @@
-import type { Service } from '../generated/types/core-v1.ts';
-import type { EndpointSlice } from '../generated/types/discovery-v1.ts';
+import type { EndpointSlice, Service } from '../generated/types.ts';
 
 /**
  * The slices of a Service's primary IP family, so that each dual-stack endpoint appears once. If that family has no

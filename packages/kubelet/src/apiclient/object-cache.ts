@@ -1,5 +1,6 @@
 // Reads the objects that pods refer to, on demand. Concurrent readers share a request, and each reader says how old a
 // response may be. There is no informer, because the Node authorizer allows a node only the objects that its pods name.
+
 import {
   type ApiObject,
   type ConfigMap,
@@ -8,15 +9,17 @@ import {
   resources,
   type Secret,
   StatusError,
+  type Stored,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 import { withDeadline } from '../concurrency/deadline.ts';
 
-interface Entry<T> {
+interface Entry<T extends ApiObject> {
   /** When the request was sent. The response includes all writes before that. */
   readonly requestedAtMs: number;
-  readonly response: Promise<T | undefined>;
+  readonly response: Promise<Stored<T> | undefined>;
 }
 
 /** After this time the API server counts as unreachable. */
@@ -38,26 +41,27 @@ export class ObjectCache<T extends ApiObject> {
   }
 
   /** @param namespace '' for a cluster-scoped object */
-  get(namespace: string, name: string, notOlderThanMs: number): Promise<T | undefined> {
+  get(namespace: string, name: string, notOlderThanMs: number): Promise<Stored<T> | undefined> {
     const key = `${namespace}/${name}`;
     const known = this.#entries.get(key);
     if (known !== undefined && known.requestedAtMs >= notOlderThanMs) return known.response;
     const entry = { requestedAtMs: this.#clock.monotonicMs(), response: this.#fetch(namespace, name, known?.response) };
-    this.#entries.delete(key);
-    this.#entries.set(key, entry);
+    setNewest(this.#entries, key, entry, entriesMax);
     // Failures are not cached: current readers get the error, and the next one tries again.
     entry.response.catch(() => {
       if (this.#entries.get(key) !== entry) return;
       this.#entries.delete(key);
       if (known !== undefined) this.#entries.set(key, known);
     });
-    const oldest = this.#entries.keys().next().value;
-    if (this.#entries.size > entriesMax && oldest !== undefined) this.#entries.delete(oldest);
     return entry.response;
   }
 
   /** Falls back to the last response while the API server is unreachable, so that containers can still restart. */
-  async #fetch(namespace: string, name: string, last: Promise<T | undefined> | undefined): Promise<T | undefined> {
+  async #fetch(
+    namespace: string,
+    name: string,
+    last: Promise<Stored<T> | undefined> | undefined,
+  ): Promise<Stored<T> | undefined> {
     try {
       return await withDeadline(this.#clock, requestMsMax, undefined, (signal) =>
         this.#client.get(this.#resource, name, namespace === '' ? { signal } : { namespace, signal }),

@@ -1,5 +1,7 @@
 // Records events about pods and their containers.
+
 import type { ObjectReference, Pod } from '@wherry/api';
+import { withoutUndefined } from '@wherry/formats';
 import { fieldOfContainer } from '../podspec/pod-containers.ts';
 
 export type EventType = 'Normal' | 'Warning';
@@ -16,15 +18,12 @@ export interface PodEvents {
 
 function reference(pod: Pod, fieldPath?: string): ObjectReference {
   const { name, namespace, uid, resourceVersion } = pod.metadata ?? {};
-  return {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    ...(name !== undefined && { name }),
-    ...(namespace !== undefined && { namespace }),
-    ...(uid !== undefined && { uid }),
-    ...(resourceVersion !== undefined && { resourceVersion }),
-    ...(fieldPath !== undefined && { fieldPath }),
-  };
+  return { apiVersion: 'v1', kind: 'Pod', ...withoutUndefined({ name, namespace, uid, resourceVersion, fieldPath }) };
+}
+
+/** Upstream's kubelet puts the node's name in the UID field, and `kubectl describe node` searches for exactly that. */
+export function nodeReference(name: string): ObjectReference {
+  return { apiVersion: 'v1', kind: 'Node', name, uid: name };
 }
 
 export function podEvents(sink: EventSink): PodEvents {

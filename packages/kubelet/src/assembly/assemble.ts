@@ -1,6 +1,7 @@
 // Builds the components that run the pods of one node, and connects them. Real and hollow nodes both start here.
+
 import { join } from 'node:path';
-import type { Container, Pod, Service } from '@wherry/api';
+import type { BoundPod, Container, Service } from '@wherry/api';
 import type { Scope } from '@wherry/daemon';
 import { apiReferences, type References } from '../apiclient/object-cache.ts';
 import { type EventSink, podEvents } from '../apiclient/pod-events.ts';
@@ -69,10 +70,7 @@ export async function assemble(
   const isHollow = stubs !== undefined;
   const { services, status, counts } = shared;
   const events = podEvents(shared.events);
-  const place: NodeHost = {
-    hostIps: config.nodeIps,
-    rootDirectory: isHollow ? undefined : config.rootDirectory,
-  };
+  const place: NodeHost = { hostIps: config.nodeIps, rootDirectory: isHollow ? undefined : config.rootDirectory };
   const wake = (uid: string): void => workers.wake(uid);
   const cache = new Pleg({
     runtime,
@@ -95,7 +93,7 @@ export async function assemble(
   if (containerServices === undefined) {
     devices = new DeviceManager({ rootDirectory: config.rootDirectory, isOver, clock, logger, scope });
     await devices.start();
-    containerServices = await realServices(config, adapters, description, place, services, events, devices, scope);
+    containerServices = await realServices(config, adapters, description, { place, services, events, devices, scope });
   }
   const probes = new ProbeManager({ run: adapters.prober, events, clock, random, logger, scope, onStatusChange: wake });
   const environment: PodEnvironment = {
@@ -115,11 +113,7 @@ export async function assemble(
     drainMs: config.drainMs,
     admission: shared.admission,
   };
-  const { pods, statics, apiReady } = shared;
-  const workers: PodWorkers = new PodWorkers(
-    { pods, statics, ...(apiReady !== undefined && { apiReady }), scope, podsMax: config.podsMax },
-    environment,
-  );
+  const workers: PodWorkers = new PodWorkers({ ...shared, scope, podsMax: config.podsMax }, environment);
   return { workers, cache, network, probes, devices, volumes: environment.volumes };
 }
 
@@ -127,16 +121,17 @@ async function realServices(
   config: KubeletConfig,
   adapters: KubeletAdapters,
   description: NodeDescription,
-  place: NodeHost,
-  services: () => readonly Service[],
-  events: PodEnvironment['events'],
-  devices: DeviceManager,
-  scope: Scope,
+  {
+    place,
+    services,
+    events,
+    devices,
+    scope,
+  }: Pick<PodEnvironment, 'place' | 'services' | 'events'> & { devices: DeviceManager; scope: Scope },
 ): Promise<ContainerServices> {
   const { client, runtime, clock, run } = adapters;
   const references = apiReferences(client, clock);
-  const { cpuMillis, memoryBytes, ephemeralStorageBytes } = description;
-  const allocatable = (): NodeAllocatable => ({ cpuMillis, memoryBytes, ephemeralStorageBytes });
+  const allocatable = (): NodeAllocatable => description;
   const runtimeHandler = runtimeHandlers(client, clock);
   const sources = {
     place,
@@ -144,9 +139,9 @@ async function realServices(
     runtimeHandler,
     services,
     allocatable,
-    memoryCapacityBytes: memoryBytes,
+    memoryCapacityBytes: description.memoryBytes,
     run,
-    devices: (pod: Pod, container: Container) => devices.allocate(pod, container),
+    devices: (pod: BoundPod, container: Container) => devices.allocate(pod, container),
   };
   const keys = new PullRecords(join(config.rootDirectory, 'image-keys.json'));
   return {

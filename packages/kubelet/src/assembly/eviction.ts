@@ -1,5 +1,5 @@
 // Connects the eviction manager and image garbage collection to this machine's statistics.
-import type { Pod } from '@wherry/api';
+import type { BoundPod } from '@wherry/api';
 import type { Scope } from '@wherry/daemon';
 import type { EventSink } from '../apiclient/pod-events.ts';
 import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
@@ -37,16 +37,6 @@ export interface EvictionDependencies {
   readonly scope: Scope;
 }
 
-function newImageGcManager(config: KubeletConfig, adapters: KubeletAdapters, events: EventSink): ImageGcManager {
-  const { nodeName, rootDirectory, imageGc: limits } = config;
-  const { runtime, clock, logger } = adapters;
-  const disk = async () => {
-    const { diskCapacityBytes, diskAvailableBytes } = await measureHost(rootDirectory);
-    return { usedBytes: diskCapacityBytes - diskAvailableBytes, capacityBytes: diskCapacityBytes };
-  };
-  return new ImageGcManager({ limits, runtime, disk, events, nodeName, clock, logger });
-}
-
 /** Starts the eviction manager and image garbage collection. @returns a getter for the current pressure conditions */
 export function startEviction(
   config: KubeletConfig,
@@ -56,12 +46,16 @@ export function startEviction(
   const { runtime, run, clock, logger } = adapters;
   const { workers, cache, events, onConditions, scope } = parts;
   const { nodeName, rootDirectory, eviction } = config;
-  const images = newImageGcManager(config, adapters, events);
+  const disk = async () => {
+    const { diskCapacityBytes, diskAvailableBytes } = await measureHost(rootDirectory);
+    return { usedBytes: diskCapacityBytes - diskAvailableBytes, capacityBytes: diskCapacityBytes };
+  };
+  const images = new ImageGcManager({ limits: config.imageGc, runtime, disk, events, nodeName, clock, logger });
   // Persistent volumes are left out: evicting a pod does not free them.
   const persistent = () => new Map();
   const volumes = new VolumeMeter(run, clock);
   const disks = { rootDirectory, persistent, usage: new DiskUsage(clock), volumes, runtime, clock };
-  const usage = async (pods: readonly Pod[]) => {
+  const usage = async (pods: readonly BoundPod[]) => {
     if (pods.length === 0) return [];
     const directory = { list: () => pods, find: () => undefined, runtimePod: (uid: string) => cache.get(uid) };
     const meter = new NodeMeter({ nodeName, memoryCapacityBytes: 0, directory, runtime, machine: undefined, clock });

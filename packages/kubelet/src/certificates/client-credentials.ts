@@ -1,7 +1,8 @@
 // The kubelet's client certificate: read from its kubeconfig, or requested with a bootstrap token (TLS bootstrapping).
 // Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go, LoadClientCert.
+
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, rename, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import {
   ApiClient,
@@ -13,10 +14,11 @@ import {
 } from '@wherry/client';
 import type { Clock, FaultInjector, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { dump } from 'js-yaml';
-import { CertificateManager } from './certificate-manager.ts';
+import { replaceFile } from '../host/files.ts';
+import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
 import { type ParsedKeyPair, readPair, splitPair } from './key-pair.ts';
-import type { CertificateTemplate } from './plan/rotation.ts';
+import { nodeTemplate } from './plan/rotation.ts';
 
 export interface ClientCredentialsOptions {
   readonly nodeName: string;
@@ -33,6 +35,7 @@ export interface ClientCredentialsOptions {
 }
 
 const USAGES = ['digital signature', 'client auth'];
+const SIGNER = 'kubernetes.io/kube-apiserver-client-kubelet';
 
 /**
  * Returns an API client whose certificate is rotated while in use. Without a valid certificate it first requests one
@@ -108,11 +111,7 @@ function newCertificateManager(
   onChange: (pair: ParsedKeyPair) => void,
 ): CertificateManager {
   const { nodeName, bootstrapKubeconfig, clock, random, logger } = options;
-  const template: CertificateTemplate = {
-    commonName: `system:node:${nodeName}`,
-    organization: 'system:nodes',
-    ipAddresses: [],
-  };
+  const template = nodeTemplate(nodeName, []);
   /** Uses the current certificate, or the bootstrap token if there is no valid one. */
   const connectionFor = (current: ParsedKeyPair | undefined): ServerConnection => {
     if (current !== undefined) return withPair(found.connection, current);
@@ -120,28 +119,12 @@ function newCertificateManager(
       ? readConnection(bootstrapKubeconfig)
       : found.connection;
   };
-  return new CertificateManager(
-    {
-      name: 'client',
-      store,
-      template,
-      signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
-      usages: USAGES,
-      withClient: async (current, work) => {
-        const client = createClient({ ...connectionFor(current), faults: options.faults });
-        try {
-          return await work(client);
-        } finally {
-          await client.close();
-        }
-      },
-      onChange,
-      clock,
-      random,
-      logger,
-    },
-    found.pair,
-  );
+  const withClient: CertificateManagerOptions['withClient'] = async (current, work) => {
+    const client = createClient({ ...connectionFor(current), faults: options.faults });
+    return work(client).finally(() => client.close());
+  };
+  const request = { name: 'client', template, signerName: SIGNER, usages: USAGES };
+  return new CertificateManager({ ...request, store, withClient, onChange, clock, random, logger }, found.pair);
 }
 
 function readConnection(path: string): ServerConnection {
@@ -178,7 +161,5 @@ async function writeKubeconfig(path: string, connection: ServerConnection, pemPa
     users: [{ name: 'default-auth', user: { 'client-certificate': pem, 'client-key': pem } }],
   });
   await mkdir(dirname(resolve(path)), { recursive: true, mode: 0o700 });
-  const draft = `${path}.new`;
-  await writeFile(draft, text, { mode: 0o600 });
-  await rename(draft, path);
+  await replaceFile(path, text);
 }

@@ -1,5 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import ipaddr from 'ipaddr.js';
+import { canonicalIp } from '@wherry/formats';
 import type { CertificateInfo } from './plan/rotation.ts';
 
 /** A certificate and its key, as PEM. */
@@ -30,7 +30,7 @@ export function readPair(pair: Pair): ParsedKeyPair {
       // Node prints IPv6 addresses uncompressed.
       ipAddresses: names
         .filter((name) => name.startsWith('IP Address:'))
-        .map((name) => ipaddr.parse(name.slice('IP Address:'.length)).toString()),
+        .map((name) => canonicalIp(name.slice('IP Address:'.length))),
       notBeforeMs: Date.parse(certificate.validFrom),
       notAfterMs: Date.parse(certificate.validTo),
     },

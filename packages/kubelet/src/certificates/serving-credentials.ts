@@ -1,13 +1,14 @@
 // The serving certificate of the kubelet's port: given as files, signed by the cluster, or self-signed.
 // Upstream: pkg/kubelet/certificate/kubelet.go, NewKubeletServerCertificateManager.
+
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
-import { CertificateManager } from './certificate-manager.ts';
+import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
 import { type Pair, type ParsedKeyPair, readPair } from './key-pair.ts';
-import type { CertificateTemplate } from './plan/rotation.ts';
+import { type CertificateTemplate, nodeTemplate } from './plan/rotation.ts';
 
 export interface ServingCredentialsOptions {
   readonly nodeName: string;
@@ -34,58 +35,31 @@ const USAGES = ['digital signature', 'server auth'];
 const SIGNER = 'kubernetes.io/kubelet-serving';
 
 export async function servingCredentials(options: ServingCredentialsOptions): Promise<ServingCredentials> {
-  const { given } = options;
+  const { given, client, clock, random, logger, scope } = options;
   if (given !== undefined) {
     const [cert, key] = await Promise.all([readFile(given.cert, 'utf8'), readFile(given.key, 'utf8')]);
     return { pair: { cert, key }, follow: () => undefined };
   }
-  const template: CertificateTemplate = {
-    commonName: `system:node:${options.nodeName}`,
-    organization: 'system:nodes',
-    // Only IP addresses: the cluster does not approve DNS names, and the API server dials nodes by address.
-    ipAddresses: options.nodeIps,
-  };
+  // Only IP addresses: the cluster does not approve DNS names, and the API server dials nodes by address.
+  const template = nodeTemplate(options.nodeName, options.nodeIps);
   if (!options.rotate) return { pair: await selfSigned(options, template), follow: () => undefined };
-  const store = new CertificateStore(options.certificateDirectory, 'kubelet-server', options.clock);
+  const store = new CertificateStore(options.certificateDirectory, 'kubelet-server', clock);
   const stored = await store.current();
-  const current = stored !== undefined && stored.info.notAfterMs > options.clock.now() ? stored : undefined;
-  return {
-    pair: current ?? (await selfSigned(options, template)),
-    follow: (onChange) => startRotation(options, template, store, current, onChange),
+  const current = stored !== undefined && stored.info.notAfterMs > clock.now() ? stored : undefined;
+  const follow = (onChange: (pair: Pair) => void): void => {
+    const request = { name: 'server', template, signerName: SIGNER, usages: USAGES };
+    const withClient: CertificateManagerOptions['withClient'] = (_, work) => work(client);
+    const manager = new CertificateManager({ ...request, store, withClient, onChange, clock, random, logger }, current);
+    scope.run('serving certificate', (signal) => manager.run(signal));
   };
-}
-
-function startRotation(
-  options: ServingCredentialsOptions,
-  template: CertificateTemplate,
-  store: CertificateStore,
-  current: ParsedKeyPair | undefined,
-  onChange: (pair: Pair) => void,
-): void {
-  const { client, clock, random, logger, scope } = options;
-  const manager = new CertificateManager(
-    {
-      name: 'server',
-      store,
-      template,
-      signerName: SIGNER,
-      usages: USAGES,
-      withClient: (_, work) => work(client),
-      onChange,
-      clock,
-      random,
-      logger,
-    },
-    current,
-  );
-  scope.run('serving certificate', (signal) => manager.run(signal));
+  return { pair: current ?? (await selfSigned(options, template)), follow };
 }
 
 /** Stored under upstream's file names, so clients that pinned the certificate still accept it after a restart. */
 async function selfSigned(options: ServingCredentialsOptions, template: CertificateTemplate): Promise<Pair> {
   const { certificateDirectory, clock, random } = options;
-  const [certPath, keyPath] = ['kubelet.crt', 'kubelet.key'].map((name) => join(certificateDirectory, name));
-  const found = await readIfUsable(certPath ?? '', keyPath ?? '');
+  const [certPath, keyPath] = [join(certificateDirectory, 'kubelet.crt'), join(certificateDirectory, 'kubelet.key')];
+  const found = await readIfUsable(certPath, keyPath);
   const fits =
     found !== undefined &&
     found.info.notAfterMs > clock.now() &&
@@ -94,8 +68,8 @@ async function selfSigned(options: ServingCredentialsOptions, template: Certific
   const { newSelfSigned } = await import('./generate.ts');
   const pair = await newSelfSigned(template, clock.now(), random);
   await mkdir(certificateDirectory, { recursive: true, mode: 0o700 });
-  await writeFile(keyPath ?? '', pair.key, { mode: 0o600 });
-  await writeFile(certPath ?? '', pair.cert, { mode: 0o644 });
+  await writeFile(keyPath, pair.key, { mode: 0o600 });
+  await writeFile(certPath, pair.cert, { mode: 0o644 });
   return pair;
 }
 

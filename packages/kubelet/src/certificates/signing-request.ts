@@ -29,14 +29,9 @@ export async function requestCertificate(
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
     metadata: { generateName: 'csr-' },
-    spec: {
-      request: Buffer.from(spec.request).toString('base64'),
-      signerName: spec.signerName,
-      usages: spec.usages,
-    },
+    spec: { ...spec, request: Buffer.from(spec.request).toString('base64') },
   };
-  const created = await client.create(resources.certificatesigningrequests, request, { signal });
-  const name = created.metadata?.name ?? '';
+  const { name } = (await client.create(resources.certificatesigningrequests, request, { signal })).metadata;
   const deadlineMs = clock.monotonicMs() + WAIT_MS_MAX;
   for (let waitMs = POLL_MS_MIN; ; waitMs = Math.min(waitMs * 2, POLL_MS_MAX)) {
     const seen = await client.get(resources.certificatesigningrequests, name, { signal });

@@ -1,8 +1,9 @@
 // Reads resource usage from cgroup files. The engine's stats call takes ten times as long for one container as this
 // takes for a whole node.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasCode } from '../host/errors.ts';
+import { hasCode, unlessSystemError } from '../host/errors.ts';
 import {
   type CgroupMount,
   type CgroupPaths,
@@ -84,8 +85,7 @@ export class CgroupReader {
     } catch (error) {
       this.#places.delete(id);
       // ESRCH or ENODEV: the cgroup was removed during the read.
-      if (error instanceof Error && 'code' in error) return undefined;
-      throw error;
+      return unlessSystemError(error);
     }
   }
 
@@ -98,8 +98,7 @@ export class CgroupReader {
       const place = ownContainerCgroups(this.#allMounts());
       return place && { atMs, ...usageAt(place) };
     } catch (error) {
-      if (error instanceof Error && 'code' in error) return undefined;
-      throw error;
+      return unlessSystemError(error);
     }
   }
 

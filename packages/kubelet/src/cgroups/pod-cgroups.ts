@@ -1,10 +1,11 @@
 // The pod and QoS cgroups. A pod's cgroup is created before its first container and removed after its last.
 // Upstream: pkg/kubelet/cm/pod_container_manager_linux.go and qos_container_manager_linux.go.
+
 import { mkdirSync, readdirSync, rmdirSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { QosClass } from '@wherry/api';
 import { hasCode } from '../host/errors.ts';
-import type { QosClass } from '../podspec/qos.ts';
 import { ifThere, read, usageAt } from './cgroup-files.ts';
 import type { OomFolders } from './oom-kills.ts';
 import type { CgroupNames } from './plan/cgroup-names.ts';
@@ -106,10 +107,8 @@ export class PodCgroups {
   oomFolders(name: string, containerId: string): OomFolders | undefined {
     if (this.#version === 1) return undefined;
     const pod = this.#folder('memory', name);
-    return {
-      pod,
-      container: join(pod, this.#options.slices === undefined ? containerId : `docker-${containerId}.scope`),
-    };
+    const scope = this.#options.slices === undefined ? containerId : `docker-${containerId}.scope`;
+    return { pod, container: join(pod, scope) };
   }
 
   /** The pod's total usage, including exited containers. Its process count is not meaningful. */

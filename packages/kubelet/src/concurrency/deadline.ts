@@ -1,4 +1,4 @@
-import type { Clock } from '@wherry/daemon';
+import { type Clock, pause } from '@wherry/daemon';
 
 /** The work exceeded its timeout. */
 export class DeadlineExceeded extends Error {
@@ -31,4 +31,16 @@ export async function withDeadline<T>(
     timer.cancel();
     outer?.removeEventListener('abort', stop);
   }
+}
+
+/** The result of `work`, or undefined after `waitMs` or when the signal aborts. The work itself continues. */
+export async function waitAtMost<T>(
+  clock: Clock,
+  waitMs: number,
+  work: Promise<T>,
+  signal?: AbortSignal,
+): Promise<T | undefined> {
+  const over = new AbortController();
+  const late = pause(clock, waitMs, signal === undefined ? over.signal : AbortSignal.any([signal, over.signal]));
+  return Promise.race([work, late.then(() => undefined)]).finally(() => over.abort());
 }

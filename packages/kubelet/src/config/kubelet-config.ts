@@ -1,11 +1,12 @@
 // The kubelet's settings, and the adapters through which it reaches the API, the runtime and the host.
+
 import { milliValue, quantityToNumber, type Taint } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { Threshold } from '../eviction/plan/eviction.ts';
 import type { RunCommand } from '../host/commands.ts';
-import { goArchitecture, hostCapacity } from '../host/machine-info.ts';
+import { goArchitecture, type HostCapacity } from '../host/machine-info.ts';
 import type { ImageGcPolicy } from '../images/plan/image-gc.ts';
 import type { NetworkPlugin } from '../network/network-plugin.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';
@@ -69,8 +70,7 @@ export interface KubeletAdapters {
 }
 
 /** The node's capacity is the configured one, or else its share of the host's. */
-export async function describeNode(config: KubeletConfig): Promise<NodeDescription> {
-  const host = await hostCapacity(config.rootDirectory);
+export function describeNode(config: KubeletConfig, host: HostCapacity): NodeDescription {
   const share = (amount: number) => Math.floor(amount / config.capacityDivisor);
   return {
     name: config.nodeName,
@@ -78,7 +78,7 @@ export async function describeNode(config: KubeletConfig): Promise<NodeDescripti
     architecture: goArchitecture(),
     labels: config.labels,
     taints: config.taints,
-    cpuMillis: config.cpu === undefined ? share(host.cpuMillis) : Number(milliValue(config.cpu)),
+    cpuMillis: config.cpu === undefined ? share(host.cpuMillis) : milliValue(config.cpu),
     memoryBytes: config.memory === undefined ? share(host.memoryBytes) : quantityToNumber(config.memory),
     ephemeralStorageBytes: share(host.diskBytes),
     podsMax: config.podsMax,

@@ -1,6 +1,8 @@
 // The checkpoint of device assignments, so that a restarted kubelet does not assign a device twice.
-import { readFile, rename, writeFile } from 'node:fs/promises';
+
+import { readFile } from 'node:fs/promises';
 import { unlessMissing } from '../host/errors.ts';
+import { replaceFile } from '../host/files.ts';
 
 /** Pod uid → container → resource → ids. */
 export type AssignedDevices = Map<string, Map<string, Map<string, readonly string[]>>>;
@@ -11,7 +13,7 @@ export interface DeviceCheckpoint {
   readonly pods: AssignedDevices;
 }
 
-type Stored = {
+type CheckpointFile = {
   readonly resources: readonly string[];
   readonly pods: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>>>;
 };
@@ -19,8 +21,8 @@ type Stored = {
 export async function readCheckpoint(path: string): Promise<DeviceCheckpoint> {
   const text = await readFile(path, 'utf8').catch(unlessMissing);
   if (text === undefined) return { resources: new Set(), pods: new Map() };
-  const { resources, pods }: Stored = JSON.parse(text);
-  const containersOf = (containers: Stored['pods'][string]) =>
+  const { resources, pods }: CheckpointFile = JSON.parse(text);
+  const containersOf = (containers: CheckpointFile['pods'][string]) =>
     new Map(Object.entries(containers).map(([name, held]) => [name, new Map(Object.entries(held))] as const));
   return {
     resources: new Set(resources),
@@ -32,10 +34,9 @@ export async function readCheckpoint(path: string): Promise<DeviceCheckpoint> {
 export async function writeCheckpoint(path: string, { resources, pods }: DeviceCheckpoint): Promise<void> {
   const containersOf = (containers: ReadonlyMap<string, ReadonlyMap<string, readonly string[]>>) =>
     Object.fromEntries([...containers].map(([name, held]) => [name, Object.fromEntries(held)]));
-  const stored: Stored = {
+  const stored: CheckpointFile = {
     resources: [...resources],
     pods: Object.fromEntries([...pods].map(([uid, containers]) => [uid, containersOf(containers)])),
   };
-  await writeFile(`${path}.new`, JSON.stringify(stored), { mode: 0o600 });
-  await rename(`${path}.new`, path);
+  await replaceFile(path, JSON.stringify(stored));
 }

@@ -1,8 +1,9 @@
 // Tracks the devices that device plugins advertise (GPUs and the like) and assigns them to containers.
 // Upstream: pkg/kubelet/cm/devicemanager/manager.go.
+
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Container, isSidecar, type Pod, quantityToNumber } from '@wherry/api';
+import { type BoundPod, type Container, isSidecar, quantityToNumber } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import { messageOf } from '../host/errors.ts';
@@ -74,16 +75,12 @@ export class DeviceManager {
   }
 
   get amounts(): DeviceAmounts {
-    return Object.fromEntries(
-      [...this.#plugins].map(([resource, { count, healthy }]) => [
-        resource,
-        { capacity: count, allocatable: healthy.length },
-      ]),
-    );
+    const amountsOf = ({ count, healthy }: DevicePlugin) => ({ capacity: count, allocatable: healthy.length });
+    return Object.fromEntries([...this.#plugins].map(([resource, plugin]) => [resource, amountsOf(plugin)]));
   }
 
   /** Allocates the container's devices. @throws ContainerConfigError while they are unavailable */
-  async allocate(pod: Pod, container: Container): Promise<AllocatedDevices> {
+  async allocate(pod: BoundPod, container: Container): Promise<AllocatedDevices> {
     const allocations: ContainerAllocation[] = [];
     for (const [resource, quantity] of Object.entries(container.resources?.limits ?? {})) {
       const count = quantityToNumber(quantity);
@@ -104,13 +101,13 @@ export class DeviceManager {
 
   /** Returns the devices that the container already has, also after a restart, or else assigns free ones. */
   async #assign(
-    pod: Pod,
+    pod: BoundPod,
     { name }: Container,
     resource: string,
     count: number,
     plugin: DevicePlugin,
   ): Promise<readonly string[]> {
-    const podUid = pod.metadata?.uid ?? '';
+    const podUid = pod.metadata.uid;
     const { pods } = this.#checkpoint;
     const known = pods.get(podUid)?.get(name)?.get(resource);
     if (known !== undefined) return known;
@@ -168,9 +165,7 @@ export class DeviceManager {
         `requested API version ${version} is not supported by kubelet. Supported version is ${supportedVersion}`,
       );
     }
-    if (!isExtendedResource(resource)) {
-      throw new Error(`the ResourceName "${resource}" is invalid`);
-    }
+    if (!isExtendedResource(resource)) throw new Error(`the ResourceName "${resource}" is invalid`);
     this.#plugins.get(resource)?.[Symbol.dispose]();
     const plugin = new DevicePlugin(join(this.#folder, endpoint), request.options, clock);
     this.#plugins.set(resource, plugin);

@@ -1,6 +1,7 @@
 // The messages of the device plugin API (v1beta1) that a kubelet needs.
+
 import { MessageSet } from '../plugins/message-set.ts';
-import type { Method } from '../plugins/plugin-client.ts';
+import { methodsOf } from '../plugins/plugin-client.ts';
 
 export const deviceMessages = new MessageSet({
   Nothing: {},
@@ -54,11 +55,7 @@ export interface ContainerAllocation {
   readonly cdiDevices: readonly { readonly name: string }[];
 }
 
-const method = (name: string, request: string, response: string): Method => ({
-  path: `v1beta1.DevicePlugin/${name}`,
-  request,
-  response,
-});
+const method = methodsOf('v1beta1.DevicePlugin');
 
 export const methods = {
   list: method('ListAndWatch', 'Nothing', 'DeviceList'),

@@ -1,6 +1,8 @@
 // The gRPC server on which device plugins register. Every kubelet runs it and few have plugins, so its one method is
 // served with node:http2: the gRPC library would add to every start.
+
 import { createServer, type ServerHttp2Stream } from 'node:http2';
+import { listenOn, readAtMost } from '@wherry/daemon';
 import { messageOf } from '../host/errors.ts';
 
 /** The gRPC message prefix: compression flag and length. */
@@ -28,10 +30,7 @@ export async function serveRegistration(
     // A plugin that is killed resets its connection.
     session.on('error', () => session.destroy());
   });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(socketPath, resolve);
-  });
+  await listenOn(server, { path: socketPath });
   return () =>
     new Promise((resolve) => {
       server.close(() => resolve());
@@ -44,14 +43,7 @@ async function refuse(): Promise<never> {
 }
 
 async function read(stream: ServerHttp2Stream): Promise<Buffer> {
-  const pieces: Buffer[] = [];
-  let bytes = 0;
-  for await (const piece of stream as AsyncIterable<Buffer>) {
-    bytes += piece.length;
-    if (bytes > requestBytesMax) throw new Error('the request is too large');
-    pieces.push(piece);
-  }
-  return Buffer.concat(pieces).subarray(headerBytes);
+  return (await readAtMost(stream, requestBytesMax, 'the request is too large')).subarray(headerBytes);
 }
 
 function respond(stream: ServerHttp2Stream, problem?: string): void {

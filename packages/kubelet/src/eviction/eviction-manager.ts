@@ -1,10 +1,10 @@
 // Monitors the node's resources and sets its pressure conditions. Evicts pods that exceed their local storage limits
 // and, under pressure, one pod at a time by rank.
 // Upstream: pkg/kubelet/eviction/eviction_manager.go.
-import type { Pod } from '@wherry/api';
+import type { BoundPod } from '@wherry/api';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import type { EventSink } from '../apiclient/pod-events.ts';
-import type { TerminationReason } from '../pods/pod-environment.ts';
+import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
+import type { TerminationReason } from '../pods/plan/pod-status.ts';
 import { isCriticalPod } from '../podspec/pod-kind.ts';
 import {
   conditionOf,
@@ -28,9 +28,9 @@ export interface EvictionOptions {
   readonly softGraceMs: number;
   readonly observe: () => Promise<Observations>;
   /** The active pods. */
-  readonly pods: () => readonly Pod[];
+  readonly pods: () => readonly BoundPod[];
   /** Measures these pods. Slow, because it walks their directories. */
-  readonly usage: (pods: readonly Pod[]) => Promise<readonly PodUsage[]>;
+  readonly usage: (pods: readonly BoundPod[]) => Promise<readonly PodUsage[]>;
   readonly evict: (podUid: string, termination: TerminationReason, graceMs: number) => void;
   readonly isTerminated: (podUid: string) => boolean;
   /** Removes exited containers and unused images. */
@@ -95,8 +95,8 @@ export class EvictionManager {
     return this.#evicted.size > 0;
   }
 
-  #evict({ metadata }: Pod, termination: TerminationReason, graceMs: number): void {
-    const uid = metadata?.uid ?? '';
+  #evict({ metadata }: BoundPod, termination: TerminationReason, graceMs: number): void {
+    const uid = metadata.uid;
     this.#evicted.set(uid, this.#options.clock.monotonicMs() + graceMs + cleanupMsMax);
     this.#options.evict(uid, termination, graceMs);
   }
@@ -135,8 +135,8 @@ export class EvictionManager {
 
   async #reclaim(threshold: Threshold, observed: Observations): Promise<void> {
     const { pods, usage, events, nodeName, softGraceMs, reclaimDisk, observe, logger } = this.#options;
-    const node = { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: nodeName };
-    events.event(node, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${resourceOf(threshold)}`);
+    const attempt = `Attempting to reclaim ${resourceOf(threshold)}`;
+    events.event(nodeReference(nodeName), 'Warning', 'EvictionThresholdMet', attempt);
     if (conditionOf(threshold) === 'DiskPressure') {
       await reclaimDisk().catch((error: unknown) =>
         logger.warn({ err: error }, 'cannot remove unused containers and images'),

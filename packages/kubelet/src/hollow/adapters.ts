@@ -1,4 +1,5 @@
 // The adapters of a hollow node other than its runtime: no-op network and volumes, simulated probes.
+
 import type { Clock } from '@wherry/daemon';
 import type { References } from '../apiclient/object-cache.ts';
 import type { PodEvents } from '../apiclient/pod-events.ts';
@@ -7,9 +8,8 @@ import type { KubeletAdapters } from '../config/kubelet-config.ts';
 import { ImagePuller } from '../images/image-puller.ts';
 import { PullRecords } from '../images/pull-records.ts';
 import type { NetworkPlugin } from '../network/network-plugin.ts';
-import type { ContainerInputs } from '../pods/container-spec.ts';
-import { podGraceSeconds } from '../pods/plan/termination.ts';
-import { containerHash } from '../podspec/container-hash.ts';
+import { type ContainerInputs, containerIdentity } from '../pods/container-spec.ts';
+import { effectiveSecurity } from '../podspec/security.ts';
 import type { HttpGet } from '../probes/http-probe.ts';
 import type { RunProbe } from '../probes/prober.ts';
 import { type ContainerSpec, RuntimeError } from '../runtime/runtime.ts';
@@ -28,13 +28,7 @@ export function hollowAdapters(
     prober: hollowProber(runtime),
     stubs: (events) => ({
       volumes: hollowVolumes,
-      puller: new ImagePuller({
-        runtime,
-        references: hollowReferences,
-        events,
-        clock,
-        keys: new PullRecords(undefined),
-      }),
+      puller: new ImagePuller({ runtime, references: noReferences, events, clock, keys: new PullRecords(undefined) }),
       makeSpec: (inputs) => hollowSpec(inputs, events),
       runtimeHandler: () => Promise.resolve(undefined),
       httpGet: hollowHttpGet,
@@ -67,7 +61,7 @@ export const hollowVolumes: PodVolumes = {
 };
 
 /** No simulated container reads ConfigMaps or Secrets, so a hollow node needs no access to them. */
-const hollowReferences: References = {
+const noReferences: References = {
   configMap: () => Promise.resolve(undefined),
   secret: () => Promise.resolve(undefined),
 };
@@ -88,37 +82,14 @@ function hollowProber(runtime: HollowRuntime): RunProbe {
 }
 
 const noEnvironment: ReadonlyMap<string, string> = new Map();
-const noSecurity: ContainerSpec['security'] = {
-  user: undefined,
-  group: undefined,
-  supplementalGroups: [],
-  nonRoot: false,
-  privileged: false,
-  readOnlyRoot: false,
-  noNewPrivileges: false,
-  addCapabilities: [],
-  dropCapabilities: [],
-  seccomp: 'unconfined',
-  appArmor: undefined,
-  isProcUnmasked: false,
-};
+const noSecurity = effectiveSecurity({}, { name: '' });
 
 /** The spec of a simulated container. Everything that only a real process would see is left out. */
 function hollowSpec(inputs: ContainerInputs, events: PodEvents): Promise<ContainerSpec> {
   const { pod, container } = inputs;
   for (const message of hollowAnnotationErrors(pod)) events.pod(pod, 'Warning', 'InvalidHollowAnnotation', message);
-  const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
   return Promise.resolve({
-    pod: { uid, name, namespace },
-    sandboxId: inputs.sandboxId,
-    name: container.name,
-    attempt: inputs.attempt,
-    specHash: containerHash(container),
-    backoffMs: inputs.backoffMs,
-    graceSeconds: podGraceSeconds(pod),
-    image: inputs.imageReference,
-    imageId: inputs.image.reference,
-    imageInfo: inputs.image,
+    ...containerIdentity(inputs),
     command: undefined,
     args: undefined,
     environment: noEnvironment,

@@ -1,5 +1,6 @@
 // The flags of a hollow-nodes process. They have the kubelet's names where the kubelet has them.
 import type { FlagSpec } from '@wherry/daemon';
+import { healthzFlags } from '../config/healthz.ts';
 
 export const hollowFlags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of an identity that may impersonate each of the nodes' },
@@ -47,12 +48,7 @@ export const hollowFlags = {
     help: "serve on each node's address too, with a socket for each; for an --address that does not include them",
   },
   port: { kind: 'integer', default: 10250, min: 1, max: 65_535, help: 'port to serve on, the same for all nodes' },
-  'healthz-bind-address': {
-    kind: 'string',
-    default: '127.0.0.1',
-    help: 'address of /healthz and /metrics over plain HTTP',
-  },
-  'healthz-port': { kind: 'integer', default: 10248, min: 0, max: 65_535, help: 'port of /healthz; 0 switches it off' },
+  ...healthzFlags,
   'tls-cert-file': { kind: 'list', help: 'certificates to serve with; together they name the addresses of all nodes' },
   'tls-private-key-file': { kind: 'list', help: 'private keys of --tls-cert-file, in the same order' },
   'client-ca-file': { kind: 'string', help: 'CA that client certificates are verified against' },

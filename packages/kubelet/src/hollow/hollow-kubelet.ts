@@ -1,17 +1,15 @@
 // One hollow node. Pod sync, status and lease are the real kubelet's; only what would touch a machine is simulated.
 // Upstream: pkg/kubemark/hollow_kubelet.go.
-import { isConditionTrue, milliValue, type Node, type NodeSystemInfo, quantityToNumber } from '@wherry/api';
+
+import { isConditionTrue, type Node, type NodeSystemInfo, podCidrsOf, quantityToNumber } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, jitter, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
 import { assemble, type SharedDependencies } from '../assembly/assemble.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
-import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
+import { describeNode, type KubeletConfig } from '../config/kubelet-config.ts';
 import { configz } from '../config/plan/configz.ts';
-import { goArchitecture } from '../host/machine-info.ts';
-import { podCidrsOf } from '../network/plan/node-routes.ts';
 import { keepNodeLease } from '../node/node-lease.ts';
 import { NodeStatusManager } from '../node/node-status-manager.ts';
-import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { ServedNode } from '../server/kubelet-server.ts';
 import { nodeStats } from '../stats/node-stats.ts';
 import { hollowAdapters } from './adapters.ts';
@@ -51,18 +49,16 @@ const retryMs = 5_000;
 const reportShareMin = 0.8;
 
 export async function startHollowKubelet(options: HollowKubeletOptions): Promise<HollowKubelet> {
-  const { config, client, nodes, shared, clock, random, logger, scope } = options;
+  const { config, client, nodes, shared, clock, random, logger, metrics, scope } = options;
   const { nodeName } = config;
   const ownReportMs = jitter(random, reportMs * reportShareMin, 1 / reportShareMin - 1);
-  const description = describe(config);
+  // A hollow node has no machine. Its disk is as large as its memory.
+  const memoryBytes = quantityToNumber(config.memory ?? '1Gi');
+  const description = describeNode(config, { cpuMillis: 1_000, memoryBytes, diskBytes: memoryBytes });
   const runtime = new HollowRuntime({ clock, random, defaults: options.defaults });
-  const { workers, cache, network, probes } = await assemble(
-    config,
-    createAdapters(options, runtime),
-    description,
-    shared,
-    scope,
-  );
+  const run = () => Promise.reject(new Error('a hollow node runs no programs'));
+  const adapters = { client, ...hollowAdapters(runtime, clock), run, clock, random, logger, metrics, scope };
+  const { workers, cache, network, probes } = await assemble(config, adapters, description, shared, scope);
   const nodeStatus = new NodeStatusManager({
     client,
     nodes,
@@ -91,7 +87,7 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   cache.start();
   scope.run('pods', (signal) => workers.start(signal));
   const nodeChanged = (node: Node | undefined) => {
-    const cidrs = node === undefined ? [] : podCidrsOf(node);
+    const cidrs = podCidrsOf(node);
     const hadNetwork = network.problem === undefined;
     scope.run('node network', async () => {
       if (cidrs.length > 0) await network.setPodCidrs(cidrs);
@@ -118,35 +114,9 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
     place: undefined,
   });
   const configuration = configz(config);
-  return {
-    served: { nodeName, directory, runtime, stats, configuration, logFolder: undefined, isHollow: true },
-    isReady,
-    nodeChanged,
-  };
+  const served = { nodeName, directory, runtime, stats, configuration, logFolder: undefined, isHollow: true };
+  return { served, isReady, nodeChanged };
 }
 
 /** Hollow nodes record no events about themselves; the node controller records the important ones. */
 const discardEvents = { event: () => undefined };
-
-function describe(config: KubeletConfig): NodeDescription {
-  const { nodeName, nodeIps, labels, taints, podsMax, port, cpu = '1', memory = '1Gi' } = config;
-  const memoryBytes = quantityToNumber(memory);
-  return {
-    name: nodeName,
-    ips: nodeIps,
-    architecture: goArchitecture(),
-    labels,
-    taints,
-    cpuMillis: Number(milliValue(cpu)),
-    memoryBytes,
-    ephemeralStorageBytes: memoryBytes,
-    podsMax,
-    kubeletPort: port,
-  };
-}
-
-function createAdapters(options: HollowKubeletOptions, runtime: HollowRuntime): KubeletAdapters {
-  const { client, clock, random, logger, metrics, scope } = options;
-  const run = () => Promise.reject(new Error('a hollow node runs no programs'));
-  return { client, ...hollowAdapters(runtime, clock), run, clock, random, logger, metrics, scope };
-}

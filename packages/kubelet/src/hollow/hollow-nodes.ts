@@ -1,8 +1,9 @@
 // Many hollow nodes in one process. They share one connection pool, one pod watch, one node watch, one set of status
 // writers and one event recorder.
-import { type Node, type NodeSystemInfo, resources, type Taint } from '@wherry/api';
+import { type Node, type NodeSystemInfo, resources, type Stored, type Taint } from '@wherry/api';
 import { ApiClient, EventRecorder, InformerFactory, type Transport } from '@wherry/client';
 import { type Clock, Health, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
+import { boundPods } from '../apiclient/pod-source.ts';
 import { Semaphore } from '../concurrency/semaphore.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { RunningCounts } from '../pods/running-counts.ts';
@@ -77,7 +78,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const statusClientOf = (name: string): ApiClient => impersonateNode(statusTransport, name);
   const isOurs = (name: string): boolean => clients.has(name);
   const factory = new InformerFactory({ client: own, clock, random, logger, scope });
-  const pods = factory.informer(resources.pods, {
+  const pods = factory.informer(boundPods, {
     fieldSelector: 'spec.nodeName!=',
     indexers: podIndexers,
     project: podProjection(isOurs),
@@ -87,18 +88,14 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const writers = config.statusWriters;
   const status = new StatusManager({ client: statusClientOf, pods, clock, logger, scope, writers });
   status.start();
-  const systemInfo = once(adapters.systemInfo);
-  const podsByNode = new PodsByNode(pods);
-  const common = {
-    nodes,
-    nodeWrites: new Semaphore(nodeWritesMax),
-    defaults: config.defaults,
-    systemInfo,
-    clock,
-    random,
-    logger,
-    metrics,
+  let info: Promise<NodeSystemInfo> | undefined;
+  const systemInfo = () => {
+    info ??= adapters.systemInfo();
+    return info;
   };
+  const podsByNode = new PodsByNode(pods);
+  const nodeWrites = new Semaphore(nodeWritesMax);
+  const common = { nodes, nodeWrites, defaults: config.defaults, systemInfo, clock, random, logger, metrics };
   const shared = { services: () => [], status, counts: new RunningCounts(metrics), admission: undefined };
   const events = new RateLimitedEvents(config.events, clock, metrics);
   const kubelets = new Map<string, HollowKubelet>();
@@ -141,18 +138,10 @@ function createHealth(count: number, kubelets: ReadonlyMap<string, HollowKubelet
   return health;
 }
 
-function once<T>(read: () => Promise<T>): () => Promise<T> {
-  let answer: Promise<T> | undefined;
-  return () => {
-    answer ??= read();
-    return answer;
-  };
-}
-
 /** Keeps only the identity of other processes' nodes. */
-function nodeProjection(isOurs: (name: string) => boolean): (node: Node) => Node {
+function nodeProjection(isOurs: (name: string) => boolean): (node: Stored<Node>) => Node {
   return (node) => {
-    const { name = '', uid = '', resourceVersion = '' } = node.metadata ?? {};
+    const { name, uid, resourceVersion } = node.metadata;
     return isOurs(name) ? node : { metadata: { name, uid, resourceVersion } };
   };
 }

@@ -1,9 +1,11 @@
 // Thousands of simulated nodes as one process.
+
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { ApiClient, DelegatedAccess, loadKubeconfig, undiciTransport } from '@wherry/client';
-import { type FlagValues, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
+import { type FlagValues, type Host, runDaemon } from '@wherry/daemon';
+import { serveHealthz } from '../config/healthz.ts';
 import { parseLabels, parseTaint } from '../config/plan/node-flags.ts';
 import { systemInfo } from '../host/machine-info.ts';
 import { accessAges } from '../server/authorize.ts';
@@ -40,7 +42,7 @@ function configOf(flags: Flags): HollowNodesConfig {
 }
 
 async function start(flags: Flags, host: Host): Promise<void> {
-  const { clock, random, logger, metrics, scope } = host;
+  const { clock, logger, metrics, scope } = host;
   const base = dirname(resolve(flags.kubeconfig));
   const kubeconfig = loadKubeconfig(readFileSync(flags.kubeconfig), (path) =>
     readFileSync(resolve(base, path), 'utf8'),
@@ -52,15 +54,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const transport = undiciTransport({ ...kubeconfig.connection, faults: host.faults, userAgent: 'kubelet' });
   scope.onClose(() => transport.close());
   const config = configOf(flags);
-  const nodes = startHollowNodes(config, {
-    transport,
-    clock,
-    random,
-    logger,
-    metrics,
-    scope,
-    systemInfo: () => systemInfo('hollow://1'),
-  });
+  const nodes = startHollowNodes(config, { ...host, transport, systemInfo: () => systemInfo('hollow://1') });
   const server = new KubeletServer({
     address: flags.address,
     port: flags.port,
@@ -76,14 +70,6 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const count = flags['listen-on-node-addresses'] ? config.count : 0;
   await server.listen(Array.from({ length: count }, (_, index) => hollowAddress(config.network, index)));
   scope.onClose(() => server.close());
-  if (flags['healthz-port'] !== 0) {
-    const ops = await startOpsServer({
-      host: flags['healthz-bind-address'],
-      port: flags['healthz-port'],
-      health: nodes.health,
-      metrics,
-    });
-    scope.onClose(() => ops.close());
-  }
+  await serveHealthz(flags, nodes.health, host);
   logger.info({ nodes: config.count, port: flags.port }, 'hollow nodes started');
 }

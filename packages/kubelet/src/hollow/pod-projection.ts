@@ -1,5 +1,6 @@
 // Reduces a pod to the fields that a hollow node needs. Pods of one template share their identical parts in memory.
-import type { Container, ObjectMeta, Pod, PodSpec } from '@wherry/api';
+import type { BoundPod, Container, PodSpec, Stored } from '@wherry/api';
+import { setNewest, withoutUndefined } from '@wherry/formats';
 
 /** Distinct parts that are interned; a cluster has far fewer templates. The oldest is dropped first. */
 const partsMax = 4_096;
@@ -13,39 +14,23 @@ class Interner {
     const known = this.#parts.get(key);
     // Equal JSON implies the same type.
     if (known !== undefined) return known as T;
-    this.#parts.set(key, part);
-    const oldest = this.#parts.keys().next().value;
-    if (this.#parts.size > partsMax && oldest !== undefined) this.#parts.delete(oldest);
+    setNewest(this.#parts, key, part, partsMax);
     return part;
   }
 }
 
 /** Drops the fields that only a real process would use. */
-function withoutProcessFields({
-  volumeMounts: _,
-  env: __,
-  envFrom: ___,
-  command: ____,
-  args: _____,
-  ...container
-}: Container) {
-  return container;
+function withoutProcessFields(container: Container): Container {
+  const { volumeMounts: _mounts, env: _env, envFrom: _envFrom, command: _command, args: _args, ...rest } = container;
+  return rest;
 }
 
-function projectMetadata(metadata: ObjectMeta, interner: Interner): ObjectMeta {
+function projectMetadata(metadata: BoundPod['metadata'], interner: Interner): BoundPod['metadata'] {
   const { name, namespace, uid, resourceVersion, generation, labels, annotations } = metadata;
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata;
-  return {
-    ...(name !== undefined && { name }),
-    ...(namespace !== undefined && { namespace }),
-    ...(uid !== undefined && { uid }),
-    ...(resourceVersion !== undefined && { resourceVersion }),
-    ...(generation !== undefined && { generation }),
-    ...(labels !== undefined && { labels: interner.get(labels) }),
-    ...(annotations !== undefined && { annotations: interner.get(annotations) }),
-    ...(deletionTimestamp !== undefined && { deletionTimestamp }),
-    ...(deletionGracePeriodSeconds !== undefined && { deletionGracePeriodSeconds }),
-  };
+  const shared = { labels: labels && interner.get(labels), annotations: annotations && interner.get(annotations) };
+  const optional = { resourceVersion, generation, ...shared, deletionTimestamp, deletionGracePeriodSeconds };
+  return { name, namespace, uid, ...withoutUndefined(optional) };
 }
 
 function projectSpec(spec: PodSpec): Omit<PodSpec, 'nodeName'> {
@@ -53,23 +38,18 @@ function projectSpec(spec: PodSpec): Omit<PodSpec, 'nodeName'> {
   const { containers, initContainers, overhead } = spec;
   return {
     containers: containers.map(withoutProcessFields),
-    ...(initContainers !== undefined && { initContainers: initContainers.map(withoutProcessFields) }),
-    ...(restartPolicy !== undefined && { restartPolicy }),
-    ...(terminationGracePeriodSeconds !== undefined && { terminationGracePeriodSeconds }),
-    ...(activeDeadlineSeconds !== undefined && { activeDeadlineSeconds }),
-    ...(hostNetwork !== undefined && { hostNetwork }),
-    ...(readinessGates !== undefined && { readinessGates }),
-    ...(overhead !== undefined && { overhead }),
+    ...withoutUndefined({ initContainers: initContainers?.map(withoutProcessFields), overhead, hostNetwork }),
+    ...withoutUndefined({ restartPolicy, terminationGracePeriodSeconds, activeDeadlineSeconds, readinessGates }),
   };
 }
 
 /** @param isOurs whether this process simulates the node; pods of other nodes are reduced to their identity */
-export function podProjection(isOurs: (nodeName: string) => boolean): (pod: Pod) => Pod {
+export function podProjection(isOurs: (nodeName: string) => boolean): (pod: Stored<BoundPod>) => BoundPod {
   const interner = new Interner();
-  return ({ metadata = {}, spec, status }) => {
+  return ({ metadata, spec, status }) => {
     const nodeName = spec?.nodeName ?? '';
     if (spec === undefined || !isOurs(nodeName)) {
-      const { name = '', namespace = '', uid = '', resourceVersion = '' } = metadata;
+      const { name, namespace, uid, resourceVersion } = metadata;
       return { metadata: { name, namespace, uid, resourceVersion } };
     }
     const template = interner.get(projectSpec(spec));

@@ -1,23 +1,23 @@
 // Splits one watch on all pods by node, so that each node sees a PodSource with only its own pods.
-import type { Pod } from '@wherry/api';
+import { type BoundPod, objectKey } from '@wherry/api';
 import type { Change, IndexFunction, Informer } from '@wherry/client';
 import type { PodSource } from '../apiclient/pod-source.ts';
 
-type Handler = (change: Change<Pod>) => void;
+type Handler = (change: Change<BoundPod>) => void;
 
 const byNode = 'node';
-const nodeOf = (pod: Pod): string => pod.spec?.nodeName ?? '';
+const nodeOf = (pod: BoundPod): string => pod.spec?.nodeName ?? '';
 
 /** The indexers that the shared informer must have. */
-export const podIndexers: Readonly<Record<string, IndexFunction<Pod>>> = {
+export const podIndexers: Readonly<Record<string, IndexFunction<BoundPod>>> = {
   [byNode]: (pod) => (nodeOf(pod) === '' ? [] : [nodeOf(pod)]),
 };
 
 export class PodsByNode {
-  readonly #pods: Informer<Pod>;
+  readonly #pods: Informer<BoundPod>;
   readonly #handlers = new Map<string, Set<Handler>>();
 
-  constructor(pods: Informer<Pod>) {
+  constructor(pods: Informer<BoundPod>) {
     this.#pods = pods;
     // A pod never moves to another node.
     pods.onChange((change) => {
@@ -37,8 +37,7 @@ export class PodsByNode {
         const handlers = this.#handlers.get(nodeName) ?? new Set();
         this.#handlers.set(nodeName, handlers.add(handler));
         for (const object of this.#pods.byIndex(byNode, nodeName)) {
-          const key = `${object.metadata?.namespace ?? ''}/${object.metadata?.name ?? ''}`;
-          handler({ kind: 'added', key, object, previous: undefined });
+          handler({ kind: 'added', key: objectKey(object), object, previous: undefined });
         }
         return () => void handlers.delete(handler);
       },

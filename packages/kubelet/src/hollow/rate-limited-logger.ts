@@ -1,6 +1,8 @@
 // While the API server is down, thousands of nodes log the same warning several times a second. This logger writes each
 // message once per interval, with the number of suppressed repeats.
+
 import type { Clock, LogFields, Logger } from '@wherry/daemon';
+import { setNewest } from '@wherry/formats';
 
 const everyMs = 5_000;
 /** Distinct messages that are tracked; the oldest is dropped first. */
@@ -11,11 +13,8 @@ interface LastLogged {
   suppressed: number;
 }
 
-export function rateLimitedLogger(logger: Logger, clock: Clock): Logger {
-  return rateLimited(logger, clock, new Map());
-}
-
-function rateLimited(logger: Logger, clock: Clock, logged: Map<string, LastLogged>): Logger {
+/** @param logged shared with the logger's children */
+export function rateLimitedLogger(logger: Logger, clock: Clock, logged = new Map<string, LastLogged>()): Logger {
   return {
     debug: logger.debug.bind(logger),
     info: logger.info.bind(logger),
@@ -27,12 +26,9 @@ function rateLimited(logger: Logger, clock: Clock, logged: Map<string, LastLogge
         last.suppressed++;
         return;
       }
-      logged.delete(message);
-      logged.set(message, { atMs: nowMs, suppressed: 0 });
-      const oldest = logged.keys().next().value;
-      if (logged.size > messagesMax && oldest !== undefined) logged.delete(oldest);
+      setNewest(logged, message, { atMs: nowMs, suppressed: 0 }, messagesMax);
       logger.warn(last === undefined ? fields : { ...fields, suppressed: last.suppressed }, message);
     },
-    child: (bindings: LogFields) => rateLimited(logger.child(bindings), clock, logged),
+    child: (bindings: LogFields) => rateLimitedLogger(logger.child(bindings), clock, logged),
   };
 }

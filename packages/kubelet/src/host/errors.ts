@@ -1,6 +1,4 @@
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
+export { messageOf } from '@wherry/formats';
 
 /** Whether it is a system error with one of these codes, such as `ENOENT`. */
 export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
@@ -10,4 +8,9 @@ export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
 /** For `catch`: a missing file gives undefined, and any other error is thrown again. */
 export function unlessMissing(error: unknown): undefined {
   if (!hasCode(error, 'ENOENT')) throw error;
+}
+
+/** For `catch`: any system error gives undefined, such as that of a file that is gone or may not be read. */
+export function unlessSystemError(error: unknown): undefined {
+  if (!(error instanceof Error && 'code' in error)) throw error;
 }

@@ -1,7 +1,9 @@
 // The machine's capacity, identity and current usage, read from the kernel.
+
 import { readFile, statfs } from 'node:fs/promises';
 import { arch, cpus, release, totalmem } from 'node:os';
 import type { NodeSystemInfo } from '@wherry/api';
+import { unlessSystemError } from './errors.ts';
 
 export const kubeletVersion = 'v1.35.0';
 
@@ -12,12 +14,7 @@ export interface HostCapacity {
 }
 
 async function readOr(path: string, fallback: string): Promise<string> {
-  try {
-    return (await readFile(path, 'utf8')).trim();
-  } catch (error) {
-    if (error instanceof Error && 'code' in error) return fallback;
-    throw error;
-  }
+  return (await readFile(path, 'utf8').catch(unlessSystemError))?.trim() ?? fallback;
 }
 
 /** Go's name of this machine's processor architecture. */

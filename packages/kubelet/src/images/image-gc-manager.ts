@@ -1,8 +1,9 @@
 // Removes unused images when the disk fills up. The engine may be shared with other users, so this is off unless
 // --image-gc-high-threshold enables it.
 // Upstream: pkg/kubelet/images/image_gc_manager.go.
+
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import type { EventSink } from '../apiclient/pod-events.ts';
+import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { bytesToFree, type ImageGcPolicy, type ImageRecord, imagesToRemove } from './plan/image-gc.ts';
 
@@ -50,12 +51,7 @@ export class ImageGcManager {
     const freed = await this.#free(wanted);
     if (freed >= wanted) return;
     const message = `Failed to garbage collect required amount of images. Attempted to free ${wanted} bytes, but only found ${freed} bytes eligible to free.`;
-    events.event(
-      { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: nodeName },
-      'Warning',
-      'FreeDiskSpaceFailed',
-      message,
-    );
+    events.event(nodeReference(nodeName), 'Warning', 'FreeDiskSpaceFailed', message);
   }
 
   /** Removes all unused images. @returns whether any was removed */

@@ -1,16 +1,16 @@
 // Ensures that a container's image is on the node, following its pull policy. Failures carry upstream's reasons, and
 // each pair of pod and image has its own back-off.
 // Upstream: pkg/kubelet/images/image_manager.go, EnsureImageExists.
-import type { Pod } from '@wherry/api';
+import type { BoundPod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { formatDuration } from '@wherry/formats';
+import { formatDuration, setNewest } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { EventType, PodEvents } from '../apiclient/pod-events.ts';
 import { Semaphore } from '../concurrency/semaphore.ts';
 import { messageOf } from '../host/errors.ts';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/backoff.ts';
 import type { StartFailure } from '../runtime/plan/runtime-state.ts';
-import type { ImageInfo, PodIdentity, RegistryAuth, Runtime } from '../runtime/runtime.ts';
+import { type ImageInfo, identityOf, type RegistryAuth, type Runtime } from '../runtime/runtime.ts';
 import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from './plan/image-reference.ts';
 import { credentialsIn, dockerConfigOf, lookUp, serverAddress } from './plan/keyring.ts';
 import { accessKeys, type PullRecords } from './pull-records.ts';
@@ -62,7 +62,7 @@ export class ImagePuller {
     this.#options = options;
   }
 
-  async ensure(pod: Pod, request: ImageRequest, signal: AbortSignal): Promise<ImageOutcome> {
+  async ensure(pod: BoundPod, request: ImageRequest, signal: AbortSignal): Promise<ImageOutcome> {
     const { runtime } = this.#options;
     const { image: name } = request;
     const reference = parseImageReference(name);
@@ -86,16 +86,21 @@ export class ImagePuller {
     return this.#pull(pod, request, reference, signal);
   }
 
-  #mayUse(pod: Pod, image: ImageInfo, reference: ImageReference): Promise<boolean> {
+  #mayUse(pod: BoundPod, image: ImageInfo, reference: ImageReference): Promise<boolean> {
     return this.#options.keys.isAccessible(recordKey(image, reference), async () =>
       (await this.#credentials(pod, reference)).flatMap(({ keys }) => keys),
     );
   }
 
-  async #pull(pod: Pod, request: ImageRequest, reference: ImageReference, signal: AbortSignal): Promise<ImageOutcome> {
+  async #pull(
+    pod: BoundPod,
+    request: ImageRequest,
+    reference: ImageReference,
+    signal: AbortSignal,
+  ): Promise<ImageOutcome> {
     const { runtime, clock } = this.#options;
     const { image: name, container } = request;
-    const key = `${pod.metadata?.uid ?? ''} ${reference.text}`;
+    const key = `${pod.metadata.uid} ${reference.text}`;
     const failed = this.#failures.get(key);
     const leftMs = failed === undefined ? 0 : backoffLeftMs(failed.entry, failed.failedAtMs, clock.now());
     const shownMs = failed === undefined ? 0 : failureShownMs - (clock.now() - failed.failedAtMs);
@@ -132,32 +137,29 @@ export class ImagePuller {
     }
   }
 
-  #failed(pod: Pod, request: ImageRequest, key: string, error: unknown): ImageOutcome {
+  #failed(pod: BoundPod, request: ImageRequest, key: string, error: unknown): ImageOutcome {
     const { clock } = this.#options;
     const nowMs = clock.now();
     const previous = this.#failures.get(key);
     const text = messageOf(error);
     const message = `failed to pull image "${request.image}": ${text}`;
     const entry = nextBackoff(previous?.entry, nowMs, nowMs);
-    this.#failures.delete(key);
-    this.#failures.set(key, { entry, failedAtMs: nowMs, message });
-    const oldest = this.#failures.keys().next().value;
-    if (this.#failures.size > entriesMax && oldest !== undefined) this.#failures.delete(oldest);
+    setNewest(this.#failures, key, { entry, failedAtMs: nowMs, message }, entriesMax);
     this.#recordEvent(pod, request, 'Warning', 'Failed', `Failed to pull image "${request.image}": ${text}`);
     return { kind: 'failed', failure: { reason: 'ErrImagePull', message }, retryAfterMs: failureShownMs };
   }
 
-  #recordEvent(pod: Pod, { container }: ImageRequest, type: EventType, reason: string, message: string): void {
+  #recordEvent(pod: BoundPod, { container }: ImageRequest, type: EventType, reason: string, message: string): void {
     const { events } = this.#options;
     if (container === undefined) events.pod(pod, type, reason, message);
     else events.container(pod, container, type, reason, message);
   }
 
   /** Credentials of the pod's pull secrets that match the image, in the order in which they are tried. */
-  async #credentials(pod: Pod, reference: ImageReference): Promise<readonly Credentials[]> {
+  async #credentials(pod: BoundPod, reference: ImageReference): Promise<readonly Credentials[]> {
     const names = (pod.spec?.imagePullSecrets ?? []).map((secret) => secret.name ?? '').filter((name) => name !== '');
     if (names.length === 0) return [];
-    const namespace = pod.metadata?.namespace ?? 'default';
+    const { namespace } = pod.metadata;
     const fromMs = this.#options.clock.monotonicMs();
     const secrets = await Promise.all(names.map((name) => this.#options.references.secret(namespace, name, fromMs)));
     const missing = names.filter((_, index) => secrets[index] === undefined);
@@ -208,8 +210,3 @@ async function pullWithAny(
 /** Records are keyed by image ID and repository, since the same image may be public in another repository. */
 const recordKey = ({ id }: ImageInfo, { registry, repository }: ImageReference): string =>
   `${id} ${registry}/${repository}`;
-
-function identityOf(pod: Pod): PodIdentity {
-  const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
-  return { uid, name, namespace };
-}

@@ -1,11 +1,13 @@
 // Records the credentials with which each image was pulled (KEP-2535). Only pods with matching credentials may use such
 // an image. Images that this kubelet never pulled are open to all pods.
 // Upstream: pkg/kubelet/images/pullmanager/image_pull_manager.go.
+
 import { createHash } from 'node:crypto';
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import type { Secret } from '@wherry/api';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import { unlessMissing } from '../host/errors.ts';
+import { replaceFile } from '../host/files.ts';
 import type { PullCredential } from './plan/keyring.ts';
 
 /** More images than a disk holds. Beyond it the oldest record is dropped, which opens that image to all pods. */
@@ -58,7 +60,6 @@ export class PullRecords {
 
   async #write(images: ReadonlyMap<string, readonly string[]>): Promise<void> {
     if (this.#path === undefined) return;
-    await writeFile(`${this.#path}.new`, JSON.stringify(Object.fromEntries(images)), { mode: 0o600 });
-    await rename(`${this.#path}.new`, this.#path);
+    await replaceFile(this.#path, JSON.stringify(Object.fromEntries(images)));
   }
 }

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { hasCode } from '../host/errors.ts';
+import { unlessMissing } from '../host/errors.ts';
 import { parseResolvConf, type ResolverConfig } from './plan/dns.ts';
 
 /** The upstream servers of systemd-resolved; kubeadm points the kubelet to this file. */
@@ -14,11 +14,7 @@ export async function readHostResolver(path: string, uplinksPath = uplinksFile):
   const text = path === '' ? '' : await readFile(path, 'utf8');
   const given = parseResolvConf(text);
   if (given.nameservers.length > 0 || !resolvedStub.test(text)) return given;
-  try {
-    return parseResolvConf(await readFile(uplinksPath, 'utf8'));
-  } catch (error) {
-    // In a container, resolv.conf may be a copy of the host's while this file is missing.
-    if (hasCode(error, 'ENOENT')) return given;
-    throw error;
-  }
+  // In a container, resolv.conf may be a copy of the host's while this file is missing.
+  const uplinks = await readFile(uplinksPath, 'utf8').catch(unlessMissing);
+  return uplinks === undefined ? given : parseResolvConf(uplinks);
 }

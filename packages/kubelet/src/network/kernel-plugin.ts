@@ -109,9 +109,7 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     try {
       await this.#setPeerRoutes(routes, own, routesJson);
     } catch (cause) {
-      throw new PeerRouteError(`Cannot route to other nodes: ${messageOf(cause)}`, {
-        cause,
-      });
+      throw new PeerRouteError(`Cannot route to other nodes: ${messageOf(cause)}`, { cause });
     }
   }
 

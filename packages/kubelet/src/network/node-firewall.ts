@@ -1,4 +1,5 @@
 // Programs masquerading and host ports with the packet filter that works on this machine: nftables, or else iptables.
+
 import {
   findIptables,
   IptablesChains,
@@ -11,6 +12,7 @@ import {
   removeIptablesChains,
   removeNftTables,
 } from '@wherry/daemon';
+import { familyOf } from '@wherry/formats';
 import { ipv4, ipv6, type KernelFamily, kernelFamilyOf } from './plan/ip-family.ts';
 import { nodeChainPrefix, nodeChains, sampleNodeChains } from './plan/node-chains.ts';
 import {
@@ -84,14 +86,7 @@ export class NodeFirewall {
    * sends, so it would still go to a deleted pod, or to none.
    */
   async #deleteFlows(port: HostPort): Promise<void> {
-    const selector = [
-      '-f',
-      kernelFamilyOf(port.podIp).name.toLowerCase(),
-      '-p',
-      'udp',
-      '--orig-port-dst',
-      `${port.hostPort}`,
-    ];
+    const selector = ['-f', familyOf(port.podIp).toLowerCase(), '-p', 'udp', '--orig-port-dst', `${port.hostPort}`];
     const address = isOnAllAddresses(port) ? [] : ['--orig-dst', port.hostIp];
     try {
       const { code, stderr } = await this.#run(['conntrack', '-D', ...selector, ...address]);

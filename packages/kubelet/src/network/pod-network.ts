@@ -1,9 +1,10 @@
 // Allocates pod IPs and keeps the node's links, routes and rules in sync. After a restart, the allocations are
 // recovered from the sandboxes' labels.
+
 import { readFile, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
-import type { Node, Pod } from '@wherry/api';
-import { hasCode, messageOf } from '../host/errors.ts';
+import type { BoundPod, Node } from '@wherry/api';
+import { messageOf, unlessMissing } from '../host/errors.ts';
 import type { RuntimePod, RuntimeSandbox } from '../runtime/plan/runtime-state.ts';
 import { type AttachedSandbox, type NetworkPlugin, PeerRouteError } from './network-plugin.ts';
 import { kernelFamilyOf } from './plan/ip-family.ts';
@@ -13,10 +14,7 @@ import type { HostPort, NodeRules } from './plan/node-ruleset.ts';
 
 /** A pod cannot be connected to the network now. */
 export class NetworkError extends Error {
-  constructor(message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.name = 'NetworkError';
-  }
+  override readonly name = 'NetworkError';
 }
 
 export interface PodNetworkOptions {
@@ -67,11 +65,7 @@ export class PodNetwork {
     // A failure shows in `problem`, and the next change tries again.
     await this.#prepare().catch((error: unknown) => this.#failed(error));
     if (this.#options.stateFile === undefined) return;
-    try {
-      this.#lastAllocated = (await readFile(this.#options.stateFile, 'utf8')).trim();
-    } catch (error) {
-      if (!hasCode(error, 'ENOENT')) throw error;
-    }
+    this.#lastAllocated = (await readFile(this.#options.stateFile, 'utf8').catch(unlessMissing))?.trim();
   }
 
   /**
@@ -94,9 +88,9 @@ export class PodNetwork {
    * Restores the host ports of running pods. Until this call the previous kubelet's rules stay, because they serve
    * these ports.
    */
-  async recoverPorts(pods: readonly Pod[]): Promise<void> {
+  async recoverPorts(pods: readonly BoundPod[]): Promise<void> {
     for (const pod of pods) {
-      const uid = pod.metadata?.uid ?? '';
+      const { uid } = pod.metadata;
       const ports = hostPortsOf(pod, this.#addresses.get(uid) ?? []).filter(hasValidHostIp);
       if (ports.length > 0) this.#hostPorts.set(uid, ports);
     }
@@ -145,9 +139,9 @@ export class PodNetwork {
   }
 
   /** @throws NetworkError when the kernel rejects the setup; the sandbox is then unusable */
-  async attach(pod: Pod, sandbox: AttachedSandbox): Promise<void> {
+  async attach(pod: BoundPod, sandbox: AttachedSandbox): Promise<void> {
     const { networkPlugin } = this.#options;
-    const uid = pod.metadata?.uid ?? '';
+    const { uid } = pod.metadata;
     const ports = hostPortsOf(pod, sandbox.ips);
     try {
       const invalid = ports.find((port) => !hasValidHostIp(port));
@@ -229,10 +223,9 @@ export class PodNetwork {
     const { networkPlugin, nodeName } = this.#options;
     const failures: unknown[] = [];
     for (const range of ranges) {
+      const routes = routesToNodes(nodes, nodeName, range.family);
       try {
-        await networkPlugin.setRoutes(routesToNodes(nodes, nodeName, range.family), range, [
-          ...this.#attached.values(),
-        ]);
+        await networkPlugin.setRoutes(routes, range, [...this.#attached.values()]);
       } catch (error) {
         if (!(error instanceof PeerRouteError)) throw error;
         failures.push(error);
@@ -241,11 +234,10 @@ export class PodNetwork {
     await this.#reconnect().catch((error: unknown) => failures.push(error));
     const check = this.#isCheckDue;
     this.#isCheckDue = false;
-    if (this.#knowsHostPorts)
-      await networkPlugin.setRules(
-        ranges.map((range) => this.#rulesOf(range, nodes)),
-        check,
-      );
+    if (this.#knowsHostPorts) {
+      const rules = ranges.map((range) => this.#rulesOf(range, nodes));
+      await networkPlugin.setRules(rules, check);
+    }
     this.#wasWorking = true;
     this.#failure = undefined;
     return failures;
@@ -272,7 +264,7 @@ const isAddress = (text: string): boolean => isIP(text) !== 0 && !text.includes(
 const hasValidHostIp = ({ hostIp }: HostPort): boolean => hostIp === '' || isAddress(hostIp);
 
 /** Each host port maps to the pod's address of the same IP family. */
-function hostPortsOf(pod: Pod, podIps: readonly string[]): readonly HostPort[] {
+function hostPortsOf(pod: BoundPod, podIps: readonly string[]): readonly HostPort[] {
   if (pod.spec?.hostNetwork === true) return [];
   return (pod.spec?.containers ?? []).flatMap((container) =>
     (container.ports ?? []).flatMap(({ hostPort, hostIP: hostIp = '', containerPort, protocol: name = 'TCP' }) => {

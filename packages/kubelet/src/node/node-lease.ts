@@ -1,6 +1,7 @@
 // The node's heartbeat: a Lease in kube-node-lease that is renewed four times in its duration (KEP-589).
+
 import { isConflict, isNotFound, type Lease, type Node, resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import { type ApiClient, withoutManagedFields } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 
@@ -53,6 +54,7 @@ async function acquire(options: NodeLeaseOptions): Promise<Lease> {
   });
 }
 
+/** managedFields make up most of a lease, and the API server keeps them when an update omits them. */
 async function renew(options: NodeLeaseOptions, held: Lease | undefined): Promise<Lease | undefined> {
   if (held === undefined) return withoutManagedFields(await acquire(options));
   try {
@@ -62,12 +64,6 @@ async function renew(options: NodeLeaseOptions, held: Lease | undefined): Promis
     if (isConflict(error) || isNotFound(error)) return undefined;
     throw error;
   }
-}
-
-/** managedFields make up most of a lease, and the API server keeps them when an update omits them. */
-function withoutManagedFields(lease: Lease): Lease {
-  const { managedFields: _, ...metadata } = lease.metadata ?? {};
-  return { ...lease, metadata };
 }
 
 /** Renews until the signal aborts. */

@@ -1,6 +1,7 @@
 // Registers the node and reports its status: computed every few seconds, written when it changed and at least every
 // five minutes.
 // Upstream: pkg/kubelet/kubelet_node_status.go.
+
 import {
   isAlreadyExists,
   isNotFound,
@@ -13,7 +14,8 @@ import {
 import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
-import type { EventSink } from '../apiclient/pod-events.ts';
+import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
+import { waitAtMost } from '../concurrency/deadline.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
 import type { DeviceAmounts } from '../devices/device-manager.ts';
 import type { ImageInfo, Runtime } from '../runtime/runtime.ts';
@@ -116,7 +118,7 @@ export class NodeStatusManager {
     for (let waitMs = registerRetryMsMin; !signal.aborted; waitMs = Math.min(waitMs * 2, registerRetryMsMax)) {
       try {
         this.#registered = await this.#limited(() => this.#tryRegister(register));
-        this.#recordEvent('Normal', 'Starting', 'Starting kubelet.');
+        this.#recordEvent('Starting', 'Starting kubelet.');
         return;
       } catch (error) {
         logger.warn({ err: error }, 'cannot register the node');
@@ -171,14 +173,10 @@ export class NodeStatusManager {
   async #readImages(): Promise<readonly ImageInfo[]> {
     const { clock, runtime, logger } = this.#options;
     if (this.#images !== undefined && clock.monotonicMs() - this.#images.atMs <= imagesReadMs) return this.#images.list;
-    const answered = new AbortController();
-    const late = pause(clock, imagesWaitMsMax, answered.signal).then(() => this.#images?.list ?? []);
-    const asked = runtime.images().catch((error: unknown) => {
-      logger.warn({ err: error }, 'cannot list the images of this node');
-      return this.#images?.list ?? [];
-    });
-    const list = await Promise.race([asked, late]);
-    answered.abort();
+    const asked = runtime
+      .images()
+      .catch((error: unknown) => void logger.warn({ err: error }, 'cannot list the images of this node'));
+    const list = (await waitAtMost(clock, imagesWaitMsMax, asked)) ?? this.#images?.list ?? [];
     this.#images = { list, atMs: clock.monotonicMs() };
     return list;
   }
@@ -226,15 +224,13 @@ export class NodeStatusManager {
     const { clock, description, logger } = this.#options;
     this.#reportedAtMs = clock.monotonicMs();
     for (const reason of conditionEvents(this.#conditions, conditions)) {
-      this.#recordEvent('Normal', reason, `Node ${description.name} status is now: ${reason}`);
+      this.#recordEvent(reason, `Node ${description.name} status is now: ${reason}`);
       logger.info({ reason, node: description.name }, 'node condition changed');
     }
     this.#conditions = conditions;
   }
 
-  #recordEvent(type: 'Normal' | 'Warning', reason: string, message: string): void {
-    const { name } = this.#options.description;
-    // Upstream's kubelet puts the node's name in the UID field, and `kubectl describe node` searches for exactly that.
-    this.#options.events.event({ apiVersion: 'v1', kind: 'Node', name, uid: name }, type, reason, message);
+  #recordEvent(reason: string, message: string): void {
+    this.#options.events.event(nodeReference(this.#options.description.name), 'Normal', reason, message);
   }
 }

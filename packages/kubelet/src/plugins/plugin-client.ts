@@ -11,6 +11,11 @@ export interface Method {
   readonly response: string;
 }
 
+/** Describes methods of one service. `Nothing` is the empty message. */
+export function methodsOf(service: string): (name: string, request: string, response?: string) => Method {
+  return (name, request, response = 'Nothing') => ({ path: `${service}/${name}`, request, response });
+}
+
 export class PluginClient implements Disposable {
   readonly #client: Client;
   readonly #messages: MessageSet;

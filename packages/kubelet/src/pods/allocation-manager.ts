@@ -1,13 +1,13 @@
 // Allocates the node's resources to pods: admission, in-place resize, and preemption for critical pods.
 // Upstream: pkg/kubelet/allocation/allocation_manager.go.
-import type { Pod } from '@wherry/api';
+import { type BoundPod, isPodActive } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { isCriticalPod } from '../podspec/pod-kind.ts';
 import { type Reservation, reservationOf } from './plan/admission.ts';
-import { rejectedStatus } from './plan/pod-status.ts';
+import { rejectedStatus, type TerminationReason } from './plan/pod-status.ts';
 import { podsToPreempt } from './plan/preemption.ts';
 import { allocatedPod, decideResize, knownAllocation } from './plan/resize.ts';
-import { isOver, type PodEnvironment, type PodState, type TerminationReason } from './pod-environment.ts';
+import type { PodEnvironment, PodState } from './pod-environment.ts';
 
 export interface AllocationHooks {
   readonly wake: (podUid: string) => void;
@@ -37,13 +37,13 @@ export class AllocationManager {
   }
 
   /** A pod that was started before the kubelet restarted needs no new admission. */
-  adopt(state: PodState, pod: Pod): void {
+  adopt(state: PodState, pod: BoundPod): void {
     const runtime = this.#environment.cache.get(state.identity.uid);
     if (pod.status?.startTime !== undefined || runtime !== undefined) state.reservation = this.#reservationOf(pod);
   }
 
   /** Without admission (hollow nodes) nothing is counted, which saves memory for thousands of pods. */
-  #reservationOf(pod: Pod): Reservation {
+  #reservationOf(pod: BoundPod): Reservation {
     return this.#environment.admission === undefined ? noReservation : reservationOf(pod);
   }
 
@@ -53,7 +53,7 @@ export class AllocationManager {
   }
 
   /** Allocates a pending resize if it fits, and returns the pod with its allocated resources. */
-  allocated(state: PodState, pod: Pod): Pod {
+  allocated(state: PodState, pod: BoundPod): BoundPod {
     const { admission, events } = this.#environment;
     if (admission === undefined) return pod;
     state.allocation ??= knownAllocation(pod);
@@ -83,7 +83,7 @@ export class AllocationManager {
   }
 
   /** A pod is admitted once. Later changes of the node do not affect pods that run. */
-  async admit(state: PodState, pod: Pod): Promise<'admitted' | 'rejected' | 'preempting'> {
+  async admit(state: PodState, pod: BoundPod): Promise<'admitted' | 'rejected' | 'preempting'> {
     if (state.reservation !== undefined) return 'admitted';
     const { admission, events, status, clock, logger } = this.#environment;
     const take = (reservation: Reservation) => {
@@ -100,17 +100,21 @@ export class AllocationManager {
   }
 
   /** Preempts other pods for a critical pod. @returns whether it will fit afterwards */
-  #preemptFor(critical: Pod): boolean {
+  #preemptFor(critical: BoundPod): boolean {
     const { admission } = this.#environment;
     if (admission === undefined) return false;
     // Pods that are terminating anyway do not count.
     const admitted = [...this.#states.values()].flatMap(({ phase, pod, reservation, termination }) =>
-      phase === 'running' && pod !== undefined && reservation !== undefined && termination === undefined && !isOver(pod)
+      phase === 'running' &&
+      pod !== undefined &&
+      reservation !== undefined &&
+      termination === undefined &&
+      isPodActive(pod)
         ? [{ pod, reservation }]
         : [],
     );
     const victims = podsToPreempt(reservationOf(critical), admitted, admission.node);
-    for (const victim of victims ?? []) this.#hooks.evict(victim.metadata?.uid ?? '', preempted);
+    for (const victim of victims ?? []) this.#hooks.evict(victim.metadata.uid, preempted);
     return victims !== undefined;
   }
 }

@@ -1,9 +1,18 @@
 // Builds the runtime's spec of a container. An unresolvable reference is a ContainerConfigError, which the pod's status
 // shows until it is resolved.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, generateContainerConfig.
+
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ConfigMap, Container, FileKeySelector, Pod, Secret, Service } from '@wherry/api';
+import type {
+  BoundPod,
+  ConfigMap,
+  Container,
+  FileKeySelector,
+  LocalObjectReference,
+  Secret,
+  Service,
+} from '@wherry/api';
 import type { References } from '../apiclient/object-cache.ts';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { cgroupSettings } from '../cgroups/plan/container-cgroup.ts';
@@ -17,7 +26,7 @@ import { expandAll } from '../podspec/expand.ts';
 import type { NodeAllocatable } from '../podspec/resource-ref.ts';
 import { type EffectiveSecurity, effectiveSecurity, nonRootViolation } from '../podspec/security.ts';
 import { latestContainer, type RuntimePod } from '../runtime/plan/runtime-state.ts';
-import type { ContainerSpec, ImageInfo, Mount } from '../runtime/runtime.ts';
+import { type ContainerSpec, type ImageInfo, identityOf, type Mount } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { visibleMounts } from '../volumes/mount/mount-points.ts';
 import { podPaths } from '../volumes/mount/paths.ts';
@@ -42,11 +51,11 @@ export interface SpecSources {
   readonly allocatable: () => NodeAllocatable;
   readonly memoryCapacityBytes: number;
   readonly run: RunCommand;
-  readonly devices: (pod: Pod, container: Container) => Promise<AllocatedDevices>;
+  readonly devices: (pod: BoundPod, container: Container) => Promise<AllocatedDevices>;
 }
 
 export interface ContainerInputs {
-  readonly pod: Pod;
+  readonly pod: BoundPod;
   readonly container: Container;
   /** The pod's current runtime state. */
   readonly runtime: RuntimePod;
@@ -64,18 +73,15 @@ type Objects = { readonly configMaps: ReadonlyMap<string, ConfigMap>; readonly s
 
 async function referredObjects(inputs: ContainerInputs, references: References): Promise<Objects> {
   const { container, pod, notOlderThanMs } = inputs;
-  const namespace = pod.metadata?.namespace ?? 'default';
-  const maps = new Set<string>();
-  const secrets = new Set<string>();
-  for (const envSource of container.envFrom ?? []) {
-    if (envSource.configMapRef?.name) maps.add(envSource.configMapRef.name);
-    if (envSource.secretRef?.name) secrets.add(envSource.secretRef.name);
-  }
-  for (const { valueFrom } of container.env ?? []) {
-    if (valueFrom?.configMapKeyRef?.name) maps.add(valueFrom.configMapKeyRef.name);
-    if (valueFrom?.secretKeyRef?.name) secrets.add(valueFrom.secretKeyRef.name);
-  }
-  const fetched = async <T>(names: ReadonlySet<string>, fetch: (name: string) => Promise<T | undefined>) => {
+  const { namespace } = pod.metadata;
+  const { envFrom = [], env = [] } = container;
+  const maps = [...envFrom.map((from) => from.configMapRef), ...env.map(({ valueFrom }) => valueFrom?.configMapKeyRef)];
+  const secrets = [...envFrom.map((from) => from.secretRef), ...env.map(({ valueFrom }) => valueFrom?.secretKeyRef)];
+  const fetched = async <T>(
+    referred: readonly (LocalObjectReference | undefined)[],
+    fetch: (name: string) => Promise<T | undefined>,
+  ) => {
+    const names = new Set(referred.flatMap((reference) => reference?.name || []));
     const found = await Promise.all([...names].map(async (name) => [name, await fetch(name)] as const));
     return new Map(found.flatMap(([name, object]) => (object === undefined ? [] : [[name, object] as const])));
   };
@@ -104,7 +110,7 @@ async function fileValues(
 
 async function kubeletMounts(rootDirectory: string, inputs: ContainerInputs): Promise<readonly Mount[]> {
   const { pod, container } = inputs;
-  const paths = podPaths(rootDirectory, pod.metadata?.uid ?? '');
+  const paths = podPaths(rootDirectory, pod.metadata.uid);
   const log = paths.terminationLog(container.name, inputs.attempt);
   await mkdir(dirname(log), { recursive: true });
   await writeFile(log, '');
@@ -148,14 +154,26 @@ function processNamespace({ pod, container, runtime }: ContainerInputs): Contain
   return { container: found.id };
 }
 
+/** The part of a spec that says which run of which container it is. Simulated containers have it too. */
+export function containerIdentity({
+  pod,
+  container,
+  sandboxId,
+  attempt,
+  backoffMs,
+  image,
+  imageReference,
+}: ContainerInputs) {
+  const run = { name: container.name, attempt, specHash: containerHash(container), backoffMs };
+  const ofImage = { image: imageReference, imageId: image.reference, imageInfo: image };
+  return { pod: identityOf(pod), sandboxId, graceSeconds: podGraceSeconds(pod), ...run, ...ofImage };
+}
+
 /** @throws ContainerConfigError when a reference cannot be resolved now */
 export async function containerSpec(inputs: ContainerInputs, sources: SpecSources): Promise<ContainerSpec> {
   const { pod, container, image } = inputs;
-  const security = effectiveSecurity(
-    pod,
-    container,
-    [...inputs.volumes.values()].flatMap(({ group }) => group ?? []),
-  );
+  const volumeGroups = [...inputs.volumes.values()].flatMap(({ group }) => group ?? []);
+  const security = effectiveSecurity(pod, container, volumeGroups);
   const violation = nonRootViolation(security, image.user);
   if (violation !== undefined)
     throw new ContainerConfigError(`${violation} (pod: "${podDescription(pod)}", container: ${container.name})`);
@@ -176,26 +194,16 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
   }
   const lookUp = (name: string) => environment.get(name);
   const { rootDirectory = '' } = sources.place;
-  const paths = podPaths(rootDirectory, pod.metadata?.uid ?? '');
+  const paths = podPaths(rootDirectory, pod.metadata.uid);
   const mountInputs = { pod, container, volumes: inputs.volumes, paths, run: sources.run, lookUp };
   const volumes =
     rootDirectory === '' ? [] : [...(await kubeletMounts(rootDirectory, inputs)), ...(await volumeMounts(mountInputs))];
   // Devices come last, so that a container that fails earlier holds none.
   const granted = await sources.devices(pod, container);
-  const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
   const given = (list: readonly string[] | undefined) =>
     list === undefined || list.length === 0 ? undefined : expandAll(list, lookUp);
   return {
-    pod: { uid, name, namespace },
-    sandboxId: inputs.sandboxId,
-    name: container.name,
-    attempt: inputs.attempt,
-    specHash: containerHash(container),
-    backoffMs: inputs.backoffMs,
-    graceSeconds: podGraceSeconds(pod),
-    image: inputs.imageReference,
-    imageId: image.reference,
-    imageInfo: image,
+    ...containerIdentity(inputs),
     command: given(container.command),
     args: given(container.args),
     environment: new Map([...granted.environment, ...environment]),

@@ -1,6 +1,6 @@
 // Starts one container: back-off, image pull, creation, start, postStart hook. Each failure has upstream's reason.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, startContainer.
-import type { Container, Pod } from '@wherry/api';
+import type { BoundPod, Container } from '@wherry/api';
 import { formatDuration } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { messageOf } from '../host/errors.ts';
@@ -17,7 +17,6 @@ import {
 } from '../runtime/plan/runtime-state.ts';
 import { RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
-import type { ContainerInputs } from './container-spec.ts';
 import { type ImageVolumesOutcome, withImageVolumes } from './image-volumes.ts';
 import { runHook } from './lifecycle-hooks.ts';
 import { podGraceSeconds } from './plan/termination.ts';
@@ -25,7 +24,7 @@ import { orAborted, type PodEnvironment, type PodState } from './pod-environment
 import { killContainer } from './pod-termination.ts';
 
 export interface StartInputs {
-  readonly pod: Pod;
+  readonly pod: BoundPod;
   readonly container: Container;
   readonly runtime: RuntimePod;
   /** The pod as the plan saw it, before any container was killed. */
@@ -98,20 +97,17 @@ export async function startContainer(
   if (image.kind === 'failed') return imageFailed(image);
   const backoffMs = exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs).backoffMs;
   const attempt = nextAttempt(pod, name, previous);
-  const created = await create(
-    state,
-    {
-      ...inputs,
-      volumes: volumes.volumes,
-      attempt,
-      backoffMs,
-      image: image.image,
-      imageReference: image.reference,
-    },
-    environment,
-    signal,
-  );
-  if (typeof created !== 'string') return created;
+  const resolved = { volumes: volumes.volumes, image: image.image, imageReference: image.reference };
+  let created: string;
+  try {
+    // Referenced objects must have been read after the pod arrived, or on a retry after the failure.
+    const notOlderThanMs = state.startFailures.has(name) ? clock.monotonicMs() : state.knownAtMs;
+    const spec = await environment.makeSpec({ ...inputs, ...resolved, attempt, backoffMs, notOlderThanMs });
+    signal.throwIfAborted();
+    created = await environment.runtime.createContainer(spec, signal);
+  } catch (error) {
+    return creationFailed(state, inputs, error, environment, signal);
+  }
   state.resized.delete(name);
   if (!(await inputs.sandboxRuns)) {
     await environment.runtime.remove(created);
@@ -132,28 +128,10 @@ export async function startContainer(
 }
 
 /** If the runtime has lost all earlier runs, the count continues from the API's restartCount. */
-function nextAttempt(pod: Pod, name: string, previous: RuntimeContainer | undefined): number {
+function nextAttempt(pod: BoundPod, name: string, previous: RuntimeContainer | undefined): number {
   if (previous !== undefined) return previous.attempt + 1;
   const known = everyStatus(pod).find((status) => status.name === name);
   return known?.containerID === undefined ? 0 : known.restartCount + 1;
-}
-
-/** @returns the ID of the new container, or the failure */
-async function create(
-  state: PodState,
-  inputs: Omit<ContainerInputs, 'notOlderThanMs'>,
-  environment: PodEnvironment,
-  signal: AbortSignal,
-): Promise<string | StartOutcome> {
-  const { container } = inputs;
-  try {
-    const notOlderThanMs = notOlderThan(state, container, environment);
-    const spec = await environment.makeSpec({ ...inputs, notOlderThanMs });
-    signal.throwIfAborted();
-    return await environment.runtime.createContainer(spec, signal);
-  } catch (error) {
-    return creationFailed(state, inputs, error, environment, signal);
-  }
 }
 
 /** Records a failed creation. @throws unexpected errors */
@@ -173,11 +151,6 @@ function creationFailed(
   return fail(state, container.name, { reason, message }, retryMs);
 }
 
-/** Referenced objects must have been read after the pod arrived, or on a retry after the failure. */
-function notOlderThan(state: PodState, container: Container, environment: PodEnvironment): number {
-  return state.startFailures.has(container.name) ? environment.clock.monotonicMs() : state.knownAtMs;
-}
-
 async function postStart(
   state: PodState,
   inputs: StartInputs,
@@ -185,21 +158,12 @@ async function postStart(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<StartOutcome> {
-  const {
-    pod,
-    container,
-    podIps: [podIp = ''],
-  } = inputs;
+  const { pod, container, podIps } = inputs;
   const hook = container.lifecycle?.postStart;
   if (hook === undefined) return { kind: 'started' };
   try {
-    const work = runHook(
-      hook,
-      { pod, container, containerId: id, podIp },
-      { timeoutMs: postStartMsMax, signal },
-      environment,
-    );
-    await orAborted(work, signal);
+    const target = { pod, container, containerId: id, podIp: podIps[0] ?? '' };
+    await orAborted(runHook(hook, target, { timeoutMs: postStartMsMax, signal }, environment), signal);
     return { kind: 'started' };
   } catch (error) {
     if (signal.aborted) throw error;
@@ -207,17 +171,11 @@ async function postStart(
     // As upstream, the event omits the hook's output: it may be secret, and events have more readers than logs.
     environment.events.container(pod, container.name, 'Warning', 'FailedPostStartHook', 'PostStartHook failed');
     environment.logger.warn({ err: error, pod: state.identity, container: container.name }, 'a postStart hook failed');
-    const kill = {
-      id,
-      name: container.name,
-      message: 'FailedPostStartHook',
-      graceMs: podGraceSeconds(pod) * 1000,
-      runPreStop: true,
-    };
+    const graceMs = podGraceSeconds(pod) * 1000;
+    const kill = { id, name: container.name, message: 'FailedPostStartHook', graceMs, runPreStop: true };
     // The preStop hook needs the address of a sandbox that may be newer than the cache.
     await environment.cache.refresh(state.identity);
     await killContainer(state, pod, kill, environment, signal);
-    state.startFailures.set(container.name, { reason: 'PostStartHookError', message });
-    return { kind: 'failed', retryAfterMs: startRetryMs };
+    return fail(state, container.name, { reason: 'PostStartHookError', message }, startRetryMs);
   }
 }

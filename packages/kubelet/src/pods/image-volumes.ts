@@ -1,5 +1,5 @@
 // Image volumes are pulled and mounted when the first container that uses one is about to start.
-import type { Container, Pod } from '@wherry/api';
+import type { BoundPod, Container } from '@wherry/api';
 import type { ImageOutcome } from '../images/image-puller.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodEnvironment } from './pod-environment.ts';
@@ -14,7 +14,7 @@ export type ImageVolumesOutcome =
  * @throws RuntimeError when the engine cannot provide an image's files
  */
 export async function withImageVolumes(
-  pod: Pod,
+  pod: BoundPod,
   container: Container,
   others: HostVolumes,
   { volumes, puller }: Pick<PodEnvironment, 'volumes' | 'puller'>,

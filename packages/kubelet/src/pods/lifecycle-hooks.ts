@@ -1,14 +1,14 @@
 // Runs postStart and preStop hooks: exec, httpGet or sleep.
 // Upstream: pkg/kubelet/lifecycle/handlers.go.
+
 import { type Container, type HTTPGetAction, type LifecycleHandler, type Pod, quote } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
-import { type PodEvents, podDescription } from '../apiclient/pod-events.ts';
+import { podDescription } from '../apiclient/pod-events.ts';
 import { withDeadline } from '../concurrency/deadline.ts';
 import { messageOf } from '../host/errors.ts';
-import { type HttpGet, httpResponseToHttps } from '../probes/http-probe.ts';
+import { httpResponseToHttps } from '../probes/http-probe.ts';
 import { httpRequest, withoutHeader } from '../probes/plan/http-request.ts';
-import type { Runtime } from '../runtime/runtime.ts';
+import type { PodEnvironment } from './pod-environment.ts';
 
 export interface HookTarget {
   readonly pod: Pod;
@@ -17,12 +17,7 @@ export interface HookTarget {
   readonly podIp: string;
 }
 
-interface HookEnvironment {
-  readonly runtime: Runtime;
-  readonly clock: Clock;
-  readonly httpGet: HttpGet;
-  readonly events: PodEvents;
-}
+type HookEnvironment = Pick<PodEnvironment, 'runtime' | 'clock' | 'httpGet' | 'events'>;
 
 /**
  * Any status counts as success. As upstream, an HTTPS request that gets a plain HTTP response is repeated over HTTP,

@@ -1,5 +1,5 @@
 // Merges API pods and static pods into one source. A static pod carries its mirror's status, and mirrors are hidden.
-import type { Pod } from '@wherry/api';
+import { type BoundPod, objectKey } from '@wherry/api';
 import type { Change } from '@wherry/client';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import { isMirrorPod } from '../podspec/pod-kind.ts';
@@ -15,18 +15,15 @@ export class MergedPodSource implements PodSource {
     this.#statics = statics;
   }
 
-  get(key: string): Pod | undefined {
+  get(key: string): BoundPod | undefined {
     const apiPod = this.#api.get(key);
     const staticPod = this.#statics.get(key);
     if (staticPod !== undefined) return withMirror(staticPod, apiPod);
     return apiPod !== undefined && isMirrorPod(apiPod) ? undefined : apiPod;
   }
 
-  list(): Pod[] {
-    const statics = this.#statics.list().map((pod) => {
-      const key = `${pod.metadata?.namespace}/${pod.metadata?.name}`;
-      return withMirror(pod, this.#api.get(key));
-    });
+  list(): BoundPod[] {
+    const statics = this.#statics.list().map((pod) => withMirror(pod, this.#api.get(objectKey(pod))));
     return [...this.#api.list().filter((pod) => !isMirrorPod(pod)), ...statics];
   }
 
@@ -35,7 +32,7 @@ export class MergedPodSource implements PodSource {
   }
 
   /** Changes of manifests come from `StaticPods`, which does not wait for the API server. */
-  onChange(handler: (change: Change<Pod>) => void): () => void {
+  onChange(handler: (change: Change<BoundPod>) => void): () => void {
     return this.#api.onChange((change) => {
       if (!isMirrorPod(change.object)) {
         handler(change);

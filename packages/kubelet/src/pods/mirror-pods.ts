@@ -1,7 +1,7 @@
 // Keeps a mirror pod in the API for each static pod. A deleted mirror is recreated; only removing the manifest stops a
 // static pod.
 // Upstream: pkg/kubelet/pod/mirror_client.go.
-import { type Node, type Pod, resources } from '@wherry/api';
+import { type BoundPod, type Node, objectKey, resources } from '@wherry/api';
 import { type ApiClient, runWorkers, WorkQueue } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import type { PodSource } from '../apiclient/pod-source.ts';
@@ -32,7 +32,7 @@ const recreateDelayMs = 500;
 export function keepMirrorPods(options: MirrorPodsOptions): void {
   const { pods, statics, clock, logger, scope } = options;
   const queue = new WorkQueue(clock, backoff);
-  statics.onChange(({ object }) => queue.add(`${object.metadata?.namespace}/${object.metadata?.name}`));
+  statics.onChange(({ object }) => queue.add(objectKey(object)));
   scope.run('mirror pods', async (signal) => {
     // Before the first list every mirror would seem to be missing.
     await pods.synced(signal);
@@ -69,7 +69,7 @@ async function reconcileMirror(
 }
 
 /** The deletion triggers another reconcile, which creates a new mirror if needed. */
-async function remove(client: ApiClient, mirror: Pod): Promise<void> {
-  const { name = '', namespace = '', uid = '' } = mirror.metadata ?? {};
+async function remove(client: ApiClient, mirror: BoundPod): Promise<void> {
+  const { name, namespace, uid } = mirror.metadata;
   await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid } });
 }

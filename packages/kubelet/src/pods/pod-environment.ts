@@ -1,5 +1,5 @@
 // The dependencies of a pod worker, and the state that it keeps between two syncs.
-import type { Pod, Service } from '@wherry/api';
+import type { BoundPod, PodStatus, Service } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { ImagePuller } from '../images/image-puller.ts';
@@ -7,12 +7,13 @@ import type { ClusterDns, ResolverConfig } from '../network/plan/dns.ts';
 import type { PodNetwork } from '../network/pod-network.ts';
 import type { HttpGet } from '../probes/http-probe.ts';
 import type { ProbeManager } from '../probes/probe-manager.ts';
-import type { StartFailure } from '../runtime/plan/runtime-state.ts';
+import type { RuntimePod, StartFailure } from '../runtime/plan/runtime-state.ts';
 import type { ContainerSpec, PodIdentity, Runtime } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodVolumes } from '../volumes/pod-volumes.ts';
 import type { ContainerInputs, NodeHost } from './container-spec.ts';
 import type { Reservation } from './plan/admission.ts';
+import { type PodStatusInputs, podStatus, type TerminationReason, withReported } from './plan/pod-status.ts';
 import type { Allocation, PendingResize } from './plan/resize.ts';
 import type { Pleg } from './pleg.ts';
 import type { PodAdmission } from './pod-admission.ts';
@@ -47,14 +48,6 @@ export interface PodEnvironment {
   readonly drainMs: number;
 }
 
-/** Why the kubelet terminates a pod on its own initiative. */
-export interface TerminationReason {
-  readonly reason: string;
-  readonly message: string;
-  /** The pod's `DisruptionTarget` condition, if the node is the cause. */
-  readonly disruption?: { readonly reason: string; readonly message: string };
-}
-
 export type WorkerPhase = 'running' | 'terminating' | 'terminated';
 
 export interface PodState {
@@ -68,7 +61,7 @@ export interface PodState {
   /** Containers that were resized since their creation. Their crash back-off is reset. */
   readonly resized: Set<string>;
   /** The newest spec; undefined for pods that only the runtime knows. */
-  pod: Pod | undefined;
+  pod: BoundPod | undefined;
   /** The pod has been removed from the API. */
   removed: boolean;
   phase: WorkerPhase;
@@ -99,7 +92,7 @@ export interface PodState {
   graceMs: number;
 }
 
-export function newPodState(identity: PodIdentity, pod: Pod | undefined, nowMonotonicMs: number): PodState {
+export function newPodState(identity: PodIdentity, pod: BoundPod | undefined, nowMonotonicMs: number): PodState {
   return {
     identity,
     reservation: undefined,
@@ -142,10 +135,16 @@ export async function orAborted<T>(work: Promise<T>, signal: AbortSignal): Promi
   }
 }
 
-/** Whether the pod is in a terminal phase or is being deleted. */
-export function isOver(pod: Pod): boolean {
-  const phase = pod.status?.phase;
-  return pod.metadata?.deletionTimestamp !== undefined || phase === 'Succeeded' || phase === 'Failed';
+/** The pod's status from its runtime state, built on the status that was last set. */
+export function computeStatus(
+  pod: BoundPod,
+  runtime: RuntimePod,
+  { runtime: { name }, probes, status, place, clock }: PodEnvironment,
+  more: Partial<PodStatusInputs> = {},
+): PodStatus {
+  const base = withReported(pod, status.get(pod.metadata.uid));
+  const node = { runtimeName: name, probes, hostIps: place.hostIps, nowMs: clock.now() };
+  return podStatus(base, { ...node, runtime, startFailures: new Map(), terminal: false, ...more });
 }
 
 /** The part of the environment that only matters when containers run real processes. Hollow nodes replace it with stubs. */

@@ -1,17 +1,18 @@
 // The pod workers. Each pod moves through running, terminating and terminated. The API, the PLEG, probes and timers
 // only wake a pod; its sync then reads the latest state.
 // Upstream: pkg/kubelet/pod_workers.go.
-import type { Pod } from '@wherry/api';
+import { type BoundPod, getCondition, isPodActive } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import { isStaticPod } from '../podspec/pod-kind.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
-import type { PodIdentity } from '../runtime/runtime.ts';
+import { identityOf, type PodIdentity } from '../runtime/runtime.ts';
 import { AllocationManager } from './allocation-manager.ts';
 import { removeOrphanedVolumes } from './orphaned-volumes.ts';
+import type { TerminationReason } from './plan/pod-status.ts';
 import { graceAfterHookMs } from './plan/termination.ts';
-import { isOver, newPodState, type PodEnvironment, type PodState, type TerminationReason } from './pod-environment.ts';
+import { newPodState, type PodEnvironment, type PodState } from './pod-environment.ts';
 import {
   currentGraceMs,
   releaseVolumes,
@@ -119,19 +120,19 @@ export class PodWorkers {
   }
 
   /** Pods that are admitted and not terminating. */
-  active(): readonly Pod[] {
+  active(): readonly BoundPod[] {
     return [...this.#states.values()].flatMap(({ phase, reservation, pod }) =>
       phase === 'running' && reservation !== undefined && pod !== undefined ? [pod] : [],
     );
   }
 
   /** Pods of this node as last known from the API. */
-  list(): readonly Pod[] {
+  list(): readonly BoundPod[] {
     return [...this.#states.values()].flatMap((state) => (state.pod === undefined ? [] : [state.pod]));
   }
 
-  find(namespace: string, name: string): Pod | undefined {
-    return this.list().find((pod) => pod.metadata?.namespace === namespace && pod.metadata.name === name);
+  find(namespace: string, name: string): BoundPod | undefined {
+    return this.list().find((pod) => pod.metadata.namespace === namespace && pod.metadata.name === name);
   }
 
   /** Starts the workers. API pods are left alone until the first list, which decides which are orphans. */
@@ -145,7 +146,7 @@ export class PodWorkers {
     const found = await this.#firstList(signal);
     if (found === undefined) return;
     network.recover(found);
-    const follow = ({ kind, object }: { readonly kind: string; readonly object: Pod }) =>
+    const follow = ({ kind, object }: { readonly kind: string; readonly object: BoundPod }) =>
       kind === 'deleted' ? this.#removed(object) : this.#updated(object);
     // Static pods run without the API server too.
     statics?.onChange(follow);
@@ -179,25 +180,25 @@ export class PodWorkers {
     return undefined;
   }
 
-  #updated(pod: Pod): void {
-    const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
+  #updated(pod: BoundPod): void {
+    const { uid } = pod.metadata;
     const known = this.#states.get(uid);
     // The pod is being terminated as an orphan. It starts again afterwards.
     if (known?.removed === true) return;
-    const state = known ?? newPodState({ uid, name, namespace }, pod, this.#environment.clock.monotonicMs());
+    const state = known ?? newPodState(identityOf(pod), pod, this.#environment.clock.monotonicMs());
     this.#states.set(uid, state);
     if (known === undefined) this.#allocations.adopt(state, pod);
     const statusOnly = known?.pod !== undefined && !needsSync(known.pod, pod);
     state.pod = pod;
-    if (pod.metadata?.deletionTimestamp !== undefined) this.#deleting(state);
+    if (pod.metadata.deletionTimestamp !== undefined) this.#deleting(state);
     // Mostly the echo of our own status update. After an outage, though, the node controller has marked the pod as not
     // ready.
     this.#environment.status.seen(pod);
     if (!statusOnly) this.wake(uid);
   }
 
-  #removed(pod: Pod): void {
-    const state = this.#states.get(pod.metadata?.uid ?? '');
+  #removed(pod: BoundPod): void {
+    const state = this.#states.get(pod.metadata.uid);
     if (state === undefined) return;
     state.pod = pod;
     state.removed = true;
@@ -255,7 +256,7 @@ export class PodWorkers {
   /** @returns milliseconds until the next sync, or undefined once the pod must terminate */
   async #run(state: PodState, stop: AbortSignal): Promise<number | 'rejected' | undefined> {
     const { pod } = state;
-    if (pod === undefined || state.removed || state.termination !== undefined || isOver(pod)) return undefined;
+    if (pod === undefined || state.removed || state.termination !== undefined || !isPodActive(pod)) return undefined;
     if (this.#hasPredecessor(state)) return predecessorCheckMs;
     const admitted = await this.#allocations.admit(state, pod);
     if (admitted !== 'admitted') return admitted === 'rejected' ? 'rejected' : preemptionCheckMs;
@@ -281,7 +282,7 @@ export class PodWorkers {
   async #syncTerminatedPod(state: PodState): Promise<void> {
     this.#allocations.retryDeferredResizes(state);
     const { uid } = state.identity;
-    const deleting = state.pod?.metadata?.deletionTimestamp !== undefined;
+    const deleting = state.pod?.metadata.deletionTimestamp !== undefined;
     if (!state.removed && !deleting) return releaseVolumes(state, this.#environment);
     await removePod(state, this.#environment);
     // While finalizers keep the object, its state is kept too, so that the pod is not started again.
@@ -290,24 +291,24 @@ export class PodWorkers {
     this.#states.delete(uid);
     const { namespace, name } = state.identity;
     const present = this.#options.pods.get(`${namespace}/${name}`);
-    if (present?.metadata?.uid === uid) this.#updated(present);
+    if (present?.metadata.uid === uid) this.#updated(present);
   }
 }
 
 /** Whether an update matters to the kubelet: spec, projected metadata, readiness gates or termination. */
-function needsSync(before: Pod, after: Pod): boolean {
-  const gateStatuses = (pod: Pod) =>
+function needsSync(before: BoundPod, after: BoundPod): boolean {
+  const gateStatuses = (pod: BoundPod) =>
     (pod.spec?.readinessGates ?? [])
-      .map((gate) => pod.status?.conditions?.find(({ type }) => type === gate.conditionType)?.status)
+      .map((gate) => getCondition(pod.status?.conditions, gate.conditionType)?.status)
       .join();
   return (
-    after.metadata?.generation === undefined ||
-    before.metadata?.generation !== after.metadata.generation ||
-    before.metadata?.deletionTimestamp !== after.metadata?.deletionTimestamp ||
-    before.metadata?.deletionGracePeriodSeconds !== after.metadata?.deletionGracePeriodSeconds ||
-    !jsonEqual(before.metadata?.labels, after.metadata?.labels) ||
-    !jsonEqual(before.metadata?.annotations, after.metadata?.annotations) ||
-    isOver(before) !== isOver(after) ||
+    after.metadata.generation === undefined ||
+    before.metadata.generation !== after.metadata.generation ||
+    before.metadata.deletionTimestamp !== after.metadata.deletionTimestamp ||
+    before.metadata.deletionGracePeriodSeconds !== after.metadata.deletionGracePeriodSeconds ||
+    !jsonEqual(before.metadata.labels, after.metadata.labels) ||
+    !jsonEqual(before.metadata.annotations, after.metadata.annotations) ||
+    isPodActive(before) !== isPodActive(after) ||
     gateStatuses(before) !== gateStatuses(after)
   );
 }

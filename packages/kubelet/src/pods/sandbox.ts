@@ -1,7 +1,8 @@
 // Creates a pod's sandbox: the namespaces that its containers share, its addresses, /etc/hosts and /etc/resolv.conf.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go.
+
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import type { Pod } from '@wherry/api';
+import type { BoundPod } from '@wherry/api';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import { messageOf } from '../host/errors.ts';
 import {
@@ -13,7 +14,7 @@ import {
   truncateResolver,
 } from '../network/plan/dns.ts';
 import { normalSysctl } from '../podspec/sysctls.ts';
-import type { PodIdentity, SandboxSpec } from '../runtime/runtime.ts';
+import { identityOf, type SandboxSpec } from '../runtime/runtime.ts';
 import { podPaths } from '../volumes/mount/paths.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import type { PodEnvironment } from './pod-environment.ts';
@@ -30,8 +31,7 @@ export interface SandboxInUse {
 const hostnameCharsMax = 64;
 
 function sandboxSpec(
-  pod: Pod,
-  identity: PodIdentity,
+  pod: BoundPod,
   attempt: number,
   ips: readonly string[] | undefined,
   clusterDomain: string,
@@ -47,7 +47,7 @@ function sandboxSpec(
     );
   }
   return {
-    pod: identity,
+    pod: identityOf(pod),
     attempt,
     runtimeHandler,
     hostname: usesFqdn ? fqdn : hostname,
@@ -71,8 +71,7 @@ function sandboxSpec(
  * @returns undefined on a failure, which has been reported as an event
  */
 export async function beginSandbox(
-  pod: Pod,
-  identity: PodIdentity,
+  pod: BoundPod,
   attempt: number,
   environment: PodEnvironment,
   onRunning: (id: string, ips: readonly string[]) => void,
@@ -82,7 +81,7 @@ export async function beginSandbox(
   const reportFailure = (error: unknown): void => {
     if (signal.aborted && error === signal.reason) return;
     const message = messageOf(error);
-    logger.warn({ err: error, pod: identity }, 'cannot create a sandbox');
+    logger.warn({ err: error, pod: identityOf(pod) }, 'cannot create a sandbox');
     events.pod(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`);
   };
   if (network.problem !== undefined && pod.spec?.hostNetwork !== true) {
@@ -90,7 +89,7 @@ export async function beginSandbox(
     return undefined;
   }
   try {
-    const { id, podIps, started } = await createSandbox(pod, identity, attempt, environment, signal);
+    const { id, podIps, started } = await createSandbox(pod, attempt, environment, signal);
     const running = started.then(() => onRunning(id, podIps));
     const runs = running.then(
       () => true,
@@ -106,25 +105,19 @@ export async function beginSandbox(
   }
 }
 
-async function createSandbox(
-  pod: Pod,
-  identity: PodIdentity,
-  attempt: number,
-  environment: PodEnvironment,
-  signal: AbortSignal,
-) {
+async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnvironment, signal: AbortSignal) {
   const { runtime, network, dns, place } = environment;
   if (pod.spec?.hostUsers === false) {
     // Docker maps users for all of its containers or for none.
     throw new Error("can't set `spec.hostUsers: false`, runtime does not support user namespaces");
   }
   const handler = await environment.runtimeHandler(pod);
-  const ips = pod.spec?.hostNetwork === true ? undefined : await network.reserve(identity.uid);
+  const ips = pod.spec?.hostNetwork === true ? undefined : await network.reserve(pod.metadata.uid);
   const podIps = ips ?? place.hostIps;
   // The files are written while the sandbox is created and started.
   const files = writeDnsFiles(pod, podIps, environment);
   files.catch(() => undefined);
-  const id = await runtime.createSandbox(sandboxSpec(pod, identity, attempt, ips, dns.domain, handler), signal);
+  const id = await runtime.createSandbox(sandboxSpec(pod, attempt, ips, dns.domain, handler), signal);
   const start = async (): Promise<void> => {
     const pid = await runtime.startSandbox(id, signal);
     if (ips !== undefined) await network.attach(pod, { id, pid, ips });
@@ -133,10 +126,10 @@ async function createSandbox(
   return { id, podIps, started: start() };
 }
 
-async function writeDnsFiles(pod: Pod, podIps: readonly string[], environment: PodEnvironment): Promise<void> {
+async function writeDnsFiles(pod: BoundPod, podIps: readonly string[], environment: PodEnvironment): Promise<void> {
   const { place, dns, hostResolver, events } = environment;
   if (place.rootDirectory === undefined) return;
-  const paths = podPaths(place.rootDirectory, pod.metadata?.uid ?? '');
+  const paths = podPaths(place.rootDirectory, pod.metadata.uid);
   await mkdir(paths.root, { recursive: true, mode: 0o750 });
   const hosts =
     pod.spec?.hostNetwork === true

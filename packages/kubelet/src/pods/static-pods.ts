@@ -1,8 +1,9 @@
 // Reads static pods from the manifests in a file or directory. They run with or without an API server.
 // Upstream: pkg/kubelet/config/file.go.
+
 import { readdir, readFile, stat, watch } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Pod } from '@wherry/api';
+import { type BoundPod, objectKey } from '@wherry/api';
 import { readYaml } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { unlessMissing } from '../host/errors.ts';
@@ -18,7 +19,7 @@ export interface StaticPodsOptions {
 
 export interface StaticPodChange {
   readonly kind: 'updated' | 'deleted';
-  readonly object: Pod;
+  readonly object: BoundPod;
 }
 
 /** Upstream's --file-check-frequency. Changes that inotify reports are seen at once. */
@@ -28,13 +29,9 @@ const manifestsMax = 200;
 /** Editors write a file in several steps. */
 const settleMs = 100;
 
-function keyOf(pod: Pod): string {
-  return `${pod.metadata?.namespace}/${pod.metadata?.name}`;
-}
-
 export class StaticPods {
   readonly #options: StaticPodsOptions;
-  readonly #pods = new Map<string, Pod>();
+  readonly #pods = new Map<string, BoundPod>();
   readonly #handlers = new Set<(change: StaticPodChange) => void>();
 
   readonly #firstRead = Promise.withResolvers<void>();
@@ -44,11 +41,11 @@ export class StaticPods {
   }
 
   /** @param key `namespace/name` */
-  get(key: string): Pod | undefined {
+  get(key: string): BoundPod | undefined {
     return this.#pods.get(key);
   }
 
-  list(): readonly Pod[] {
+  list(): readonly BoundPod[] {
     return [...this.#pods.values()];
   }
 
@@ -91,13 +88,13 @@ export class StaticPods {
 
   /** Reads the manifests and notifies the handlers of the differences. */
   async read(): Promise<void> {
-    const found = new Map<string, Pod>();
+    const found = new Map<string, BoundPod>();
     for (const file of await this.#files()) {
       const pod = await this.#podIn(file);
-      if (pod !== undefined) found.set(keyOf(pod), pod);
+      if (pod !== undefined) found.set(objectKey(pod), pod);
     }
     for (const [key, pod] of this.#pods) {
-      if (found.get(key)?.metadata?.uid === pod.metadata?.uid) continue;
+      if (found.get(key)?.metadata.uid === pod.metadata.uid) continue;
       this.#pods.delete(key);
       this.#notify({ kind: 'deleted', object: pod });
     }
@@ -129,7 +126,7 @@ export class StaticPods {
   }
 
   /** An invalid manifest is logged and skipped. */
-  async #podIn(file: string): Promise<Pod | undefined> {
+  async #podIn(file: string): Promise<BoundPod | undefined> {
     const { nodeName, clock, logger } = this.#options;
     try {
       const manifest = readYaml(await readFile(file)).value;

@@ -1,7 +1,16 @@
 // Writes pod statuses to the API server: only changes, and only the latest status. It also removes a deleted pod's
 // object once the pod has terminated. Writes are retried for as long as the API server is down.
 // Upstream: pkg/kubelet/status/status_manager.go.
-import { isConflict, isNotFound, isPodTerminal, type Pod, type PodStatus, resources } from '@wherry/api';
+import {
+  type BoundPod,
+  isBeingDeleted,
+  isConflict,
+  isNotFound,
+  isPodTerminal,
+  type Pod,
+  type PodStatus,
+  resources,
+} from '@wherry/api';
 import { type ApiClient, runWorkers, WorkQueue } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
 import type { PodSource } from '../apiclient/pod-source.ts';
@@ -49,7 +58,7 @@ function apiStateOf(pod: Pod): ApiState {
   return {
     revision: BigInt(pod.metadata?.resourceVersion ?? '0'),
     status: pod.status,
-    deleted: pod.metadata?.deletionTimestamp !== undefined,
+    deleted: isBeingDeleted(pod),
   };
 }
 
@@ -65,14 +74,8 @@ export class StatusManager {
 
   start(): void {
     const { scope, logger, writers = writersDefault } = this.#options;
-    runWorkers({
-      name: 'pod-status',
-      queue: this.#queue,
-      workers: writers,
-      scope,
-      logger,
-      reconcile: (uid) => this.#write(uid),
-    });
+    const reconcile = (uid: string) => this.#write(uid);
+    runWorkers({ name: 'pod-status', queue: this.#queue, workers: writers, scope, logger, reconcile });
   }
 
   /** The status that was last set, written or not. */
@@ -80,22 +83,15 @@ export class StatusManager {
     return this.#entries.get(uid)?.status;
   }
 
-  set(pod: Pod, status: PodStatus): void {
-    const uid = pod.metadata?.uid ?? '';
+  set(pod: BoundPod, status: PodStatus): void {
+    const { uid } = pod.metadata;
     const entry = this.#entries.get(uid);
     if (entry !== undefined) entry.status = status;
     else {
-      const { namespace = '', name = '' } = pod.metadata ?? {};
+      const { namespace, name } = pod.metadata;
       const nodeName = pod.spec?.nodeName ?? '';
-      this.#entries.set(uid, {
-        namespace,
-        name,
-        nodeName,
-        status,
-        finished: false,
-        removed: false,
-        written: undefined,
-      });
+      const progress = { finished: false, removed: false, written: undefined };
+      this.#entries.set(uid, { namespace, name, nodeName, status, ...progress });
     }
     if (statusPatch(this.#current(uid)?.status, status) !== undefined) this.#queue.add(uid);
   }
@@ -116,16 +112,15 @@ export class StatusManager {
   /**
    * Handles an update from the API: the echo of our write, or another client's change of fields that the kubelet owns.
    */
-  seen(pod: Pod): void {
-    const entry = this.#entries.get(pod.metadata?.uid ?? '');
+  seen(pod: BoundPod): void {
+    const entry = this.#entries.get(pod.metadata.uid);
     if (entry === undefined) return;
     const known = apiStateOf(pod);
     if (entry.written !== undefined && entry.written.revision > known.revision) return;
     entry.written = undefined;
     // A terminal phase that another client set is final.
     if (isPodTerminal(pod) && entry.status.phase !== known.status?.phase) return;
-    if (statusPatch(known.status, entry.status) !== undefined)
-      this.#queue.addAfter(pod.metadata?.uid ?? '', revertDelayMs);
+    if (statusPatch(known.status, entry.status) !== undefined) this.#queue.addAfter(pod.metadata.uid, revertDelayMs);
     // Shares the API's copy to save memory, unless it has conditions of other clients.
     else if (known.status?.conditions?.length === entry.status.conditions?.length) entry.status = known.status ?? {};
   }
@@ -136,7 +131,7 @@ export class StatusManager {
     if (entry === undefined) return undefined;
     if (entry.written !== undefined) return entry.written;
     const cached = this.#options.pods.get(`${entry.namespace}/${entry.name}`);
-    return cached?.metadata?.uid === uid ? apiStateOf(cached) : undefined;
+    return cached?.metadata.uid === uid ? apiStateOf(cached) : undefined;
   }
 
   async #write(uid: string): Promise<void> {
@@ -164,7 +159,7 @@ export class StatusManager {
     } catch (error) {
       // The pod is gone, or another one has its name, so there is nothing to update.
       if (!isNotFound(error) && !isConflict(error)) throw error;
-      const stillExists = this.#options.pods.get(`${namespace}/${name}`)?.metadata?.uid === uid;
+      const stillExists = this.#options.pods.get(`${namespace}/${name}`)?.metadata.uid === uid;
       if (isConflict(error) && stillExists) throw error;
     }
   }

@@ -1,8 +1,10 @@
 // One sync of a pod that should be running: read the runtime, report the status, compute the actions, execute them.
 // Upstream: pkg/kubelet/kubelet.go and pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod.
-import { isSidecar, type Pod, resources } from '@wherry/api';
+import { type BoundPod, isSidecar, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
 import { exponentialBackoffMs, parseApiTime, rfc3339 } from '@wherry/formats';
+import type { CgroupLimits } from '../cgroups/plan/container-cgroup.ts';
+import type { MemoryUsage } from '../cgroups/plan/resource-usage.ts';
 import { containerNamed } from '../podspec/pod-containers.ts';
 import { probeOf } from '../probes/plan/probe-state.ts';
 import { type RuntimePod, readySandbox } from '../runtime/plan/runtime-state.ts';
@@ -11,13 +13,12 @@ import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { VolumeError, VolumePending } from '../volumes/plan/volume-payload.ts';
 import { type StartInputs, startContainer } from './container-starter.ts';
 import { computePodActions, type PodActions } from './plan/pod-actions.ts';
-import { podStatus, withReported } from './plan/pod-status.ts';
+import { withReported } from './plan/pod-status.ts';
 import { memoryLimitError } from './plan/resize.ts';
 import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
-import type { PodEnvironment, PodState } from './pod-environment.ts';
-import { killContainer, stopAllContainers } from './pod-termination.ts';
+import { computeStatus, type PodEnvironment, type PodState } from './pod-environment.ts';
+import { killContainer, readRuntimeState, stopAllContainers } from './pod-termination.ts';
 import { beginSandbox, type SandboxInUse } from './sandbox.ts';
-import { withTerminationMessages } from './termination-messages.ts';
 
 export type SyncOutcome =
   /** The pod has reached a terminal phase or exceeded its deadline. */
@@ -37,7 +38,7 @@ const shareMs = 5_000;
 
 export async function syncPod(
   state: PodState,
-  pod: Pod,
+  pod: BoundPod,
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<SyncOutcome> {
@@ -57,43 +58,29 @@ export async function syncPod(
     return { kind: 'terminated' };
   }
   // Step 3: Compute the sandbox and container changes.
-  const actions = computePodActions(
-    withReported(pod, environment.status.get(state.identity.uid)),
-    runtime,
-    environment.probes,
-  );
+  const reported = withReported(pod, environment.status.get(state.identity.uid));
+  const actions = computePodActions(reported, runtime, environment.probes);
   const waits: number[] = [environment.resyncMs, ...(deadlineMs === undefined ? [] : [deadlineMs])];
   if (!isEmpty(actions)) logActions(state, pod, actions, environment);
   waits.push(await executeActions(state, pod, runtime, actions, environment, signal));
   return { kind: 'again', afterMs: Math.min(...waits) };
 }
 
-async function readRuntimeState(state: PodState, environment: PodEnvironment): Promise<RuntimePod> {
-  const { cache, runtime, place } = environment;
-  return withTerminationMessages(state, await cache.refresh(state.identity), runtime, place.rootDirectory);
-}
-
-function podIpsOf(pod: Pod, runtime: RuntimePod, environment: PodEnvironment): readonly string[] {
+function podIpsOf(pod: BoundPod, runtime: RuntimePod, environment: PodEnvironment): readonly string[] {
   if (pod.spec?.hostNetwork === true) return environment.place.hostIps;
   return readySandbox(runtime)?.ips ?? [];
 }
 
 /** Computes the pod's status and queues it for the API server. @returns the phase */
-function reportStatus(state: PodState, pod: Pod, runtime: RuntimePod, environment: PodEnvironment): string | undefined {
-  const { probes, clock, status, place } = environment;
-  const base = withReported(pod, status.get(state.identity.uid));
-  const next = podStatus(base, {
-    runtimeName: environment.runtime.name,
-    runtime,
-    probes,
-    startFailures: state.startFailures,
-    terminal: false,
-    pendingResize: state.pendingResize,
-    resizeError: state.resizeError,
-    hostIps: place.hostIps,
-    nowMs: clock.now(),
-  });
-  status.set(pod, next);
+function reportStatus(
+  state: PodState,
+  pod: BoundPod,
+  runtime: RuntimePod,
+  environment: PodEnvironment,
+): string | undefined {
+  const { startFailures, pendingResize, resizeError } = state;
+  const next = computeStatus(pod, runtime, environment, { startFailures, pendingResize, resizeError });
+  environment.status.set(pod, next);
   return next.phase;
 }
 
@@ -103,26 +90,21 @@ function reportStatus(state: PodState, pod: Pod, runtime: RuntimePod, environmen
  */
 function reportAddress(
   state: PodState,
-  pod: Pod,
+  pod: BoundPod,
   runtime: RuntimePod,
   sandbox: { readonly id: string; readonly ips: readonly string[]; readonly attempt: number },
   environment: PodEnvironment,
 ): void {
   if (pod.spec?.hostNetwork === true || environment.place.rootDirectory === undefined) return;
-  const starting = {
-    ...sandbox,
-    podUid: state.identity.uid,
-    ready: true,
-    hostNetwork: false,
-    createdAtMs: environment.clock.now(),
-  };
+  const createdAtMs = environment.clock.now();
+  const starting = { ...sandbox, podUid: state.identity.uid, ready: true, hostNetwork: false, createdAtMs };
   reportStatus(state, pod, { ...runtime, sandboxes: [starting, ...runtime.sandboxes] }, environment);
 }
 
-function untilDeadline(pod: Pod, environment: PodEnvironment): number | undefined {
+function untilDeadline(pod: BoundPod, environment: PodEnvironment): number | undefined {
   const seconds = pod.spec?.activeDeadlineSeconds;
   if (seconds === undefined) return undefined;
-  const known = environment.status.get(pod.metadata?.uid ?? '')?.startTime ?? pod.status?.startTime;
+  const known = environment.status.get(pod.metadata.uid)?.startTime ?? pod.status?.startTime;
   const startMs = parseApiTime(known ?? rfc3339(environment.clock.now())) ?? environment.clock.now();
   return startMs + seconds * 1000 - environment.clock.now();
 }
@@ -143,13 +125,13 @@ function containersToStart(actions: PodActions): readonly string[] {
   return [...actions.startEphemeral, ...actions.startInit, ...actions.start];
 }
 
-function logActions(state: PodState, pod: Pod, actions: PodActions, environment: PodEnvironment): void {
+function logActions(state: PodState, pod: BoundPod, actions: PodActions, environment: PodEnvironment): void {
   const { namespace, name } = state.identity;
   const key = `${resources.pods.resource}/${namespace}/${name}`;
   logPlan(environment.logger, {
     controller: 'kubelet',
     key: `${namespace}/${name}`,
-    inputs: [{ key, resourceVersion: pod.metadata?.resourceVersion }],
+    inputs: [{ key, resourceVersion: pod.metadata.resourceVersion }],
     why: actions.why,
     actions: [
       ...(actions.killPod ? [{ verb: 'kill-pod', key }] : []),
@@ -157,10 +139,7 @@ function logActions(state: PodState, pod: Pod, actions: PodActions, environment:
       ...actions.kill.map((kill) => ({ verb: 'kill-container', key: `${key}/${kill.name}` })),
       ...(actions.podResize === undefined ? [] : [{ verb: 'resize-pod', key }]),
       ...actions.update.map(({ name }) => ({ verb: 'resize-container', key: `${key}/${name}` })),
-      ...containersToStart(actions).map((container) => ({
-        verb: 'start-container',
-        key: `${key}/${container}`,
-      })),
+      ...containersToStart(actions).map((container) => ({ verb: 'start-container', key: `${key}/${container}` })),
     ],
   });
 }
@@ -168,7 +147,7 @@ function logActions(state: PodState, pod: Pod, actions: PodActions, environment:
 /** @returns milliseconds until the next sync */
 async function executeActions(
   state: PodState,
-  pod: Pod,
+  pod: BoundPod,
   runtime: RuntimePod,
   actions: PodActions,
   environment: PodEnvironment,
@@ -181,8 +160,18 @@ async function executeActions(
     // The probes' target address is gone with the sandbox.
     environment.probes.stop(state.identity.uid);
   }
-  if (actions.killPod) await killPodAndSandboxes(state, pod, runtime, environment, signal);
-  if (actions.killPod && !actions.createSandbox) return 0;
+  if (actions.killPod) {
+    await stopAllContainers(
+      state,
+      runtime,
+      { graceMs: podGraceSeconds(pod) * 1000, drain: false },
+      environment,
+      signal,
+    );
+    await Promise.all(runtime.sandboxes.map(({ id }) => environment.runtime.remove(id)));
+    await environment.network.release(state.identity.uid, runtime.sandboxes);
+    if (!actions.createSandbox) return 0;
+  }
   const now = await killContainers(state, pod, runtime, actions, environment, signal);
   // Step 5: Set up or refresh the volumes.
   const volumes = await setUpVolumes(state, pod, environment);
@@ -199,7 +188,7 @@ async function executeActions(
   const onSandboxRunning = (id: string, ips: readonly string[]) =>
     reportAddress(state, pod, now, { id, ips, attempt }, environment);
   const sandbox = actions.createSandbox
-    ? await beginSandbox(pod, state.identity, attempt, environment, onSandboxRunning, signal)
+    ? await beginSandbox(pod, attempt, environment, onSandboxRunning, signal)
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
   if (sandbox === undefined) return sandboxRetryMs;
   try {
@@ -226,7 +215,7 @@ interface StartsInputs extends Pick<StartInputs, 'runtime' | 'planned' | 'volume
 /** @returns milliseconds until the next sync */
 async function startContainers(
   state: PodState,
-  pod: Pod,
+  pod: BoundPod,
   actions: PodActions,
   { sandbox, ...inputs }: StartsInputs,
   environment: PodEnvironment,
@@ -237,12 +226,8 @@ async function startContainers(
     signal.throwIfAborted();
     const container = containerNamed(pod, name);
     if (container === undefined) continue;
-    const outcome = await startContainer(
-      state,
-      { ...inputs, pod, container, sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs },
-      environment,
-      signal,
-    );
+    const inSandbox = { sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs };
+    const outcome = await startContainer(state, { ...inputs, ...inSandbox, pod, container }, environment, signal);
     if (!(await sandbox.runs)) break;
     if (outcome.kind === 'failed') waits.push(outcome.retryAfterMs);
     // Sync again at once, to plan what follows the init container.
@@ -252,56 +237,33 @@ async function startContainers(
   return Math.min(...waits);
 }
 
-/** Stops all containers and removes the sandboxes. */
-async function killPodAndSandboxes(
-  state: PodState,
-  pod: Pod,
-  runtime: RuntimePod,
-  environment: PodEnvironment,
-  signal: AbortSignal,
-): Promise<void> {
-  const options = {
-    graceMs: podGraceSeconds(pod) * 1000,
-    message: (name: string) => `Stopping container ${name}`,
-    drain: false,
-  };
-  await stopAllContainers(state, runtime, options, environment, signal);
-  await Promise.all(runtime.sandboxes.map(({ id }) => environment.runtime.remove(id)));
-  await environment.network.release(state.identity.uid, runtime.sandboxes);
-}
-
 /** @returns the runtime state after the kills, since a restart depends on how the container exited */
 async function killContainers(
   state: PodState,
-  pod: Pod,
+  pod: BoundPod,
   runtime: RuntimePod,
   actions: PodActions,
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<RuntimePod> {
-  const kills = actions.kill.map((kill) => {
-    const container = containerNamed(pod, kill.name);
-    const kind =
-      kill.reason === 'liveness-probe' ? 'liveness' : kill.reason === 'startup-probe' ? 'startup' : undefined;
-    const seconds =
-      kind !== undefined && container !== undefined
-        ? probeGraceSeconds(pod, probeOf(container, kind))
-        : podGraceSeconds(pod);
-    const { id, name, message } = kill;
-    return killContainer(
-      state,
-      pod,
-      { id, name, message, graceMs: seconds * 1000, runPreStop: true },
-      environment,
-      signal,
-    );
+  const kills = actions.kill.map(({ id, name, message, reason }) => {
+    const container = containerNamed(pod, name);
+    const kind = reason === 'liveness-probe' ? 'liveness' : reason === 'startup-probe' ? 'startup' : undefined;
+    const seconds = kind && container ? probeGraceSeconds(pod, probeOf(container, kind)) : podGraceSeconds(pod);
+    const kill = { id, name, message, graceMs: seconds * 1000, runPreStop: true };
+    return killContainer(state, pod, kill, environment, signal);
   });
   await Promise.all(kills);
   return kills.length > 0 ? environment.cache.refresh(state.identity) : runtime;
 }
 
 /** @returns milliseconds until the next sync, which retries a failed resize */
-async function resize(state: PodState, pod: Pod, actions: PodActions, environment: PodEnvironment): Promise<number> {
+async function resize(
+  state: PodState,
+  pod: BoundPod,
+  actions: PodActions,
+  environment: PodEnvironment,
+): Promise<number> {
   const { events, resyncMs } = environment;
   state.resizeError = undefined;
   try {
@@ -314,13 +276,10 @@ async function resize(state: PodState, pod: Pod, actions: PodActions, environmen
     events.pod(pod, 'Warning', 'ResizeError', state.resizeError);
     return resizeRetryMs;
   }
-  const { generation } = pod.metadata ?? {};
+  const { generation } = pod.metadata;
   const resized = [...actions.update, ...actions.kill.filter(({ reason }) => reason === 'resize')];
   if (resized.length > 0) {
-    const containers = resized.map(({ name }) => ({
-      name,
-      resources: containerNamed(pod, name)?.resources ?? {},
-    }));
+    const containers = resized.map(({ name }) => ({ name, resources: containerNamed(pod, name)?.resources ?? {} }));
     events.pod(pod, 'Normal', 'ResizeCompleted', `Pod resize completed: ${JSON.stringify({ containers, generation })}`);
   }
   return resyncMs;
@@ -329,21 +288,14 @@ async function resize(state: PodState, pod: Pod, actions: PodActions, environmen
 /** Grows the pod's cgroup before the containers' and shrinks it after them, so it is never the smaller one. */
 async function resizeInOrder(actions: PodActions, runtime: Runtime): Promise<void> {
   const { podResize, update, sandboxId = '' } = actions;
+  const change = (subject: string, { memoryBytes }: CgroupLimits, used: MemoryUsage | undefined) => ({
+    subject,
+    limitBytes: memoryBytes,
+    usageBytes: used?.usageBytes ?? 0,
+  });
   const rejection = memoryLimitError([
-    ...(podResize === undefined
-      ? []
-      : [
-          {
-            subject: 'pod',
-            limitBytes: podResize.after.memoryBytes,
-            usageBytes: runtime.podUsage(sandboxId)?.memory.usageBytes ?? 0,
-          },
-        ]),
-    ...update.map(({ id, name, cgroup }) => ({
-      subject: `container "${name}"`,
-      limitBytes: cgroup.memoryBytes,
-      usageBytes: runtime.usage(id)?.memory.usageBytes ?? 0,
-    })),
+    ...(podResize === undefined ? [] : [change('pod', podResize.after, runtime.podUsage(sandboxId)?.memory)]),
+    ...update.map(({ id, name, cgroup }) => change(`container "${name}"`, cgroup, runtime.usage(id)?.memory)),
   ]);
   if (rejection !== undefined) throw new RuntimeError('refused', rejection);
   if (podResize !== undefined) await runtime.resizePod(sandboxId, podResize.before);
@@ -359,7 +311,11 @@ async function resizeInOrder(actions: PodActions, runtime: Runtime): Promise<voi
 }
 
 /** Sets up or refreshes the pod's volumes. Undefined while they are not ready. */
-async function setUpVolumes(state: PodState, pod: Pod, environment: PodEnvironment): Promise<HostVolumes | undefined> {
+async function setUpVolumes(
+  state: PodState,
+  pod: BoundPod,
+  environment: PodEnvironment,
+): Promise<HostVolumes | undefined> {
   const { clock, volumes, events, logger } = environment;
   const nowMs = clock.monotonicMs();
   const first = state.volumePaths === undefined && state.volumeFailures === 0;
@@ -385,9 +341,8 @@ function volumeRetryMs(state: PodState): number {
 
 /** Removes old exited containers and dead sandboxes. */
 async function pruneContainers(runtime: RuntimePod, environment: PodEnvironment): Promise<void> {
-  const names = new Set(runtime.containers.map((container) => container.name));
-  const excess = [...names]
-    .flatMap((name) => runtime.containers.filter((container) => container.name === name).slice(keptPerName))
+  const excess = [...Map.groupBy(runtime.containers, ({ name }) => name).values()]
+    .flatMap((runs) => runs.slice(keptPerName))
     .filter((container) => container.phase !== 'running');
   const sandboxes = runtime.sandboxes.slice(1).filter((sandbox) => !sandbox.ready);
   await Promise.all([...excess, ...sandboxes].map(({ id }) => environment.runtime.remove(id)));

@@ -1,8 +1,9 @@
 // A container's termination message: the file that it wrote, or with FallbackToLogsOnError the end of its log.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, getTerminationMessage.
-import { open } from 'node:fs/promises';
+
 import type { Container } from '@wherry/api';
-import { hasCode, messageOf } from '../host/errors.ts';
+import { messageOf, unlessMissing } from '../host/errors.ts';
+import { readTail } from '../host/files.ts';
 import { containerNamed, everyContainer } from '../podspec/pod-containers.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -15,22 +16,6 @@ const logBytesMax = 2048;
 const logLines = 80;
 /** Shared evenly among the pod's containers. */
 const podBytesMax = 12 * 1024;
-
-async function fileTail(path: string): Promise<Buffer> {
-  try {
-    const handle = await open(path, 'r');
-    try {
-      const start = Math.max(0, (await handle.stat()).size - fileBytesMax);
-      const { buffer, bytesRead } = await handle.read(Buffer.alloc(fileBytesMax), 0, fileBytesMax, start);
-      return buffer.subarray(0, bytesRead);
-    } finally {
-      await handle.close();
-    }
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return Buffer.alloc(0);
-    throw error;
-  }
-}
 
 async function logTail(runtime: Runtime, id: string): Promise<Buffer> {
   const options = { follow: false, timestamps: false, tailLines: logLines, sinceMs: undefined };
@@ -51,7 +36,7 @@ async function readMessage(
   rootDirectory: string,
 ): Promise<Buffer> {
   const path = podPaths(rootDirectory, container.podUid).terminationLog(container.name, container.attempt);
-  const written = await fileTail(path);
+  const written = (await readTail(path, fileBytesMax).catch(unlessMissing)) ?? Buffer.alloc(0);
   const failed = (container.exitCode ?? 0) !== 0;
   if (written.length > 0 || !failed || spec?.terminationMessagePolicy !== 'FallbackToLogsOnError') return written;
   return logTail(runtime, container.id);

@@ -104,7 +104,7 @@ describe('containerEnvironment', () => {
       name,
       valueFrom: { resourceFieldRef: { resource: `limits.${name}`, containerName: '', divisor: '0' } },
     }));
-    expect(of({ env }, { pod: { spec }, services: [] })).toEqual({ cpu: '2', memory: '1048576' });
+    expect(of({ env }, { pod: { ...pod, spec }, services: [] })).toEqual({ cpu: '2', memory: '1048576' });
   });
 
   it('prefers a Service named kubernetes in the pod’s own namespace', () => {

@@ -1,15 +1,26 @@
 // A container's environment: Services, envFrom, env. Later names replace earlier ones, and an expansion sees only
 // earlier ones.
 // Upstream: pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables.
-import type { ConfigMap, Container, EnvVar, EnvVarSource, FileKeySelector, Pod, Secret, Service } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
+import type {
+  BoundPod,
+  ConfigMap,
+  ConfigMapEnvSource,
+  ConfigMapKeySelector,
+  Container,
+  EnvVarSource,
+  FileKeySelector,
+  Secret,
+  Service,
+} from '@wherry/api';
+import { formatHostPort, ownValue } from '@wherry/formats';
+import { decodeBase64 } from './base64.ts';
 import { ContainerConfigError } from './container-config-error.ts';
 import { checkExpandedSize, expand } from './expand.ts';
 import { podField } from './field-ref.ts';
 import { type NodeAllocatable, resourceField } from './resource-ref.ts';
 
 export interface EnvironmentInputs {
-  readonly pod: Pod;
+  readonly pod: BoundPod;
   readonly podIps: readonly string[];
   readonly hostIps: readonly string[];
   readonly allocatable: NodeAllocatable;
@@ -23,45 +34,37 @@ export interface EnvironmentInputs {
 
 export { ContainerConfigError };
 
-/** A leading byte order mark is part of the value. Bytes that are not UTF-8 become U+FFFD: the engine takes only text. */
-function decodeBase64(text: string): string {
-  const bytes = Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
-  return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+/** What differs between references to ConfigMaps and to Secrets. */
+interface KeyedKind {
+  readonly kind: 'ConfigMap' | 'Secret';
+  readonly input: 'configMap' | 'secret';
+  readonly decode: (value: string) => string;
 }
 
-function configMapValue(
-  source: NonNullable<EnvVarSource['configMapKeyRef']>,
-  inputs: EnvironmentInputs,
-): string | undefined {
-  const name = source.name ?? '';
-  const map = inputs.configMap(name);
-  if (map === undefined) {
-    if (source.optional === true) return undefined;
-    throw new ContainerConfigError(`configmap "${name}" not found`);
+const configMaps: KeyedKind = { kind: 'ConfigMap', input: 'configMap', decode: (value) => value };
+const secrets: KeyedKind = {
+  kind: 'Secret',
+  input: 'secret',
+  // A leading byte order mark is part of the value. Bytes that are not UTF-8 become U+FFFD: the engine takes only text.
+  decode: (value) => new TextDecoder('utf-8', { ignoreBOM: true }).decode(decodeBase64(value)),
+};
+
+/** @returns undefined when the object is optional and does not exist */
+function referred({ kind, input }: KeyedKind, { name = '', optional }: ConfigMapEnvSource, inputs: EnvironmentInputs) {
+  const object = inputs[input](name);
+  if (object === undefined && optional !== true) {
+    throw new ContainerConfigError(`${kind.toLowerCase()} "${name}" not found`);
   }
-  const value = ownValue(map.data, source.key);
-  if (value === undefined && source.optional !== true) {
-    throw new ContainerConfigError(
-      `couldn't find key ${source.key} in ConfigMap ${map.metadata?.namespace ?? ''}/${name}`,
-    );
-  }
-  return value;
+  return object;
 }
 
-function secretValue(source: NonNullable<EnvVarSource['secretKeyRef']>, inputs: EnvironmentInputs): string | undefined {
-  const name = source.name ?? '';
-  const secret = inputs.secret(name);
-  if (secret === undefined) {
-    if (source.optional === true) return undefined;
-    throw new ContainerConfigError(`secret "${name}" not found`);
-  }
-  const value = ownValue(secret.data, source.key);
-  if (value === undefined && source.optional !== true) {
-    throw new ContainerConfigError(
-      `couldn't find key ${source.key} in Secret ${secret.metadata?.namespace ?? ''}/${name}`,
-    );
-  }
-  return value === undefined ? undefined : decodeBase64(value);
+function keyValue(of: KeyedKind, source: ConfigMapKeySelector, inputs: EnvironmentInputs): string | undefined {
+  const object = referred(of, source, inputs);
+  const value = ownValue(object?.data, source.key);
+  if (value !== undefined) return of.decode(value);
+  if (source.optional === true) return undefined;
+  const key = `${object?.metadata?.namespace ?? ''}/${source.name ?? ''}`;
+  throw new ContainerConfigError(`couldn't find key ${source.key} in ${of.kind} ${key}`);
 }
 
 function fileValue(source: FileKeySelector, inputs: EnvironmentInputs): string | undefined {
@@ -86,38 +89,27 @@ function valueFrom(source: EnvVarSource, container: Container, inputs: Environme
     }
     return value;
   }
-  if (source.configMapKeyRef !== undefined) return configMapValue(source.configMapKeyRef, inputs);
-  if (source.secretKeyRef !== undefined) return secretValue(source.secretKeyRef, inputs);
+  if (source.configMapKeyRef !== undefined) return keyValue(configMaps, source.configMapKeyRef, inputs);
+  if (source.secretKeyRef !== undefined) return keyValue(secrets, source.secretKeyRef, inputs);
   if (source.fileKeyRef !== undefined) return fileValue(source.fileKeyRef, inputs);
   throw new ContainerConfigError('an environment variable has a source of an unknown kind');
 }
 
 function addEnvFrom(container: Container, inputs: EnvironmentInputs, into: Map<string, string>): void {
-  for (const source of container.envFrom ?? []) {
-    const prefix = source.prefix ?? '';
-    if (source.configMapRef !== undefined) {
-      const name = source.configMapRef.name ?? '';
-      const map = inputs.configMap(name);
-      if (map === undefined && source.configMapRef.optional !== true) {
-        throw new ContainerConfigError(`configmap "${name}" not found`);
-      }
-      for (const [key, value] of Object.entries(map?.data ?? {})) into.set(prefix + key, value);
-    }
-    if (source.secretRef !== undefined) {
-      const name = source.secretRef.name ?? '';
-      const secret = inputs.secret(name);
-      if (secret === undefined && source.secretRef.optional !== true) {
-        throw new ContainerConfigError(`secret "${name}" not found`);
-      }
-      for (const [key, value] of Object.entries(secret?.data ?? {})) into.set(prefix + key, decodeBase64(value));
-    }
+  for (const { prefix = '', configMapRef, secretRef } of container.envFrom ?? []) {
+    const add = (of: KeyedKind, source: ConfigMapEnvSource) => {
+      const { data = {} } = referred(of, source, inputs) ?? {};
+      for (const [key, value] of Object.entries(data)) into.set(prefix + key, of.decode(value));
+    };
+    if (configMapRef !== undefined) add(configMaps, configMapRef);
+    if (secretRef !== undefined) add(secrets, secretRef);
   }
 }
 
 /** `{NAME}_SERVICE_HOST` and the Docker-link variables of the services of the pod's namespace, and `kubernetes`. */
-export function serviceEnvironment(pod: Pod, services: readonly Service[]): ReadonlyMap<string, string> {
+export function serviceEnvironment(pod: BoundPod, services: readonly Service[]): ReadonlyMap<string, string> {
   const result = new Map<string, string>();
-  const namespace = pod.metadata?.namespace ?? 'default';
+  const { namespace } = pod.metadata;
   const links = pod.spec?.enableServiceLinks ?? true;
   // A Service named `kubernetes` in the pod's own namespace takes the place of the cluster's.
   const byName = new Map<string, readonly [host: string, service: Service]>();
@@ -138,13 +130,12 @@ function addService(name: string, host: string, service: Service, into: Map<stri
   const first = ports[0];
   if (first === undefined) return;
   const upper = name.toUpperCase().replaceAll('-', '_');
-  const urlHost = host.includes(':') ? `[${host}]` : host;
   into.set(`${upper}_SERVICE_HOST`, host);
   into.set(`${upper}_SERVICE_PORT`, String(first.port));
   for (const port of ports) {
     if (port.name) into.set(`${upper}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`, String(port.port));
   }
-  const url = (protocol: string, port: number) => `${protocol}://${urlHost}:${port}`;
+  const url = (protocol: string, port: number) => `${protocol}://${formatHostPort(host, port)}`;
   into.set(`${upper}_PORT`, url((first.protocol ?? 'TCP').toLowerCase(), first.port));
   for (const port of ports) {
     const protocol = port.protocol ?? 'TCP';
@@ -166,23 +157,13 @@ export function containerEnvironment(container: Container, inputs: EnvironmentIn
   addEnvFrom(container, inputs, result);
   const lookUp = (name: string) => result.get(name) ?? services.get(name);
   let chars = 0;
-  for (const variable of container.env ?? []) {
-    const value = valueOfVariable(variable, container, inputs, lookUp);
+  for (const { name, value: text = '', valueFrom: source } of container.env ?? []) {
+    const value = source === undefined ? expand(text, lookUp) : valueFrom(source, container, inputs);
     if (value === undefined) continue;
     chars += value.length;
     checkExpandedSize(chars);
-    result.set(variable.name, value);
+    result.set(name, value);
   }
   for (const [name, value] of services) if (!result.has(name)) result.set(name, value);
   return result;
-}
-
-function valueOfVariable(
-  variable: EnvVar,
-  container: Container,
-  inputs: EnvironmentInputs,
-  lookUp: (name: string) => string | undefined,
-): string | undefined {
-  if (variable.valueFrom !== undefined) return valueFrom(variable.valueFrom, container, inputs);
-  return expand(variable.value ?? '', lookUp);
 }

@@ -1,5 +1,5 @@
 // Helpers that cover init, regular and ephemeral containers alike.
-import type { Container, ContainerStatus, Pod } from '@wherry/api';
+import { allContainers, type Container, type ContainerStatus, isSidecar, type Pod } from '@wherry/api';
 
 /** Ephemeral containers (KEP-277) are never restarted, whatever the pod's policy. */
 export function ephemeralContainers(pod: Pod | undefined): readonly Container[] {
@@ -8,7 +8,12 @@ export function ephemeralContainers(pod: Pod | undefined): readonly Container[] 
 
 /** Init containers, containers and ephemeral containers, in this order. Names are unique among them. */
 export function everyContainer(pod: Pod | undefined): readonly Container[] {
-  return [...(pod?.spec?.initContainers ?? []), ...(pod?.spec?.containers ?? []), ...ephemeralContainers(pod)];
+  return [...allContainers(pod?.spec), ...ephemeralContainers(pod)];
+}
+
+/** The containers that run side by side for the pod's life: the regular ones and the sidecars. */
+export function longRunningContainers({ spec }: Pod): readonly Container[] {
+  return [...(spec?.containers ?? []), ...(spec?.initContainers ?? []).filter(isSidecar)];
 }
 
 export function containerNamed(pod: Pod | undefined, name: string): Container | undefined {

@@ -1,8 +1,14 @@
 // A pod's QoS class, and the OOM score adjustment that follows from it.
 // Upstream: pkg/kubelet/qos/policy.go.
-import { type Container, isSidecar, type Pod, podRequests, quantityToNumber } from '@wherry/api';
-
-export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
+import {
+  allContainers,
+  type Container,
+  isSidecar,
+  type Pod,
+  podRequests,
+  type QosClass,
+  quantityToNumber,
+} from '@wherry/api';
 
 const counted: readonly string[] = ['cpu', 'memory'];
 
@@ -14,10 +20,7 @@ function positive(list: Readonly<Record<string, string>> | undefined, name: stri
 /** The class of a pod: by its pod-level resources if it has any, else by all of its containers. */
 export function qosClass(pod: Pod): QosClass {
   const spec = pod.spec;
-  const all =
-    spec?.resources !== undefined
-      ? [{ resources: spec.resources }]
-      : [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
+  const all = spec?.resources !== undefined ? [{ resources: spec.resources }] : allContainers(spec);
   let any = false;
   let guaranteed = true;
   for (const { resources } of all) {

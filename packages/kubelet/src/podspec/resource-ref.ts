@@ -11,7 +11,7 @@ export interface NodeAllocatable {
 
 function amountOf(resource: string, quantity: string | undefined): number {
   if (quantity === undefined) return 0;
-  return resource === 'cpu' ? Number(milliValue(quantity)) : quantityToNumber(quantity);
+  return resource === 'cpu' ? milliValue(quantity) : quantityToNumber(quantity);
 }
 
 /** An absent or zero limit defaults to the pod-level limit, or else to the node's allocatable. */

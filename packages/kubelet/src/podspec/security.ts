@@ -1,6 +1,13 @@
 // A container's effective security context: its own settings, or else the pod's.
 // Upstream: pkg/securitycontext/util.go, DetermineEffectiveSecurityContext.
-import type { AppArmorProfile, Container, Pod, SELinuxOptions, SeccompProfile } from '@wherry/api';
+import {
+  type AppArmorProfile,
+  allContainers,
+  type Container,
+  type Pod,
+  type SELinuxOptions,
+  type SeccompProfile,
+} from '@wherry/api';
 
 export const userIdMax = 2 ** 31 - 1;
 
@@ -66,8 +73,9 @@ export function effectiveSecurity(
 
 /** The user that all of the pod's containers run as; undefined if they differ or one uses its image's user. */
 export function commonUser(pod: Pod): number | undefined {
-  const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])];
-  const [first, ...others] = new Set(containers.map((container) => effectiveSecurity(pod, container).user));
+  const [first, ...others] = new Set(
+    allContainers(pod.spec).map((container) => effectiveSecurity(pod, container).user),
+  );
   return others.length === 0 ? first : undefined;
 }
 

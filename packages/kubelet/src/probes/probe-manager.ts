@@ -1,6 +1,6 @@
 // Runs one worker for each probe of each running container, and keeps their statuses.
 // Upstream: pkg/kubelet/prober/prober_manager.go.
-import type { Container, Pod, Probe } from '@wherry/api';
+import { allContainers, type BoundPod, type Container, type Probe } from '@wherry/api';
 import { type Clock, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import { everyStatus } from '../podspec/pod-containers.ts';
@@ -34,9 +34,10 @@ export interface ProbeManagerOptions {
 interface Worker {
   readonly podUid: string;
   readonly kind: ProbeKind;
+  readonly probe: Probe;
   readonly containerId: string;
   readonly container: Container;
-  pod: Pod;
+  pod: BoundPod;
   podIp: string;
   state: ProbeState;
   /** Number of results, by upstream's `result` label. */
@@ -90,7 +91,7 @@ export class ProbeManager implements ProbeStatuses {
   families(): readonly Family[] {
     const samples = [...this.#workers.values()].flatMap(({ pod, podUid, container, kind, resultCounts }) =>
       [...resultCounts].map(([result, value]) => {
-        const { name = '', namespace = '' } = pod.metadata ?? {};
+        const { name, namespace } = pod.metadata;
         const series = { container: container.name, namespace, pod: name, pod_uid: podUid, probe_type: labels[kind] };
         return { labels: { ...series, result }, value };
       }),
@@ -100,18 +101,19 @@ export class ProbeManager implements ProbeStatuses {
   }
 
   /** Starts workers for running containers and stops all others. */
-  sync(pod: Pod, runtime: RuntimePod, podIp: string): void {
+  sync(pod: BoundPod, runtime: RuntimePod, podIp: string): void {
     const uid = runtime.uid;
     const wanted = new Set<string>();
-    for (const container of [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])]) {
+    for (const container of allContainers(pod.spec)) {
       const latest = latestContainer(runtime, container.name);
       if (latest?.phase !== 'running') continue;
       for (const kind of kinds) {
-        if (probeOf(container, kind) === undefined) continue;
+        const probe = probeOf(container, kind);
+        if (probe === undefined) continue;
         const key = `${kind} ${latest.id}`;
         wanted.add(key);
         const known = this.#workers.get(key);
-        if (known === undefined) this.#begin(key, kind, pod, container, latest, podIp);
+        if (known === undefined) this.#begin(key, { kind, probe, pod, container, podIp }, latest);
         else this.#continue(known, pod, podIp);
       }
     }
@@ -133,14 +135,16 @@ export class ProbeManager implements ProbeStatuses {
     for (const key of this.#byPod.get(podUid) ?? []) this.#end(key);
   }
 
-  #begin(key: string, kind: ProbeKind, pod: Pod, container: Container, latest: RuntimeContainer, podIp: string): void {
+  #begin(
+    key: string,
+    target: Pick<Worker, 'kind' | 'probe' | 'pod' | 'container' | 'podIp'>,
+    latest: RuntimeContainer,
+  ): void {
+    const { kind, probe, pod } = target;
     const worker: Worker = {
+      ...target,
       podUid: latest.podUid,
-      kind,
       containerId: latest.id,
-      container,
-      pod,
-      podIp,
       state: initialProbeState(kind, reportedStatus(pod, kind, latest.id)),
       resultCounts: new Map(),
       controller: undefined,
@@ -149,8 +153,6 @@ export class ProbeManager implements ProbeStatuses {
     const keys = this.#byPod.get(latest.podUid) ?? new Set<string>();
     this.#byPod.set(latest.podUid, keys.add(key));
     const { clock, random } = this.#options;
-    const probe = probeOf(container, kind);
-    if (probe === undefined) return;
     const runningForMs = clock.now() - (latest.startedAtMs ?? latest.createdAtMs);
     const timing = probeTiming(probe);
     const isAdopted = clock.now() - this.#bornAtMs < freshKubeletMs && runningForMs > freshKubeletMs;
@@ -158,7 +160,7 @@ export class ProbeManager implements ProbeStatuses {
   }
 
   /** The pod's annotations may have changed a simulated result, so an idle worker probes again. */
-  #continue(worker: Worker, pod: Pod, podIp: string): void {
+  #continue(worker: Worker, pod: BoundPod, podIp: string): void {
     const changed = worker.pod !== pod;
     Object.assign(worker, { pod, podIp });
     if (changed && worker.controller === undefined && !worker.state.stopped) this.#run(worker, 0);
@@ -185,14 +187,12 @@ export class ProbeManager implements ProbeStatuses {
 
   async #loop(worker: Worker, firstDelayMs: number, signal: AbortSignal): Promise<void> {
     const { clock } = this.#options;
-    const probe = probeOf(worker.container, worker.kind);
-    if (probe === undefined) return;
-    const timing = probeTiming(probe);
+    const timing = probeTiming(worker.probe);
     let waitMs = firstDelayMs;
     while (!worker.state.stopped && Number.isFinite(waitMs) && (await pause(clock, waitMs, signal))) {
       const held = worker.kind !== 'startup' && !this.#hasStarted(worker);
       // A container that has just started up should not wait a whole period for its readiness.
-      waitMs = held ? Math.min(timing.periodMs, 200) : await this.#probeOnce(probe, timing, worker, signal);
+      waitMs = held ? Math.min(timing.periodMs, 200) : await this.#probeOnce(timing, worker, signal);
     }
   }
 
@@ -201,11 +201,11 @@ export class ProbeManager implements ProbeStatuses {
   }
 
   /** @returns milliseconds until the next run */
-  async #probeOnce(probe: Probe, timing: ProbeTiming, worker: Worker, signal: AbortSignal): Promise<number> {
+  async #probeOnce(timing: ProbeTiming, worker: Worker, signal: AbortSignal): Promise<number> {
     const startedAtMs = this.#options.clock.monotonicMs();
     let result: ProbeResult;
     try {
-      result = await this.#options.run(probe, worker, signal);
+      result = await this.#options.run(worker.probe, worker, signal);
     } catch (error) {
       if (signal.aborted) return Number.POSITIVE_INFINITY;
       throw error;
@@ -228,30 +228,24 @@ export class ProbeManager implements ProbeStatuses {
     return Math.max(0, nextProbeDelayMs(timing, worker.state, result) - tookMs);
   }
 
-  #report(worker: Worker, result: ProbeResult): void {
-    const { events } = this.#options;
-    const { pod, container, kind } = worker;
-    if (result.kind === 'success') {
-      if (result.warning === undefined) return;
-      events.container(
-        pod,
-        container.name,
-        'Warning',
-        'ProbeWarning',
-        `${labels[kind]} probe warning: ${result.warning}`,
-      );
-      return;
+  #report({ pod, container, kind }: Worker, result: ProbeResult): void {
+    const warn = (reason: string, what: string) =>
+      this.#options.events.container(pod, container.name, 'Warning', reason, `${labels[kind]} probe ${what}`);
+    switch (result.kind) {
+      case 'success':
+        if (result.warning !== undefined) warn('ProbeWarning', `warning: ${result.warning}`);
+        break;
+      case 'failure':
+        warn('Unhealthy', `failed: ${result.output}`);
+        break;
+      case 'error':
+        warn('Unhealthy', `errored and resulted in ${result.state ?? 'unknown'} state: ${result.message}`);
     }
-    const message =
-      result.kind === 'failure'
-        ? `${labels[worker.kind]} probe failed: ${result.output}`
-        : `${labels[worker.kind]} probe errored and resulted in ${result.state ?? 'unknown'} state: ${result.message}`;
-    events.container(pod, container.name, 'Warning', 'Unhealthy', message);
   }
 }
 
 /** The status that the API shows for this container. A restarted kubelet keeps it until the probe has run. */
-function reportedStatus(pod: Pod, kind: ProbeKind, containerId: string): ProbeStatus | undefined {
+function reportedStatus(pod: BoundPod, kind: ProbeKind, containerId: string): ProbeStatus | undefined {
   const status = everyStatus(pod).find((candidate) => candidate.containerID?.endsWith(`://${containerId}`) === true);
   if (kind === 'readiness' && status?.ready === true) return 'success';
   if (kind === 'startup' && status?.started === true) return 'success';

@@ -1,5 +1,6 @@
 // Runs one probe once. A connection error counts as a failed probe, with upstream's message.
 // Upstream: pkg/kubelet/prober/prober.go.
+import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Container, Probe } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
@@ -50,15 +51,10 @@ function httpResult({ status, body, bodyError }: HttpResponse): ProbeResult {
   return { kind: 'success', output: warning, warning };
 }
 
-function dial(host: string, port: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const socket = connect({ host, port, signal });
-    socket.on('connect', () => {
-      resolve();
-      socket.destroy();
-    });
-    socket.on('error', reject);
-  });
+async function dial(host: string, port: number, signal: AbortSignal): Promise<void> {
+  const socket = connect({ host, port, signal });
+  await once(socket, 'connect');
+  socket.destroy();
 }
 
 async function probeTcp(probe: Probe, target: ProbeTarget, clock: Clock, signal: AbortSignal): Promise<ProbeResult> {
@@ -133,10 +129,8 @@ async function probeExec(probe: Probe, target: ProbeTarget, runtime: Runtime): P
     return exitCode === 0 ? { kind: 'success', output: text } : { kind: 'failure', output: text };
   } catch (error) {
     if (error instanceof RuntimeError && error.failure === 'timeout') {
-      return {
-        kind: 'failure',
-        output: `command timed out: "${command.join(' ')}" timed out after ${timeoutMs / 1000}s`,
-      };
+      const output = `command timed out: "${command.join(' ')}" timed out after ${timeoutMs / 1000}s`;
+      return { kind: 'failure', output };
     }
     return { kind: 'error', message: messageOf(error) };
   }

@@ -15,6 +15,17 @@ export interface Family {
   readonly samples: readonly Sample[];
 }
 
+export function counter(name: string, help: string, samples: readonly Sample[]): Family {
+  return { name, help, type: 'counter', samples };
+}
+
+export function gauge(name: string, help: string, samples: readonly Sample[]): Family {
+  return { name, help, type: 'gauge', samples };
+}
+
+/** The samples of a family with one value and no labels. */
+export const single = (value: number): readonly Sample[] => [{ labels: {}, value }];
+
 export const expositionContentType = 'text/plain; version=0.0.4; charset=utf-8';
 
 function escaped(value: string): string {

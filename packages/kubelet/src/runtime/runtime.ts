@@ -1,7 +1,8 @@
 // The container runtime interface, in the role of upstream's CRI. runtime/docker and hollow/runtime implement it, and
 // both pass the cases in testing/runtime-cases.ts.
+
 import type { Readable, Writable } from 'node:stream';
-import type { SELinuxOptions } from '@wherry/api';
+import type { BoundPod, SELinuxOptions } from '@wherry/api';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import type { CgroupLimits, CgroupSettings } from '../cgroups/plan/container-cgroup.ts';
 import type { PodCgroup } from '../cgroups/plan/pod-cgroup.ts';
@@ -13,6 +14,10 @@ export interface PodIdentity {
   readonly uid: string;
   readonly name: string;
   readonly namespace: string;
+}
+
+export function identityOf({ metadata: { uid, name, namespace } }: BoundPod): PodIdentity {
+  return { uid, name, namespace };
 }
 
 export interface SandboxSpec {

@@ -1,7 +1,8 @@
 // Graceful node shutdown: delays the machine's shutdown until its pods have terminated, critical pods last.
 // Upstream: pkg/kubelet/nodeshutdown/nodeshutdown_manager_linux.go.
+
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import type { TerminationReason } from '../pods/pod-environment.ts';
+import type { TerminationReason } from '../pods/plan/pod-status.ts';
 import type { PodWorkers } from '../pods/pod-workers.ts';
 import { type ShutdownGrace, shutdownWaves } from './plan/shutdown-order.ts';
 
@@ -94,7 +95,7 @@ export class GracefulShutdown {
     const { workers, grace, clock } = this.#options;
     for (const wave of shutdownWaves(workers.active(), grace)) {
       const untilMs = clock.monotonicMs() + wave.graceMs;
-      const uids = wave.pods.map(({ metadata }) => metadata?.uid ?? '');
+      const uids = wave.pods.map(({ metadata }) => metadata.uid);
       for (const uid of uids) workers.evict(uid, termination, wave.graceMs);
       while (!uids.every((uid) => workers.isOver(uid)) && clock.monotonicMs() < untilMs) {
         if (!(await pause(clock, pollMs, signal))) return;

@@ -53,16 +53,8 @@ export class Logind implements ShutdownInhibitor {
     await mkdir(dirname(this.#settingsFile), { recursive: true });
     const seconds = Math.ceil(graceMs / 1000);
     await writeFile(this.#settingsFile, `# Written by the kubelet\n[Login]\nInhibitDelayMaxSec=${seconds}\n`);
-    await this.#run('busctl', [
-      '--system',
-      'call',
-      ...systemd,
-      'KillUnit',
-      'ssi',
-      'systemd-logind.service',
-      'all',
-      '1',
-    ]);
+    const reload = ['KillUnit', 'ssi', 'systemd-logind.service', 'all', '1'];
+    await this.#run('busctl', ['--system', 'call', ...systemd, ...reload]);
   }
 }
 

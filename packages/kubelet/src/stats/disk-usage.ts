@@ -1,9 +1,12 @@
 // Measures the disk usage of files and directories. Walking them is slow, so results are cached for a minute, as
 // upstream.
+
 import { lstat, opendir, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Clock, pause } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
+import { waitAtMost } from '../concurrency/deadline.ts';
 import { Semaphore } from '../concurrency/semaphore.ts';
+import { unlessSystemError } from '../host/errors.ts';
 
 export interface DiskUse {
   readonly bytes: number;
@@ -64,14 +67,8 @@ export class DiskUsage {
 /** A volume may be large or its server down. A slow measurement is left out, and shows in a later request. */
 const waitMsMax = 1_000;
 
-export async function unlessSlow<T>(result: Promise<T>, clock: Clock): Promise<T | undefined> {
-  const late = new AbortController();
-  const timeout = pause(clock, waitMsMax, late.signal).then(() => undefined);
-  try {
-    return await Promise.race([result, timeout]);
-  } finally {
-    late.abort();
-  }
+export function unlessSlow<T>(result: Promise<T>, clock: Clock): Promise<T | undefined> {
+  return waitAtMost(clock, waitMsMax, result);
 }
 
 export async function fileSystemOf(path: string): Promise<FileSystem> {
@@ -79,35 +76,26 @@ export async function fileSystemOf(path: string): Promise<FileSystem> {
   return { availableBytes: bavail * bsize, capacityBytes: blocks * bsize, inodesFree: ffree, inodes: files };
 }
 
-export async function ifThere<T>(read: () => Promise<T>): Promise<T | undefined> {
-  try {
-    return await read();
-  } catch (error) {
-    // The file was removed meanwhile, or may not be read.
-    if (error instanceof Error && 'code' in error) return undefined;
-    throw error;
-  }
-}
-
 async function walk(path: string): Promise<DiskUse> {
-  const top = await ifThere(() => lstat(path));
+  const top = await lstat(path).catch(unlessSystemError);
   if (top === undefined) return { bytes: 0, inodes: 0 };
   let bytes = top.blocks * bytesPerBlock;
   let inodes = 1;
   const folders = top.isDirectory() ? [path] : [];
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
-    const parent = folder;
     // A directory may also be removed while it is read.
-    await ifThere(async () => {
-      for await (const entry of await opendir(parent)) {
-        const child = join(parent, entry.name);
-        const stats = await ifThere(() => lstat(child));
+    try {
+      for await (const entry of await opendir(folder)) {
+        const child = join(folder, entry.name);
+        const stats = await lstat(child).catch(unlessSystemError);
         if (stats === undefined || stats.dev !== top.dev) continue;
         bytes += stats.blocks * bytesPerBlock;
         inodes++;
         if (stats.isDirectory()) folders.push(child);
       }
-    });
+    } catch (error) {
+      unlessSystemError(error);
+    }
   }
   return { bytes, inodes };
 }

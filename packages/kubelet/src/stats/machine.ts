@@ -1,9 +1,11 @@
 // Usage outside of pods: that of the whole machine for a real node, and that of this process for virtual nodes.
+
 import { readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import type { Clock } from '@wherry/daemon';
 import { CgroupReader } from '../cgroups/cgroup-files.ts';
 import { type InterfaceCounters, interfaceCounters, type ResourceUsage } from '../cgroups/plan/resource-usage.ts';
+import { unlessSystemError } from '../host/errors.ts';
 
 export interface Machine {
   /** The whole machine, or the container that this process runs in. */
@@ -69,8 +71,7 @@ export function linuxMachine(clock: Clock): Machine {
       try {
         return interfaceCounters(readFileSync(`/proc/${pid ?? 'self'}/net/dev`, 'utf8'));
       } catch (error) {
-        if (error instanceof Error && 'code' in error) return [];
-        throw error;
+        return unlessSystemError(error) ?? [];
       }
     },
   };

@@ -1,5 +1,5 @@
 // Measures the usage of a node, its pods and their containers. All statistics endpoints are built from this snapshot.
-import type { Pod } from '@wherry/api';
+import type { BoundPod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { type InterfaceCounters, type ResourceUsage, sumUsage } from '../cgroups/plan/resource-usage.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
@@ -19,7 +19,7 @@ export interface MeasuredContainer extends Measured {
 }
 
 export interface MeasuredPod {
-  readonly pod: Pod;
+  readonly pod: BoundPod;
   readonly containers: readonly MeasuredContainer[];
   /** undefined while nothing runs in it. */
   readonly total: Measured | undefined;
@@ -91,9 +91,9 @@ export class NodeMeter {
     return { usage, nanoCores: this.#rates.rate(key, usage, startedAtMs) };
   }
 
-  #pod(pod: Pod): MeasuredPod {
+  #pod(pod: BoundPod): MeasuredPod {
     const { directory, runtime, machine } = this.#options;
-    const uid = pod.metadata?.uid ?? '';
+    const { uid } = pod.metadata;
     const found = directory.runtimePod(uid);
     const containers = (found?.containers ?? []).flatMap((container) => {
       const usage = container.phase === 'running' ? runtime.usage(container.id) : undefined;

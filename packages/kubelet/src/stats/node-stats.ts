@@ -33,19 +33,16 @@ export interface StatsResponse {
   readonly body: string;
 }
 
-interface Parts {
-  readonly meter: NodeMeter;
-  readonly directory: PodDirectory;
-  readonly cpus: number;
-  readonly probes: () => readonly Family[];
-  readonly disks: NodeDisks | undefined;
+export interface NodeStats {
+  /** @returns undefined for a path that is not a statistics endpoint */
+  answer(url: URL): Promise<StatsResponse | undefined>;
+  /** Volume statistics, which are part of the kubelet's own /metrics. */
+  volumes(): Promise<string>;
 }
 
-export function nodeStats(options: NodeStatsOptions): NodeStats {
-  const { description, directory, runtime, clock, probes, place } = options;
+export function nodeStats({ description, directory, runtime, clock, probes, place }: NodeStatsOptions): NodeStats {
   const { name: nodeName, memoryBytes: memoryCapacityBytes, cpuMillis } = description;
-  const machine = place?.machine;
-  const meter = new NodeMeter({ nodeName, memoryCapacityBytes, directory, runtime, machine, clock });
+  const meter = new NodeMeter({ nodeName, memoryCapacityBytes, directory, runtime, machine: place?.machine, clock });
   const disks = place && {
     ...place,
     usage: new DiskUsage(clock),
@@ -53,46 +50,20 @@ export function nodeStats(options: NodeStatsOptions): NodeStats {
     runtime,
     clock,
   };
-  return new NodeStats({ meter, directory, cpus: cpuMillis / 1000, probes, disks });
-}
-
-export class NodeStats {
-  readonly #options: Parts;
-
-  constructor(options: Parts) {
-    this.#options = options;
-  }
-
-  /** @returns undefined for any other path */
-  async answer({ pathname, searchParams }: URL): Promise<StatsResponse | undefined> {
-    const { meter, directory, cpus, probes } = this.#options;
-    switch (pathname) {
-      case '/stats/summary':
-        return this.#summary(searchParams.get('only_cpu_and_memory') === 'true');
-      case '/metrics/resource':
-        return asText(resourceMetrics(meter.measure()));
-      case '/metrics/cadvisor':
-        return asText(cadvisorMetrics(meter.measure(), directory, cpus));
-      case '/metrics/probes':
-        return asText(probes());
-      default:
-        return undefined;
-    }
-  }
-
-  /** Volume statistics, which are part of the kubelet's own /metrics. */
-  async volumes(): Promise<string> {
-    const { directory, disks } = this.#options;
-    return disks === undefined ? '' : exposition(await volumeMetrics(directory.list(), disks));
-  }
-
-  async #summary(onlyCpuAndMemory: boolean): Promise<StatsResponse> {
-    const { meter, disks } = this.#options;
-    const node = meter.measure();
-    const summary =
-      onlyCpuAndMemory || disks === undefined ? cpuAndMemorySummary(node) : await fullSummary(node, disks);
-    return { contentType: 'application/json', body: JSON.stringify(summary) };
-  }
+  return {
+    async answer({ pathname, searchParams }) {
+      if (pathname === '/metrics/resource') return asText(resourceMetrics(meter.measure()));
+      if (pathname === '/metrics/cadvisor')
+        return asText(cadvisorMetrics(meter.measure(), directory, cpuMillis / 1000));
+      if (pathname === '/metrics/probes') return asText(probes());
+      if (pathname !== '/stats/summary') return undefined;
+      const node = meter.measure();
+      const isShort = searchParams.get('only_cpu_and_memory') === 'true' || disks === undefined;
+      const summary = isShort ? cpuAndMemorySummary(node) : await fullSummary(node, disks);
+      return { contentType: 'application/json', body: JSON.stringify(summary) };
+    },
+    volumes: async () => (disks === undefined ? '' : exposition(await volumeMetrics(directory.list(), disks))),
+  };
 }
 
 function asText(families: readonly Family[]): StatsResponse {

@@ -65,7 +65,7 @@ async function containerDisks({ container }: MeasuredContainer, disks: NodeDisks
 }
 
 export async function podDisks({ pod, containers }: MeasuredPod, disks: NodeDisks): Promise<PodDisks> {
-  const uid = pod.metadata?.uid ?? '';
+  const { uid } = pod.metadata;
   const own = (await volumeDirectories(disks.rootDirectory, uid)).map(
     async ({ name, path }): Promise<VolumeDisk[]> => [{ name, path, use: await disks.usage.use(path) }],
   );

@@ -1,10 +1,12 @@
 // GET /stats/summary, in the format of stats/v1alpha1.
 // Upstream: pkg/kubelet/server/stats/summary.go.
+
 import { claimNameOf } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { InterfaceCounters } from '../cgroups/plan/resource-usage.ts';
+import { unlessSystemError } from '../host/errors.ts';
 import { measureHost } from '../host/machine-info.ts';
-import { type DiskUse, type FileSystem, fileSystemOf, ifThere } from './disk-usage.ts';
+import { type DiskUse, type FileSystem, fileSystemOf } from './disk-usage.ts';
 import type { Measured, MeasuredContainer, MeasuredNode, MeasuredPod } from './node-meter.ts';
 import { type NodeDisks, podDisks } from './pod-disks.ts';
 
@@ -48,7 +50,7 @@ function containerStats(item: MeasuredContainer) {
 }
 
 function podStats({ pod, containers, total, interfaces }: MeasuredPod) {
-  const { name, namespace, uid, creationTimestamp } = pod.metadata ?? {};
+  const { name, namespace, uid, creationTimestamp } = pod.metadata;
   return {
     podRef: { name, namespace, uid },
     startTime: pod.status?.startTime ?? creationTimestamp ?? null,
@@ -102,11 +104,11 @@ async function diskParts(measured: MeasuredPod, disks: NodeDisks, system: FileSy
   const perVolume = await Promise.all(
     found.volumes.map(async ({ name, path, use, system: ofVolume }) => {
       // The volume may have been removed meanwhile.
-      const own = ofVolume ?? (await ifThere(() => fileSystemOf(path)));
+      const own = ofVolume ?? (await fileSystemOf(path).catch(unlessSystemError));
       if (own === undefined) return [];
       const volume = measured.pod.spec?.volumes?.find((item) => item.name === name);
       const claim = volume && claimNameOf(measured.pod, volume);
-      const reference = { name: claim, namespace: measured.pod.metadata?.namespace };
+      const reference = { name: claim, namespace: measured.pod.metadata.namespace };
       const shown = { ...fsStats(use, own, atMs), name };
       return [claim === undefined ? shown : { ...shown, pvcRef: reference }];
     }),

@@ -45,12 +45,7 @@ export class VolumeMeter {
       const format = '--format=%S %b %a %c %d';
       const text = await this.#run('stat', ['--file-system', format, '--', path], { timeoutMs: systemMsMax });
       const [blockBytes = 0, blocks = 0, available = 0, inodes = 0, inodesFree = 0] = text.split(' ').map(Number);
-      const system = {
-        capacityBytes: blocks * blockBytes,
-        availableBytes: available * blockBytes,
-        inodes,
-        inodesFree,
-      };
+      const system = { capacityBytes: blocks * blockBytes, availableBytes: available * blockBytes, inodes, inodesFree };
       const use = await this.#walks.run(async () => ({
         bytes: await this.#sum('--block-size=1', path),
         inodes: await this.#sum('--inodes', path),

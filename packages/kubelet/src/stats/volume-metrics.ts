@@ -1,5 +1,5 @@
 // `kubelet_volume_stats_*` for PersistentVolumeClaims, part of the kubelet's own /metrics.
-import { claimNameOf, type Pod } from '@wherry/api';
+import { type BoundPod, claimNameOf } from '@wherry/api';
 import type { Family, Sample } from '../prometheus/exposition.ts';
 import { unlessSlow } from './disk-usage.ts';
 import type { NodeDisks } from './pod-disks.ts';
@@ -18,8 +18,8 @@ const metrics: readonly (readonly [name: string, help: string, read: (claim: Cla
   ['inodes_used', 'Number of used inodes in the volume', ({ use }) => use.inodes],
 ];
 
-async function measureClaims(pod: Pod, disks: NodeDisks): Promise<readonly ClaimUse[]> {
-  const persistent = disks.persistent(pod.metadata?.uid ?? '');
+async function measureClaims(pod: BoundPod, disks: NodeDisks): Promise<readonly ClaimUse[]> {
+  const persistent = disks.persistent(pod.metadata.uid);
   const found = await Promise.all(
     (pod.spec?.volumes ?? []).map(async (volume) => {
       const claim = claimNameOf(pod, volume);
@@ -27,14 +27,14 @@ async function measureClaims(pod: Pod, disks: NodeDisks): Promise<readonly Claim
       if (claim === undefined || place?.kind !== 'files') return [];
       const stats = await unlessSlow(disks.volumes.measure(place.path), disks.clock);
       if (stats === undefined) return [];
-      const labels = { namespace: pod.metadata?.namespace ?? '', persistentvolumeclaim: claim };
+      const labels = { namespace: pod.metadata.namespace, persistentvolumeclaim: claim };
       return [{ labels, ...stats }];
     }),
   );
   return found.flat();
 }
 
-export async function volumeMetrics(pods: readonly Pod[], disks: NodeDisks): Promise<readonly Family[]> {
+export async function volumeMetrics(pods: readonly BoundPod[], disks: NodeDisks): Promise<readonly Family[]> {
   const all = (await Promise.all(pods.map((pod) => measureClaims(pod, disks)))).flat();
   // Several pods may share a claim.
   const claims = [...new Map(all.map((claim) => [JSON.stringify(claim.labels), claim])).values()];

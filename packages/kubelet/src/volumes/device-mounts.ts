@@ -1,9 +1,10 @@
 // Local volumes on block devices. The file system is mounted once for the node (upstream's global mount) and
 // bind-mounted into each pod's directory. Its users are found in the kernel's mount table.
-import { mkdir, readdir, rmdir } from 'node:fs/promises';
+
+import { mkdir, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CommandError, type RunCommand } from '../host/commands.ts';
-import { unlessMissing } from '../host/errors.ts';
+import { namesIn } from '../host/files.ts';
 import { mountsBelow, mountTable } from './mount/mounts.ts';
 import { podPaths, podsRoot } from './mount/paths.ts';
 import { VolumeError } from './plan/volume-payload.ts';
@@ -46,7 +47,7 @@ export async function mountDevice(
 /** Unmounts the devices that no pod uses. */
 export async function releaseDevices(run: RunCommand, rootDirectory: string): Promise<void> {
   const folder = globalFolder(rootDirectory);
-  const names = (await readdir(folder).catch(unlessMissing)) ?? [];
+  const names = await namesIn(folder);
   if (names.length === 0) return;
   const table = await mountTable();
   const pods = `${podsRoot(rootDirectory)}/`;

@@ -1,24 +1,21 @@
 // hostPath volumes: checks or creates a path of the node according to its type.
 // Upstream: pkg/volume/hostpath/host_path.go.
+
 import { mkdir, open, stat } from 'node:fs/promises';
 import type { HostPathVolumeSource } from '@wherry/api';
-import { hasCode } from '../host/errors.ts';
+import { unlessUnresolvable } from './mount/sub-path.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
 type Kind = 'directory' | 'file' | 'socket' | 'character device' | 'block device' | 'other' | 'nothing';
 
 async function kindOf(path: string): Promise<Kind> {
-  try {
-    const stats = await stat(path);
-    if (stats.isDirectory()) return 'directory';
-    if (stats.isFile()) return 'file';
-    if (stats.isSocket()) return 'socket';
-    if (stats.isCharacterDevice()) return 'character device';
-    return stats.isBlockDevice() ? 'block device' : 'other';
-  } catch (error) {
-    if (hasCode(error, 'ENOENT', 'ENOTDIR')) return 'nothing';
-    throw error;
-  }
+  const stats = await stat(path).catch(unlessUnresolvable);
+  if (stats === undefined) return 'nothing';
+  if (stats.isDirectory()) return 'directory';
+  if (stats.isFile()) return 'file';
+  if (stats.isSocket()) return 'socket';
+  if (stats.isCharacterDevice()) return 'character device';
+  return stats.isBlockDevice() ? 'block device' : 'other';
 }
 
 const requiredKinds: Readonly<Record<string, Kind>> = {

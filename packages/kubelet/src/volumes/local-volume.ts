@@ -1,6 +1,7 @@
 // PersistentVolumes that are a directory or a device of this node.
+
 import { mkdir, stat } from 'node:fs/promises';
-import type { PersistentVolume } from '@wherry/api';
+import type { PersistentVolume, Stored } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
 import { hasCode } from '../host/errors.ts';
 import type { DeviceVolume } from './device-mounts.ts';
@@ -17,7 +18,7 @@ interface Mounter {
 
 /** Undefined if the PersistentVolume is neither `local` nor `hostPath`. */
 export async function localVolume(
-  { metadata, spec }: PersistentVolume,
+  { metadata, spec }: Stored<PersistentVolume>,
   readOnly: boolean,
   mount: Mounter,
 ): Promise<HostVolume | undefined> {
@@ -37,9 +38,7 @@ export async function localVolume(
   const isReadOnly = readOnly || mountOptions.includes('ro');
   const at = (point: string): HostVolume => ({ ...files(point, isReadOnly), relabel: !isReadOnly });
   if (stats.isBlockDevice()) {
-    return at(
-      await mount.device({ name: metadata?.name ?? '', device: path, fsType: spec?.local?.fsType, mountOptions }),
-    );
+    return at(await mount.device({ name: metadata.name, device: path, fsType: spec?.local?.fsType, mountOptions }));
   }
   return at(stats.isDirectory() && mountOptions.length > 0 ? await mount.directory(path, mountOptions) : path);
 }

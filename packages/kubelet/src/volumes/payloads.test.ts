@@ -5,7 +5,8 @@ const sources = {
   references: { configMap: async () => undefined, secret: async () => undefined },
   tokens: { token: async () => 'token' },
 };
-const project = (...projections) => volumePayload({}, { name: 'v', projected: { sources: projections } }, sources, 0);
+const pod = { metadata: { name: 'p', namespace: 'default', uid: 'u' } };
+const project = (...projections) => volumePayload(pod, { name: 'v', projected: { sources: projections } }, sources, 0);
 const map = { configMap: { name: 'a' } };
 
 it('a projected volume names every source that is missing, once', async () => {

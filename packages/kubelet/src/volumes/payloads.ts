@@ -1,6 +1,6 @@
 // Fetches the contents of configMap, secret, downwardAPI and projected volumes.
 // Upstream: pkg/volume/projected/projected.go, collectData.
-import type { Pod, Volume, VolumeProjection } from '@wherry/api';
+import type { BoundPod, Volume, VolumeProjection } from '@wherry/api';
 import type { References } from '../apiclient/object-cache.ts';
 import type { NodeAllocatable } from '../podspec/resource-ref.ts';
 import { commonUser } from '../podspec/security.ts';
@@ -25,7 +25,7 @@ export interface PayloadSources {
 }
 
 interface Context {
-  readonly pod: Pod;
+  readonly pod: BoundPod;
   readonly sources: PayloadSources;
   readonly notOlderThanMs: number;
 }
@@ -40,14 +40,14 @@ function keyed(
 }
 
 async function fromConfigMap(context: Context, name: string, source: Keyed): Promise<Payload> {
-  const namespace = context.pod.metadata?.namespace ?? 'default';
+  const namespace = context.pod.metadata.namespace;
   const map = await context.sources.references.configMap(namespace, name, context.notOlderThanMs);
   if (map === undefined && !source.optional) throw new VolumeError(`configmap "${name}" not found`);
   return map === undefined ? new Map() : configMapPayload(map, { what: 'config', ...source });
 }
 
 async function fromSecret(context: Context, name: string, source: Keyed): Promise<Payload> {
-  const namespace = context.pod.metadata?.namespace ?? 'default';
+  const namespace = context.pod.metadata.namespace;
   const secret = await context.sources.references.secret(namespace, name, context.notOlderThanMs);
   if (secret === undefined && !source.optional) throw new VolumeError(`secret "${name}" not found`);
   return secret === undefined ? new Map() : secretPayload(secret, { what: 'secret', ...source });
@@ -80,7 +80,7 @@ function fromDownward(context: Context, items: Parameters<typeof downwardPayload
 
 /** The volume's files; undefined for other volume types. @throws VolumeError */
 export async function volumePayload(
-  pod: Pod,
+  pod: BoundPod,
   volume: Volume,
   sources: PayloadSources,
   notOlderThanMs: number,

@@ -46,7 +46,7 @@ it.each([
     csi: { persistent: async () => ({ path: '/v', kind: 'files', readOnly: false }) },
   };
   const volume: Volume = { name: 'v', persistentVolumeClaim: { claimName: 'c' } };
-  const pod: Pod = { spec: { containers: [], volumes: [volume] } };
+  const pod: Pod = { metadata: { uid: 'u' }, spec: { containers: [], volumes: [volume] } };
   expect(
     (await new PersistentVolumes(options as unknown as PersistentVolumesOptions).setUp(pod, volume, 0)).group,
   ).toBe(group);
@@ -60,14 +60,21 @@ it.runIf(process.getuid?.() === 0).each([
   onTestFinished(() => rmSync(folder, { recursive: true }));
   mkdirSync(join(folder, 'disk'));
   symlinkSync('disk', join(folder, 'link'));
-  const persistent: PersistentVolume = { spec: { claimRef: { uid: 'c' }, local: { path: join(folder, name) } } };
+  const persistent: PersistentVolume = {
+    metadata: { name: 'pv' },
+    spec: { claimRef: { uid: 'c' }, local: { path: join(folder, name) } },
+  };
   const options = {
     objects: { claim: async () => bound, volume: async () => persistent, node: async () => undefined },
+    rootDirectory: folder,
     csi: { persistent: async () => undefined },
     run: async () => '',
   };
   const volume: Volume = { name: 'v', persistentVolumeClaim: { claimName: 'c', readOnly } };
-  const pod: Pod = { spec: { containers: [], volumes: [volume], securityContext: { fsGroup: 1234 } } };
+  const pod: Pod = {
+    metadata: { uid: 'u' },
+    spec: { containers: [], volumes: [volume], securityContext: { fsGroup: 1234 } },
+  };
   await new PersistentVolumes(options as unknown as PersistentVolumesOptions).setUp(pod, volume, 0);
   expect(statSync(join(folder, 'disk')).gid).toBe(group);
 });

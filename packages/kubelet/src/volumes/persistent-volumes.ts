@@ -1,6 +1,7 @@
 // Volumes with external storage: claims, CSI and NFS. Once set up they change only in size.
+
 import { realpath } from 'node:fs/promises';
-import type { PersistentVolume, Pod, Volume } from '@wherry/api';
+import type { BoundPod, PersistentVolume, Volume } from '@wherry/api';
 import type { Logger } from '@wherry/daemon';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import type { RunCommand } from '../host/commands.ts';
@@ -45,8 +46,8 @@ export class PersistentVolumes {
   }
 
   /** Sets up the volume, or refreshes it if it exists. @throws VolumeError */
-  async setUp(pod: Pod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
-    const uid = pod.metadata?.uid ?? '';
+  async setUp(pod: BoundPod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
+    const { uid } = pod.metadata;
     const known = this.#mounted.get(uid)?.get(volume.name);
     if (known !== undefined) {
       await this.#options.csi.refresh(pod, known.path, notOlderThanMs);
@@ -59,7 +60,7 @@ export class PersistentVolumes {
     return mounted;
   }
 
-  async #make(pod: Pod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
+  async #make(pod: BoundPod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
     const { csi, run, objects } = this.#options;
     if (volume.csi !== undefined) return csi.ephemeral(pod, volume.name, notOlderThanMs);
     if (volume.nfs !== undefined) return nfsVolume(run, volume.nfs, [], this.#nfsFolder(pod, volume));
@@ -72,7 +73,12 @@ export class PersistentVolumes {
     return group === undefined ? mounted : { ...mounted, group };
   }
 
-  async #persistent(pod: Pod, volume: Volume, claimed: ClaimedVolume, notOlderThanMs: number): Promise<HostVolume> {
+  async #persistent(
+    pod: BoundPod,
+    volume: Volume,
+    claimed: ClaimedVolume,
+    notOlderThanMs: number,
+  ): Promise<HostVolume> {
     const { csi, run } = this.#options;
     const { nfs, mountOptions = [] } = claimed.volume.spec ?? {};
     if (nfs !== undefined) {
@@ -84,20 +90,15 @@ export class PersistentVolumes {
     throw new VolumeError(`no volume plugin matched: ${sourceOf(claimed.volume)}`);
   }
 
-  async #local(pod: Pod, { volume, readOnly }: ClaimedVolume): Promise<HostVolume | undefined> {
+  async #local(pod: BoundPod, { volume, readOnly }: ClaimedVolume): Promise<HostVolume | undefined> {
     const { run, rootDirectory } = this.#options;
-    const uid = pod.metadata?.uid ?? '';
+    const { uid } = pod.metadata;
     const place = volume.spec?.local?.path ?? volume.spec?.hostPath?.path;
     if (place !== undefined) await assertResponsive(run, place);
+    const target = podPaths(rootDirectory, uid).volume('local-volume', volume.metadata.name);
     const found = await localVolume(volume, readOnly, {
       device: (device) => this.#mutex.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
-      directory: (path, options) =>
-        bindWithOptions(
-          run,
-          path,
-          options,
-          podPaths(rootDirectory, uid).volume('local-volume', volume.metadata?.name ?? ''),
-        ),
+      directory: (path, options) => bindWithOptions(run, path, options, target),
     });
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
     // fsGroup never applies to a hostPath volume, whose files belong to the node.
@@ -109,7 +110,7 @@ export class PersistentVolumes {
   }
 
   /** An expanded volume may need its file system resized on the node. */
-  async #grow(pod: Pod, volume: Volume, known: HostVolume, notOlderThanMs: number): Promise<void> {
+  async #grow(pod: BoundPod, volume: Volume, known: HostVolume, notOlderThanMs: number): Promise<void> {
     const { csi, objects } = this.#options;
     const claimed = await claimedVolume(pod, volume, objects, notOlderThanMs).catch((error: unknown) => {
       // The claim may be being deleted. The pod then keeps its volume as it is.
@@ -119,8 +120,8 @@ export class PersistentVolumes {
     if (claimed !== undefined) await csi.grow(claimed, known.path);
   }
 
-  #nfsFolder({ metadata }: Pod, { name }: Volume): string {
-    return podPaths(this.#options.rootDirectory, metadata?.uid ?? '').volume('nfs', name);
+  #nfsFolder({ metadata }: BoundPod, { name }: Volume): string {
+    return podPaths(this.#options.rootDirectory, metadata.uid).volume('nfs', name);
   }
 
   /** Unpublishes the pod's CSI volumes. The caller unmounts the others. */

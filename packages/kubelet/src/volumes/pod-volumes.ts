@@ -1,8 +1,9 @@
 // A pod's volumes: set up before its containers start, refreshed while they run, and removed afterwards.
 // Upstream: pkg/kubelet/volumemanager/volume_manager.go.
+
 import { chmod, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type Pod, StatusError, type Volume } from '@wherry/api';
+import { type BoundPod, StatusError, type Volume } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { messageOf } from '../host/errors.ts';
@@ -26,7 +27,7 @@ import { volumeUse } from './plan/volume-use.ts';
 /** The volume operations of the pod workers. Hollow nodes implement them with no-ops. */
 export interface PodVolumes {
   /** Sets up or refreshes all volumes. @throws VolumeError that names the failed volume */
-  setUp(pod: Pod, notOlderThanMs: number): Promise<HostVolumes>;
+  setUp(pod: BoundPod, notOlderThanMs: number): Promise<HostVolumes>;
   /** Releases the volumes of a terminated pod, since other pods may be waiting for them or their space. */
   release(podUid: string): Promise<void>;
   /** Unmounts and removes everything of the pod. */
@@ -36,9 +37,9 @@ export interface PodVolumes {
   /** The pod's persistent volumes that are set up. */
   persistent(podUid: string): HostVolumes;
   /** An image volume, if it is mounted. */
-  image(pod: Pod, name: string): Promise<HostVolume | undefined>;
+  image(pod: BoundPod, name: string): Promise<HostVolume | undefined>;
   /** @param image an image that the node has. @throws RuntimeError when the runtime cannot provide its files */
-  mountImage(pod: Pod, name: string, image: ImageInfo): Promise<HostVolume>;
+  mountImage(pod: BoundPod, name: string, image: ImageInfo): Promise<HostVolume>;
   /** The attached volumes that are mounted, for the node's `volumesInUse`. */
   readonly inUse: readonly string[];
 }
@@ -69,33 +70,24 @@ export class DiskVolumes implements PodVolumes {
   async prepare(): Promise<void> {
     const { rootDirectory, run, logger } = this.#options;
     await mkdir(podsRoot(rootDirectory), { recursive: true, mode: 0o750 });
-    try {
-      await shareMounts(run, rootDirectory);
-    } catch (error) {
-      logger.warn(
-        { err: error, path: rootDirectory },
-        'cannot share mounts: mount propagation from pods will not work',
-      );
-    }
+    const warn = (path: string, message: string) => (error: unknown) => logger.warn({ err: error, path }, message);
+    await shareMounts(run, rootDirectory).catch(
+      warn(rootDirectory, 'cannot share mounts: mount propagation from pods will not work'),
+    );
     await this.#options.csi.refreshUse();
     const memory = secretRoot(rootDirectory);
     await mkdir(memory, { recursive: true, mode: 0o755 });
-    try {
-      await mountTmpfs(run, memory, undefined);
-    } catch (error) {
-      logger.warn(
-        { err: error, path: memory },
-        'cannot mount a tmpfs: secrets and tokens of pods will be stored on disk',
-      );
-    }
+    await mountTmpfs(run, memory, undefined).catch(
+      warn(memory, 'cannot mount a tmpfs: secrets and tokens of pods will be stored on disk'),
+    );
   }
 
   persistent(podUid: string): HostVolumes {
     return this.#options.persistentVolumes.ofPod(podUid);
   }
 
-  async setUp(pod: Pod, notOlderThanMs: number): Promise<HostVolumes> {
-    const uid = pod.metadata?.uid ?? '';
+  async setUp(pod: BoundPod, notOlderThanMs: number): Promise<HostVolumes> {
+    const { uid } = pod.metadata;
     await mkdir(podPaths(this.#options.rootDirectory, uid).root, { recursive: true, mode: 0o750 });
     const use = volumeUse(pod);
     // As upstream, volumes that no container uses are skipped. Image volumes are mounted when their container starts.
@@ -109,13 +101,13 @@ export class DiskVolumes implements PodVolumes {
     return new Map(made.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : [])));
   }
 
-  image(pod: Pod, name: string): Promise<HostVolume | undefined> {
+  image(pod: BoundPod, name: string): Promise<HostVolume | undefined> {
     return mountedImage(this.#imagePath(pod, name));
   }
 
-  async mountImage(pod: Pod, name: string, image: ImageInfo): Promise<HostVolume> {
+  async mountImage(pod: BoundPod, name: string, image: ImageInfo): Promise<HostVolume> {
     const { run, runtime } = this.#options;
-    const { layers, archive } = await runtime.holdImage(pod.metadata?.uid ?? '', name, image.id);
+    const { layers, archive } = await runtime.holdImage(pod.metadata.uid, name, image.id);
     const target = this.#imagePath(pod, name);
     const copy = `${target}.files`;
     try {
@@ -127,11 +119,11 @@ export class DiskVolumes implements PodVolumes {
     }
   }
 
-  #imagePath({ metadata }: Pod, name: string): string {
-    return podPaths(this.#options.rootDirectory, metadata?.uid ?? '').volume('image', name);
+  #imagePath({ metadata }: BoundPod, name: string): string {
+    return podPaths(this.#options.rootDirectory, metadata.uid).volume('image', name);
   }
 
-  async #setUpOne(pod: Pod, volume: Volume, notOlderThanMs: number): Promise<readonly [string, HostVolume]> {
+  async #setUpOne(pod: BoundPod, volume: Volume, notOlderThanMs: number): Promise<readonly [string, HostVolume]> {
     try {
       return [volume.name, await this.#make(pod, volume, notOlderThanMs)];
     } catch (error) {
@@ -143,9 +135,9 @@ export class DiskVolumes implements PodVolumes {
     }
   }
 
-  async #make(pod: Pod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
+  async #make(pod: BoundPod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
     const { rootDirectory, run, sources, persistentVolumes } = this.#options;
-    const uid = pod.metadata?.uid ?? '';
+    const { uid } = pod.metadata;
     if (volume.hostPath !== undefined) {
       // Maps /var/lib/kubelet, which plugin manifests assume, to this node's root directory.
       const path = realPath(volume.hostPath.path, rootDirectory);
@@ -164,10 +156,10 @@ export class DiskVolumes implements PodVolumes {
     return persistentVolumes.setUp(pod, volume, notOlderThanMs);
   }
 
-  async #write(pod: Pod, volume: Volume, plain: Payload): Promise<string> {
+  async #write(pod: BoundPod, volume: Volume, plain: Payload): Promise<string> {
     const group = pod.spec?.securityContext?.fsGroup;
     const payload = group === undefined ? plain : readableByGroup(plain);
-    const { path, inMemory } = await this.#payloadPlace(pod.metadata?.uid ?? '', volume);
+    const { path, inMemory } = await this.#payloadPlace(pod.metadata.uid, volume);
     if (samePayload(await readPayload(path), payload)) {
       await syncLinks(path, payload);
       return path;

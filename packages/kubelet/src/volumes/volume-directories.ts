@@ -1,16 +1,12 @@
 // Finds the directories of a pod's local volumes on disk.
-import { readdir } from 'node:fs/promises';
+
 import { join } from 'node:path';
-import { unlessMissing } from '../host/errors.ts';
+import { namesIn } from '../host/files.ts';
 import { podPaths, secretRoot } from './mount/paths.ts';
 
 export interface VolumeDirectory {
   readonly name: string;
   readonly path: string;
-}
-
-async function namesIn(folder: string): Promise<readonly string[]> {
-  return (await readdir(folder).catch(unlessMissing)) ?? [];
 }
 
 /** Volume plugins with external storage. `PodVolumes.persistent` lists those that are measured. */

@@ -7,6 +7,10 @@ export interface CertificateTemplate {
   readonly ipAddresses: readonly string[];
 }
 
+export function nodeTemplate(nodeName: string, ipAddresses: readonly string[]): CertificateTemplate {
+  return { commonName: `system:node:${nodeName}`, organization: 'system:nodes', ipAddresses };
+}
+
 /** The contents of a certificate. Times are milliseconds since the epoch. */
 export interface CertificateInfo {
   readonly commonName: string;

@@ -56,7 +56,7 @@ export function isSameQuota(left: CgroupLimits, right: CgroupLimits, stepMicros:
 }
 
 function millisOf(quantity: string | undefined): number | undefined {
-  return quantity === undefined ? undefined : Number(milliValue(quantity));
+  return quantity === undefined ? undefined : milliValue(quantity);
 }
 
 export function cgroupSettings(pod: Pod, container: Container, memoryCapacityBytes: number): CgroupSettings {

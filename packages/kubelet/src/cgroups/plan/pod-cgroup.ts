@@ -1,7 +1,7 @@
 // A pod's cgroup: its limits, its name, and the cgroup files that hold the limits.
 // Upstream: pkg/kubelet/cm/helpers_linux.go, ResourceConfigForPod.
-import { amounts, type Pod, podLimits, podRequests } from '@wherry/api';
-import { type QosClass, qosClass } from '../../podspec/qos.ts';
+import { allContainers, amounts, type Pod, podLimits, podRequests, type QosClass } from '@wherry/api';
+import { qosClass } from '../../podspec/qos.ts';
 import {
   type CgroupLimits,
   cpuQuotaMicros,
@@ -41,9 +41,7 @@ export function podCgroup(pod: Pod): PodCgroup {
 function isLimited({ spec }: Pod, name: string): boolean {
   const isSet = (limits: Readonly<Record<string, string>> | undefined) => (amounts(limits)[name] ?? 0) > 0;
   if (isSet(spec?.resources?.limits)) return true;
-  return [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].every(({ resources }) =>
-    isSet(resources?.limits),
-  );
+  return allContainers(spec).every(({ resources }) => isSet(resources?.limits));
 }
 
 /** Upstream's names under the cgroupfs driver. Guaranteed pods have no QoS cgroup. */

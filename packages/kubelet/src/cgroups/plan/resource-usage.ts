@@ -1,5 +1,7 @@
 // Resource usage, and parsers for the cgroup and /proc files that report it.
 
+import { parseMountTable } from '../../host/plan/mount-table.ts';
+
 export interface MemoryUsage {
   readonly usageBytes: number;
   /** Usage without file pages that the kernel could drop at once. */
@@ -38,12 +40,9 @@ const limitBytesMax = 2 ** 62;
 
 /** @param mountInfo `/proc/self/mountinfo` */
 export function cgroupMounts(mountInfo: string): readonly CgroupMount[] {
-  return mountInfo.split('\n').flatMap((line) => {
-    const [before = '', after = ''] = line.split(' - ');
-    const [, , , root = '', path = ''] = before.split(' ');
-    const [type, , options = ''] = after.split(' ');
+  return parseMountTable(mountInfo).flatMap(({ type, options, root, point: path }) => {
     if (type === 'cgroup2') return [{ controllers: [], root, path }];
-    return type === 'cgroup' ? [{ controllers: options.split(','), root, path }] : [];
+    return type === 'cgroup' ? [{ controllers: options, root, path }] : [];
   });
 }
 
@@ -140,31 +139,22 @@ export function oomKillsOf(events: string): number {
   return parseFlatKeyed(events).get('oom_kill') ?? 0;
 }
 
-const zeroUsage: ResourceUsage = {
-  atMs: 0,
-  cpuNanos: 0,
-  memory: { usageBytes: 0, workingSetBytes: 0, rssBytes: 0, pageFaults: 0, majorPageFaults: 0, limitBytes: undefined },
-  processes: 0,
-};
-
 /** The sum has no memory limit, since each limit applies separately. */
 export function sumUsage(usages: readonly ResourceUsage[]): ResourceUsage {
-  return usages.reduce(
-    (sum, next) => ({
-      atMs: Math.max(sum.atMs, next.atMs),
-      cpuNanos: sum.cpuNanos + next.cpuNanos,
-      memory: {
-        usageBytes: sum.memory.usageBytes + next.memory.usageBytes,
-        workingSetBytes: sum.memory.workingSetBytes + next.memory.workingSetBytes,
-        rssBytes: sum.memory.rssBytes + next.memory.rssBytes,
-        pageFaults: sum.memory.pageFaults + next.memory.pageFaults,
-        majorPageFaults: sum.memory.majorPageFaults + next.memory.majorPageFaults,
-        limitBytes: undefined,
-      },
-      processes: sum.processes + next.processes,
-    }),
-    zeroUsage,
-  );
+  const sum = (read: (usage: ResourceUsage) => number) => usages.reduce((total, usage) => total + read(usage), 0);
+  return {
+    atMs: Math.max(0, ...usages.map(({ atMs }) => atMs)),
+    cpuNanos: sum(({ cpuNanos }) => cpuNanos),
+    memory: {
+      usageBytes: sum(({ memory }) => memory.usageBytes),
+      workingSetBytes: sum(({ memory }) => memory.workingSetBytes),
+      rssBytes: sum(({ memory }) => memory.rssBytes),
+      pageFaults: sum(({ memory }) => memory.pageFaults),
+      majorPageFaults: sum(({ memory }) => memory.majorPageFaults),
+      limitBytes: undefined,
+    },
+    processes: sum(({ processes }) => processes),
+  };
 }
 
 export interface InterfaceCounters {

@@ -1,7 +1,7 @@
 // Parses the flags for labels, taints and addresses.
+
 import type { Taint } from '@wherry/api';
-import ipaddr from 'ipaddr.js';
-import { kernelFamilyOf } from '../../network/plan/ip-family.ts';
+import { canonicalIp, familyOf, parseIp } from '@wherry/formats';
 
 const effects: readonly string[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
@@ -27,12 +27,13 @@ export function parseTaint(flag: string): Taint {
  */
 export function parseNodeIps(flag: string): readonly string[] {
   const ips = listOf(flag);
-  const invalid = ips.find((ip) => !ipaddr.isValid(ip));
+  const invalid = ips.find((ip) => parseIp(ip) === undefined);
   if (invalid !== undefined) throw new Error(`bad --node-ip "${flag}": could not parse "${invalid}"`);
-  const families = new Set(ips.map(kernelFamilyOf));
+  const addresses = ips.map(canonicalIp);
+  const families = new Set(addresses.map(familyOf));
   if (ips.length === 0 || families.size !== ips.length)
     throw new Error(`bad --node-ip "${flag}": must contain either a single IP or a dual-stack pair of IPs`);
-  return ips.map((ip) => ipaddr.parse(ip).toString());
+  return addresses;
 }
 
 /** Splits a comma-separated flag; empty if the flag is absent. */

@@ -2,8 +2,8 @@
 // Upstream: pkg/kubelet/eviction/helpers.go.
 import {
   amounts,
+  type BoundPod,
   type Container,
-  type Pod,
   parseQuantity,
   podLimits,
   podRequests,
@@ -135,7 +135,7 @@ export function mostUrgent(thresholds: readonly Threshold[]): Threshold | undefi
 }
 
 export interface PodUsage {
-  readonly pod: Pod;
+  readonly pod: BoundPod;
   readonly memoryBytes: number;
   readonly diskBytes: number;
   readonly inodes: number;
@@ -162,7 +162,7 @@ export function rankForEviction(pods: readonly PodUsage[], threshold: Threshold)
   );
 }
 
-function containersWithResources({ spec }: Pod): readonly Container[] {
+function containersWithResources({ spec }: BoundPod): readonly Container[] {
   return [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
 }
 
@@ -178,7 +178,7 @@ export function pressureMessage(usage: PodUsage, threshold: Threshold, observed:
   ];
   const podRequest = usage.pod.spec?.resources?.requests?.['memory'];
   if (resource === 'memory' && podRequest !== undefined) {
-    const { name } = usage.pod.metadata ?? {};
+    const { name } = usage.pod.metadata;
     parts.push(
       `Pod ${name} was using ${text(usage.memoryBytes)}, request is ${podRequest}, has larger consumption of memory. `,
     );
@@ -199,7 +199,7 @@ export function pressureMessage(usage: PodUsage, threshold: Threshold, observed:
 }
 
 /** Whether the pod has a local storage limit. Only such pods need their disk usage measured regularly. */
-export function limitsDisk(pod: Pod): boolean {
+export function limitsDisk(pod: BoundPod): boolean {
   const hasSizeLimit = (pod.spec?.volumes ?? []).some(({ emptyDir }) => emptyDir?.sizeLimit !== undefined);
   return hasSizeLimit || podLimits(pod)['ephemeral-storage'] !== undefined;
 }

@@ -1,6 +1,12 @@
 // Rebuilds a hollow node's runtime state from pod statuses, so a restarted process restarts no container.
-import type { Container, ContainerStateTerminated, ContainerStatus, Pod } from '@wherry/api';
-import { exponentialBackoffMs, parseApiTime } from '@wherry/formats';
+import {
+  type BoundPod,
+  type Container,
+  type ContainerStateTerminated,
+  type ContainerStatus,
+  isPodTerminal,
+} from '@wherry/api';
+import { exponentialBackoffMs, parseApiTime, withoutUndefined } from '@wherry/formats';
 import { podGraceSeconds } from '../../pods/plan/termination.ts';
 import { containerHash } from '../../podspec/container-hash.ts';
 import { everyContainer, everyStatus } from '../../podspec/pod-containers.ts';
@@ -18,22 +24,21 @@ function backoffBefore(attempt: number): number {
 }
 
 function ended(base: RuntimeContainer, terminated: ContainerStateTerminated): RuntimeContainer {
-  const startedAtMs = parseApiTime(terminated.startedAt ?? '') ?? base.createdAtMs;
+  const startedAtMs = parseApiTime(terminated.startedAt) ?? base.createdAtMs;
   return {
     ...base,
     id: bareId(terminated.containerID ?? ''),
     phase: 'exited',
     createdAtMs: startedAtMs,
     startedAtMs,
-    finishedAtMs: parseApiTime(terminated.finishedAt ?? '') ?? startedAtMs,
+    finishedAtMs: parseApiTime(terminated.finishedAt) ?? startedAtMs,
     exitCode: terminated.exitCode,
-    ...(terminated.reason !== undefined && { reason: terminated.reason }),
-    ...(terminated.message !== undefined && { message: terminated.message }),
+    ...withoutUndefined({ reason: terminated.reason, message: terminated.message }),
   };
 }
 
 function recoveredContainers(
-  pod: Pod,
+  pod: BoundPod,
   spec: Container,
   status: ContainerStatus,
   sandboxId: string,
@@ -42,12 +47,12 @@ function recoveredContainers(
   if (containerID === undefined) return [];
   const base: RuntimeContainer = {
     id: bareId(containerID),
-    podUid: pod.metadata?.uid ?? '',
+    podUid: pod.metadata.uid,
     name: spec.name,
     attempt: restartCount,
     specHash: containerHash(spec),
     phase: 'created',
-    createdAtMs: parseApiTime(pod.status?.startTime ?? '') ?? 0,
+    createdAtMs: parseApiTime(pod.status?.startTime) ?? 0,
     image: status.image,
     imageId: status.imageID,
     sandboxId,
@@ -57,7 +62,7 @@ function recoveredContainers(
   const before = lastState?.terminated;
   const previous = { ...base, attempt: restartCount - 1, backoffMs: backoffBefore(restartCount - 1) };
   if (state?.running !== undefined) {
-    const startedAtMs = parseApiTime(state.running.startedAt ?? '') ?? base.createdAtMs;
+    const startedAtMs = parseApiTime(state.running.startedAt) ?? base.createdAtMs;
     const now: RuntimeContainer = { ...base, phase: 'running', createdAtMs: startedAtMs, startedAtMs };
     return before?.containerID === undefined || restartCount === 0 ? [now] : [now, ended(previous, before)];
   }
@@ -67,10 +72,10 @@ function recoveredContainers(
 }
 
 /** The runtime state that the pod's status implies; undefined if the pod has not started or has terminated. */
-export function recoveredPod(pod: Pod): RuntimePod | undefined {
-  const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
-  const { phase, podIPs = [] } = pod.status ?? {};
-  if (phase === 'Succeeded' || phase === 'Failed') return undefined;
+export function recoveredPod(pod: BoundPod): RuntimePod | undefined {
+  const { uid, name, namespace } = pod.metadata;
+  const { podIPs = [] } = pod.status ?? {};
+  if (isPodTerminal(pod)) return undefined;
   const sandboxId = uid.replaceAll('-', '').repeat(2);
   const statuses = everyStatus(pod);
   const containers = everyContainer(pod).flatMap((spec) => {
@@ -84,7 +89,7 @@ export function recoveredPod(pod: Pod): RuntimePod | undefined {
     podUid: uid,
     attempt: 0,
     ready: true,
-    createdAtMs: parseApiTime(pod.status?.startTime ?? '') ?? 0,
+    createdAtMs: parseApiTime(pod.status?.startTime) ?? 0,
     hostNetwork,
     pid: 1,
     ...(!hostNetwork && podIPs.length > 0 && { ips: podIPs.map(({ ip }) => ip) }),

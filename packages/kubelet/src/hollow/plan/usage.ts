@@ -1,6 +1,6 @@
 // A simulated container's resource usage: the quantities in `hollow.wherry.io/usage-cpu` and `usage-memory`, optionally
 // with the suffix `.<container>`. The default is half of its requests.
-import { milliValue, type Pod, quantityToNumber } from '@wherry/api';
+import { allContainers, milliValue, type Pod, quantityToNumber } from '@wherry/api';
 import type { ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
 import { hollowAnnotation, isUsage } from './behaviour.ts';
 
@@ -12,8 +12,7 @@ export interface HollowUsage {
 const shareOfRequests = 0.5;
 
 export function hollowUsage(pod: Pod, container: string): HollowUsage {
-  const specs = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? [])];
-  const requests = specs.find(({ name }) => name === container)?.resources?.requests ?? {};
+  const requests = allContainers(pod.spec).find(({ name }) => name === container)?.resources?.requests ?? {};
   const read = (setting: string, resource: string, numberOf: (quantity: string) => number): number => {
     const annotated = hollowAnnotation(pod, setting, container);
     if (annotated !== undefined && isUsage(annotated)) return numberOf(annotated);
@@ -21,7 +20,7 @@ export function hollowUsage(pod: Pod, container: string): HollowUsage {
     return requested === undefined ? 0 : numberOf(requested) * shareOfRequests;
   };
   return {
-    cpuMillis: read('usage-cpu', 'cpu', (quantity) => Number(milliValue(quantity))),
+    cpuMillis: read('usage-cpu', 'cpu', milliValue),
     memoryBytes: read('usage-memory', 'memory', quantityToNumber),
   };
 }

@@ -1,7 +1,8 @@
 // A Runtime whose containers exist only in memory, so that one process can simulate thousands of nodes. Delays come
 // from pod annotations and pass on the injected clock.
+
 import { Readable } from 'node:stream';
-import type { Pod } from '@wherry/api';
+import type { BoundPod } from '@wherry/api';
 import type { Clock, Random, Timer } from '@wherry/daemon';
 import type { PodSource } from '../../apiclient/pod-source.ts';
 import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
@@ -105,9 +106,9 @@ export class HollowRuntime implements Runtime {
     this.#owners.set(container.id, pod);
   }
 
-  #specOf(identity: PodIdentity): Pod | undefined {
+  #specOf(identity: PodIdentity): BoundPod | undefined {
     const pod = this.#source?.get(`${identity.namespace}/${identity.name}`);
-    return pod?.metadata?.uid === identity.uid ? pod : undefined;
+    return pod?.metadata.uid === identity.uid ? pod : undefined;
   }
 
   #behaviour(identity: PodIdentity, container: string): HollowBehaviour {
@@ -181,28 +182,25 @@ export class HollowRuntime implements Runtime {
     return Promise.resolve(id);
   }
 
-  startSandbox(id: string): Promise<number> {
+  async startSandbox(id: string): Promise<number> {
     const pod = this.#owners.get(id);
     const sandbox = pod?.sandboxes.get(id);
-    if (pod === undefined || sandbox === undefined) {
-      return Promise.reject(new RuntimeError('refused', `No such container: ${id}`));
-    }
+    if (pod === undefined || sandbox === undefined) throw new RuntimeError('refused', `No such container: ${id}`);
     pod.sandboxes.set(id, { ...sandbox, ready: true, pid: 1 });
     this.#hint(pod.identity.uid, id, 'start');
-    return Promise.resolve(1);
+    return 1;
   }
 
-  stopSandbox(id: string): Promise<void> {
+  async stopSandbox(id: string): Promise<void> {
     const pod = this.#owners.get(id);
     const sandbox = pod?.sandboxes.get(id);
-    if (pod === undefined || sandbox === undefined || !sandbox.ready) return Promise.resolve();
+    if (pod === undefined || sandbox === undefined || !sandbox.ready) return;
     const { pid: _, ...rest } = sandbox;
     pod.sandboxes.set(id, { ...rest, ready: false });
     this.#hint(pod.identity.uid, id, 'die');
     for (const container of pod.containers.values()) {
       if (container.sandboxId === id && container.phase === 'running') this.exit(container.id, killedExitCode);
     }
-    return Promise.resolve();
   }
 
   createContainer(spec: ContainerSpec): Promise<string> {
@@ -240,15 +238,12 @@ export class HollowRuntime implements Runtime {
     this.#hint(pod.identity.uid, id, 'start');
   }
 
-  updateContainer(id: string, { cpuShares, cpuQuotaMicros, memoryBytes }: CgroupSettings): Promise<void> {
+  async updateContainer(id: string, { cpuShares, cpuQuotaMicros, memoryBytes }: CgroupSettings): Promise<void> {
     const { pod, container } = this.#find(id);
     pod.containers.set(id, { ...container, cgroup: { cpuShares, cpuQuotaMicros, memoryBytes } });
-    return Promise.resolve();
   }
 
-  resizePod(): Promise<void> {
-    return Promise.resolve();
-  }
+  async resizePod(): Promise<void> {}
 
   /** Schedules the container's exit relative to its start time, so that it survives a restart of this process. */
   #scheduleExit(identity: PodIdentity, container: RuntimeContainer): void {
@@ -256,10 +251,8 @@ export class HollowRuntime implements Runtime {
     if (!Number.isFinite(runMs)) return;
     const { clock } = this.#options;
     const leftMs = (container.startedAtMs ?? clock.now()) + runMs - clock.now();
-    this.#exitTimers.set(
-      container.id,
-      clock.setTimer(Math.max(0, leftMs), () => this.exit(container.id, exitCode)),
-    );
+    const timer = clock.setTimer(Math.max(0, leftMs), () => this.exit(container.id, exitCode));
+    this.#exitTimers.set(container.id, timer);
   }
 
   async stopContainer(id: string, graceMs: number): Promise<void> {
@@ -287,17 +280,16 @@ export class HollowRuntime implements Runtime {
     this.#exitTimers.delete(id);
   }
 
-  remove(id: string): Promise<void> {
+  async remove(id: string): Promise<void> {
     this.#cancelExit(id);
     const pod = this.#owners.get(id);
-    if (pod === undefined) return Promise.resolve();
+    if (pod === undefined) return;
     this.#owners.delete(id);
     this.#used.delete(id);
     pod.containers.delete(id);
     pod.sandboxes.delete(id);
     if (pod.containers.size === 0 && pod.sandboxes.size === 0) this.#pods.delete(pod.identity.uid);
     this.#hint(pod.identity.uid, id, 'destroy');
-    return Promise.resolve();
   }
 
   #lookUp(id: string): { readonly pod: HollowPod; readonly container: RuntimeContainer } | undefined {
@@ -326,13 +318,10 @@ export class HollowRuntime implements Runtime {
     return Promise.resolve({ layers: [], archive: () => Promise.resolve(Readable.from([])) });
   }
 
-  releaseImages(): Promise<void> {
-    return Promise.resolve();
-  }
+  async releaseImages(): Promise<void> {}
 
-  removeImage(id: string): Promise<void> {
+  async removeImage(id: string): Promise<void> {
     this.#images.remove(id);
-    return Promise.resolve();
   }
 
   async pullImage(reference: string, _auth?: RegistryAuth, signal?: AbortSignal, wanted?: PullPurpose): Promise<void> {

@@ -1,7 +1,9 @@
 // Matches the credentials of pull secrets against an image.
 // Upstream: pkg/credentialprovider/keyring.go and config.go.
+
 import type { Secret } from '@wherry/api';
 import { isObject } from '@wherry/formats';
+import { decodeBase64 } from '../../podspec/base64.ts';
 import type { ImageReference } from './image-reference.ts';
 
 export interface PullCredential {
@@ -11,8 +13,7 @@ export interface PullCredential {
   readonly password: string;
 }
 
-const decoded = (base64: string): string =>
-  new TextDecoder().decode(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)));
+const decoded = (base64: string): string => new TextDecoder().decode(decodeBase64(base64));
 
 /** The secret's Docker configuration, in base64. As upstream, its type decides the key, and other types have none. */
 export function dockerConfigOf({ type, data }: Secret): string | undefined {

@@ -1,6 +1,6 @@
 // A pod's /etc/resolv.conf, /etc/hosts and host name.
 // Upstream: pkg/kubelet/network/dns/dns.go.
-import type { HostAlias, Pod } from '@wherry/api';
+import type { BoundPod, HostAlias } from '@wherry/api';
 
 export interface ResolverConfig {
   readonly nameservers: readonly string[];
@@ -68,7 +68,7 @@ export function truncateResolver({ nameservers: given, searches: all, options }:
 }
 
 /** The pod's resolver configuration from its dnsPolicy and dnsConfig, before truncation. */
-export function podResolver(pod: Pod, cluster: ClusterDns, host: ResolverConfig): ResolverConfig {
+export function podResolver(pod: BoundPod, cluster: ClusterDns, host: ResolverConfig): ResolverConfig {
   const spec = pod.spec;
   let policy = spec?.dnsPolicy ?? 'ClusterFirst';
   if (policy === 'ClusterFirst' && spec?.hostNetwork === true) policy = 'Default';
@@ -79,7 +79,7 @@ export function podResolver(pod: Pod, cluster: ClusterDns, host: ResolverConfig)
     // The cluster's DNS runs beside the host's loopback resolver, and forwards to it.
     base = host.nameservers.length > 0 ? host : { ...host, nameservers: cluster.nameservers };
   } else {
-    const namespace = pod.metadata?.namespace ?? 'default';
+    const { namespace } = pod.metadata;
     const own =
       cluster.domain === '' ? [] : [`${namespace}.svc.${cluster.domain}`, `svc.${cluster.domain}`, cluster.domain];
     base = { nameservers: cluster.nameservers, searches: [...own, ...host.searches], options: ['ndots:5'] };
@@ -102,14 +102,16 @@ export function formatResolvConf(config: ResolverConfig): string {
 }
 
 /** The pod's host name, and its domain if it has a subdomain. */
-export function podHostname(pod: Pod, clusterDomain: string): { readonly hostname: string; readonly domain: string } {
+export function podHostname(
+  pod: BoundPod,
+  clusterDomain: string,
+): { readonly hostname: string; readonly domain: string } {
   const spec = pod.spec;
   // The override replaces hostname, subdomain and pod name (KEP-4762).
   if (spec?.hostnameOverride !== undefined) return { hostname: spec.hostnameOverride, domain: '' };
-  const name = pod.metadata?.name ?? '';
+  const { name, namespace } = pod.metadata;
   // 63 is the longest name that the kernel's and DNS' labels allow.
   const hostname = spec?.hostname || name.slice(0, 63).replace(/[-.]+$/, '');
-  const namespace = pod.metadata?.namespace ?? 'default';
   const subdomain = spec?.subdomain;
   return { hostname, domain: subdomain ? `${subdomain}.${namespace}.svc.${clusterDomain}` : '' };
 }
@@ -130,7 +132,7 @@ const loopback = [
 ].join('\n');
 
 /** /etc/hosts of a pod with addresses of its own. */
-export function podHostsFile(pod: Pod, podIps: readonly string[], clusterDomain: string): string {
+export function podHostsFile(pod: BoundPod, podIps: readonly string[], clusterDomain: string): string {
   const { hostname, domain } = podHostname(pod, clusterDomain);
   const own = domain === '' ? hostname : `${hostname}.${domain}\t${hostname}`;
   const header = '# Kubernetes-managed hosts file.\n';
@@ -139,6 +141,6 @@ export function podHostsFile(pod: Pod, podIps: readonly string[], clusterDomain:
 }
 
 /** /etc/hosts of a pod on the node's network: the node's own file with the pod's aliases. */
-export function nodeHostsFile(pod: Pod, nodeFile: string): string {
+export function nodeHostsFile(pod: BoundPod, nodeFile: string): string {
   return `# Kubernetes-managed hosts file (host network).\n${nodeFile}${aliasLines(pod.spec?.hostAliases)}`;
 }

@@ -1,5 +1,5 @@
 // Routes to the pods of other nodes, as text for `ip -batch`.
-import type { Node } from '@wherry/api';
+import { type Node, podCidrsOf } from '@wherry/api';
 import { ipv4, type KernelFamily, kernelFamilyOf } from './ip-family.ts';
 import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
@@ -29,12 +29,6 @@ function internalIp(node: Node, family: KernelFamily): string | undefined {
 /** Whether the node has a loopback address. */
 export function isLoopbackNode(node: Node): boolean {
   return internalIp(node, ipv4)?.startsWith(loopback) === true;
-}
-
-/** A node's pod CIDRs, the primary family first. Older nodes have only `podCIDR`. */
-export function podCidrsOf({ spec }: Node): readonly string[] {
-  const { podCIDRs = [], podCIDR = '' } = spec ?? {};
-  return podCIDRs.length > 0 ? podCIDRs : [podCIDR].filter((cidr) => cidr !== '');
 }
 
 /** Routes to the pods of all other nodes in one family. A node without CIDR or address has no pods to reach. */

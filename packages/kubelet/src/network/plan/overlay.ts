@@ -1,7 +1,6 @@
 // A VXLAN overlay for nodes that share no link. The IP and MAC addresses of a tunnel's ends are derived from the pod
 // CIDR, so nodes need to publish nothing.
-import { isInCidr } from '@wherry/formats';
-import ipaddr from 'ipaddr.js';
+import { isInCidr, parseIp } from '@wherry/formats';
 import type { KernelFamily } from './ip-family.ts';
 import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
@@ -63,7 +62,7 @@ export function tunnelAddress(cidr: string): string {
  */
 function hardwareAddress(address: string): string {
   const octets = [0, 0, 0, 0];
-  for (const [at, byte] of ipaddr.parse(address).toByteArray().entries()) octets[at % 4] = (octets[at % 4] ?? 0) ^ byte;
+  for (const [at, byte] of (parseIp(address) ?? []).entries()) octets[at % 4] = (octets[at % 4] ?? 0) ^ byte;
   // 02 marks a locally administered address.
   return ['02', '57', ...octets.map((octet) => octet.toString(16).padStart(2, '0'))].join(':');
 }

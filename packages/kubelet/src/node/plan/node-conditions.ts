@@ -1,6 +1,6 @@
 // The node conditions that the kubelet owns.
 // Upstream: pkg/kubelet/nodestatus/setters.go.
-import type { NodeCondition } from '@wherry/api';
+import { getCondition, type NodeCondition } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 
 export interface NodeHealth {
@@ -12,38 +12,32 @@ export interface NodeHealth {
 
 type ConditionState = Pick<NodeCondition, 'type' | 'status' | 'reason' | 'message'>;
 
-function pressure(type: string, under: boolean | undefined, noun: string, yes: string, no: string): ConditionState {
-  return under
-    ? { type, status: 'True', reason: `KubeletHas${yes}`, message: `kubelet has ${noun}` }
-    : { type, status: 'False', reason: `KubeletHas${no}`, message: `kubelet has ${noun}` };
-}
+/** Upstream's reason and message for each pressure condition, when it is true and when it is false. */
+const pressureTexts = {
+  MemoryPressure: {
+    True: { reason: 'KubeletHasInsufficientMemory', message: 'kubelet has insufficient memory available' },
+    False: { reason: 'KubeletHasSufficientMemory', message: 'kubelet has sufficient memory available' },
+  },
+  DiskPressure: {
+    True: { reason: 'KubeletHasDiskPressure', message: 'kubelet has disk pressure' },
+    False: { reason: 'KubeletHasNoDiskPressure', message: 'kubelet has no disk pressure' },
+  },
+  PIDPressure: {
+    True: { reason: 'KubeletHasInsufficientPID', message: 'kubelet has insufficient PID available' },
+    False: { reason: 'KubeletHasSufficientPID', message: 'kubelet has sufficient PID available' },
+  },
+};
 
-function conditionStates(health: NodeHealth): readonly ConditionState[] {
-  const [memory, disk, processes] = ['MemoryPressure', 'DiskPressure', 'PIDPressure'].map((type) =>
-    health.pressures.includes(type),
-  );
-  const ready: ConditionState =
-    health.problems.length === 0
-      ? { type: 'Ready', status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' }
-      : { type: 'Ready', status: 'False', reason: 'KubeletNotReady', message: health.problems.join(', ') };
-  return [
-    pressure(
-      'MemoryPressure',
-      memory,
-      memory ? 'insufficient memory available' : 'sufficient memory available',
-      'InsufficientMemory',
-      'SufficientMemory',
-    ),
-    pressure('DiskPressure', disk, disk ? 'disk pressure' : 'no disk pressure', 'DiskPressure', 'NoDiskPressure'),
-    pressure(
-      'PIDPressure',
-      processes,
-      processes ? 'insufficient PID available' : 'sufficient PID available',
-      'InsufficientPID',
-      'SufficientPID',
-    ),
-    ready,
-  ];
+function conditionStates({ pressures, problems }: NodeHealth): readonly ConditionState[] {
+  const states = Object.entries(pressureTexts).map(([type, texts]): ConditionState => {
+    const status = pressures.includes(type) ? 'True' : 'False';
+    return { type, status, ...texts[status] };
+  });
+  const ready =
+    problems.length === 0
+      ? { status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' }
+      : { status: 'False', reason: 'KubeletNotReady', message: problems.join(', ') };
+  return [...states, { type: 'Ready', ...ready }];
 }
 
 /** The current conditions. An unchanged status keeps its transition time. */
@@ -54,7 +48,7 @@ export function nodeConditions(
 ): readonly NodeCondition[] {
   const now = rfc3339(nowMs);
   return conditionStates(health).map((state) => {
-    const old = previous?.find((condition) => condition.type === state.type);
+    const old = getCondition(previous, state.type);
     const transition = old?.status === state.status ? (old.lastTransitionTime ?? now) : now;
     return { ...state, lastHeartbeatTime: now, lastTransitionTime: transition };
   });
@@ -64,7 +58,7 @@ export function nodeConditions(
 export function sameConditions(left: readonly NodeCondition[] | undefined, right: readonly NodeCondition[]): boolean {
   if (left === undefined || left.length !== right.length) return false;
   return right.every((condition) => {
-    const old = left.find((other) => other.type === condition.type);
+    const old = getCondition(left, condition.type);
     return old?.status === condition.status && old.reason === condition.reason && old.message === condition.message;
   });
 }
@@ -75,7 +69,7 @@ export function conditionEvents(
   next: readonly NodeCondition[],
 ): readonly string[] {
   return next.flatMap((condition) => {
-    const old = previous?.find((other) => other.type === condition.type);
+    const old = getCondition(previous, condition.type);
     if (old?.status === condition.status) return [];
     if (condition.type === 'Ready') return [condition.status === 'True' ? 'NodeReady' : 'NodeNotReady'];
     return [(condition.reason ?? '').replace('Kubelet', 'Node')];

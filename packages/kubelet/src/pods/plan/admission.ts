@@ -1,10 +1,9 @@
 // Kubelet admission: whether this node accepts a pod that is bound to it. Pods can be bound without the scheduler, and
 // scheduling decisions can race, so the kubelet checks again.
 // Upstream: pkg/kubelet/lifecycle/predicate.go, Admit.
+
 import {
   amounts,
-  type Container,
-  isSidecar,
   type Node,
   nodeSuitsPod,
   type Pod,
@@ -15,7 +14,7 @@ import {
   toleratesTaint,
   untoleratedTaint,
 } from '@wherry/api';
-import { everyContainer } from '../../podspec/pod-containers.ts';
+import { everyContainer, longRunningContainers } from '../../podspec/pod-containers.ts';
 import { isCriticalPod, isStaticPod } from '../../podspec/pod-kind.ts';
 import { forbiddenSysctl } from '../../podspec/sysctls.ts';
 
@@ -51,8 +50,7 @@ export interface AdmissionContext {
 const anyAddress = '0.0.0.0';
 
 export function reservationOf(pod: Pod): Reservation {
-  const longRunning = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
-  const hostPorts = longRunning.flatMap((container: Container) =>
+  const hostPorts = longRunningContainers(pod).flatMap((container) =>
     (container.ports ?? []).flatMap(({ hostPort, hostIP, protocol }) =>
       hostPort === undefined || hostPort === 0
         ? []

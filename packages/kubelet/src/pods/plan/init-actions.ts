@@ -1,12 +1,12 @@
 // Decides which init containers and sidecars to start or kill. They are examined from last to first, because earlier
 // ones may have been removed from the runtime.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, computeInitContainerActions.
-import type { Container, Pod } from '@wherry/api';
-import { isSidecar } from '@wherry/api';
+
+import { type Container, isSidecar, type Pod } from '@wherry/api';
 import { containerHash } from '../../podspec/container-hash.ts';
 import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
 import { latestContainer, type RuntimeContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
-import type { ContainerKill, ContainerUpdate } from './pod-actions.ts';
+import type { ContainerKill, ContainerUpdate, KillReason } from './pod-actions.ts';
 import { containerResize } from './resize.ts';
 import { initContainerRestartsAfter } from './restart.ts';
 
@@ -30,33 +30,45 @@ interface Step {
   readonly why: string;
 }
 
-function containerKill(status: RuntimeContainer, reason: ContainerKill['reason'], message: string): ContainerKill {
-  return { id: status.id, name: status.name, reason, message };
+const killCauses: Readonly<Record<Exclude<KillReason, 'unknown-state'>, string>> = {
+  'definition-changed': 'definition changed',
+  'liveness-probe': 'failed liveness probe',
+  'startup-probe': 'failed startup probe',
+  resize: 'resize requires restart',
+};
+
+/** A kill with upstream's message. */
+export function containerKill(
+  subject: 'Container' | 'Init container',
+  { id, name }: RuntimeContainer,
+  reason: KillReason,
+): ContainerKill {
+  const cause =
+    reason === 'unknown-state'
+      ? 'is in "Unknown" state, try killing it before restart'
+      : `${name} ${killCauses[reason]}`;
+  return { id, name, reason, message: `${subject} ${cause}` };
+}
+
+function restart(kill: ContainerKill, startNext: boolean): Step {
+  return { startSelf: true, startNext, kill, why: kill.message };
 }
 
 function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeContainer, probes: ProbeStatuses): Step {
   const name = container.name;
   if (status.specHash !== containerHash(container)) {
-    const kill = containerKill(status, 'definition-changed', `Init container ${name} definition changed`);
-    return { startSelf: true, startNext: true, kill, why: kill.message };
+    return restart(containerKill('Init container', status, 'definition-changed'), true);
   }
   if (container.startupProbe !== undefined) {
     const startup = probes.startup(status.id);
     if (startup === undefined) return { why: `waiting for the startup probe of ${name}` };
-    if (startup === 'failure') {
-      const kill = containerKill(status, 'startup-probe', `Init container ${name} failed startup probe`);
-      return { startSelf: true, kill, why: kill.message };
-    }
+    if (startup === 'failure') return restart(containerKill('Init container', status, 'startup-probe'), false);
   }
   if (container.livenessProbe !== undefined && probes.liveness(status.id) === 'failure') {
-    const kill = containerKill(status, 'liveness-probe', `Init container ${name} failed liveness probe`);
-    return { startSelf: true, startNext: true, kill, why: kill.message };
+    return restart(containerKill('Init container', status, 'liveness-probe'), true);
   }
   const resize = containerResize(pod, container, status);
-  if (resize?.needsRestart === true) {
-    const kill = containerKill(status, 'resize', `Container ${name} resize requires restart`);
-    return { startSelf: true, startNext: true, kill, why: kill.message };
-  }
+  if (resize?.needsRestart === true) return restart(containerKill('Container', status, 'resize'), true);
   const update = resize === undefined ? {} : { update: { id: status.id, name, cgroup: resize.cgroup } };
   return { startNext: true, why: `sidecar ${name} has started`, ...update };
 }
@@ -74,15 +86,11 @@ function stepInitContainer(pod: Pod, container: Container, status: RuntimeContai
       const exitCode = status.exitCode ?? 1;
       if (restartable) return { startSelf: true, why: `sidecar ${name} exited` };
       if (exitCode === 0) return { startNext: true, why: `init container ${name} completed` };
-      if (!initContainerRestartsAfter(pod, container, exitCode)) {
-        return { podFailed: true, why: `init container ${name} failed with exit code ${exitCode}` };
-      }
-      return { startSelf: true, why: `init container ${name} failed with exit code ${exitCode}` };
+      const why = `init container ${name} failed with exit code ${exitCode}`;
+      return initContainerRestartsAfter(pod, container, exitCode) ? { startSelf: true, why } : { podFailed: true, why };
     }
-    case 'unknown': {
-      const message = 'Init container is in "Unknown" state, try killing it before restart';
-      return { startSelf: true, kill: containerKill(status, 'unknown-state', message), why: message };
-    }
+    case 'unknown':
+      return restart(containerKill('Init container', status, 'unknown-state'), false);
   }
 }
 

@@ -1,13 +1,14 @@
 // Decides what to do next for a pod, from its spec, its runtime state and its probes. sync-pod.ts executes the result.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
+
 import type { Container, Pod } from '@wherry/api';
 import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import { type PodResize, podCgroup, podResize } from '../../cgroups/plan/pod-cgroup.ts';
 import { containerHash } from '../../podspec/container-hash.ts';
 import { ephemeralContainers } from '../../podspec/pod-containers.ts';
 import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
-import { latestContainer, type RuntimeContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
-import { computeInitActions } from './init-actions.ts';
+import { latestContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
+import { computeInitActions, containerKill } from './init-actions.ts';
 import { containerResize } from './resize.ts';
 import { restartsAfterExit, shouldContainerBeStarted, shouldRestartOnFailure } from './restart.ts';
 
@@ -116,10 +117,6 @@ type ContainerDecision =
   | { readonly kind: 'kill'; readonly kill: ContainerKill; readonly restart: boolean }
   | { readonly kind: 'leave' };
 
-function containerKill(container: RuntimeContainer, reason: KillReason, message: string): ContainerKill {
-  return { id: container.id, name: container.name, reason, message };
-}
-
 /** The exit code of a killed container. It matters only to restart rules on exit codes. */
 const killedExitCode = 137;
 
@@ -133,39 +130,20 @@ function decideContainer(
   if (latest === undefined || latest.phase !== 'running') {
     if (!shouldContainerBeStarted(pod, container, runtime)) return { kind: 'leave' };
     if (latest?.phase !== 'unknown') return { kind: 'start' };
-    const message = 'Container is in "Unknown" state, try killing it before restart';
-    return { kind: 'start', kill: containerKill(latest, 'unknown-state', message) };
+    return { kind: 'start', kill: containerKill('Container', latest, 'unknown-state') };
   }
   const name = container.name;
   const restart = restartsAfterExit(pod, container, killedExitCode);
+  const kill = (reason: KillReason) => containerKill('Container', latest, reason);
   if (latest.specHash !== containerHash(container)) {
-    return {
-      kind: 'kill',
-      kill: containerKill(latest, 'definition-changed', `Container ${name} definition changed`),
-      restart: true,
-    };
+    return { kind: 'kill', kill: kill('definition-changed'), restart: true };
   }
-  if (probes.liveness(latest.id) === 'failure') {
-    return {
-      kind: 'kill',
-      kill: containerKill(latest, 'liveness-probe', `Container ${name} failed liveness probe`),
-      restart,
-    };
-  }
-  if (probes.startup(latest.id) === 'failure') {
-    return {
-      kind: 'kill',
-      kill: containerKill(latest, 'startup-probe', `Container ${name} failed startup probe`),
-      restart,
-    };
-  }
+  if (probes.liveness(latest.id) === 'failure') return { kind: 'kill', kill: kill('liveness-probe'), restart };
+  if (probes.startup(latest.id) === 'failure') return { kind: 'kill', kill: kill('startup-probe'), restart };
   const resize = containerResize(pod, container, latest);
-  if (resize?.needsRestart === true) {
-    return { kind: 'start', kill: containerKill(latest, 'resize', `Container ${name} resize requires restart`) };
-  }
-  return resize === undefined
-    ? { kind: 'keep' }
-    : { kind: 'keep', update: { id: latest.id, name, cgroup: resize.cgroup } };
+  if (resize === undefined) return { kind: 'keep' };
+  if (resize.needsRestart) return { kind: 'start', kill: kill('resize') };
+  return { kind: 'keep', update: { id: latest.id, name, cgroup: resize.cgroup } };
 }
 
 /** The plan for a pod that is meant to run. */
@@ -185,9 +163,7 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeSt
   };
   const terminating = { ...base, killPod: true, update: [], startInit: [], start: [], startEphemeral: [] };
   const init = computeInitActions(pod, runtime, probes);
-  if (init.podFailed) {
-    return { ...terminating, why: init.why, kill: [] };
-  }
+  if (init.podFailed) return { ...terminating, why: init.why, kill: [] };
   if (!init.initialized) {
     const { why, kill, update } = init;
     return { ...base, why, killPod: false, kill, update, startInit: init.start, start: [] };

@@ -1,7 +1,6 @@
 // The pod conditions that the kubelet owns.
 // Upstream: pkg/kubelet/status/generate.go.
-import type { ContainerStatus, Pod, PodCondition } from '@wherry/api';
-import { isSidecar } from '@wherry/api';
+import { type ContainerStatus, getCondition, isSidecar, type Pod, type PodCondition } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { PodPhase } from './pod-phase.ts';
 
@@ -28,26 +27,16 @@ function terminalCondition(type: string, phase: PodPhase): ConditionState | unde
   return undefined;
 }
 
-function isSidecarName(pod: Pod, name: string): boolean {
-  return (pod.spec?.initContainers ?? []).some((container) => container.name === name && isSidecar(container));
-}
-
 function containersReady(pod: Pod, inputs: ConditionInputs): ConditionState {
   const type = 'ContainersReady';
   const terminal = terminalCondition(type, inputs.phase);
   if (terminal !== undefined) return terminal;
-  const unknown: string[] = [];
-  const unready: string[] = [];
-  const wanted = [
-    ...(pod.spec?.initContainers ?? []).filter(isSidecar).map((container) => container.name),
-    ...(pod.spec?.containers ?? []).map((container) => container.name),
-  ];
-  const statuses = [...inputs.init.filter((status) => isSidecarName(pod, status.name)), ...inputs.regular];
-  for (const name of wanted) {
-    const status = statuses.find((candidate) => candidate.name === name);
-    if (status === undefined) unknown.push(name);
-    else if (!status.ready) unready.push(name);
-  }
+  const wanted = [...(pod.spec?.initContainers ?? []).filter(isSidecar), ...(pod.spec?.containers ?? [])].map(
+    ({ name }) => name,
+  );
+  const statuses = new Map([...inputs.init, ...inputs.regular].map((status) => [status.name, status]));
+  const unknown = wanted.filter((name) => !statuses.has(name));
+  const unready = wanted.filter((name) => statuses.has(name) && !statuses.get(name)?.ready);
   if (unknown.length === 0 && unready.length === 0) return { type, status: 'True' };
   const parts = [
     ...(unknown.length > 0 ? [`containers with unknown status: ${names(unknown)}`] : []),
@@ -60,7 +49,7 @@ function podReady(pod: Pod, containers: ConditionState): ConditionState {
   if (containers.status !== 'True') return { ...containers, type: 'Ready' };
   const problems: string[] = [];
   for (const gate of pod.spec?.readinessGates ?? []) {
-    const condition = pod.status?.conditions?.find((candidate) => candidate.type === gate.conditionType);
+    const condition = getCondition(pod.status?.conditions, gate.conditionType);
     if (condition === undefined) {
       problems.push(`corresponding condition of pod readiness gate "${gate.conditionType}" does not exist.`);
     } else if (condition.status !== 'True') {
@@ -105,7 +94,7 @@ export function podConditions(pod: Pod, inputs: ConditionInputs): readonly PodCo
   ];
   const generation = pod.metadata?.generation;
   return states.map((state) => {
-    const old = pod.status?.conditions?.find((condition) => condition.type === state.type);
+    const old = getCondition(pod.status?.conditions, state.type);
     const unchanged = old?.status === state.status && old.lastTransitionTime !== undefined;
     return {
       ...state,

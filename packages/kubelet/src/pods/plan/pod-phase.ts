@@ -1,7 +1,6 @@
 // Computes a pod's phase from its container statuses.
 // Upstream: pkg/kubelet/kubelet_pods.go, getPhase.
-import type { Container, ContainerStatus, Pod } from '@wherry/api';
-import { isSidecar } from '@wherry/api';
+import { type Container, type ContainerStatus, isSidecar, type Pod } from '@wherry/api';
 import { restartsAfterExit } from './restart.ts';
 
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
@@ -15,21 +14,12 @@ export interface PhaseInputs {
   readonly initialized: boolean;
 }
 
-interface InitTally {
-  readonly pending: number;
-  /** Failed and not to be started again. */
-  readonly failed: number;
-  readonly sidecarPending: number;
-  readonly running: number;
-  readonly waiting: number;
-  readonly unknown: number;
-}
-
 function isFinalFailure(pod: Pod, container: Container, exitCode: number): boolean {
   return exitCode !== 0 && !restartsAfterExit(pod, container, exitCode);
 }
 
-function tallyInit(pod: Pod, statuses: readonly ContainerStatus[]): InitTally {
+function tallyInit(pod: Pod, statuses: readonly ContainerStatus[]) {
+  // `failed` counts those that will not be started again.
   const tally = { pending: 0, failed: 0, sidecarPending: 0, running: 0, waiting: 0, unknown: 0 };
   for (const container of pod.spec?.initContainers ?? []) {
     const status = statuses.find((candidate) => candidate.name === container.name);

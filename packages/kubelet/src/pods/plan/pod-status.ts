@@ -1,32 +1,29 @@
 // Computes a pod's status, and the patch that applies it.
 // Upstream: pkg/kubelet/kubelet_pods.go, generateAPIPodStatus.
-import type { Container, ContainerStatus, Pod, PodStatus } from '@wherry/api';
-import { isSidecar } from '@wherry/api';
+
+import { type Container, type ContainerStatus, getCondition, isSidecar, type Pod, type PodStatus } from '@wherry/api';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { everyContainer } from '../../podspec/pod-containers.ts';
 import { qosClass } from '../../podspec/qos.ts';
-import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
-import { latestContainer, type RuntimePod, readySandbox, type StartFailure } from '../../runtime/plan/runtime-state.ts';
+import { latestContainer, type RuntimePod, readySandbox } from '../../runtime/plan/runtime-state.ts';
 import type { Rejection } from './admission.ts';
-import { type ContainerStatuses, containerStatuses, notLocated } from './container-status.ts';
+import { type ContainerStatuses, containerStatuses, notLocated, type StatusInputs } from './container-status.ts';
 import { type ConditionState, podConditions } from './pod-conditions.ts';
 import { type PodPhase, podPhase } from './pod-phase.ts';
 import { containerResize, type PendingResize } from './resize.ts';
 
-export interface PodStatusInputs {
-  /** Scheme of container ids: `docker`, `hollow`. */
-  readonly runtimeName: string;
-  readonly runtime: RuntimePod;
-  readonly probes: ProbeStatuses;
-  readonly startFailures: ReadonlyMap<string, StartFailure>;
+/** Why the kubelet terminates a pod on its own initiative. */
+export interface TerminationReason {
+  readonly reason: string;
+  readonly message: string;
+  /** The pod's `DisruptionTarget` condition, if the node is the cause. */
+  readonly disruption?: { readonly reason: string; readonly message: string };
+}
+
+export interface PodStatusInputs extends Omit<StatusInputs, 'initialized'> {
   /** Set once the pod will never start a container again. */
   readonly terminal: boolean;
-  /** Why the kubelet terminated the pod, for example `DeadlineExceeded`. */
-  readonly termination?: {
-    readonly reason: string;
-    readonly message: string;
-    readonly disruption?: { readonly reason: string; readonly message: string };
-  };
+  readonly termination?: TerminationReason | undefined;
   /** A resize that the node could not allocate. */
   readonly pendingResize?: PendingResize | undefined;
   /** Why an allocated resize failed. */
@@ -96,14 +93,8 @@ export function podStatus(pod: Pod, inputs: PodStatusInputs): PodStatus {
   const sandbox = readySandbox(runtime);
   const { disruption } = inputs.termination ?? {};
   const resize = phase === 'Failed' || phase === 'Succeeded' ? [] : resizeConditions(pod, inputs);
-  const conditions = podConditions(pod, {
-    phase,
-    ...found,
-    sandboxReady: sandbox !== undefined,
-    resize,
-    disruption,
-    nowMs,
-  });
+  const sandboxReady = sandbox !== undefined;
+  const conditions = podConditions(pod, { phase, ...found, sandboxReady, resize, disruption, nowMs });
   const hostNetwork = pod.spec?.hostNetwork === true;
   const ips = hostNetwork ? inputs.hostIps : sandbox?.ips;
   // A pod keeps showing the last addresses it had.
@@ -149,9 +140,7 @@ export function rejectedStatus(pod: Pod, rejection: Rejection, nowMs: number): P
  */
 export function withReported(pod: Pod, reported: PodStatus | undefined): Pod {
   if (reported === undefined) return pod;
-  const foreign = (pod.status?.conditions ?? []).filter(
-    (candidate) => !reported.conditions?.some(({ type }) => type === candidate.type),
-  );
+  const foreign = (pod.status?.conditions ?? []).filter(({ type }) => !getCondition(reported.conditions, type));
   return { ...pod, status: { ...pod.status, ...reported, conditions: [...(reported.conditions ?? []), ...foreign] } };
 }
 
@@ -168,12 +157,11 @@ export function statusPatch(current: PodStatus | undefined, next: PodStatus): Pa
     changed[key] = key === 'podIPs' || key === 'hostIPs' ? replaceAddresses(current?.[key], next[key]) : value;
   }
   const conditions = (next.conditions ?? []).filter((condition) => {
-    const old = current?.conditions?.find((candidate) => candidate.type === condition.type);
+    const old = getCondition(current?.conditions, condition.type);
     return !jsonEqual(dropNulls(old), dropNulls(condition));
   });
   const gone = (current?.conditions ?? []).filter(
-    ({ type }) =>
-      transientConditions.includes(type) && next.conditions?.some((candidate) => candidate.type === type) !== true,
+    ({ type }) => transientConditions.includes(type) && getCondition(next.conditions, type) === undefined,
   );
   if (conditions.length > 0 || gone.length > 0) {
     // A strategic merge keeps omitted fields, so a reason that no longer applies must be set to null.
@@ -200,7 +188,7 @@ function dropNulls(value: object | undefined): object | undefined {
 }
 
 function removedFields(current: PodStatus | undefined, type: string, condition: object): Record<string, null> {
-  const old = current?.conditions?.find((candidate) => candidate.type === type);
+  const old = getCondition(current?.conditions, type);
   const gone = ['reason', 'message'].filter((key) => Object.hasOwn(old ?? {}, key) && !Object.hasOwn(condition, key));
   return Object.fromEntries(gone.map((key) => [key, null]));
 }

@@ -1,11 +1,11 @@
 // Chooses the pods to preempt so that a critical pod can be admitted.
 // Upstream: pkg/kubelet/preemption/preemption.go.
-import { type Node, type Pod, podQosClass } from '@wherry/api';
+import { type BoundPod, type Node, podQosClass } from '@wherry/api';
 import { isCriticalPod } from '../../podspec/pod-kind.ts';
 import { findShortage, type Reservation } from './admission.ts';
 
 export interface AdmittedPod {
-  readonly pod: Pod;
+  readonly pod: BoundPod;
   readonly reservation: Reservation;
 }
 
@@ -19,7 +19,7 @@ export function podsToPreempt(
   reservation: Reservation,
   admitted: readonly AdmittedPod[],
   node: Node,
-): readonly Pod[] | undefined {
+): readonly BoundPod[] | undefined {
   const fitsWithout = (victims: ReadonlySet<AdmittedPod>): boolean => {
     const others = admitted.filter((candidate) => !victims.has(candidate)).map((candidate) => candidate.reservation);
     return findShortage(reservation.requests, others, node) === undefined;

@@ -1,18 +1,11 @@
 // In-place pod resize (KEP-1287). The spec has the desired resources. The node allocates them when they fit, and then
 // applies them to the running containers.
 // Upstream: pkg/kubelet/allocation/allocation_manager.go.
-import {
-  amounts,
-  type Container,
-  isSidecar,
-  type Node,
-  type Pod,
-  podRequests,
-  type ResourceRequirements,
-} from '@wherry/api';
+
+import { amounts, type Container, type Node, type Pod, podRequests, type ResourceRequirements } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { type CgroupSettings, cgroupSettings, isSameQuota } from '../../cgroups/plan/container-cgroup.ts';
-import { everyStatus } from '../../podspec/pod-containers.ts';
+import { everyStatus, longRunningContainers } from '../../podspec/pod-containers.ts';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
 import { findShortage, type Reservation, reservationOf, shortageMessage } from './admission.ts';
 
@@ -31,12 +24,8 @@ export interface ResizeOutcome {
   readonly pending: PendingResize | undefined;
 }
 
-function resizable(pod: Pod): readonly Container[] {
-  return [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
-}
-
 function desiredAllocation(pod: Pod): Allocation {
-  return new Map(resizable(pod).map(({ name, resources }) => [name, resources ?? {}]));
+  return new Map(longRunningContainers(pod).map(({ name, resources }) => [name, resources ?? {}]));
 }
 
 /**
@@ -46,7 +35,7 @@ function desiredAllocation(pod: Pod): Allocation {
 export function knownAllocation(pod: Pod): Allocation {
   const statuses = everyStatus(pod);
   return new Map(
-    resizable(pod).map(({ name, resources }) => {
+    longRunningContainers(pod).map(({ name, resources }) => {
       const status = statuses.find((candidate) => candidate.name === name);
       return [name, (status?.state?.running === undefined ? undefined : status.resources) ?? resources ?? {}];
     }),
@@ -54,8 +43,8 @@ export function knownAllocation(pod: Pod): Allocation {
 }
 
 /** The pod with its allocated resources in place of the desired ones. */
-export function allocatedPod(pod: Pod, allocation: Allocation): Pod {
-  const isAllocated = resizable(pod).every(({ name, resources }) =>
+export function allocatedPod<P extends Pod>(pod: P, allocation: Allocation): P {
+  const isAllocated = longRunningContainers(pod).every(({ name, resources }) =>
     jsonEqual(allocation.get(name) ?? {}, resources ?? {}),
   );
   if (isAllocated || pod.spec === undefined) return pod;

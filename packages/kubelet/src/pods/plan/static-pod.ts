@@ -1,6 +1,6 @@
 // Builds static pods from manifests, and their mirror pods.
 // Upstream: pkg/kubelet/config/common.go, applyDefaults.
-import { applyDefaults, type Node, type Pod } from '@wherry/api';
+import { applyDefaults, type BoundPod, type Node, type Pod } from '@wherry/api';
 import { fnv1a64, rfc3339 } from '@wherry/formats';
 import {
   configHashAnnotation,
@@ -23,7 +23,7 @@ function isPodManifest(value: unknown): value is Pod {
  * The static pod for a manifest on this node. A changed manifest gives a new UID. @throws Error when it is not a valid
  * Pod
  */
-export function staticPod(manifest: unknown, { file, nodeName, nowMs }: ManifestOrigin): Pod {
+export function staticPod(manifest: unknown, { file, nodeName, nowMs }: ManifestOrigin): BoundPod {
   if (!isPodManifest(manifest)) throw new Error(`Cannot run ${file}: it holds no Pod`);
   const { name, namespace, uid: given, annotations, creationTimestamp: _made, ...metadata } = manifest.metadata ?? {};
   if (name === undefined) throw new Error(`Cannot run ${file}: its pod has no name`);
@@ -56,8 +56,8 @@ export function staticPod(manifest: unknown, { file, nodeName, nowMs }: Manifest
 }
 
 /** The mirror pod of a static pod. The node owns it. */
-export function mirrorOf(pod: Pod, node: Node): Pod {
-  const { uid: _uid, resourceVersion: _version, ...metadata } = pod.metadata ?? {};
+export function mirrorOf(pod: BoundPod, node: Node): Pod {
+  const { uid: _uid, resourceVersion: _version, ...metadata } = pod.metadata;
   const { name = '', uid = '' } = node.metadata ?? {};
   return {
     apiVersion: 'v1',
@@ -74,17 +74,17 @@ export function mirrorOf(pod: Pod, node: Node): Pod {
   };
 }
 
-export function isMirrorOf(mirror: Pod, pod: Pod): boolean {
+export function isMirrorOf(mirror: BoundPod, pod: BoundPod): boolean {
   return (
-    mirror.metadata?.annotations?.[configMirrorAnnotation] === pod.metadata?.annotations?.[configHashAnnotation] &&
-    mirror.metadata?.deletionTimestamp === undefined
+    mirror.metadata.annotations?.[configMirrorAnnotation] === pod.metadata.annotations?.[configHashAnnotation] &&
+    mirror.metadata.deletionTimestamp === undefined
   );
 }
 
 /** A static pod with the status that its mirror shows. */
-export function withMirror(pod: Pod, mirror: Pod | undefined): Pod {
+export function withMirror(pod: BoundPod, mirror: BoundPod | undefined): BoundPod {
   if (mirror === undefined) return pod;
-  const { resourceVersion } = mirror.metadata ?? {};
+  const { resourceVersion } = mirror.metadata;
   return {
     ...pod,
     metadata: { ...pod.metadata, ...(resourceVersion !== undefined && { resourceVersion }) },

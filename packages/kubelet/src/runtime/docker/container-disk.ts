@@ -1,11 +1,13 @@
 // Locates a container's writable layer and log, with either of the engine's image stores.
+
 import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
 import { read } from '../../cgroups/cgroup-files.ts';
+import { unlessSystemError } from '../../host/errors.ts';
 import { mountAt, parseMountTable } from '../../host/plan/mount-table.ts';
 import type { ContainerDisk } from '../runtime.ts';
-import { statusOf } from './errors.ts';
+import { unlessNotFound } from './errors.ts';
 import { logFile } from './logs.ts';
 
 export function diskOf(docker: Docker, info: ContainerInspectInfo, dataRoot: string): ContainerDisk {
@@ -25,19 +27,13 @@ function upperFolder({ Id: id, State: { Pid: pid } }: ContainerInspectInfo): str
     return folder !== undefined && existsSync(folder) ? folder : undefined;
   } catch (error) {
     // The container exited meanwhile.
-    if (error instanceof Error && 'code' in error) return undefined;
-    throw error;
+    return unlessSystemError(error);
   }
 }
 
 /** For storage drivers without an overlay: btrfs, zfs, vfs. */
 async function writtenBytes(docker: Docker, id: string): Promise<number> {
-  try {
-    // dockerode's types lack both the option and the field.
-    const sized = (await docker.getContainer(id).inspect({ size: true } as object)) as { readonly SizeRw?: number };
-    return Math.max(0, sized.SizeRw ?? 0);
-  } catch (error) {
-    if (statusOf(error) === 404) return 0;
-    throw error;
-  }
+  // dockerode's types lack both the option and the field.
+  const sized = docker.getContainer(id).inspect({ size: true } as object) as Promise<{ readonly SizeRw?: number }>;
+  return Math.max(0, (await sized.catch(unlessNotFound))?.SizeRw ?? 0);
 }

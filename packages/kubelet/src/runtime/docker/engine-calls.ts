@@ -1,10 +1,11 @@
 // The engine's calls on single containers: queued, and with the statuses that mean "already done" treated as success.
+
 import { type Clock, pause } from '@wherry/daemon';
 import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { ContainerCreateOptions, ContainerInspectInfo } from 'dockerode';
 import { Semaphore } from '../../concurrency/semaphore.ts';
-import { asRuntimeError, statusOf, throwRefused } from './errors.ts';
+import { asRuntimeError, statusOf, throwRefused, unlessNotFound, unlessStatus } from './errors.ts';
 
 /**
  * Concurrent calls in each of the two queues. The engine completes about ten a second, and more only make it thrash.
@@ -28,13 +29,8 @@ export class EngineCalls {
     this.#clock = clock;
   }
 
-  async inspect(id: string): Promise<ContainerInspectInfo | undefined> {
-    try {
-      return await this.#docker.getContainer(id).inspect();
-    } catch (error) {
-      if (statusOf(error) === 404) return undefined;
-      throw error;
-    }
+  inspect(id: string): Promise<ContainerInspectInfo | undefined> {
+    return this.#docker.getContainer(id).inspect().catch(unlessNotFound);
   }
 
   /** @returns the container's ID @throws dockerode's error, so that the caller can resolve a name conflict */
@@ -84,22 +80,13 @@ export class EngineCalls {
   }
 
   async kill(id: string): Promise<void> {
-    try {
-      await this.#removals.run(() => this.#docker.getContainer(id).kill());
-    } catch (error) {
-      const status = statusOf(error);
-      // 409: it does not run.
-      if (status !== 409 && status !== 404) throw asRuntimeError(error, 'refused');
-    }
+    // 409: it does not run.
+    await this.#removals.run(() => this.#docker.getContainer(id).kill()).catch(unlessStatus(404, 409));
   }
 
   async remove(id: string): Promise<void> {
-    try {
-      await this.#removals.run(() => this.#docker.getContainer(id).remove({ force: true, v: true }));
-    } catch (error) {
-      const status = statusOf(error);
-      // 409: another removal is in progress.
-      if (status !== 404 && status !== 409) throw asRuntimeError(error, 'refused');
-    }
+    const container = this.#docker.getContainer(id);
+    // 409: another removal is in progress.
+    await this.#removals.run(() => container.remove({ force: true, v: true })).catch(unlessStatus(404, 409));
   }
 }

@@ -1,6 +1,5 @@
 // Turns Docker's events about our containers into hints. Their contents are not trusted; the state is read again.
-import type { Clock, Logger } from '@wherry/daemon';
-import { pause } from '@wherry/daemon';
+import { type Clock, type Logger, pause } from '@wherry/daemon';
 import type Docker from 'dockerode';
 import type { RuntimeHint } from '../runtime.ts';
 import type { ExitCauses } from './exit-causes.ts';
@@ -9,6 +8,14 @@ import { isOwned, type Labels, type Ownership, ownedFilter, podOf } from './labe
 const reconnectMs = 1_000;
 /** An event has a few hundred bytes, so a longer line means that the stream is corrupt. */
 const lineBytesMax = 1 << 20;
+
+export interface EventSource {
+  readonly docker: Docker;
+  readonly owner: Ownership;
+  readonly causes: ExitCauses;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
 
 interface EngineEvent {
   readonly Action?: string;
@@ -27,30 +34,23 @@ function hintOf(owner: Ownership, event: EngineEvent, causes: ExitCauses): Runti
 
 /** Follows the events until the signal aborts. Each (re)connection begins with a `resync`. */
 export async function followEvents(
-  docker: Docker,
-  owner: Ownership,
+  source: EventSource,
   onHint: (hint: RuntimeHint) => void,
-  environment: { readonly clock: Clock; readonly logger: Logger; readonly causes: ExitCauses },
   signal: AbortSignal,
 ): Promise<void> {
   while (!signal.aborted) {
     try {
-      await followOnce(docker, owner, onHint, environment.causes, signal);
+      await followOnce(source, onHint, signal);
     } catch (error) {
       if (signal.aborted) return;
-      environment.logger.warn({ err: error }, 'the event stream of the Docker engine broke, connecting again');
+      source.logger.warn({ err: error }, 'the event stream of the Docker engine broke, connecting again');
     }
-    await pause(environment.clock, reconnectMs, signal);
+    await pause(source.clock, reconnectMs, signal);
   }
 }
 
-async function followOnce(
-  docker: Docker,
-  owner: Ownership,
-  onHint: (hint: RuntimeHint) => void,
-  causes: ExitCauses,
-  signal: AbortSignal,
-): Promise<void> {
+async function followOnce(source: EventSource, onHint: (hint: RuntimeHint) => void, signal: AbortSignal) {
+  const { docker, owner, causes } = source;
   const stream = await docker.getEvents({
     filters: { type: ['container'], event: ['start', 'die', 'destroy', 'oom', 'kill'], label: [...ownedFilter(owner)] },
     abortSignal: signal,

@@ -1,10 +1,11 @@
 // Pins the images that pods use as volumes. Each gets a container that is never started: the engine refuses to remove
 // an image that has a container, and a restarted kubelet finds the container by its labels.
+
 import type { Readable } from 'node:stream';
 import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { HeldImage } from '../runtime.ts';
-import { asRuntimeError, statusOf } from './errors.ts';
+import { asRuntimeError, unlessStatus } from './errors.ts';
 import { heldImageFilter, heldImageLabels, holderOf, type Ownership } from './labels.ts';
 
 interface Held {
@@ -30,12 +31,8 @@ export class HeldImages {
 
   async recover(): Promise<void> {
     const filters = { label: [...heldImageFilter(this.#owner)] };
-    for (const { Id: id, Labels: labels, ImageID: imageId } of await this.#docker.listContainers({
-      all: true,
-      filters,
-    })) {
-      this.#held.set(id, { podUid: holderOf(labels), imageId });
-    }
+    const found = await this.#docker.listContainers({ all: true, filters });
+    for (const { Id, Labels, ImageID } of found) this.#held.set(Id, { podUid: holderOf(Labels), imageId: ImageID });
   }
 
   async hold(podUid: string, volume: string, imageId: string): Promise<HeldImage> {
@@ -92,11 +89,7 @@ export class HeldImages {
   }
 
   async #remove(id: string): Promise<void> {
-    try {
-      await this.#docker.getContainer(id).remove({ force: true, v: true });
-    } catch (error) {
-      if (statusOf(error) !== 404) throw asRuntimeError(error, 'refused');
-    }
+    await this.#docker.getContainer(id).remove({ force: true, v: true }).catch(unlessStatus(404));
   }
 }
 

@@ -1,11 +1,13 @@
 // Reads an image's /etc/passwd and /etc/group. Docker serves files only from containers, so one is created and never
 // started.
+
 import type { IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
+import { setNewest } from '@wherry/formats';
 import type Docker from 'dockerode';
 import type { ImageAccounts } from '../../podspec/process-user.ts';
 import { RuntimeError } from '../runtime.ts';
-import { statusOf } from './errors.ts';
+import { unlessNotFound } from './errors.ts';
 import type { HeldImages } from './held-images.ts';
 
 const fileBytesMax = 4 << 20;
@@ -23,10 +25,7 @@ export class ImageAccountsCache {
   /** @param podUid the pod whose cleanup removes the temporary container if the kubelet dies meanwhile */
   of(imageId: string, podUid: string): Promise<ImageAccounts> {
     const accounts = this.#byImage.get(imageId) ?? this.#read(imageId, podUid);
-    this.#byImage.delete(imageId);
-    this.#byImage.set(imageId, accounts);
-    const [oldest = ''] = this.#byImage.keys();
-    if (this.#byImage.size > cachedImagesMax) this.#byImage.delete(oldest);
+    setNewest(this.#byImage, imageId, accounts, cachedImagesMax);
     return accounts;
   }
 
@@ -55,13 +54,8 @@ const firstTypeBit = 2 ** 24;
 
 /** Empty if there is no such regular file. */
 async function readContainerFile(container: Docker.Container, path: string, followsLink = true): Promise<string> {
-  let response: IncomingMessage;
-  try {
-    response = (await container.getArchive({ path })) as IncomingMessage;
-  } catch (error) {
-    if (statusOf(error) === 404) return '';
-    throw error;
-  }
+  const response = (await container.getArchive({ path }).catch(unlessNotFound)) as IncomingMessage | undefined;
+  if (response === undefined) return '';
   const header = String(response.headers['x-docker-container-path-stat']);
   const { size, mode, linkTarget } = JSON.parse(Buffer.from(header, 'base64').toString()) as PathStat;
   if (mode < firstTypeBit && size <= fileBytesMax) return firstFile(await buffer(response), size);

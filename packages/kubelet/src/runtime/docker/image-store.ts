@@ -1,10 +1,11 @@
 // Lists, pulls and removes images, with either of the engine's image stores.
+
 import type { Clock } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { readProgress } from '@wherry/images';
 import type Docker from 'dockerode';
 import { type ImageInfo, type RegistryAuth, RuntimeError } from '../runtime.ts';
-import { asRuntimeError, statusOf } from './errors.ts';
+import { asRuntimeError, unlessStatus } from './errors.ts';
 
 interface InspectedImage {
   readonly Id: string;
@@ -27,13 +28,8 @@ function toImageInfo(image: InspectedImage, user: string): ImageInfo {
 }
 
 export async function findImage(docker: Docker, reference: string): Promise<ImageInfo | undefined> {
-  try {
-    const image = await docker.getImage(reference).inspect();
-    return toImageInfo(image, image.Config?.User ?? '');
-  } catch (error) {
-    if (statusOf(error) === 404) return undefined;
-    throw asRuntimeError(error, 'refused');
-  }
+  const image = await docker.getImage(reference).inspect().catch(unlessStatus(404));
+  return image && toImageInfo(image, image.Config?.User ?? '');
 }
 
 /** Includes unnamed images: the containerd image store leaves an image without a name when its tag moves on. */
@@ -44,16 +40,13 @@ export async function listImages(docker: Docker): Promise<readonly ImageInfo[]> 
 
 /** Removes an image with all its names. @throws RuntimeError while a container uses it */
 export async function removeImage(docker: Docker, id: string): Promise<void> {
-  const unlessGone = (error: unknown): undefined => {
-    if (statusOf(error) !== 404) throw asRuntimeError(error, 'refused');
-  };
   const names = (await findImage(docker, id))?.names ?? [];
   // Without `force`, the engine removes by ID only an image with one tag in one repository, so the names are removed
   // first.
   const repositories = new Set(names.map((name) => name.replace(/@.*$|:[^:/]*$/, '')));
   const tags = names.filter((name) => !name.includes('@'));
   const first = tags.length > 1 || repositories.size > 1 ? names.toReversed() : [];
-  for (const name of [...first, id]) await docker.getImage(name).remove().catch(unlessGone);
+  for (const name of [...first, id]) await docker.getImage(name).remove().catch(unlessStatus(404));
 }
 
 /** A pull without progress is cancelled after this time, like containerd's image_pull_progress_timeout. */

@@ -57,14 +57,8 @@ export function readContainer(info: ContainerInspectInfo): RuntimeContainer {
   if (startedAtMs === undefined) {
     // The container never started. Exit code and reason are containerd's, which users of upstream see.
     const at = { startedAtMs: createdAtMs, finishedAtMs: createdAtMs };
-    return {
-      ...base,
-      ...at,
-      phase: 'exited',
-      exitCode: 128,
-      reason: 'StartError',
-      message: cleanStartError(state.Error),
-    };
+    const message = cleanStartError(state.Error);
+    return { ...base, ...at, phase: 'exited', exitCode: 128, reason: 'StartError', message };
   }
   const reason = state.OOMKilled ? 'OOMKilled' : state.ExitCode === 0 ? 'Completed' : 'Error';
   return {

@@ -1,11 +1,12 @@
 // A container's log as the bytes that it wrote. Docker stores a line of more than 16 KiB in pieces, each with a timestamp.
-import { open } from 'node:fs/promises';
+
 import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
 import { hasCode } from '../../host/errors.ts';
+import { readTail } from '../../host/files.ts';
 import type { LogOptions } from '../runtime.ts';
 import { logPieces, logText, type UnterminatedCheck } from './log-pieces.ts';
 
@@ -84,14 +85,8 @@ function varint(value: bigint): readonly number[] {
 }
 
 /** undefined where this process does not see the engine's files. */
-async function tailOf(path: string): Promise<Buffer | undefined> {
-  try {
-    await using file = await open(path);
-    const position = Math.max(0, (await file.stat()).size - tailBytes);
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(tailBytes), 0, tailBytes, position);
-    return buffer.subarray(0, bytesRead);
-  } catch (error) {
-    if (hasCode(error, 'ENOENT', 'EACCES')) return undefined;
-    throw error;
-  }
+function tailOf(path: string): Promise<Buffer | undefined> {
+  return readTail(path, tailBytes).catch((error: unknown): undefined => {
+    if (!hasCode(error, 'ENOENT', 'EACCES')) throw error;
+  });
 }

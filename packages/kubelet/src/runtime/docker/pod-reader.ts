@@ -1,7 +1,6 @@
 // Reads the state of pods from the engine. Inspections are cached by container ID and state, so reading a pod costs one
 // list call instead of one call for each container.
-import type { Clock, Logger } from '@wherry/daemon';
-import type Docker from 'dockerode';
+
 import type { ContainerInfo, ContainerInspectInfo } from 'dockerode';
 import { CgroupReader } from '../../cgroups/cgroup-files.ts';
 import type { ContainerCgroups } from '../../cgroups/container-cgroups.ts';
@@ -11,10 +10,10 @@ import { Semaphore } from '../../concurrency/semaphore.ts';
 import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../plan/runtime-state.ts';
 import type { PodIdentity, RuntimeHint } from '../runtime.ts';
 import type { EngineCalls } from './engine-calls.ts';
-import { followEvents } from './event-stream.ts';
+import { type EventSource, followEvents } from './event-stream.ts';
 import { ExitCauses } from './exit-causes.ts';
 import { readContainer, readSandbox } from './inspect.ts';
-import { isSandbox, type Ownership, ownedFilter, podOf } from './labels.ts';
+import { isSandbox, ownedFilter, podOf } from './labels.ts';
 
 const inspectionsMax = 8;
 
@@ -23,12 +22,7 @@ interface Inspection {
   readonly info: ContainerInspectInfo;
 }
 
-interface PodReaderOptions {
-  readonly docker: Docker;
-  readonly owner: Ownership;
-  readonly clock: Clock;
-  readonly logger: Logger;
-}
+type PodReaderOptions = Omit<EventSource, 'causes'>;
 
 export class PodReader {
   readonly #options: PodReaderOptions;
@@ -67,11 +61,7 @@ export class PodReader {
     for (const id of this.#known.keys()) if (!ids.has(id)) this.#forget(id);
     // Containers that another client removed.
     for (const id of before) if (!ids.has(id)) await this.removed(id);
-    const byPod = new Map<string, ContainerInfo[]>();
-    for (const info of listed) {
-      const { uid } = podOf(info.Labels);
-      byPod.set(uid, [...(byPod.get(uid) ?? []), info]);
-    }
+    const byPod = Map.groupBy(listed, (info) => podOf(info.Labels).uid);
     return Promise.all([...byPod.values()].map((infos) => this.#podFrom(podOf(infos[0]?.Labels ?? {}), infos)));
   }
 
@@ -145,13 +135,7 @@ export class PodReader {
       if (hint.kind === 'container') this.#forget(hint.id);
       onHint(hint);
     };
-    return followEvents(
-      this.#options.docker,
-      this.#options.owner,
-      forget,
-      { ...this.#options, causes: this.#causes },
-      signal,
-    );
+    return followEvents({ ...this.#options, causes: this.#causes }, forget, signal);
   }
 
   async removed(id: string): Promise<void> {

@@ -2,43 +2,26 @@
 // survives a kubelet restart.
 // Upstream: staging/src/k8s.io/client-go/util/flowcontrol/backoff.go.
 
-export interface BackoffLimits {
-  readonly initialMs: number;
-  readonly maxMs: number;
-}
-
 /** Crash and image pull back-off: 10 s, doubling, at most 5 min; forgotten after twice that without failure. */
-export const defaultBackoff: BackoffLimits = { initialMs: 10_000, maxMs: 300_000 };
+export const defaultBackoff = { initialMs: 10_000, maxMs: 300_000 };
 
 export interface BackoffEntry {
   readonly backoffMs: number;
   readonly updatedAtMs: number;
 }
 
-function expired(entry: BackoffEntry, eventAtMs: number, limits: BackoffLimits): boolean {
-  return eventAtMs - entry.updatedAtMs > 2 * limits.maxMs;
+function isInForce(entry: BackoffEntry | undefined, eventAtMs: number): entry is BackoffEntry {
+  return entry !== undefined && entry.backoffMs !== 0 && eventAtMs - entry.updatedAtMs <= 2 * defaultBackoff.maxMs;
 }
 
 /** Milliseconds that still have to pass after the failure at `eventAtMs`; 0 if another try may start now. */
-export function backoffLeftMs(
-  entry: BackoffEntry | undefined,
-  eventAtMs: number,
-  nowMs: number,
-  limits: BackoffLimits = defaultBackoff,
-): number {
-  if (entry === undefined || entry.backoffMs === 0 || expired(entry, eventAtMs, limits)) return 0;
-  return Math.max(0, entry.backoffMs - (nowMs - eventAtMs));
+export function backoffLeftMs(entry: BackoffEntry | undefined, eventAtMs: number, nowMs: number): number {
+  return isInForce(entry, eventAtMs) ? Math.max(0, entry.backoffMs - (nowMs - eventAtMs)) : 0;
 }
 
 /** The entry to keep once another try starts now after the failure at `eventAtMs`. */
-export function nextBackoff(
-  entry: BackoffEntry | undefined,
-  eventAtMs: number,
-  nowMs: number,
-  limits: BackoffLimits = defaultBackoff,
-): BackoffEntry {
-  if (entry === undefined || entry.backoffMs === 0 || expired(entry, eventAtMs, limits)) {
-    return { backoffMs: limits.initialMs, updatedAtMs: nowMs };
-  }
-  return { backoffMs: Math.min(entry.backoffMs * 2, limits.maxMs), updatedAtMs: nowMs };
+export function nextBackoff(entry: BackoffEntry | undefined, eventAtMs: number, nowMs: number): BackoffEntry {
+  const { initialMs, maxMs } = defaultBackoff;
+  const backoffMs = isInForce(entry, eventAtMs) ? Math.min(entry.backoffMs * 2, maxMs) : initialMs;
+  return { backoffMs, updatedAtMs: nowMs };
 }

@@ -1,5 +1,5 @@
 // The order of pods in a graceful node shutdown: critical pods last, and each group with its part of the grace period.
-import type { Pod } from '@wherry/api';
+import type { BoundPod } from '@wherry/api';
 import { isCriticalPod } from '../../podspec/pod-kind.ts';
 
 export interface ShutdownGrace {
@@ -10,11 +10,14 @@ export interface ShutdownGrace {
 }
 
 export interface ShutdownWave {
-  readonly pods: readonly Pod[];
+  readonly pods: readonly BoundPod[];
   readonly graceMs: number;
 }
 
-export function shutdownWaves(pods: readonly Pod[], { allMs, criticalMs }: ShutdownGrace): readonly ShutdownWave[] {
+export function shutdownWaves(
+  pods: readonly BoundPod[],
+  { allMs, criticalMs }: ShutdownGrace,
+): readonly ShutdownWave[] {
   const others = { pods: pods.filter((pod) => !isCriticalPod(pod)), graceMs: allMs - criticalMs };
   const critical = { pods: pods.filter(isCriticalPod), graceMs: criticalMs };
   return [others, critical].filter((wave) => wave.pods.length > 0);

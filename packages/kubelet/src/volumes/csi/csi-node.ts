@@ -1,13 +1,13 @@
 // The CSINode object: a node's drivers, their IDs for the node, and how many volumes each can attach.
 // Upstream: pkg/volume/csi/nodeinfomanager/nodeinfomanager.go.
-import { type CSINode, isAlreadyExists, isConflict, isNotFound, type Node, resources } from '@wherry/api';
+import { type CSINode, isAlreadyExists, isConflict, isNotFound, type Node, resources, type Stored } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { RegisteredDriver } from './plugin-registry.ts';
 
 const nodeIds = 'csi.volume.kubernetes.io/nodeid';
 
-export function wantedCsiNode(node: Node, drivers: readonly RegisteredDriver[]): CSINode {
-  const { name = '', uid = '' } = node.metadata ?? {};
+export function wantedCsiNode(node: Stored<Node>, drivers: readonly RegisteredDriver[]): CSINode {
+  const { name, uid } = node.metadata;
   return {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'CSINode',
@@ -39,8 +39,7 @@ export async function publishDrivers(
   for (;;) {
     try {
       const present = await client.get(resources.csinodes, nodeName);
-      const { resourceVersion } = present.metadata ?? {};
-      const metadata = { ...wanted.metadata, ...(resourceVersion !== undefined && { resourceVersion }) };
+      const metadata = { ...wanted.metadata, resourceVersion: present.metadata.resourceVersion };
       await client.update(resources.csinodes, { ...wanted, metadata });
       return;
     } catch (error) {

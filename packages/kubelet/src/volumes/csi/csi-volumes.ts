@@ -1,15 +1,17 @@
 // Stages CSI volumes on the node, publishes them to pods, and undoes both. Each step is recorded in a `vol_data.json`
 // at upstream's path, so that a restarted kubelet can undo it.
 // Upstream: pkg/volume/csi/csi_mounter.go.
+
 import { createHash } from 'node:crypto';
-import { mkdir, readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { compareQuantities, type Pod, quantityValue, type SecretReference } from '@wherry/api';
+import { type BoundPod, type CSIDriver, compareQuantities, quantityValue, type SecretReference } from '@wherry/api';
 import type { Logger } from '@wherry/daemon';
 import type { References } from '../../apiclient/object-cache.ts';
 import { KeyedMutex } from '../../concurrency/keyed-mutex.ts';
 import type { RunCommand } from '../../host/commands.ts';
 import { unlessMissing } from '../../host/errors.ts';
+import { namesIn, replaceFile } from '../../host/files.ts';
 import { mountAt } from '../../host/plan/mount-table.ts';
 import type { HostVolume } from '../mount/host-volume.ts';
 import { mountsBelow, mountTable } from '../mount/mounts.ts';
@@ -95,16 +97,13 @@ export class CsiVolumes {
   }
 
   async #readUse(): Promise<void> {
-    const found = new Set<string>();
-    for (const { driverName, volumeHandle, attached } of await this.#published()) {
-      if (attached) found.add(`kubernetes.io/csi/${driverName}^${volumeHandle}`);
-    }
-    this.#inUse = found;
+    const attached = (await this.#published()).filter((data) => data.attached);
+    this.#inUse = new Set(attached.map((data) => `kubernetes.io/csi/${data.driverName}^${data.volumeHandle}`));
   }
 
   /** Undefined if the PersistentVolume is not a CSI volume. */
   async persistent(
-    pod: Pod,
+    pod: BoundPod,
     { volume, readOnly }: ClaimedVolume,
     notOlderThanMs: number,
   ): Promise<HostVolume | undefined> {
@@ -112,7 +111,7 @@ export class CsiVolumes {
     if (source === undefined) return undefined;
     const csi = volume.spec?.csi;
     const secrets = { stage: csi?.nodeStageSecretRef, publish: csi?.nodePublishSecretRef };
-    return this.#publishFirst(pod, { name: volume.metadata?.name ?? '', source, secrets }, notOlderThanMs);
+    return this.#publishFirst(pod, { name: volume.metadata.name, source, secrets }, notOlderThanMs);
   }
 
   /** Calls NodeExpandVolume if the volume is larger than its claim's status, and updates the claim. */
@@ -136,14 +135,14 @@ export class CsiVolumes {
     await this.#options.objects.resized(claim, size);
   }
 
-  async ephemeral(pod: Pod, name: string, notOlderThanMs: number): Promise<HostVolume> {
+  async ephemeral(pod: BoundPod, name: string, notOlderThanMs: number): Promise<HostVolume> {
     const csi = pod.spec?.volumes?.find((volume) => volume.name === name)?.csi;
     if (csi === undefined) throw new VolumeError(`volume "${name}" has no CSI source`);
     const problem = ephemeralProblem(csi.driver, await this.#options.objects.driver(csi.driver, notOlderThanMs));
     if (problem !== undefined) throw new VolumeError(problem);
     const source: CsiSource = {
       driver: csi.driver,
-      handle: `csi-${hash(`${pod.metadata?.uid ?? ''}${name}`)}`,
+      handle: `csi-${hash(`${pod.metadata.uid}${name}`)}`,
       fsType: csi.fsType ?? '',
       readOnly: csi.readOnly === true,
       attributes: csi.volumeAttributes ?? {},
@@ -153,37 +152,37 @@ export class CsiVolumes {
       isEphemeral: true,
     };
     const secret = csi.nodePublishSecretRef?.name;
-    const publish = secret === undefined ? undefined : { name: secret, namespace: pod.metadata?.namespace ?? '' };
+    const publish = secret === undefined ? undefined : { name: secret, namespace: pod.metadata.namespace };
     return this.#publishFirst(pod, { name, source, secrets: { publish } }, notOlderThanMs);
   }
 
   /** Publishes a volume again if its driver sets `requiresRepublish`, for example to renew its tokens. */
-  async refresh(pod: Pod, path: string, notOlderThanMs: number): Promise<void> {
-    const publication = this.#publications.get(pod.metadata?.uid ?? '')?.get(path);
+  async refresh(pod: BoundPod, path: string, notOlderThanMs: number): Promise<void> {
+    const publication = this.#publications.get(pod.metadata.uid)?.get(path);
     if (publication === undefined) return;
     const csiDriver = await this.#options.objects.driver(publication.source.driver, notOlderThanMs);
     if (csiDriver?.spec.requiresRepublish === true) await this.#publish(pod, publication, notOlderThanMs, true);
   }
 
-  async #publishFirst(pod: Pod, publication: Publication, notOlderThanMs: number): Promise<HostVolume> {
+  async #publishFirst(pod: BoundPod, publication: Publication, notOlderThanMs: number): Promise<HostVolume> {
     const volume = await this.#publish(pod, publication, notOlderThanMs, false);
-    const uid = pod.metadata?.uid ?? '';
+    const { uid } = pod.metadata;
     const ofPod = this.#publications.get(uid) ?? new Map<string, Publication>();
     this.#publications.set(uid, ofPod.set(volume.path, publication));
     return volume;
   }
 
   async #publish(
-    pod: Pod,
+    pod: BoundPod,
     { name, source, secrets }: Publication,
     notOlderThanMs: number,
     isStaged: boolean,
   ): Promise<HostVolume> {
-    const { rootDirectory, objects } = this.#options;
+    const { rootDirectory, objects, run, logger } = this.#options;
     const registered = this.#driver(source.driver);
     const csiDriver = await objects.driver(source.driver, notOlderThanMs);
     const publishContext = source.isEphemeral ? {} : await this.#attachment(source, csiDriver, notOlderThanMs);
-    const folder = podPaths(rootDirectory, pod.metadata?.uid ?? '').volume('csi', name);
+    const folder = podPaths(rootDirectory, pod.metadata.uid).volume('csi', name);
     const target = join(folder, 'mount');
     const common = {
       volumeId: source.handle,
@@ -221,12 +220,7 @@ export class CsiVolumes {
     });
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
     if (group !== undefined && changesGroup(source, csiDriver)) {
-      await applyFsGroup(this.#options.run, target, {
-        group,
-        policy,
-        readOnly: source.readOnly,
-        logger: this.#options.logger,
-      });
+      await applyFsGroup(run, target, { group, policy, readOnly: source.readOnly, logger });
     }
     const grows = !source.isEphemeral && (await registered.driver.can('expand'));
     // Upstream's rule: the mount's options tell whether its file system keeps SELinux labels.
@@ -273,7 +267,7 @@ export class CsiVolumes {
    */
   async #attachment(
     { driver, handle }: CsiSource,
-    csiDriver: Awaited<ReturnType<StorageObjects['driver']>>,
+    csiDriver: CSIDriver | undefined,
     notOlderThanMs: number,
   ): Promise<TextMap> {
     if (csiDriver?.spec.attachRequired === false) return {};
@@ -296,7 +290,7 @@ export class CsiVolumes {
   }
 
   async #tokens(
-    pod: Pod,
+    pod: BoundPod,
     requests: readonly { readonly audience: string; readonly expirationSeconds?: number }[],
   ): Promise<TextMap> {
     if (requests.length === 0) return {};
@@ -337,10 +331,8 @@ export class CsiVolumes {
   }
 
   /** Whether any pod of this node has the volume. */
-  async #isPublished({ driverName, volumeHandle }: VolumeData): Promise<boolean> {
-    return (await this.#published()).some(
-      (data) => data.driverName === driverName && data.volumeHandle === volumeHandle,
-    );
+  async #isPublished(volume: VolumeKey): Promise<boolean> {
+    return (await this.#published()).some((data) => stagingKey(data) === stagingKey(volume));
   }
 
   async #published(): Promise<readonly VolumeData[]> {
@@ -362,8 +354,7 @@ const stagingKey = ({ driverName, volumeHandle }: VolumeKey): string => `${drive
 /** Atomic, because the file is read concurrently and the kubelet may be killed. */
 async function writeVolumeData(folder: string, data: VolumeData): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o750 });
-  await writeFile(join(folder, draftFile), JSON.stringify(data));
-  await rename(join(folder, draftFile), join(folder, dataFile));
+  await replaceFile(join(folder, dataFile), JSON.stringify(data), 0o666);
 }
 
 async function readVolumeData(folder: string): Promise<VolumeData | undefined> {
@@ -377,8 +368,4 @@ async function removeVolumeData(folder: string, target: string): Promise<void> {
   for (const name of [draftFile, dataFile]) await rm(join(folder, name), { force: true });
   await rmdir(target).catch(unlessMissing);
   await rmdir(folder).catch(unlessMissing);
-}
-
-async function namesIn(folder: string): Promise<readonly string[]> {
-  return (await readdir(folder).catch(unlessMissing)) ?? [];
 }

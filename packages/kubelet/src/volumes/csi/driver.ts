@@ -1,8 +1,9 @@
 // The client for a CSI driver's Node service.
 // Upstream: pkg/volume/csi/csi_client.go.
+
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '../../host/errors.ts';
-import { type Method, PluginClient } from '../../plugins/plugin-client.ts';
+import { methodsOf, PluginClient } from '../../plugins/plugin-client.ts';
 import {
   csiMessages,
   type ExpandRequest,
@@ -12,11 +13,7 @@ import {
   type StageRequest,
 } from './messages.ts';
 
-const node = (name: string, request: string, response = 'Nothing'): Method => ({
-  path: `csi.v1.Node/${name}`,
-  request,
-  response,
-});
+const node = methodsOf('csi.v1.Node');
 
 const methods = {
   info: node('NodeGetInfo', 'Nothing', 'NodeGetInfoResponse'),
@@ -81,7 +78,7 @@ export class CsiDriver implements Disposable {
   }
 }
 
-const registration = 'pluginregistration.Registration';
+const registration = methodsOf('pluginregistration.Registration');
 
 /**
  * The plugin registration handshake: calls GetInfo, runs `accept`, and reports the result with
@@ -93,18 +90,13 @@ export async function registerPlugin(
   accept: (info: PluginInfo) => Promise<void>,
 ): Promise<void> {
   using client = new PluginClient(socketPath, csiMessages, clock);
-  const getInfo = { path: `${registration}/GetInfo`, request: 'Nothing', response: 'PluginInfo' };
-  const notify = {
-    path: `${registration}/NotifyRegistrationStatus`,
-    request: 'RegistrationStatus',
-    response: 'Nothing',
-  };
+  const getInfo = registration('GetInfo', 'Nothing', 'PluginInfo');
+  const notify = registration('NotifyRegistrationStatus', 'RegistrationStatus');
   const info = await client.call<PluginInfo>(getInfo, {}, queryMsMax);
   try {
     await accept(info);
   } catch (error) {
-    const reason = messageOf(error);
-    await client.call(notify, { pluginRegistered: false, error: reason }, queryMsMax);
+    await client.call(notify, { pluginRegistered: false, error: messageOf(error) }, queryMsMax);
     throw error;
   }
   await client.call(notify, { pluginRegistered: true, error: '' }, queryMsMax);

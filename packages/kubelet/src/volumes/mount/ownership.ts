@@ -52,20 +52,16 @@ async function changeOwnership(
   access: number,
   onError: (error: unknown) => void,
 ): Promise<void> {
-  const file = await open(path, openPath | constants.O_NOFOLLOW);
-  try {
-    const stats = await file.stat();
-    // A symlink has no mode, and its target may be outside the volume.
-    if (stats.isSymbolicLink()) return await lchown(path, stats.uid, group);
-    const opened = `/proc/self/fd/${file.fd}`;
-    const isFolder = stats.isDirectory();
-    if (isFolder) {
-      for await (const entry of await opendir(opened))
-        await changeOwnership(`${opened}/${entry.name}`, group, access, onError).catch(onError);
-    }
-    await chown(opened, stats.uid, group).catch(onError);
-    await chmod(opened, (stats.mode & 0o7777) | access | (isFolder ? groupEnters : 0)).catch(onError);
-  } finally {
-    await file.close();
+  await using file = await open(path, openPath | constants.O_NOFOLLOW);
+  const stats = await file.stat();
+  // A symlink has no mode, and its target may be outside the volume.
+  if (stats.isSymbolicLink()) return await lchown(path, stats.uid, group);
+  const opened = `/proc/self/fd/${file.fd}`;
+  const isFolder = stats.isDirectory();
+  if (isFolder) {
+    for await (const entry of await opendir(opened))
+      await changeOwnership(`${opened}/${entry.name}`, group, access, onError).catch(onError);
   }
+  await chown(opened, stats.uid, group).catch(onError);
+  await chmod(opened, (stats.mode & 0o7777) | access | (isFolder ? groupEnters : 0)).catch(onError);
 }

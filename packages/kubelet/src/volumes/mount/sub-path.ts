@@ -20,21 +20,17 @@ export const openPath = 0o10000000;
 export async function mountSubPath(run: RunCommand, volume: string, sub: string, target: string): Promise<string> {
   const root = await realpath(volume);
   const wanted = await resolveInside(root, sub);
-  const part = await openInside(root, namesOf(wanted, root), sub);
-  try {
-    const isFolder = (await part.stat()).isDirectory();
-    await clear(run, target);
-    if (isFolder) await mkdir(target, { recursive: true });
-    else {
-      await mkdir(dirname(target), { recursive: true });
-      await writeFile(target, '');
-    }
-    // Mounts the open descriptor. Without --no-canonicalize, mount(8) would resolve it to a name again.
-    await run('mount', ['--no-canonicalize', '--bind', `/proc/${process.pid}/fd/${part.fd}`, target]);
-    return target;
-  } finally {
-    await part.close();
+  await using part = await openInside(root, namesOf(wanted, root), sub);
+  const isFolder = (await part.stat()).isDirectory();
+  await clear(run, target);
+  if (isFolder) await mkdir(target, { recursive: true });
+  else {
+    await mkdir(dirname(target), { recursive: true });
+    await writeFile(target, '');
   }
+  // Mounts the open descriptor. Without --no-canonicalize, mount(8) would resolve it to a name again.
+  await run('mount', ['--no-canonicalize', '--bind', `/proc/${process.pid}/fd/${part.fd}`, target]);
+  return target;
 }
 
 /** Removes the previous container's mount, whose source may have been deleted from the volume. */

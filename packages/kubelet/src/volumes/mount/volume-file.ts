@@ -16,23 +16,15 @@ export async function readVolumeFile(volume: string, path: string): Promise<stri
   const found = await realpath(join(root, path)).catch(unlessUnresolvable);
   if (found === undefined) return undefined;
   if (!found.startsWith(`${root}/`)) throw readError(path, 'it is outside its volume');
-  const handle = await openInside(root, namesOf(found, root), path);
-  try {
-    const { size, isFile } = await handle.stat().then((stat) => ({ size: stat.size, isFile: stat.isFile() }));
-    if (!isFile) throw readError(path, 'it is not a regular file');
-    if (size > bytesMax) throw readError(path, `it is larger than ${bytesMax} bytes`);
-    // An O_PATH handle cannot be read, so the file is reopened. Opening a pipe could block forever, which the check
-    // above rules out.
-    const content = await open(`/proc/self/fd/${handle.fd}`, constants.O_RDONLY);
-    try {
-      const { buffer, bytesRead } = await content.read(Buffer.alloc(size), 0, size, 0);
-      return buffer.toString('utf8', 0, bytesRead);
-    } finally {
-      await content.close();
-    }
-  } finally {
-    await handle.close();
-  }
+  await using handle = await openInside(root, namesOf(found, root), path);
+  const stats = await handle.stat();
+  if (!stats.isFile()) throw readError(path, 'it is not a regular file');
+  if (stats.size > bytesMax) throw readError(path, `it is larger than ${bytesMax} bytes`);
+  // An O_PATH handle cannot be read, so the file is reopened. Opening a pipe could block forever, which the check
+  // above rules out.
+  await using content = await open(`/proc/self/fd/${handle.fd}`, constants.O_RDONLY);
+  const { buffer, bytesRead } = await content.read(Buffer.alloc(stats.size), 0, stats.size, 0);
+  return buffer.toString('utf8', 0, bytesRead);
 }
 
 const readError = (path: string, reason: string): ContainerConfigError =>

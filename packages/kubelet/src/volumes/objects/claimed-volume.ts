@@ -1,11 +1,12 @@
 // Resolves a pod's claim to its PersistentVolume, and checks that the pod may use it on this node.
 import {
+  type BoundPod,
   claimNameOf,
   foreignClaimProblem,
   isClaimBound,
   type PersistentVolume,
   type PersistentVolumeClaim,
-  type Pod,
+  type Stored,
   type Volume,
   volumeSuitsNode,
 } from '@wherry/api';
@@ -13,21 +14,21 @@ import { VolumeError, VolumePending } from '../plan/volume-payload.ts';
 import type { StorageObjects } from './storage-objects.ts';
 
 export interface ClaimedVolume {
-  readonly claim: PersistentVolumeClaim;
-  readonly volume: PersistentVolume;
+  readonly claim: Stored<PersistentVolumeClaim>;
+  readonly volume: Stored<PersistentVolume>;
   readonly readOnly: boolean;
 }
 
 /** Undefined for a volume without a claim. @throws VolumeError with upstream's message while the pod has to wait */
 export async function claimedVolume(
-  pod: Pod,
+  pod: BoundPod,
   volume: Volume,
   objects: StorageObjects,
   notOlderThanMs: number,
 ): Promise<ClaimedVolume | undefined> {
   const name = claimNameOf(pod, volume);
   if (name === undefined) return undefined;
-  const namespace = pod.metadata?.namespace ?? '';
+  const { namespace } = pod.metadata;
   const failed = (reason: string) => new VolumeError(`error processing PVC ${namespace}/${name}: ${reason}`);
   const claim = await objects.claim(namespace, name, notOlderThanMs);
   if (claim === undefined) {
@@ -35,14 +36,14 @@ export async function claimedVolume(
   }
   const foreign = volume.ephemeral === undefined ? undefined : foreignClaimProblem(pod, claim);
   if (foreign !== undefined) throw failed(foreign);
-  if (claim.metadata?.deletionTimestamp !== undefined) throw failed('PVC is being deleted');
+  if (claim.metadata.deletionTimestamp !== undefined) throw failed('PVC is being deleted');
   if (claim.status?.phase !== 'Bound' || !isClaimBound(claim)) {
     throw new VolumePending(failed('PVC is not bound').message);
   }
   const persistent = await objects.volume(claim.spec?.volumeName ?? '', notOlderThanMs);
   if (persistent === undefined) throw failed(`persistentvolumes "${claim.spec?.volumeName ?? ''}" not found`);
-  if (persistent.spec?.claimRef?.uid !== claim.metadata?.uid) {
-    throw failed(`the PV ${persistent.metadata?.name ?? ''} is bound to another PVC`);
+  if (persistent.spec?.claimRef?.uid !== claim.metadata.uid) {
+    throw failed(`the PV ${persistent.metadata.name} is bound to another PVC`);
   }
   const node = await objects.node(notOlderThanMs);
   if (node !== undefined && !volumeSuitsNode(persistent, node)) {

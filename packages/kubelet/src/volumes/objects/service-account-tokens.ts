@@ -1,7 +1,7 @@
 // Service account tokens for projected volumes, cached for each pod, account and audience, and renewed after 80 % of
 // their lifetime.
 // Upstream: pkg/kubelet/token/token_manager.go.
-import { type ApiObject, type Pod, type Resource, resources, type TokenRequest } from '@wherry/api';
+import { type ApiObject, type BoundPod, type Resource, resources, type TokenRequest } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
@@ -38,21 +38,21 @@ export class ServiceAccountTokens {
   }
 
   /** The pod's token, renewed if due. An unexpired one is reused while the API server is unreachable. */
-  async token(pod: Pod, spec: TokenSpec): Promise<string> {
+  async token(pod: BoundPod, spec: TokenSpec): Promise<string> {
     return (await this.#current(pod, spec)).token;
   }
 
   /** The token with its expiration time, as in a TokenRequest's status. */
   async tokenStatus(
-    pod: Pod,
+    pod: BoundPod,
     spec: TokenSpec,
   ): Promise<{ readonly token: string; readonly expirationTimestamp: string }> {
     const { token, expiresAtMs } = await this.#current(pod, spec);
     return { token, expirationTimestamp: rfc3339(expiresAtMs) };
   }
 
-  async #current(pod: Pod, spec: TokenSpec): Promise<CachedToken> {
-    const uid = pod.metadata?.uid ?? '';
+  async #current(pod: BoundPod, spec: TokenSpec): Promise<CachedToken> {
+    const { uid } = pod.metadata;
     const key = JSON.stringify([pod.spec?.serviceAccountName, spec.audience, spec.expirationSeconds]);
     const ofPod = this.#cached.get(uid) ?? new Map<string, CachedToken>();
     this.#cached.set(uid, ofPod);
@@ -73,24 +73,19 @@ export class ServiceAccountTokens {
     this.#cached.delete(podUid);
   }
 
-  async #request(pod: Pod, spec: TokenSpec, nowMs: number): Promise<CachedToken> {
+  async #request(pod: BoundPod, spec: TokenSpec, nowMs: number): Promise<CachedToken> {
     const account = pod.spec?.serviceAccountName ?? 'default';
+    const { name, namespace, uid } = pod.metadata;
     const request: TokenRequest = {
       apiVersion: 'authentication.k8s.io/v1',
       kind: 'TokenRequest',
       spec: {
         audiences: spec.audience === undefined ? [] : [spec.audience],
         expirationSeconds: spec.expirationSeconds,
-        boundObjectRef: {
-          apiVersion: 'v1',
-          kind: 'Pod',
-          name: pod.metadata?.name ?? '',
-          uid: pod.metadata?.uid ?? '',
-        },
+        boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name, uid },
       },
     };
     const accounts = resources.serviceaccounts as Resource<ApiObject>;
-    const namespace = pod.metadata?.namespace ?? 'default';
     const answer = (await withDeadline(this.#clock, requestMsMax, undefined, (signal) =>
       this.#client.create(accounts, request, { namespace, name: account, subresource: 'token', signal }),
     )) as TokenRequest;

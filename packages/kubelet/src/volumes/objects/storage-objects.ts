@@ -5,6 +5,7 @@ import {
   type PersistentVolume,
   type PersistentVolumeClaim,
   resources,
+  type Stored,
   type VolumeAttachment,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
@@ -13,12 +14,12 @@ import { ObjectCache } from '../../apiclient/object-cache.ts';
 
 /** `notOlderThanMs` is on the clock's monotonic reading. undefined: there is no such object. */
 export interface StorageObjects {
-  claim(namespace: string, name: string, notOlderThanMs: number): Promise<PersistentVolumeClaim | undefined>;
-  volume(name: string, notOlderThanMs: number): Promise<PersistentVolume | undefined>;
+  claim(namespace: string, name: string, notOlderThanMs: number): Promise<Stored<PersistentVolumeClaim> | undefined>;
+  volume(name: string, notOlderThanMs: number): Promise<Stored<PersistentVolume> | undefined>;
   driver(name: string, notOlderThanMs: number): Promise<CSIDriver | undefined>;
   attachment(name: string, notOlderThanMs: number): Promise<VolumeAttachment | undefined>;
   /** Records the new capacity in the claim's status. */
-  resized(claim: PersistentVolumeClaim, size: string): Promise<void>;
+  resized(claim: Stored<PersistentVolumeClaim>, size: string): Promise<void>;
   /** This node's object. */
   node(notOlderThanMs: number): Promise<Node | undefined>;
 }
@@ -38,7 +39,7 @@ export function apiStorageObjects(client: ApiClient, clock: Clock, nodeName: str
     driver: (name, notOlderThanMs) => drivers.get('', name, notOlderThanMs),
     attachment: (name, notOlderThanMs) => attachments.get('', name, notOlderThanMs),
     resized: async ({ metadata, status }, storage) => {
-      const { name = '', namespace = '' } = metadata ?? {};
+      const { name, namespace = '' } = metadata;
       const conditions = (status?.conditions ?? []).filter(({ type }) => !resizing.has(type));
       const patch = { status: { capacity: { storage }, conditions } };
       await client.patch(resources.persistentvolumeclaims, name, patch, { namespace, subresource: 'status' });

@@ -1,6 +1,6 @@
 // The parameters of CSI node calls, derived from the PersistentVolume, the pod and the CSIDriver.
 // Upstream: pkg/volume/csi/csi_mounter.go.
-import type { CSIDriver, PersistentVolume, Pod } from '@wherry/api';
+import type { BoundPod, CSIDriver, PersistentVolume } from '@wherry/api';
 
 export interface CsiSource {
   readonly driver: string;
@@ -46,9 +46,13 @@ export function persistentSource({ spec }: PersistentVolume, readOnly: boolean):
 }
 
 /** The pod attributes that a driver gets if it sets podInfoOnMount. */
-export function podAttributes(pod: Pod, driver: CSIDriver | undefined, isEphemeral: boolean): Record<string, string> {
+export function podAttributes(
+  pod: BoundPod,
+  driver: CSIDriver | undefined,
+  isEphemeral: boolean,
+): Record<string, string> {
   if (driver?.spec.podInfoOnMount !== true) return {};
-  const { name = '', namespace = '', uid = '' } = pod.metadata ?? {};
+  const { name, namespace, uid } = pod.metadata;
   return {
     'csi.storage.k8s.io/pod.name': name,
     'csi.storage.k8s.io/pod.namespace': namespace,

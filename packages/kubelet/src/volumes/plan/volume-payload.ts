@@ -1,5 +1,7 @@
 // The files of configMap, secret, downwardAPI and projected volumes: contents and modes by relative path.
+
 import type { ConfigMap, DownwardAPIVolumeFile, KeyToPath, Pod, Secret } from '@wherry/api';
+import { decodeBase64 } from '../../podspec/base64.ts';
 import { type FieldContext, podField } from '../../podspec/field-ref.ts';
 import { type NodeAllocatable, resourceField } from '../../podspec/resource-ref.ts';
 
@@ -15,20 +17,13 @@ export type Payload = ReadonlyMap<string, PayloadFile>;
 
 /** A volume cannot be set up. Its pod waits and gets a FailedMount event. */
 export class VolumeError extends Error {
-  constructor(message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.name = 'VolumeError';
-  }
+  override readonly name = 'VolumeError';
 }
 
 /** An expected wait, such as for a claim that is being bound or a volume that is being attached. */
 export class VolumePending extends VolumeError {}
 
 export const defaultFileMode = 0o644;
-
-function decode(base64: string): Uint8Array {
-  return Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
-}
 
 export interface KeyedSource {
   /** For error messages: `config` or `secret`. */
@@ -81,12 +76,12 @@ export function cleanPath(path: string): string {
 
 export function configMapPayload(map: ConfigMap | undefined, source: KeyedSource): Payload {
   const data = new Map<string, string | Uint8Array>(Object.entries(map?.data ?? {}));
-  for (const [key, base64] of Object.entries(map?.binaryData ?? {})) data.set(key, decode(base64));
+  for (const [key, base64] of Object.entries(map?.binaryData ?? {})) data.set(key, decodeBase64(base64));
   return keyedPayload(data, source);
 }
 
 export function secretPayload(secret: Secret | undefined, source: KeyedSource): Payload {
-  const entries = Object.entries(secret?.data ?? {}).map(([key, base64]) => [key, decode(base64)] as const);
+  const entries = Object.entries(secret?.data ?? {}).map(([key, base64]) => [key, decodeBase64(base64)] as const);
   return keyedPayload(new Map(entries), source);
 }
 
@@ -99,15 +94,14 @@ export function downwardPayload(
 ): Payload {
   const files = new Map<string, PayloadFile>();
   for (const item of items) {
+    const { fieldRef, resourceFieldRef } = item;
     const content =
-      item.fieldRef !== undefined
-        ? podField(pod, item.fieldRef.fieldPath, context)
-        : item.resourceFieldRef !== undefined
-          ? resourceField(pod, item.resourceFieldRef, item.resourceFieldRef.containerName ?? '', allocatable)
-          : undefined;
+      fieldRef !== undefined
+        ? podField(pod, fieldRef.fieldPath, context)
+        : resourceFieldRef && resourceField(pod, resourceFieldRef, '', allocatable);
     if (content === undefined) {
       throw new VolumeError(
-        `cannot resolve ${item.fieldRef?.fieldPath ?? item.resourceFieldRef?.resource ?? 'an item without source'}`,
+        `cannot resolve ${fieldRef?.fieldPath ?? resourceFieldRef?.resource ?? 'an item without source'}`,
       );
     }
     files.set(cleanPath(item.path), { content, mode: item.mode ?? mode });

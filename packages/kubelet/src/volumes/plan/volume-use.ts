@@ -1,17 +1,15 @@
 // Which of a pod's volumes its containers use, as mounts or as block devices.
+
 import type { Pod } from '@wherry/api';
+import { everyContainer } from '../../podspec/pod-containers.ts';
 
 export interface VolumeUse {
   readonly asFiles: ReadonlySet<string>;
   readonly asDevice: ReadonlySet<string>;
 }
 
-export function volumeUse({ spec }: Pod): VolumeUse {
-  const containers = [
-    ...(spec?.initContainers ?? []),
-    ...(spec?.containers ?? []),
-    ...(spec?.ephemeralContainers ?? []),
-  ];
+export function volumeUse(pod: Pod): VolumeUse {
+  const containers = everyContainer(pod);
   return {
     asFiles: new Set(containers.flatMap(({ volumeMounts = [] }) => volumeMounts.map(({ name }) => name))),
     asDevice: new Set(containers.flatMap(({ volumeDevices = [] }) => volumeDevices.map(({ name }) => name))),
