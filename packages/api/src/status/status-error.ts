@@ -193,6 +193,13 @@ export const isUnauthorized = (error: unknown): boolean => hasReason(error, 'Una
 export const isExpired = (error: unknown): boolean => statusErrorOf(error)?.code === 410;
 export const isTooManyRequests = (error: unknown): boolean => statusErrorOf(error)?.code === 429;
 
+/** A handler for `catch` that drops the expected errors and rethrows others: `.catch(ignoreErrors(isNotFound))`. */
+export function ignoreErrors(...expected: readonly ((error: unknown) => boolean)[]): (error: unknown) => undefined {
+  return (error) => {
+    if (!expected.some((isExpected) => isExpected(error))) throw error;
+  };
+}
+
 function resourceDetails({ group, resource }: GroupResource, name: string): StatusDetails {
   return { ...(name === '' ? {} : { name }), ...(group === '' ? {} : { group }), kind: resource };
 }

@@ -6,7 +6,7 @@ import type { WorkQueue } from './work-queue.ts';
 /** The result of a successful reconciliation, like controller-runtime's `reconcile.Result`. */
 export interface Outcome {
   /** Reconcile the key again after this long, even if nothing changes. */
-  readonly requeueAfterMs?: number;
+  readonly requeueAfterMs?: number | undefined;
 }
 
 export interface WorkersOptions {

@@ -1,7 +1,10 @@
 // Upstream: pkg/controller/podautoscaler/metrics/client.go.
+
 import { compileLabelSelector, formatLabelFilter, type LabelSelector, milliValue, StatusError } from '@wherry/api';
-import { type ApiClient, readBody } from '@wherry/client';
+import type { ApiClient } from '@wherry/client';
 import { parseDuration } from '@wherry/formats';
+import { errorMessage } from '../runtime/context.ts';
+import { getJson } from '../runtime/discovery.ts';
 
 /** The usage of a pod's containers, from metrics.k8s.io. */
 export interface ContainerUsages {
@@ -123,8 +126,7 @@ export class MetricsApi {
 
   async #read<T>(api: string, resource: string, path: string, signal: AbortSignal): Promise<T> {
     try {
-      const response = await this.#client.raw({ method: 'GET', path, headers: { accept: 'application/json' }, signal });
-      return JSON.parse((await readBody(response)).toString()) as T;
+      return await getJson<T>(this.#client, path, signal);
     } catch (error) {
       throw new Error(`unable to fetch metrics from ${api} metrics API: ${clientGoMessage(error, resource)}`, {
         cause: error,
@@ -141,8 +143,7 @@ function formatSelector(selector: LabelSelector): string {
  * client-go's messages for responses that are not a Status, which occur when the API is not registered or unavailable.
  */
 function clientGoMessage(error: unknown, resource: string): string {
-  if (!(error instanceof StatusError) || error.reason !== 'Unknown')
-    return error instanceof Error ? error.message : String(error);
+  if (!(error instanceof StatusError) || error.reason !== 'Unknown') return errorMessage(error);
   if (error.code === 404) return `the server could not find the requested resource (get ${resource})`;
   if (error.code === 503) return `the server is currently unable to handle the request (get ${resource})`;
   return error.message;

@@ -1,13 +1,15 @@
 // Upstream: pkg/controller/disruption/disruption.go, finders.
-import type { Stored } from '@wherry/api';
 import {
   controllerOf,
+  ignoreErrors,
   isNotFound,
   type OwnerReference,
   type Pod,
+  qualified,
   type Resource,
   resources,
   type Scale,
+  type Stored,
 } from '@wherry/api';
 import type { ControllerContext } from '../runtime/context.ts';
 import { findScalable } from '../runtime/discovery.ts';
@@ -73,12 +75,8 @@ export class OwnerScales {
   async #fetchScale(namespace: string, owner: OwnerReference, signal: AbortSignal): Promise<OwnerScale | undefined> {
     const { client } = this.#context;
     const resource = await this.#resourceOf(owner, signal);
-    try {
-      return scaleIfSameUid(await client.get(resource, owner.name, { namespace, subresource: 'scale', signal }), owner);
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+    const options = { namespace, subresource: 'scale', signal };
+    return scaleIfSameUid(await client.get(resource, owner.name, options).catch(ignoreErrors(isNotFound)), owner);
   }
 
   async #resourceOf(owner: OwnerReference, signal: AbortSignal): Promise<Resource<Scale>> {
@@ -88,10 +86,7 @@ export class OwnerScales {
     const found = await findScalable(this.#context.client, owner, signal);
     if (found === undefined)
       throw new UnknownScale(`no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`);
-    if (!found.scales) {
-      const qualifiedName = found.group === '' ? found.resource : `${found.resource}.${found.group}`;
-      throw new UnknownScale(`${qualifiedName} does not implement the scale subresource`);
-    }
+    if (!found.scales) throw new UnknownScale(`${qualified(found)} does not implement the scale subresource`);
     const resource = found as Resource as Resource<Scale>;
     this.#scalable.set(name, resource);
     return resource;

@@ -1,32 +1,20 @@
 // Upstream: pkg/controller/controller_utils.go, RealPodControl.
 
-import type { Stored } from '@wherry/api';
 import {
+  ignoreErrors,
   isConflict,
   isInvalid,
   isNamespaceTerminating,
   isNotFound,
-  type ObjectReference,
-  objectKey,
   type Pod,
   resources,
+  type Stored,
 } from '@wherry/api';
-import type { EventRecorder } from '@wherry/client';
-import { adoptionPatch, type Owner, releasePatch } from '../pods/ownership.ts';
-import type { ControllerContext } from '../runtime/context.ts';
+import { adoptionPatch, type Claim, releasePatch } from '../pods/ownership.ts';
+import { type BatchResult, forEachConcurrently, slowStart } from '../runtime/batches.ts';
 import { errorMessage } from '../runtime/context.ts';
-import type { Action, Controller } from '../runtime/controller.ts';
-
-/** The state of one reconcile, shared by the writes that it makes. */
-export interface SyncContext {
-  /** The owner's key in the work queue. */
-  readonly key: string;
-  /** The object on which events are recorded. */
-  readonly regarding: ObjectReference;
-  readonly signal: AbortSignal;
-  /** Collects the completed writes for the plan log. */
-  readonly done: Action[];
-}
+import type { Sync } from '../runtime/sync.ts';
+import type { Workload } from './workload.ts';
 
 /** The event messages for pods. The StatefulSet controller has its own. */
 export interface PodEventMessages {
@@ -43,101 +31,69 @@ const DEFAULT_MESSAGES: PodEventMessages = {
   notDeleted: (_pod, _owner, error) => `Error deleting: ${error}`,
 };
 
-/** Creates, deletes, adopts and releases pods, records upstream's events, and tracks the writes in `OwnWrites`. */
+/** Creates, deletes, adopts and releases pods, and records upstream's events. */
 export class PodControl {
-  readonly #context: ControllerContext;
-  readonly #controller: Controller;
-  readonly #recorder: EventRecorder;
   readonly #messages: PodEventMessages;
 
-  constructor(
-    context: ControllerContext,
-    controller: Controller,
-    recorder: EventRecorder,
-    messages: PodEventMessages = DEFAULT_MESSAGES,
-  ) {
-    this.#context = context;
-    this.#controller = controller;
-    this.#recorder = recorder;
+  constructor(messages = DEFAULT_MESSAGES) {
     this.#messages = messages;
   }
 
-  async create(sync: SyncContext, pod: Pod): Promise<Pod> {
-    const { client, caches } = this.#context;
-    let created: Stored<Pod>;
+  /** Creates the pods in growing batches, and stops after a batch with a failure. */
+  createAll(workload: Workload, pods: readonly Pod[]): Promise<BatchResult> {
+    return slowStart(pods.length, (index) => this.create(workload, pods[index] as Pod));
+  }
+
+  async create(workload: Workload, pod: Pod): Promise<void> {
+    const { sync, owner } = workload;
     try {
-      created = await client.create(resources.pods, pod, { signal: sync.signal });
+      const { metadata } = await sync.create(resources.pods, pod);
+      workload.event('Normal', 'SuccessfulCreate', this.#messages.created(metadata.name, owner.name));
     } catch (error) {
       // A terminating namespace rejects all creations; upstream records no event for that.
       if (!isNamespaceTerminating(error)) {
-        const message = this.#messages.notCreated(
-          pod.metadata?.name ?? '',
-          sync.regarding.name ?? '',
-          errorMessage(error),
-        );
-        this.#recorder.event(sync.regarding, 'Warning', 'FailedCreate', message);
+        const message = this.#messages.notCreated(pod.metadata?.name ?? '', owner.name, errorMessage(error));
+        workload.event('Warning', 'FailedCreate', message);
       }
       throw error;
     }
-    this.#controller.ownWrites.wrote(sync.key, caches.pods, created.metadata.resourceVersion);
-    sync.done.push({ verb: 'create', key: podKey(created), resourceVersion: created.metadata.resourceVersion });
-    const message = this.#messages.created(created.metadata.name, sync.regarding.name ?? '');
-    this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulCreate', message);
-    return created;
   }
 
   /** Succeeds if the pod is already gone. */
-  async delete(sync: SyncContext, pod: Stored<Pod>): Promise<void> {
-    const { client, caches } = this.#context;
-    const { name, namespace = '', uid } = pod.metadata;
+  async delete(workload: Workload, pod: Stored<Pod>): Promise<void> {
+    const { sync, owner } = workload;
+    const { name } = pod.metadata;
     try {
-      await client.delete(resources.pods, name, { namespace, preconditions: { uid }, signal: sync.signal });
+      await sync.delete(resources.pods, pod);
+      workload.event('Normal', 'SuccessfulDelete', this.#messages.deleted(name, owner.name));
     } catch (error) {
       // A conflict means that another pod has the name now.
       if (isNotFound(error) || isConflict(error)) return;
-      const message = this.#messages.notDeleted(name, sync.regarding.name ?? '', errorMessage(error));
-      this.#recorder.event(sync.regarding, 'Warning', 'FailedDelete', message);
+      workload.event('Warning', 'FailedDelete', this.#messages.notDeleted(name, owner.name, errorMessage(error)));
       throw error;
     }
-    this.#controller.ownWrites.deleted(sync.key, caches.pods, objectKey(pod), uid);
-    sync.done.push({ verb: 'delete', key: podKey(pod) });
-    const message = this.#messages.deleted(name, sync.regarding.name ?? '');
-    this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulDelete', message);
   }
 
-  async adopt(sync: SyncContext, owner: Owner, pod: Stored<Pod>, finalizers: readonly string[] = []): Promise<void> {
-    await this.patch(sync, pod, 'adopt', adoptionPatch(owner, pod.metadata.uid, finalizers));
-  }
-
-  async release(
-    sync: SyncContext,
-    ownerUid: string,
-    pod: Stored<Pod>,
+  /** @param finalizers added to adopted pods and removed from released ones */
+  async adoptAndRelease(
+    workload: Workload,
+    { adopt, release }: Omit<Claim<Stored<Pod>>, 'owned'>,
     finalizers: readonly string[] = [],
   ): Promise<void> {
-    await this.patch(sync, pod, 'release', releasePatch([ownerUid], pod.metadata.uid, finalizers));
+    const { sync, owner } = workload;
+    if (adopt.length > 0) await workload.confirmCanAdopt();
+    await forEachConcurrently(adopt, (pod) =>
+      this.patch(sync, pod, 'adopt', adoptionPatch(owner, pod.metadata.uid, finalizers)),
+    );
+    await forEachConcurrently(release, (pod) =>
+      this.patch(sync, pod, 'release', releasePatch(owner, pod.metadata.uid, finalizers)),
+    );
   }
 
   /** Applies a strategic merge patch. Does nothing if the pod is gone or was re-created. */
-  async patch(sync: SyncContext, pod: Stored<Pod>, verb: string, patch: object, subresource?: string): Promise<void> {
-    const { client, caches } = this.#context;
-    const { name, namespace = '' } = pod.metadata;
-    try {
-      const patched = await client.patch(resources.pods, name, patch, {
-        namespace,
-        type: 'strategic',
-        signal: sync.signal,
-        ...(subresource !== undefined && { subresource }),
-      });
-      this.#controller.ownWrites.wrote(sync.key, caches.pods, patched.metadata.resourceVersion);
-      sync.done.push({ verb, key: podKey(pod), resourceVersion: patched.metadata.resourceVersion });
-    } catch (error) {
-      // A patch with a stale uid is rejected as Invalid or Conflict.
-      if (!isNotFound(error) && !isInvalid(error) && !isConflict(error)) throw error;
-    }
+  async patch(sync: Sync, pod: Stored<Pod>, verb: string, patch: object, subresource?: string): Promise<void> {
+    const options = { type: 'strategic', ...(subresource !== undefined && { subresource }) } as const;
+    // A patch with a stale uid is rejected as Invalid or Conflict.
+    await sync.patch(resources.pods, pod, verb, patch, options).catch(ignoreErrors(isNotFound, isInvalid, isConflict));
   }
-}
-
-function podKey(pod: Stored<Pod>): string {
-  return `pods/${objectKey(pod)}`;
 }

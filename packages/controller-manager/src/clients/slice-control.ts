@@ -1,8 +1,6 @@
-import { type EndpointSlice, isNotFound, objectKey, resources } from '@wherry/api';
+import { type EndpointSlice, ignoreErrors, isNotFound, resources } from '@wherry/api';
 import { forEachConcurrently } from '../runtime/batches.ts';
-import type { ControllerContext } from '../runtime/context.ts';
-import type { Controller } from '../runtime/controller.ts';
-import type { SyncContext } from './pod-control.ts';
+import type { Sync } from '../runtime/sync.ts';
 
 /** The changes to a Service's EndpointSlices. */
 interface SliceChanges {
@@ -12,33 +10,13 @@ interface SliceChanges {
 }
 
 /** Creates, updates and then deletes slices, so that new endpoints appear before old ones disappear. */
-export async function writeSlices(
-  context: ControllerContext,
-  controller: Controller,
-  { key, signal, done }: Pick<SyncContext, 'key' | 'signal' | 'done'>,
-  plan: SliceChanges,
-): Promise<void> {
-  const { client, caches } = context;
-  const cache = caches.of(resources.endpointslices);
-  const wrote = (verb: string, slice: EndpointSlice): void => {
-    const resourceVersion = slice.metadata?.resourceVersion;
-    controller.ownWrites.wrote(key, cache, resourceVersion);
-    done.push({ verb, key: `endpointslices/${objectKey(slice)}`, resourceVersion });
-  };
-  await forEachConcurrently(plan.create, async (slice) =>
-    wrote('create', await client.create(resources.endpointslices, slice, { signal })),
-  );
-  await forEachConcurrently(plan.update, async (slice) =>
-    wrote('update', await client.update(resources.endpointslices, slice, { signal })),
-  );
+export async function writeSlices(sync: Sync, plan: SliceChanges): Promise<void> {
+  const { context, signal } = sync;
+  await forEachConcurrently(plan.create, (slice) => sync.create(resources.endpointslices, slice));
+  await forEachConcurrently(plan.update, (slice) => sync.update(resources.endpointslices, slice));
   await forEachConcurrently(plan.delete, async (slice) => {
-    const { name = '', namespace = '', uid = '' } = slice.metadata ?? {};
-    try {
-      await client.delete(resources.endpointslices, name, { namespace, signal });
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
-    controller.ownWrites.deleted(key, cache, objectKey(slice), uid);
-    done.push({ verb: 'delete', key: `endpointslices/${objectKey(slice)}` });
+    const { name = '', namespace = '' } = slice.metadata ?? {};
+    await context.client.delete(resources.endpointslices, name, { namespace, signal }).catch(ignoreErrors(isNotFound));
+    sync.deleted(resources.endpointslices, slice);
   });
 }

@@ -52,15 +52,8 @@ export function claim<T extends ApiObject>(owner: Owner, selector: LabelSelector
   return result;
 }
 
-export function controllerReference(owner: Owner): OwnerReference {
-  return {
-    apiVersion: owner.apiVersion,
-    kind: owner.kind,
-    name: owner.name,
-    uid: owner.uid,
-    controller: true,
-    blockOwnerDeletion: true,
-  };
+export function controllerReference({ apiVersion, kind, name, uid }: Owner): OwnerReference {
+  return { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true };
 }
 
 /** A strategic merge patch that makes `owner` the controller. The uid makes it fail on a re-created object. */
@@ -74,17 +67,13 @@ export function adoptionPatch(owner: Owner, uid: string, finalizers: readonly st
   };
 }
 
-/** Strategic merge patch that removes owners' references (and finalizers) from the object with this uid. */
-export function releasePatch(
-  ownerUids: readonly string[],
-  uid: string,
-  removeFinalizers: readonly string[] = [],
-): object {
+/** A strategic merge patch that removes the owner's reference, and finalizers, from the object with this uid. */
+export function releasePatch(owner: Owner, uid: string, finalizers: readonly string[] = []): object {
   return {
     metadata: {
       uid,
-      ownerReferences: ownerUids.map((ownerUid) => ({ $patch: 'delete', uid: ownerUid })),
-      ...(removeFinalizers.length > 0 && { '$deleteFromPrimitiveList/finalizers': removeFinalizers }),
+      ownerReferences: [{ $patch: 'delete', uid: owner.uid }],
+      ...(finalizers.length > 0 && { '$deleteFromPrimitiveList/finalizers': finalizers }),
     },
   };
 }

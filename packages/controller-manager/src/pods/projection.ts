@@ -1,4 +1,5 @@
 import type { Affinity, Container, ContainerStatus, Pod, PodAffinity, PodSpec, PodStatus, Volume } from '@wherry/api';
+import { pick } from '@wherry/formats';
 
 /** The annotations that controllers read. Others can be large and are dropped. */
 const KEPT_ANNOTATIONS: readonly string[] = [
@@ -26,34 +27,16 @@ function projectMetadata(metadata: NonNullable<Pod['metadata']>): NonNullable<Po
 }
 
 function projectSpec(spec: PodSpec): PodSpec {
-  const { nodeName, restartPolicy, tolerations, hostname, subdomain, initContainers, volumes } = spec;
+  const { initContainers, volumes } = spec;
   return {
     containers: spec.containers.map(projectContainer),
     ...(initContainers !== undefined && { initContainers: initContainers.map(projectContainer) }),
-    ...(nodeName !== undefined && { nodeName }),
-    ...(restartPolicy !== undefined && { restartPolicy }),
-    ...(tolerations !== undefined && { tolerations }),
-    ...(hostname !== undefined && { hostname }),
-    ...(subdomain !== undefined && { subdomain }),
+    ...pick(spec, 'nodeName', 'restartPolicy', 'tolerations', 'hostname', 'subdomain'),
     ...(spec.hostNetwork === true && { hostNetwork: true }),
     ...(spec.affinity !== undefined && { affinity: projectAffinity(spec.affinity) }),
     ...(volumes !== undefined && { volumes: volumes.flatMap(projectVolume) }),
-    ...projectQuotaFields(spec),
-  };
-}
-
-/** The pod-level fields that quota evaluation reads. */
-function projectQuotaFields({
-  resources,
-  overhead,
-  activeDeadlineSeconds,
-  priorityClassName,
-}: PodSpec): Partial<PodSpec> {
-  return {
-    ...(resources !== undefined && { resources }),
-    ...(overhead !== undefined && { overhead }),
-    ...(activeDeadlineSeconds !== undefined && { activeDeadlineSeconds }),
-    ...(priorityClassName !== undefined && { priorityClassName }),
+    // Quota evaluation reads these.
+    ...pick(spec, 'resources', 'overhead', 'activeDeadlineSeconds', 'priorityClassName'),
   };
 }
 
@@ -89,17 +72,9 @@ function projectContainer({ name, ports, restartPolicy, resources }: Container):
 }
 
 function projectStatus(status: PodStatus): PodStatus {
-  const { phase, reason, conditions, podIP, podIPs, hostIP, startTime } = status;
-  const { containerStatuses, initContainerStatuses, qosClass } = status;
+  const { containerStatuses, initContainerStatuses } = status;
   return {
-    ...(qosClass !== undefined && { qosClass }),
-    ...(phase !== undefined && { phase }),
-    ...(reason !== undefined && { reason }),
-    ...(conditions !== undefined && { conditions }),
-    ...(podIP !== undefined && { podIP }),
-    ...(podIPs !== undefined && { podIPs }),
-    ...(hostIP !== undefined && { hostIP }),
-    ...(startTime !== undefined && { startTime }),
+    ...pick(status, 'qosClass', 'phase', 'reason', 'conditions', 'podIP', 'podIPs', 'hostIP', 'startTime'),
     ...(containerStatuses !== undefined && { containerStatuses: containerStatuses.map(projectContainerStatus) }),
     ...(initContainerStatuses !== undefined && {
       initContainerStatuses: initContainerStatuses.map(projectContainerStatus),

@@ -1,7 +1,8 @@
 // Upstream: pkg/controller/controller_utils.go, ActivePodsWithRanks.
-import type { Stored } from '@wherry/api';
-import { type ContainerStatus, isPodReady, type Pod } from '@wherry/api';
-import { readySinceMs, timeMs } from './readiness.ts';
+
+import { type ContainerStatus, isPodReady, type Pod, type Stored } from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
+import { readySinceMs } from './readiness.ts';
 
 /** Pods with a lower cost are deleted first on scale-down. */
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
@@ -106,5 +107,5 @@ function restarts(pod: Stored<Pod>, sidecars: boolean): number {
 }
 
 function createdMs(pod: Stored<Pod>): number | undefined {
-  return timeMs(pod.metadata.creationTimestamp);
+  return parseApiTime(pod.metadata.creationTimestamp);
 }

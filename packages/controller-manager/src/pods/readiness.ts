@@ -1,8 +1,9 @@
 import { getCondition, isPodReady, isPodTerminal, type Pod } from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
 
 /** When the pod's Ready condition last changed, in wall milliseconds; undefined when it never had one. */
 export function readySinceMs(pod: Pod): number | undefined {
-  return timeMs(getCondition(pod.status?.conditions, 'Ready')?.lastTransitionTime);
+  return parseApiTime(getCondition(pod.status?.conditions, 'Ready')?.lastTransitionTime);
 }
 
 /** Milliseconds until the next ready pod has passed minReadySeconds and becomes available. */
@@ -21,11 +22,4 @@ export function nextAvailabilityMs(pods: readonly Pod[], minReadySeconds: number
 /** Being deleted, but its containers may still run. */
 export function isPodTerminating(pod: Pod): boolean {
   return !isPodTerminal(pod) && pod.metadata?.deletionTimestamp !== undefined;
-}
-
-/** Parses a metav1.Time or MicroTime to milliseconds. */
-export function timeMs(time: string | undefined): number | undefined {
-  if (time === undefined) return undefined;
-  const parsed = Date.parse(time);
-  return Number.isNaN(parsed) ? undefined : parsed;
 }

@@ -1,3 +1,5 @@
+import { isNamespaceTerminating } from '@wherry/api';
+
 /** Most concurrent requests of one reconcile; each holds a connection. */
 const PARALLEL_MAX = 32;
 
@@ -25,6 +27,11 @@ export async function slowStart(count: number, act: (index: number) => Promise<v
     if (failure !== undefined) return { succeeded, failure: failure.reason, failed: true };
   }
   return { succeeded, failure: undefined, failed: false };
+}
+
+/** Throws the failure of a slow start, unless the namespace is terminating and so rejects all creations. */
+export function throwIfFailed({ failed, failure }: Pick<BatchResult, 'failed' | 'failure'>): void {
+  if (failed && !isNamespaceTerminating(failure)) throw failure;
 }
 
 /** Calls `act` for every item with bounded concurrency. Waits for all calls, then throws the first failure. */

@@ -1,6 +1,7 @@
-import type { ApiObject, ObjectReference } from '@wherry/api';
-import { type ApiClient, EventRecorder, type QueueMetrics } from '@wherry/client';
+import { type ApiObject, groupVersion, type Resource } from '@wherry/api';
+import { type ApiClient, EventRecorder, type QueueMetrics, type Regarding } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { PlannedEvent } from '../status/events.ts';
 import type { Caches } from './caches.ts';
 import type { RunHostCommand } from './host-commands.ts';
 import type { Options } from './options.ts';
@@ -24,10 +25,13 @@ export interface ControllerContext {
   recorder(component: string): EventRecorder;
 }
 
+/** The part of the context that exists before `served` and the recorders do. */
+export type RuntimeContext = Omit<ControllerContext, 'recorder' | 'served'>;
+
 /** Starts one controller; it runs until the context's scope closes. */
 export type StartController = (context: ControllerContext) => void;
 
-export function recorders(base: Omit<ControllerContext, 'recorder' | 'served'>): (component: string) => EventRecorder {
+export function recorders(base: RuntimeContext): (component: string) => EventRecorder {
   const { client, clock, logger, scope } = base;
   const byComponent = new Map<string, EventRecorder>();
   return (component) => {
@@ -37,19 +41,13 @@ export function recorders(base: Omit<ControllerContext, 'recorder' | 'served'>):
   };
 }
 
-/**
- * The involvedObject of an event. The caller supplies apiVersion and kind, because cached objects do not carry them.
- */
-export function referenceTo(apiVersion: string, kind: string, object: ApiObject): ObjectReference {
-  const { name, namespace, uid, resourceVersion } = object.metadata ?? {};
-  return {
-    apiVersion,
-    kind,
-    ...(name !== undefined && { name }),
-    ...(namespace !== undefined && { namespace }),
-    ...(uid !== undefined && { uid }),
-    ...(resourceVersion !== undefined && { resourceVersion }),
-  };
+/** The involved object of an event. The resource gives apiVersion and kind, which cached objects do not carry. */
+export function referenceTo(resource: Resource, object: ApiObject): Regarding {
+  return { ...object, apiVersion: groupVersion(resource), kind: resource.kind };
+}
+
+export function recordEvents(recorder: EventRecorder, regarding: Regarding, events: readonly PlannedEvent[]): void {
+  for (const { type, reason, message } of events) recorder.event(regarding, type, reason, message);
 }
 
 /** The text of an error for an event or a condition. */

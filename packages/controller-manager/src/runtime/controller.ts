@@ -1,4 +1,5 @@
 // Upstream: controller-runtime's pkg/reconcile/reconcile.go and pkg/internal/controller/controller.go.
+
 import { type ApiObject, objectKey } from '@wherry/api';
 import {
   type BackoffLimits,
@@ -7,12 +8,12 @@ import {
   logPlan,
   type Outcome,
   OwnWrites,
-  type PlanRecord,
   runWorkers,
   WorkQueue,
 } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
-import type { ControllerContext } from './context.ts';
+import type { RuntimeContext } from './context.ts';
+import { type Action, Sync } from './sync.ts';
 
 /**
  * Moves the cluster towards the desired state of one key, usually an object's `namespace/name`. It reads the caches,
@@ -25,11 +26,10 @@ import type { ControllerContext } from './context.ts';
  * - The first call comes after the informers passed to `run` have synced.
  * - The caches include the writes recorded for this key in `ownWrites`; until then the call is deferred, for at most
  *   five minutes. This replaces upstream's expectations. Other writers' changes may still be missing.
- * - `signal` aborts when the process stops leading.
  *
  * A reconciler must:
  * - be idempotent, and safe to interrupt after any write, because a new leader starts from the API objects alone;
- * - record its writes in `ownWrites`, and log them with `logPlan`;
+ * - write through `sync`, which records each write in `ownWrites`, and log the writes with `sync.logPlan`;
  * - never modify cached objects, which all controllers share;
  * - confirm with the API server before an irreversible action that rests on an object's absence from a cache.
  *
@@ -39,12 +39,7 @@ import type { ControllerContext } from './context.ts';
  * - A thrown error: a retry with exponential back-off for the key, which any successful call resets.
  * - A thrown `TerminalError`: it is logged and not retried.
  */
-export type Reconciler = (key: string, signal: AbortSignal) => Promise<Outcome | undefined>;
-
-/** A completed write, as the plan log records it. */
-export type Action = PlanRecord['actions'][number];
-
-export type RuntimeContext = Pick<ControllerContext, 'clock' | 'logger' | 'queues' | 'scope'>;
+export type Reconciler = (key: string, sync: Sync) => Promise<Outcome | undefined>;
 
 /** Limits the length of a log line for a very large workload. Callers list the owner first, so it is always kept. */
 const LOGGED_INPUTS_MAX = 100;
@@ -109,7 +104,7 @@ export class Controller {
           this.#activeCauses.set(key, this.#queuedCauses.get(key) ?? []);
           this.#queuedCauses.delete(key);
           try {
-            return await reconcile(key, workerSignal);
+            return await reconcile(key, new Sync(this.#context, this, key, workerSignal));
           } finally {
             this.#activeCauses.delete(key);
           }

@@ -35,10 +35,12 @@ const ACCEPT = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscovery
 
 /** The resources that the API server serves now, including custom ones. */
 export async function discover(client: ApiClient, signal: AbortSignal): Promise<Discovered> {
-  const [core, groups] = await Promise.all([fetch(client, '/api', signal), fetch(client, '/apis', signal)]);
+  const lists = await Promise.all(
+    ['/api', '/apis'].map((path) => getJson<AggregatedList>(client, path, signal, ACCEPT)),
+  );
   const resources: DiscoveredResource[] = [];
   const failed: string[] = [];
-  for (const { metadata, versions } of [...(core.items ?? []), ...(groups.items ?? [])]) {
+  for (const { metadata, versions } of lists.flatMap(({ items }) => items ?? [])) {
     const group = metadata?.name ?? '';
     const seen = new Set<string>();
     // Versions are listed in order of preference; the first that serves a resource is used.
@@ -59,9 +61,15 @@ export async function discover(client: ApiClient, signal: AbortSignal): Promise<
   return { resources, failed };
 }
 
-async function fetch(client: ApiClient, path: string, signal: AbortSignal): Promise<AggregatedList> {
-  const response = await client.raw({ method: 'GET', path, headers: { accept: ACCEPT }, signal });
-  return JSON.parse((await readBody(response)).toString('utf8')) as AggregatedList;
+/** Reads a JSON document that is not an API object: discovery, OpenAPI or metrics. */
+export async function getJson<T>(
+  client: ApiClient,
+  path: string,
+  signal: AbortSignal,
+  accept = 'application/json',
+): Promise<T> {
+  const response = await client.raw({ method: 'GET', path, headers: { accept }, signal });
+  return JSON.parse((await readBody(response)).toString('utf8')) as T;
 }
 
 /** The resource for an apiVersion and kind, as in an owner reference. */

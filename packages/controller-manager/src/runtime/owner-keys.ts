@@ -10,12 +10,15 @@ export function ownerKeys<T extends ApiObject>(
   kind: string,
   owners: Informer<T>,
   selectorOf: (owner: T) => LabelSelector | undefined,
-): readonly string[] {
-  const keys = [object, previous].flatMap((version) => {
-    const owner = controllerOf(version?.metadata);
-    return owner?.kind === kind ? [`${object.metadata?.namespace ?? ''}/${owner.name}`] : [];
-  });
+): readonly (string | undefined)[] {
+  const keys = [controllerKey(object, kind), controllerKey(previous, kind)];
   return controllerOf(object.metadata) === undefined ? [...keys, ...orphanOwners(owners, object, selectorOf)] : keys;
+}
+
+/** The key of the object's controller, if that is of this kind. */
+export function controllerKey(object: ApiObject | undefined, kind: string): string | undefined {
+  const owner = controllerOf(object?.metadata);
+  return owner?.kind === kind ? `${object?.metadata?.namespace ?? ''}/${owner.name}` : undefined;
 }
 
 /** The keys of the owners whose selector matches an orphan in their namespace. An empty selector matches nothing. */

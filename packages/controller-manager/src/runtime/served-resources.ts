@@ -1,8 +1,8 @@
 import { type ApiObject, type Resource, resources, resourceTable } from '@wherry/api';
 import { type Change, type Informer, InformerCache, type InformerFactory } from '@wherry/client';
 import { metadataOnly } from './caches.ts';
-import type { ControllerContext } from './context.ts';
-import { Controller, type RuntimeContext } from './controller.ts';
+import type { RuntimeContext } from './context.ts';
+import { Controller } from './controller.ts';
 import { type DiscoveredResource, discover, isCollectable } from './discovery.ts';
 
 /** The discovery period, as upstream. */
@@ -30,7 +30,7 @@ interface Watched {
  * still exist.
  */
 export class ServedResources {
-  readonly #context: RuntimeContext & Pick<ControllerContext, 'client' | 'caches'>;
+  readonly #context: RuntimeContext;
   readonly #factory: InformerFactory;
   readonly #controller: Controller;
   readonly #watched = new Map<string, Watched>();
@@ -38,7 +38,7 @@ export class ServedResources {
   readonly #discovered = Promise.withResolvers<void>();
   #resources: readonly DiscoveredResource[] = [];
 
-  constructor(context: RuntimeContext & Pick<ControllerContext, 'client' | 'caches'>, factory: InformerFactory) {
+  constructor(context: RuntimeContext, factory: InformerFactory) {
     this.#context = context;
     this.#factory = factory;
     this.#controller = new Controller(context, KEY, { baseMs: 250, maxMs: 5_000 });
@@ -54,7 +54,7 @@ export class ServedResources {
     if (this.#handlers.push(handler) > 1) return;
     this.#context.scope.signal.addEventListener('abort', () => this.#discovered.resolve(), { once: true });
     this.#controller.queue.add(KEY);
-    this.#controller.run(1, [], async (_, signal) => {
+    this.#controller.run(1, [], async (_, { signal }) => {
       this.#syncWatches((await discover(this.#context.client, signal)).resources);
       this.#discovered.resolve();
       return { requeueAfterMs: RESYNC_MS };

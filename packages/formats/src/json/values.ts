@@ -16,6 +16,13 @@ export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
+/** A copy with only these fields. Those that are undefined are left out. */
+export function pick<T extends object, K extends keyof T>(object: T, ...keys: readonly K[]): Pick<T, K> {
+  const picked = {} as Pick<T, K>;
+  for (const key of keys) if (object[key] !== undefined) picked[key] = object[key];
+  return picked;
+}
+
 /** Deep equality of JSON values. The order of keys does not matter, and a key whose value is undefined counts as absent. */
 export function jsonEqual(left: unknown, right: unknown): boolean {
   if (left === right) return true;

@@ -1,9 +1,10 @@
 // Upstream: pkg/controller/validatingadmissionpolicystatus/controller.go.
-import { isNotFound, resources, type ValidatingAdmissionPolicy } from '@wherry/api';
-import { readBody } from '@wherry/client';
+
+import { ignoreErrors, isNotFound, resources, type ValidatingAdmissionPolicy } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
-import { discover } from '../../runtime/discovery.ts';
+import { discover, getJson } from '../../runtime/discovery.ts';
 import { type CheckedKind, kindsToCheck, namedResources, typeWarnings } from './plan.ts';
 import { declareKind, type Kind, type OpenApiDocument } from './schemas.ts';
 
@@ -16,7 +17,7 @@ export function startAdmissionPolicyStatus(context: ControllerContext): void {
   const policies = caches.of(resources.validatingadmissionpolicies);
   const controller = new Controller(context, NAME);
   controller.watchPrimary(policies);
-  controller.run(WORKERS, [policies], async (name, signal) => {
+  controller.run(WORKERS, [policies], async (name, { signal }) => {
     const policy = policies.get(name);
     const generation = policy?.metadata.generation ?? 0;
     if (policy === undefined || generation <= (policy.status?.observedGeneration ?? 0)) return undefined;
@@ -37,7 +38,7 @@ async function checkTypes(context: ControllerContext, policy: ValidatingAdmissio
   const documents = new Map<string, Promise<OpenApiDocument>>();
   const describe = async (kind: Kind): Promise<CheckedKind | undefined> => {
     const path = kind.group === '' ? `api/${kind.version}` : `apis/${kind.group}/${kind.version}`;
-    const document = documents.get(path) ?? openApiDocument(context, path, signal);
+    const document = documents.get(path) ?? openApiDocument(context.client, path, signal);
     documents.set(path, document);
     const type = declareKind(await document, kind)?.type;
     return type === undefined ? undefined : { kind, type };
@@ -61,21 +62,6 @@ function paramKind({ spec }: ValidatingAdmissionPolicy): Kind | undefined {
 }
 
 /** The OpenAPI v3 document of a group version; empty if that is no longer served. */
-async function openApiDocument(
-  { client }: ControllerContext,
-  path: string,
-  signal: AbortSignal,
-): Promise<OpenApiDocument> {
-  try {
-    const response = await client.raw({
-      method: 'GET',
-      path: `/openapi/v3/${path}`,
-      headers: { accept: 'application/json' },
-      signal,
-    });
-    return JSON.parse((await readBody(response)).toString('utf8')) as OpenApiDocument;
-  } catch (error) {
-    if (isNotFound(error)) return {};
-    throw error;
-  }
+async function openApiDocument(client: ApiClient, path: string, signal: AbortSignal): Promise<OpenApiDocument> {
+  return (await getJson<OpenApiDocument>(client, `/openapi/v3/${path}`, signal).catch(ignoreErrors(isNotFound))) ?? {};
 }

@@ -1,8 +1,8 @@
 // Upstream: pkg/controller/volume/attachdetach/attach_detach_controller.go.
 
 import { createHash } from 'node:crypto';
-import type { Stored } from '@wherry/api';
 import {
+  ignoreErrors,
   isAlreadyExists,
   isNotFound,
   type Node,
@@ -11,6 +11,7 @@ import {
   type PersistentVolumeClaim,
   type Pod,
   resources,
+  type Stored,
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import { claimsOf } from '../../pods/claims.ts';
@@ -70,18 +71,10 @@ export function startAttachDetach(context: ControllerContext): void {
       ? [key]
       : [];
   });
-  const isGone = async (name: string, signal: AbortSignal): Promise<boolean> => {
-    try {
-      await client.get(resources.nodes, name, { signal });
-      return false;
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-      return true;
-    }
-  };
 
   const all = [pods, nodes, claims, volumes, attachments, drivers];
-  controller.run(2, all, async (key, signal) => {
+  controller.run(2, all, async (key, sync) => {
+    const { signal } = sync;
     const cached = nodes.get(key);
     if (cached !== undefined && cached.metadata.annotations?.[MANAGED_ANNOTATION] !== 'true') return undefined;
     if (cached === undefined && !attachments.list().some(({ spec }) => spec.nodeName === key)) {
@@ -100,10 +93,10 @@ export function startAttachDetach(context: ControllerContext): void {
     });
     // A deleted node only has volumes detached, and only after the API server confirms the deletion.
     const plan = cached === undefined ? { ...fullPlan, attached: undefined, create: [], events: [] } : fullPlan;
-    if (cached === undefined && plan.remove.length > 0 && !(await isGone(key, signal))) {
-      return { requeueAfterMs: CACHE_LAG_MS };
+    if (cached === undefined && plan.remove.length > 0) {
+      const live = await sync.get(resources.nodes, key).catch(ignoreErrors(isNotFound));
+      if (live !== undefined) return { requeueAfterMs: CACHE_LAG_MS };
     }
-    const done: { verb: string; key: string }[] = [];
     // Update status.volumesAttached first, so that the kubelet does not mount a volume that is being detached.
     if (plan.attached !== undefined) {
       const status = { volumesAttached: plan.attached };
@@ -111,29 +104,16 @@ export function startAttachDetach(context: ControllerContext): void {
       controller.ownWrites.wrote(key, nodes, written.metadata.resourceVersion);
     }
     for (const attachment of plan.create) {
-      try {
-        const created = await client.create(resources.volumeattachments, attachment, { signal });
-        controller.ownWrites.wrote(key, attachments, created.metadata.resourceVersion);
-        done.push({ verb: 'create', key: `volumeattachments/${attachment.metadata?.name ?? ''}` });
-      } catch (error) {
-        if (!isAlreadyExists(error)) throw error;
-      }
+      await sync.create(resources.volumeattachments, attachment).catch(ignoreErrors(isAlreadyExists));
     }
-    for (const { metadata } of plan.remove) {
-      const { name, uid } = metadata;
-      try {
-        await client.delete(resources.volumeattachments, name, { preconditions: { uid }, signal });
-        controller.ownWrites.deleted(key, attachments, name, uid);
-        done.push({ verb: 'delete', key: `volumeattachments/${name}` });
-      } catch (error) {
-        if (!isNotFound(error)) throw error;
-      }
+    for (const attachment of plan.remove) {
+      await sync.delete(resources.volumeattachments, attachment).catch(ignoreErrors(isNotFound));
     }
     for (const { pod, type, reason, message } of plan.events) {
-      recorder.event(referenceTo('v1', 'Pod', pod), type, reason, message);
+      recorder.event(referenceTo(resources.pods, pod), type, reason, message);
     }
-    controller.logPlan(key, [node], 'attachments must match the volumes of the pods on the node', done);
-    return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
+    sync.logPlan([node], 'attachments must match the volumes of the pods on the node');
+    return { requeueAfterMs: plan.requeueAfterMs };
   });
 }
 

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/bootstrap/tokencleaner.go and bootstrapsigner.go.
-import { isConflict, isNotFound, resources } from '@wherry/api';
+import { ignoreErrors, isConflict, isNotFound, resources } from '@wherry/api';
+import { pick } from '@wherry/formats';
 import { detachedSignature } from '@wherry/pki';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -13,31 +14,25 @@ const decode = (text: string): string => Buffer.from(text, 'base64').toString('u
 
 /** Deletes bootstrap tokens that have expired. */
 export function startTokenCleaner(context: ControllerContext): void {
-  const { caches, client, clock } = context;
+  const { caches, clock } = context;
   const secrets = caches.of(resources.secrets);
   const controller = new Controller(context, 'token-cleaner-controller');
   controller.watch(secrets, ({ key, object }) => (object.metadata.namespace === NAMESPACE ? [key] : []));
-  controller.run(WORKERS, [secrets], async (key, signal) => {
+  controller.run(WORKERS, [secrets], async (key, sync) => {
     const secret = secrets.get(key);
     const leftMs = secret === undefined ? undefined : expiresInMs(secret, decode, clock.now());
     if (secret === undefined || leftMs === undefined) return undefined;
     if (leftMs > 0) return { requeueAfterMs: leftMs };
-    const { name, uid, resourceVersion } = secret.metadata;
-    try {
-      const preconditions = { uid, resourceVersion };
-      await client.delete(resources.secrets, name, { namespace: NAMESPACE, preconditions, signal });
-      controller.ownWrites.deleted(key, secrets, key, uid);
-      controller.logPlan(key, [secret], 'the token has expired', [{ verb: 'delete', key: `secrets/${key}` }]);
-    } catch (error) {
-      if (!isNotFound(error) && !isConflict(error)) throw error;
-    }
+    const preconditions = pick(secret.metadata, 'uid', 'resourceVersion');
+    await sync.delete(resources.secrets, secret, { preconditions }).catch(ignoreErrors(isNotFound, isConflict));
+    sync.logPlan([secret], 'the token has expired');
     return undefined;
   });
 }
 
 /** Signs the cluster-info ConfigMap with each bootstrap token that allows signing. The queue has a single key. */
 export function startBootstrapSigner(context: ControllerContext): void {
-  const { caches, client, clock } = context;
+  const { caches, clock } = context;
   const secrets = caches.of(resources.secrets);
   const configMaps = caches.of(resources.configmaps);
   const controller = new Controller(context, 'bootstrap-signer-controller');
@@ -45,25 +40,17 @@ export function startBootstrapSigner(context: ControllerContext): void {
     object.metadata.namespace === NAMESPACE && object.type === TOKEN_TYPE ? [CLUSTER_INFO] : [],
   );
   controller.watch(configMaps, ({ key }) => (key === CLUSTER_INFO ? [key] : []));
-  controller.run(1, [secrets, configMaps], async (key, signal) => {
+  controller.run(1, [secrets, configMaps], async (key, sync) => {
     const info = configMaps.get(key);
     if (info === undefined) return undefined;
     const tokens = secrets.list().filter(({ metadata }) => metadata.namespace === NAMESPACE);
     const tools = { decode, sign: detachedSignature };
     const { data, requeueAfterMs } = planSignatures(info.data ?? {}, tokens, tools, clock.now());
     if (data !== undefined) {
-      const next = { apiVersion: 'v1', kind: 'ConfigMap', ...info, data };
-      try {
-        const written = await client.update(resources.configmaps, next, { signal });
-        const { resourceVersion } = written.metadata;
-        controller.ownWrites.wrote(key, configMaps, resourceVersion);
-        const actions = [{ verb: 'update', key: `configmaps/${key}`, resourceVersion }];
-        controller.logPlan(key, [info], 'bootstrap tokens or cluster-info changed', actions);
-      } catch (error) {
-        // The ConfigMap was deleted or changed; the watch event requeues it.
-        if (!isNotFound(error) && !isConflict(error)) throw error;
-      }
+      // If the ConfigMap was deleted or changed, the watch event requeues it.
+      await sync.update(resources.configmaps, { ...info, data }).catch(ignoreErrors(isNotFound, isConflict));
+      sync.logPlan([info], 'bootstrap tokens or cluster-info changed');
     }
-    return requeueAfterMs === undefined ? undefined : { requeueAfterMs: requeueAfterMs };
+    return { requeueAfterMs };
   });
 }

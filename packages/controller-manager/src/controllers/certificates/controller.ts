@@ -1,20 +1,22 @@
 // Upstream: pkg/controller/certificates: approver/sarapprove.go, signer/signer.go and cleaner/cleaner.go.
 
-import type { Stored } from '@wherry/api';
 import {
   type CertificateSigningRequest,
   type CertificateSigningRequestCondition,
+  type CertificateSigningRequestStatus,
+  ignoreErrors,
   isNotFound,
   resources,
+  type Stored,
   type SubjectAccessReview,
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
-import { rfc3339 } from '@wherry/formats';
+import { pick, rfc3339 } from '@wherry/formats';
 import type { CertificateAuthority, RequestedSubject } from '../../clients/certificate-authority.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
-import type { ControllerContext } from '../../runtime/context.ts';
-import { errorMessage } from '../../runtime/context.ts';
+import { type ControllerContext, errorMessage } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
+import type { Sync } from '../../runtime/sync.ts';
 import {
   approvedCondition,
   durationMs,
@@ -47,7 +49,7 @@ export function startCertificateApproving(context: ControllerContext): void {
   controller.watch(nodes, ({ key }) => pendingServingRequests(requests, key));
   const slices = caches.of(resources.endpointslices);
   const maps = caches.of(resources.configmaps);
-  controller.run(WORKERS, [requests, nodes, slices, maps], async (name, signal) => {
+  controller.run(WORKERS, [requests, nodes, slices, maps], async (name, sync) => {
     const request = requests.get(name);
     if (request === undefined || stateOf(request) !== 'pending') return undefined;
     const { readRequest } = await loadAuthority();
@@ -68,9 +70,9 @@ export function startCertificateApproving(context: ControllerContext): void {
       ? ['selfnodeserver']
       : kubeletRequests(request, subject);
     for (const kind of kinds) {
-      if (!(await isAllowed(context, request, kind, signal))) continue;
+      if (!(await isAllowed(sync, request, kind))) continue;
       const condition = approvedCondition(kind, rfc3339(context.clock.now()));
-      await write(context, controller, requests, request, condition, 'approval', approvalWhy[kind], signal);
+      await writeStatus(sync, request, 'approval', withCondition(request, condition), approvalWhy[kind]);
       return undefined;
     }
     return undefined;
@@ -97,20 +99,16 @@ const approvalWhy: Readonly<Record<KubeletRequest, string>> = {
 
 /** Whether a SubjectAccessReview allows the requester to have the request approved automatically. */
 async function isAllowed(
-  context: ControllerContext,
-  request: Stored<CertificateSigningRequest>,
+  { context, signal }: Sync,
+  { spec }: CertificateSigningRequest,
   subresource: string,
-  signal: AbortSignal,
 ): Promise<boolean> {
-  const { username = '', uid, groups, extra } = request.spec;
   const review: SubjectAccessReview = {
     apiVersion: 'authorization.k8s.io/v1',
     kind: 'SubjectAccessReview',
     spec: {
-      user: username,
-      ...(uid !== undefined && { uid }),
-      ...(groups !== undefined && { groups }),
-      ...(extra !== undefined && { extra }),
+      user: spec.username ?? '',
+      ...pick(spec, 'uid', 'groups', 'extra'),
       resourceAttributes: {
         group: 'certificates.k8s.io',
         resource: 'certificatesigningrequests',
@@ -134,7 +132,7 @@ export function startCertificateSigning(context: ControllerContext): void {
   const controller = new Controller(context, 'certificatesigningrequest-signing-controller');
   let authority: Promise<CertificateAuthority> | undefined;
   controller.watchPrimary(requests);
-  controller.run(WORKERS, [requests], async (name, signal) => {
+  controller.run(WORKERS, [requests], async (name, sync) => {
     const request = requests.get(name);
     if (request === undefined || !needsSigning(request)) return undefined;
     const { CertificateAuthority: Authority, readRequest } = await loadAuthority();
@@ -143,78 +141,52 @@ export function startCertificateSigning(context: ControllerContext): void {
     const { request: pkcs10, subject } = await readRequest(decode(request.spec.request));
     const problem = validationError(request, subject);
     if (problem !== undefined) {
-      await write(context, controller, requests, request, failedCondition(problem, now), 'status', problem, signal);
+      await writeStatus(sync, request, 'status', withCondition(request, failedCondition(problem, now)), problem);
       return undefined;
     }
     const { usages = [] } = request.spec;
     const lifeMs = durationMs(request, context.options.clusterSigningDurationMs);
     const pem = await (await authority).sign(pkcs10, usages, context.clock.now(), lifeMs);
     const certificate = Buffer.from(pem).toString('base64');
-    await write(
-      context,
-      controller,
-      requests,
-      request,
-      undefined,
-      'status',
-      'the request is approved',
-      signal,
-      certificate,
-    );
+    await writeStatus(sync, request, 'status', { ...request.status, certificate }, 'the request is approved');
     return undefined;
   });
 }
 
 export function startCertificateCleaning(context: ControllerContext): void {
-  const { caches, client, clock } = context;
+  const { caches, clock } = context;
   const requests = caches.of(resources.certificatesigningrequests);
   const controller = new Controller(context, 'certificatesigningrequest-cleaner-controller');
   controller.watchPrimary(requests);
-  controller.run(1, [requests], async (name, signal): Promise<Outcome | undefined> => {
+  controller.run(1, [requests], async (name, sync): Promise<Outcome | undefined> => {
     const request = requests.get(name);
     if (request === undefined) return undefined;
     const leftMs = retentionLeftMs(request, clock.now());
     if (leftMs > 0) return { requeueAfterMs: leftMs };
-    const { uid } = request.metadata;
-    try {
-      await client.delete(resources.certificatesigningrequests, name, { preconditions: { uid }, signal });
-      controller.ownWrites.deleted(name, requests, name, uid);
-      const actions = [{ verb: 'delete', key: `certificatesigningrequests/${name}` }];
-      controller.logPlan(name, [request], `the request is ${stateOf(request)} and past its retention time`, actions);
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    await sync.delete(resources.certificatesigningrequests, request).catch(ignoreErrors(isNotFound));
+    sync.logPlan([request], `the request is ${stateOf(request)} and past its retention time`);
     return undefined;
   });
 }
 
-async function write(
-  context: ControllerContext,
-  controller: Controller,
-  requests: Informer<Stored<CertificateSigningRequest>>,
-  request: Stored<CertificateSigningRequest>,
-  condition: CertificateSigningRequestCondition | undefined,
+function withCondition(
+  { status }: CertificateSigningRequest,
+  condition: CertificateSigningRequestCondition,
+): CertificateSigningRequestStatus {
+  return { ...status, conditions: [...(status?.conditions ?? []), condition] };
+}
+
+async function writeStatus(
+  sync: Sync,
+  request: CertificateSigningRequest,
   subresource: 'approval' | 'status',
+  status: CertificateSigningRequestStatus,
   why: string,
-  signal: AbortSignal,
-  certificate?: string,
 ): Promise<void> {
-  const name = request.metadata.name;
-  const next: CertificateSigningRequest = {
-    apiVersion: 'certificates.k8s.io/v1',
-    kind: 'CertificateSigningRequest',
-    ...request,
-    status: {
-      ...request.status,
-      ...(condition !== undefined && { conditions: [...(request.status?.conditions ?? []), condition] }),
-      ...(certificate !== undefined && { certificate }),
-    },
-  };
-  const written = await context.client.update(resources.certificatesigningrequests, next, { subresource, signal });
-  const { resourceVersion } = written.metadata;
-  controller.ownWrites.wrote(name, requests, resourceVersion);
-  const actions = [{ verb: `update-${subresource}`, key: `certificatesigningrequests/${name}`, resourceVersion }];
-  controller.logPlan(name, [request], why, actions);
+  await sync.update(resources.certificatesigningrequests, { ...request, status }, `update-${subresource}`, {
+    subresource,
+  });
+  sync.logPlan([request], why);
 }
 
 function decode(base64: string): string {

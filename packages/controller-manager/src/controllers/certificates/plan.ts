@@ -1,6 +1,6 @@
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
 import type { RequestedSubject } from '../../clients/certificate-authority.ts';
-import { timeMs } from '../../pods/readiness.ts';
 
 const HOUR_MS = 3_600_000;
 /** How long a request is kept in each state, as upstream. */
@@ -32,8 +32,8 @@ export function stateOf(request: CertificateSigningRequest): State {
 /** Milliseconds until a request is deleted; 0 when due. */
 export function retentionLeftMs(request: CertificateSigningRequest, nowMs: number): number {
   const state = stateOf(request);
-  const updatedMs = request.status?.conditions?.map(({ lastUpdateTime }) => timeMs(lastUpdateTime) ?? 0) ?? [];
-  const created = timeMs(request.metadata?.creationTimestamp) ?? nowMs;
+  const updatedMs = request.status?.conditions?.map(({ lastUpdateTime }) => parseApiTime(lastUpdateTime) ?? 0) ?? [];
+  const created = parseApiTime(request.metadata?.creationTimestamp) ?? nowMs;
   const since = state === 'pending' || updatedMs.length === 0 ? created : Math.max(...updatedMs);
   return Math.max(0, since + RETENTION_MS[state] - nowMs);
 }

@@ -1,7 +1,6 @@
 import type { CronJob, CronJobStatus, Job, ObjectReference, Stored } from '@wherry/api';
-import { parseSchedule, type Schedule, ScheduleError, zoneOffset } from '@wherry/formats';
+import { parseApiTime, parseSchedule, type Schedule, ScheduleError, zoneOffset } from '@wherry/formats';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
-import { timeMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 
@@ -179,7 +178,7 @@ function updateActiveJobs({ cronJob, jobs }: CronJobInput): {
       events.push({ type: 'Warning', reason: 'UnexpectedJob', message });
     }
     const completed = outcomeOf(job) === 'Complete' ? job.status?.completionTime : undefined;
-    if (completed !== undefined && (timeMs(completed) ?? 0) > (timeMs(lastSuccessfulTime) ?? 0)) {
+    if (completed !== undefined && (parseApiTime(completed) ?? 0) > (parseApiTime(lastSuccessfulTime) ?? 0)) {
       lastSuccessfulTime = completed;
     }
   }
@@ -201,7 +200,8 @@ export function outcomeOf(job: Stored<Job>): 'Complete' | 'Failed' | undefined {
 
 function jobsBeyondHistory({ cronJob, jobs }: CronJobInput): readonly Stored<Job>[] {
   const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = cronJob.spec ?? {};
-  const startedMs = (job: Stored<Job>) => timeMs(job.status?.startTime) ?? timeMs(job.metadata.creationTimestamp) ?? 0;
+  const startedMs = (job: Stored<Job>) =>
+    parseApiTime(job.status?.startTime) ?? parseApiTime(job.metadata.creationTimestamp) ?? 0;
   const surplus = (outcome: 'Complete' | 'Failed', limit: number | undefined): readonly Stored<Job>[] => {
     if (limit === undefined) return [];
     const finished = jobs.filter((job) => outcomeOf(job) === outcome && job.metadata.deletionTimestamp === undefined);
@@ -216,7 +216,8 @@ function mostRecentDue(
   { cronJob, nowMs }: CronJobInput,
   schedule: Schedule,
 ): { readonly atMs: number | undefined; readonly missed: number; readonly nextMs: number | undefined } {
-  const sinceMs = timeMs(cronJob.status?.lastScheduleTime) ?? timeMs(cronJob.metadata?.creationTimestamp) ?? nowMs;
+  const sinceMs =
+    parseApiTime(cronJob.status?.lastScheduleTime) ?? parseApiTime(cronJob.metadata?.creationTimestamp) ?? nowMs;
   const first = schedule.next(sinceMs);
   if (first === undefined || first > nowMs) return { atMs: undefined, missed: 0, nextMs: first };
   const periodMs = (schedule.next(first) ?? nowMs + 1) - first;

@@ -1,171 +1,104 @@
 // Upstream: pkg/controller/daemon/daemon_controller.go, syncDaemonSet.
-import type { Stored } from '@wherry/api';
+
 import {
-  type ControllerRevision,
   type DaemonSet,
   type DaemonSetStatus,
-  isNamespaceTerminating,
   type Node,
   objectKey,
   type Pod,
   resources,
+  type Stored,
 } from '@wherry/api';
-import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { confirmCanAdopt } from '../../clients/adoption.ts';
-import { PodControl, type SyncContext } from '../../clients/pod-control.ts';
-import { RevisionControl } from '../../clients/revision-control.ts';
-import { claim, ownerOf } from '../../pods/ownership.ts';
+import type { Outcome } from '@wherry/client';
+import { PodControl } from '../../clients/pod-control.ts';
+import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
+import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { forEachConcurrently, slowStart } from '../../runtime/batches.ts';
-import { BY_CONTROLLER, ORPHANS } from '../../runtime/caches.ts';
-import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
+import type { Sync } from '../../runtime/sync.ts';
 import { targetNode } from './placement.ts';
 import { type DaemonSetPlan, planDaemonSet } from './plan.ts';
 
 /** Back-off for replacing a terminated daemon pod on one node. */
 const TERMINATED_BACKOFF = { baseMs: 1_000, maxMs: 15 * 60_000 };
 
+/** By DaemonSet and node: when a pod may next be replaced (monotonic clock), and the last delay. */
+type Backoffs = Map<string, { readonly untilMs: number; readonly waitMs: number }>;
+
+const podControl = new PodControl();
+
 export function startDaemonSets(context: ControllerContext): void {
-  new DaemonSetReconciler(context).start();
+  const { caches, options } = context;
+  const sets = caches.of(resources.daemonsets);
+  const nodes = caches.of(resources.nodes);
+  const revisions = caches.of(resources.controllerrevisions);
+  const controller = new Controller(context, 'daemonset-controller');
+  const recorder = context.recorder('daemonset-controller');
+  const backoffs: Backoffs = new Map();
+  controller.watchPrimary(sets);
+  controller.watch(caches.pods, (change) => ownerKeys(change, 'DaemonSet', sets, (set) => set.spec?.selector));
+  controller.watch(nodes, ({ kind, object, previous }) =>
+    kind === 'updated' && placementKey(object) === placementKey(previous) ? [] : sets.list().map(objectKey),
+  );
+  const reconciler = workloadReconciler(resources.daemonsets, recorder, (workload) => reconcile(workload, backoffs));
+  controller.run(options.concurrent.daemonSet, [sets, caches.pods, nodes, revisions], reconciler);
 }
 
-class DaemonSetReconciler {
-  readonly #context: ControllerContext;
-  readonly #sets: Informer<Stored<DaemonSet>>;
-  readonly #nodes: Informer<Stored<Node>>;
-  readonly #revisions: Informer<Stored<ControllerRevision>>;
-  readonly #controller: Controller;
-  readonly #pods: PodControl;
-  readonly #history: RevisionControl;
-  readonly #recorder: EventRecorder;
-  /** Back-off by DaemonSet and node: when a pod may next be replaced (monotonic clock), and the last delay. */
-  readonly #backoffs = new Map<string, { readonly untilMs: number; readonly waitMs: number }>();
+async function reconcile(workload: Workload<DaemonSet>, backoffs: Backoffs): Promise<Outcome | undefined> {
+  const { sync, object: set, owner } = workload;
+  const { caches, clock } = sync.context;
+  const owned = await claimPodsAndRevisions(workload, set.spec.selector, workload.candidates(resources.pods));
+  if (owned === undefined) return undefined;
+  const plan = planDaemonSet({ set, owner, ...owned, nodes: caches.of(resources.nodes).list(), nowMs: clock.now() });
+  const waits = await act(workload, plan, backoffs).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
+  if (plan.requeueAfterMs !== undefined) waits.push(plan.requeueAfterMs);
+  return waits.length === 0 ? undefined : { requeueAfterMs: Math.min(...waits) };
+}
 
-  constructor(context: ControllerContext) {
-    this.#context = context;
-    this.#sets = context.caches.of(resources.daemonsets);
-    this.#nodes = context.caches.of(resources.nodes);
-    this.#revisions = context.caches.of(resources.controllerrevisions);
-    this.#controller = new Controller(context, 'daemonset-controller');
-    this.#recorder = context.recorder('daemonset-controller');
-    this.#pods = new PodControl(context, this.#controller, this.#recorder);
-    this.#history = new RevisionControl(context, this.#controller);
+/** @returns the remaining back-off of each terminated pod that was not deleted yet */
+async function act(workload: Workload<DaemonSet>, plan: DaemonSetPlan, backoffs: Backoffs): Promise<number[]> {
+  const { sync } = workload;
+  if (!(await ensureRevision(sync, plan.revision))) {
+    const status = workload.object.status ?? EMPTY_STATUS;
+    await workload.writeStatus({ ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
+    return [];
   }
-
-  start(): void {
-    const { caches, options } = this.#context;
-    this.#controller.watchPrimary(this.#sets);
-    this.#controller.watch(caches.pods, (change) =>
-      ownerKeys(change, 'DaemonSet', this.#sets, (set) => set.spec?.selector),
-    );
-    this.#controller.watch(this.#nodes, ({ kind, object, previous }) => {
-      if (kind === 'updated' && placementKey(object) === placementKey(previous)) return [];
-      return this.#sets.list().map(objectKey);
-    });
-    const needed = [this.#sets, caches.pods, this.#nodes, this.#revisions];
-    this.#controller.run(options.concurrent.daemonSet, needed, (key, signal) => this.#reconcile(key, signal));
-  }
-
-  async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
-    const set = this.#sets.get(key);
-    if (set?.spec === undefined) {
-      this.#controller.ownWrites.forget(key);
-      return undefined;
-    }
-    const { caches, clock } = this.#context;
-    const owner = ownerOf('apps/v1', 'DaemonSet', set);
-    const sync: SyncContext = { key, regarding: referenceTo('apps/v1', 'DaemonSet', set), signal, done: [] };
-    const claimed = claim(owner, set.spec.selector, [
-      ...caches.pods.byIndex(BY_CONTROLLER, owner.uid),
-      ...caches.pods.byIndex(ORPHANS, owner.namespace),
-    ]);
-    const history = claim(owner, set.spec.selector, [
-      ...this.#revisions.byIndex(BY_CONTROLLER, owner.uid),
-      ...this.#revisions.byIndex(ORPHANS, owner.namespace),
-    ]);
-    if (claimed.adopt.length + claimed.release.length + history.adopt.length > 0) {
-      if (claimed.adopt.length + history.adopt.length > 0)
-        await confirmCanAdopt(this.#context.client, resources.daemonsets, owner, signal);
-      await forEachConcurrently(claimed.adopt, (pod) => this.#pods.adopt(sync, owner, pod));
-      await forEachConcurrently(claimed.release, (pod) => this.#pods.release(sync, owner.uid, pod));
-      await forEachConcurrently(history.adopt, (revision) => this.#history.adopt(sync, owner, revision));
-      this.#controller.logPlan(
-        key,
-        [set, ...claimed.adopt, ...claimed.release],
-        'adopting or releasing objects to match the selector',
-        sync.done,
-      );
-      this.#controller.queue.add(key);
-      return undefined;
-    }
-    const plan = planDaemonSet({
-      set,
-      owner,
-      nodes: this.#nodes.list(),
-      pods: claimed.owned,
-      revisions: history.owned,
-      nowMs: clock.now(),
-    });
-    const waits: number[] = plan.requeueAfterMs === undefined ? [] : [plan.requeueAfterMs];
-    try {
-      await this.#act(sync, set, plan, waits);
-    } finally {
-      this.#controller.logPlan(key, [set, ...claimed.owned], plan.why, sync.done);
-    }
-    return waits.length === 0 ? undefined : { requeueAfterMs: Math.min(...waits) };
-  }
-
-  async #act(sync: SyncContext, set: Stored<DaemonSet>, plan: DaemonSetPlan, waits: number[]): Promise<void> {
-    if (!(await this.#history.ensure(sync, plan.revision))) {
-      const status = set.status ?? EMPTY_STATUS;
-      await this.#writeStatus(sync, set, { ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
+  const created = await podControl.createAll(workload, plan.create);
+  const waits: number[] = [];
+  await forEachConcurrently(plan.delete, async ({ pod, terminated, event }) => {
+    const leftMs = terminated ? backoffLeftMs(backoffs, sync, pod) : 0;
+    if (leftMs > 0) {
+      waits.push(leftMs);
       return;
     }
-    const created = await slowStart(plan.create.length, async (index) => {
-      const pod = plan.create[index];
-      if (pod !== undefined) await this.#pods.create(sync, pod);
-    });
-    await forEachConcurrently(plan.delete, async ({ pod, terminated, event }) => {
-      const leftMs = terminated ? this.#backoffLeftMs(sync.key, pod) : 0;
-      if (leftMs > 0) {
-        waits.push(leftMs);
-        return;
-      }
-      if (event !== undefined) this.#recorder.event(sync.regarding, event.type, event.reason, event.message);
-      await this.#pods.delete(sync, pod);
-    });
-    if (plan.status !== undefined) await this.#writeStatus(sync, set, plan.status);
-    await this.#history.prune(sync, plan.deleteRevisions);
-    if (created.failed && !isNamespaceTerminating(created.failure)) throw created.failure;
-  }
+    if (event !== undefined) workload.events([event]);
+    await podControl.delete(workload, pod);
+  });
+  if (plan.status !== undefined) await workload.writeStatus(plan.status);
+  await pruneRevisions(sync, plan.deleteRevisions);
+  throwIfFailed(created);
+  return waits;
+}
 
-  /**
-   * Applies the back-off, which resets after twice its maximum without a failure. @returns 0 if the pod may be deleted
-   * now
-   */
-  #backoffLeftMs(key: string, pod: Stored<Pod>): number {
-    const backoffKey = `${key} ${targetNode(pod) ?? ''}`;
-    const nowMs = this.#context.clock.monotonicMs();
-    const known = this.#backoffs.get(backoffKey);
-    if (known !== undefined && known.untilMs > nowMs) return known.untilMs - nowMs;
-    const isReset = known === undefined || nowMs - known.untilMs > 2 * TERMINATED_BACKOFF.maxMs;
-    const waitMs = isReset ? TERMINATED_BACKOFF.baseMs : Math.min(known.waitMs * 2, TERMINATED_BACKOFF.maxMs);
-    // Expired entries are dropped here, or those of deleted nodes and DaemonSets would stay.
-    for (const [other, { untilMs }] of this.#backoffs)
-      if (nowMs - untilMs > 2 * TERMINATED_BACKOFF.maxMs) this.#backoffs.delete(other);
-    this.#backoffs.set(backoffKey, { untilMs: nowMs + waitMs, waitMs });
-    return 0;
-  }
-
-  async #writeStatus(sync: SyncContext, set: Stored<DaemonSet>, status: DaemonSetStatus): Promise<void> {
-    const options = { subresource: 'status', signal: sync.signal };
-    const written = await this.#context.client.update(resources.daemonsets, { ...set, status }, options);
-    const { resourceVersion } = written.metadata;
-    this.#controller.ownWrites.wrote(sync.key, this.#sets, resourceVersion);
-    sync.done.push({ verb: 'update-status', key: `daemonsets/${sync.key}`, resourceVersion });
-  }
+/**
+ * Applies the back-off, which resets after twice its maximum without a failure.
+ * @returns 0 if the pod may be deleted now
+ */
+function backoffLeftMs(backoffs: Backoffs, { key, context }: Sync, pod: Stored<Pod>): number {
+  const { baseMs, maxMs } = TERMINATED_BACKOFF;
+  const backoffKey = `${key} ${targetNode(pod) ?? ''}`;
+  const nowMs = context.clock.monotonicMs();
+  const untilMs = backoffs.get(backoffKey)?.untilMs ?? nowMs;
+  if (untilMs > nowMs) return untilMs - nowMs;
+  // Expired entries are dropped here, or those of deleted nodes and DaemonSets would stay.
+  for (const [other, backoff] of backoffs) if (nowMs - backoff.untilMs > 2 * maxMs) backoffs.delete(other);
+  const known = backoffs.get(backoffKey);
+  const waitMs = known === undefined ? baseMs : Math.min(known.waitMs * 2, maxMs);
+  backoffs.set(backoffKey, { untilMs: nowMs + waitMs, waitMs });
+  return 0;
 }
 
 const EMPTY_STATUS: DaemonSetStatus = {

@@ -1,6 +1,4 @@
 // Upstream: pkg/controller/daemon/daemon_controller.go, manage; update.go, rollingUpdate.
-
-import type { Stored } from '@wherry/api';
 import {
   type ControllerRevision,
   type DaemonSet,
@@ -10,10 +8,12 @@ import {
   isPodTerminal,
   type Node,
   type Pod,
+  type Stored,
   scaledValue,
 } from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
 import type { Owner } from '../../pods/ownership.ts';
-import { nextAvailabilityMs, timeMs } from '../../pods/readiness.ts';
+import { nextAvailabilityMs } from '../../pods/readiness.ts';
 import { type CurrentRevision, findCurrentRevision, surplusRevisions } from '../../revisions/revisions.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
@@ -194,7 +194,7 @@ function surplus(view: View, alive: readonly Stored<Pod>[]): readonly DaemonDele
 function sortKey(pod: Stored<Pod>): number {
   // Bound pods sort before unbound ones.
   const bound = (pod.spec?.nodeName ?? '') === '' ? 1e15 : 0;
-  return bound + (timeMs(pod.metadata.creationTimestamp) ?? 0);
+  return bound + (parseApiTime(pod.metadata.creationTimestamp) ?? 0);
 }
 
 function update(view: View): Changes {

@@ -1,6 +1,13 @@
 // Upstream: pkg/controller/deployment: sync.go, rolling.go and recreate.go.
 
-import { type Deployment, type DeploymentStatus, isPodTerminal, type Pod, type ReplicaSet } from '@wherry/api';
+import {
+  type Deployment,
+  type DeploymentStatus,
+  getCondition,
+  isPodTerminal,
+  type Pod,
+  type ReplicaSet,
+} from '@wherry/api';
 import type { Owner } from '../../pods/ownership.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
@@ -13,7 +20,6 @@ import {
   type Conditions,
   computeStatus,
   deadlineCheckMs,
-  findCondition,
   hasDeadline,
   isComplete,
   rolloutStatus,
@@ -163,7 +169,7 @@ function adjustNewest(draft: Draft, found: ReplicaSet, old: readonly ReplicaSet[
   const wanted = draft.deployment.spec?.minReadySeconds ?? 0;
   draft.adjust(found, annotations, (found.spec?.minReadySeconds ?? 0) === wanted ? undefined : wanted);
   const newest = draft.current(found);
-  const unknown = findCondition(draft.deployment.status?.conditions, 'Progressing') === undefined;
+  const unknown = getCondition(draft.deployment.status?.conditions, 'Progressing') === undefined;
   const deployment =
     hasDeadline(draft.deployment) && unknown
       ? withProgress(draft.deployment, 'FoundNewReplicaSet', `Found new replica set "${found.metadata?.name}"`, now)
@@ -183,7 +189,7 @@ function withProgress(deployment: Deployment, reason: string, message: string, n
 }
 
 function withPauseCondition(deployment: Deployment, now: string): Deployment {
-  const progressing = findCondition(deployment.status?.conditions, 'Progressing');
+  const progressing = getCondition(deployment.status?.conditions, 'Progressing');
   if (!hasDeadline(deployment) || progressing?.reason === 'ProgressDeadlineExceeded') return deployment;
   const paused = deployment.spec?.paused === true;
   if (paused === (progressing?.reason === 'DeploymentPaused')) return deployment;

@@ -1,6 +1,6 @@
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
-import { timeMs } from '../../pods/readiness.ts';
 import { canonicalJson, hashedName, templateHash } from '../../pods/template-hash.ts';
 import { newestAnnotations, REVISION_HISTORY, revisionOf, sizeAnnotations } from './annotations.ts';
 import { desiredReplicas, maxSurge, newReplicaSetSize, specReplicas } from './arithmetic.ts';
@@ -9,8 +9,8 @@ import { desiredReplicas, maxSurge, newReplicaSetSize, specReplicas } from './ar
 export const TEMPLATE_HASH_LABEL = 'pod-template-hash';
 
 export function byAge(left: ReplicaSet, right: ReplicaSet): number {
-  const leftMs = timeMs(left.metadata?.creationTimestamp) ?? 0;
-  const rightMs = timeMs(right.metadata?.creationTimestamp) ?? 0;
+  const leftMs = parseApiTime(left.metadata?.creationTimestamp) ?? 0;
+  const rightMs = parseApiTime(right.metadata?.creationTimestamp) ?? 0;
   if (leftMs !== rightMs) return leftMs - rightMs;
   return (left.metadata?.name ?? '') < (right.metadata?.name ?? '') ? -1 : 1;
 }

@@ -1,6 +1,13 @@
 // Upstream: pkg/controller/deployment/progress.go, syncRolloutStatus.
-import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from '@wherry/api';
-import { timeMs } from '../../pods/readiness.ts';
+import {
+  type Deployment,
+  type DeploymentCondition,
+  type DeploymentStatus,
+  getCondition,
+  type ReplicaSet,
+  removeCondition,
+} from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
 import {
   availableReplicas,
   desiredReplicas,
@@ -16,14 +23,6 @@ const NO_DEADLINE_SECONDS = 2 ** 31 - 1;
 
 export type Conditions = readonly DeploymentCondition[];
 
-export function findCondition(conditions: Conditions | undefined, type: string): DeploymentCondition | undefined {
-  return conditions?.find((condition) => condition.type === type);
-}
-
-export function withoutCondition(conditions: Conditions, type: string): Conditions {
-  return conditions.filter((condition) => condition.type !== type);
-}
-
 /**
  * Replaces the condition unless its status and reason are unchanged. lastTransitionTime changes only with the status.
  */
@@ -32,11 +31,11 @@ export function withCondition(
   condition: Pick<DeploymentCondition, 'type' | 'status' | 'reason' | 'message'>,
   now: string,
 ): Conditions {
-  const current = findCondition(conditions, condition.type);
+  const current = getCondition(conditions, condition.type);
   if (current?.status === condition.status && current.reason === condition.reason) return conditions;
   const since = current?.status === condition.status ? (current.lastTransitionTime ?? now) : now;
   return [
-    ...withoutCondition(conditions, condition.type),
+    ...removeCondition(conditions, condition.type),
     { ...condition, lastUpdateTime: now, lastTransitionTime: since },
   ];
 }
@@ -117,11 +116,11 @@ function isProgressing(old: DeploymentStatus, next: DeploymentStatus): boolean {
 }
 
 function isTimedOut(deployment: Deployment, status: DeploymentStatus, nowMs: number): boolean {
-  const progressing = findCondition(status.conditions, 'Progressing');
+  const progressing = getCondition(status.conditions, 'Progressing');
   if (!hasDeadline(deployment) || progressing === undefined) return false;
   if (progressing.reason === 'NewReplicaSetAvailable') return false;
   if (progressing.reason === 'ProgressDeadlineExceeded') return true;
-  const since = timeMs(progressing.lastUpdateTime);
+  const since = parseApiTime(progressing.lastUpdateTime);
   return since !== undefined && since + (deployment.spec?.progressDeadlineSeconds ?? 0) * 1000 < nowMs;
 }
 
@@ -134,12 +133,12 @@ export function rolloutStatus(
 ): DeploymentStatus {
   const status = computeStatus(deployment, all, newest, time.now);
   let conditions: Conditions = status.conditions ?? [];
-  const current = findCondition(conditions, 'Progressing');
+  const current = getCondition(conditions, 'Progressing');
   const wasComplete = status.replicas === status.updatedReplicas && current?.reason === 'NewReplicaSetAvailable';
-  if (!hasDeadline(deployment)) conditions = withoutCondition(conditions, 'Progressing');
+  if (!hasDeadline(deployment)) conditions = removeCondition(conditions, 'Progressing');
   else if (!wasComplete) conditions = progressed(deployment, status, newest, conditions, time);
   const failures = replicaFailures(all, newest);
-  conditions = withoutCondition(conditions, 'ReplicaFailure');
+  conditions = removeCondition(conditions, 'ReplicaFailure');
   if (failures !== undefined) conditions = [...conditions, failures];
   return { ...status, conditions };
 }
@@ -162,9 +161,9 @@ function progressed(
     );
   }
   if (isProgressing(deployment.status ?? {}, status)) {
-    const current = findCondition(conditions, 'Progressing');
+    const current = getCondition(conditions, 'Progressing');
     const since = current?.status === 'True' ? (current.lastTransitionTime ?? time.now) : time.now;
-    const others = withoutCondition(conditions, 'Progressing');
+    const others = removeCondition(conditions, 'Progressing');
     // Always replace the condition: its lastUpdateTime restarts the progress deadline.
     return [
       ...others,
@@ -200,10 +199,10 @@ function replicaFailures(all: readonly ReplicaSet[], newest: ReplicaSet | undefi
 
 /** The delay until the progress deadline must be checked again. */
 export function deadlineCheckMs(deployment: Deployment, status: DeploymentStatus, nowMs: number): number | undefined {
-  const progressing = findCondition(status.conditions, 'Progressing');
+  const progressing = getCondition(status.conditions, 'Progressing');
   if (!hasDeadline(deployment) || progressing === undefined) return undefined;
   if (isComplete(deployment, status) || progressing.reason === 'ProgressDeadlineExceeded') return undefined;
-  const since = timeMs(progressing.lastUpdateTime) ?? nowMs;
+  const since = parseApiTime(progressing.lastUpdateTime) ?? nowMs;
   const left = since + (deployment.spec?.progressDeadlineSeconds ?? 0) * 1000 - nowMs;
   // Add a second, because API timestamps are truncated to seconds.
   return Math.max(0, left) + 1000;

@@ -1,4 +1,3 @@
-import type { Stored } from '@wherry/api';
 import {
   type Condition,
   isPodReady,
@@ -6,9 +5,10 @@ import {
   type Pod,
   type PodDisruptionBudget,
   type PodDisruptionBudgetStatus,
+  type Stored,
   scaledValue,
 } from '@wherry/api';
-import { timeMs } from '../../pods/readiness.ts';
+import { parseApiTime } from '@wherry/formats';
 import { canonicalJson } from '../../pods/template-hash.ts';
 
 /** A granted eviction counts as a disruption for this long if the pod is not deleted (upstream's DeletionTimeout). */
@@ -95,7 +95,7 @@ function pendingEvictions({ budget, pods, nowMs }: DisruptionInput): {
   const left: Record<string, string> = {};
   let requeueAfterMs: number | undefined;
   for (const [name, grantedAt] of Object.entries(budget.status?.disruptedPods ?? {})) {
-    const leftMs = (timeMs(grantedAt) ?? 0) + EVICTION_MS_MAX - nowMs;
+    const leftMs = (parseApiTime(grantedAt) ?? 0) + EVICTION_MS_MAX - nowMs;
     if (!waiting.has(name) || leftMs <= 0) continue;
     left[name] = grantedAt;
     requeueAfterMs = Math.min(requeueAfterMs ?? leftMs, leftMs);

@@ -1,10 +1,8 @@
 // Upstream: pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go.
-import type { Stored } from '@wherry/api';
-import { type EndpointSlice, isNamespaceTerminating, resources } from '@wherry/api';
-import type { SyncContext } from '../../clients/pod-control.ts';
+import { type EndpointSlice, ignoreErrors, isNamespaceTerminating, resources, type Stored } from '@wherry/api';
 import { writeSlices } from '../../clients/slice-control.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
-import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { MANAGED_BY_LABEL } from '../endpoint-slice/plan.ts';
 import { isMirrored, MIRROR_MANAGED_BY, planMirror } from './plan.ts';
@@ -26,25 +24,15 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
     return isOurs(object) && service !== undefined ? [`${object.metadata.namespace ?? ''}/${service}`] : [];
   });
   const needed = [endpoints, services, slices];
-  controller.run(options.concurrent.mirroringServiceEndpoint, needed, async (key, signal) => {
+  controller.run(options.concurrent.mirroringServiceEndpoint, needed, async (key, sync) => {
     const source = endpoints.get(key);
     const present = slices.byIndex(BY_SERVICE, key).filter(isOurs);
     const mirrored = source !== undefined && isMirrored(source, services.get(key));
     if (!mirrored && present.length === 0) return undefined;
     const plan = mirrored ? planMirror(source, present) : { create: [], update: [], delete: present };
-    const sync: SyncContext = { key, regarding: referenceTo('v1', 'Endpoints', source ?? {}), signal, done: [] };
-    try {
-      await writeSlices(context, controller, sync, plan);
-    } catch (error) {
-      if (!isNamespaceTerminating(error)) throw error;
-    } finally {
-      controller.logPlan(
-        key,
-        source === undefined ? present : [source, ...present],
-        'mirroring custom Endpoints',
-        sync.done,
-      );
-    }
+    await writeSlices(sync, plan)
+      .catch(ignoreErrors(isNamespaceTerminating))
+      .finally(() => sync.logPlan(source === undefined ? present : [source, ...present], 'mirroring custom Endpoints'));
     return undefined;
   });
 }

@@ -1,6 +1,5 @@
 import type { Endpoint, EndpointAddress, EndpointSlice, EndpointSubset, Endpoints, Service, Stored } from '@wherry/api';
-import { familyOf, type IpFamily } from '@wherry/formats';
-import { timeMs } from '../../pods/readiness.ts';
+import { familyOf, type IpFamily, parseApiTime, pick } from '@wherry/formats';
 import { type DesiredEndpoint, endpointKey, type PortGroup, portsKey } from '../endpoint-slice/desired.ts';
 import { packSlices, type SlicePlan, TRIGGER_TIME } from '../endpoint-slice/packing.ts';
 import { MANAGED_BY_LABEL, SERVICE_NAME_LABEL } from '../endpoint-slice/plan.ts';
@@ -34,7 +33,7 @@ export function planMirror(endpoints: Stored<Endpoints>, slices: readonly Endpoi
     annotations: Object.fromEntries(copied),
     endpointsMax: ENDPOINTS_PER_SLICE_MAX,
     placeholder: false,
-    createdMs: timeMs(annotations?.[TRIGGER_TIME]) ?? timeMs(creationTimestamp),
+    createdMs: parseApiTime(annotations?.[TRIGGER_TIME]) ?? parseApiTime(creationTimestamp),
   };
   return packSlices(frame, groupsOf(endpoints), slices);
 }
@@ -67,12 +66,6 @@ function addressesOf(subset: EndpointSubset): readonly (readonly [EndpointAddres
   return [...ready, ...notReady].slice(0, ENDPOINTS_PER_SUBSET_MAX);
 }
 
-function endpointOf({ ip, hostname, nodeName, targetRef }: EndpointAddress, ready: boolean): Endpoint {
-  return {
-    addresses: [ip],
-    conditions: { ready },
-    ...(hostname !== undefined && { hostname }),
-    ...(nodeName !== undefined && { nodeName }),
-    ...(targetRef !== undefined && { targetRef }),
-  };
+function endpointOf(address: EndpointAddress, ready: boolean): Endpoint {
+  return { addresses: [address.ip], conditions: { ready }, ...pick(address, 'hostname', 'nodeName', 'targetRef') };
 }

@@ -1,6 +1,5 @@
 // Upstream: pkg/controller/endpointslice/endpointslice_controller.go, syncService.
 
-import type { Stored } from '@wherry/api';
 import {
   type EndpointSlice,
   isNamespaceTerminating,
@@ -9,103 +8,86 @@ import {
   type Pod,
   resources,
   type Service,
+  type Stored,
 } from '@wherry/api';
-import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { writeSlices } from '../../clients/slice-control.ts';
-import { BY_NAMESPACE, BY_NODE, BY_SERVICE } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
-import type { Action } from '../../runtime/controller.ts';
+import { BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches } from '../../runtime/caches.ts';
+import { type ControllerContext, errorMessage, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
-import { isTopologyAware, zoneCapacity, zoneShares } from './zone-hints.ts';
+import { isTopologyAware, ZONE_LABEL, zoneCapacity, zoneShares } from './zone-hints.ts';
 
 /** Back-off after a failed write. */
 const BACKOFF = { baseMs: 1_000, maxMs: 1_000_000 };
-const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 export function startEndpointSlices(context: ControllerContext): void {
-  new EndpointSliceReconciler(context).start();
-}
-
-class EndpointSliceReconciler {
-  readonly #context: ControllerContext;
-  readonly #services: Informer<Stored<Service>>;
-  readonly #slices: Informer<Stored<EndpointSlice>>;
-  readonly #nodes: Informer<Stored<Node>>;
-  readonly #controller: Controller;
-  readonly #recorder: EventRecorder;
-
-  constructor(context: ControllerContext) {
-    this.#context = context;
-    this.#services = context.caches.of(resources.services);
-    this.#slices = context.caches.of(resources.endpointslices);
-    this.#nodes = context.caches.of(resources.nodes);
-    this.#controller = new Controller(context, 'endpointslice-controller', BACKOFF);
-    this.#recorder = context.recorder('endpoint-slice-controller');
-  }
-
-  start(): void {
-    const { pods } = this.#context.caches;
-    this.#controller.watchPrimary(this.#services);
-    this.#controller.watch(pods, ({ object, previous, kind }) => {
-      if (kind === 'updated' && !affectsEndpoints(object, previous)) return [];
-      return this.#serviceKeys(previous === undefined ? [object] : [object, previous]);
-    });
-    this.#controller.watch(this.#slices, ({ object }) => [managedServiceKey(object)]);
-    this.#controller.watch(this.#nodes, ({ kind, object, previous }) => {
-      const zone = (node: Stored<Node> | undefined) => node?.metadata.labels?.[ZONE_LABEL];
-      const moved = kind !== 'updated' || zone(object) !== zone(previous);
-      const keys = moved ? this.#serviceKeys(pods.byIndex(BY_NODE, object.metadata.name)) : new Set<string>();
-      if (kind === 'updated' && zoneCapacity(object) === zoneCapacity(previous)) return keys;
-      return [...keys, ...this.#services.list().filter(isTopologyAware).map(objectKey)];
-    });
-    const caches = [this.#services, pods, this.#slices, this.#nodes];
-    const workers = this.#context.options.concurrent.serviceEndpoint;
-    this.#controller.run(workers, caches, (key, signal) => this.#reconcile(key, signal));
-  }
-
-  #serviceKeys(pods: readonly Stored<Pod>[]): Set<string> {
-    const keys = new Set<string>();
-    for (const pod of pods) {
-      for (const service of this.#services.byIndex(BY_NAMESPACE, pod.metadata.namespace ?? '')) {
-        if (selects(service, pod.metadata.labels)) keys.add(objectKey(service));
-      }
-    }
-    return keys;
-  }
-
-  async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
-    const service = this.#services.get(key);
+  const { caches, options } = context;
+  const services = caches.of(resources.services);
+  const slices = caches.of(resources.endpointslices);
+  const nodes = caches.of(resources.nodes);
+  const controller = new Controller(context, 'endpointslice-controller', BACKOFF);
+  const recorder = context.recorder('endpoint-slice-controller');
+  controller.watchPrimary(services);
+  watchSelectedPods(controller, caches);
+  controller.watch(slices, ({ object }) => [managedServiceKey(object)]);
+  controller.watch(nodes, ({ kind, object, previous }) => {
+    const zone = (node: Stored<Node> | undefined) => node?.metadata.labels?.[ZONE_LABEL];
+    const moved = kind !== 'updated' || zone(object) !== zone(previous);
+    const keys = serviceKeys(caches, moved ? caches.pods.byIndex(BY_NODE, object.metadata.name) : []);
+    if (kind === 'updated' && zoneCapacity(object) === zoneCapacity(previous)) return keys;
+    return [...keys, ...services.list().filter(isTopologyAware).map(objectKey)];
+  });
+  controller.run(options.concurrent.serviceEndpoint, [services, caches.pods, slices, nodes], async (key, sync) => {
+    const service = services.get(key);
     // The garbage collector deletes the slices of a deleted Service.
     if (service === undefined || !isSelecting(service)) return undefined;
-    const slices = this.#slices.byIndex(BY_SERVICE, key).filter((slice) => managedServiceKey(slice) !== undefined);
-    const pods = this.#context.caches.pods
-      .byIndex(BY_NAMESPACE, service.metadata.namespace ?? '')
-      .filter((pod) => selects(service, pod.metadata.labels));
+    const present = slices.byIndex(BY_SERVICE, key).filter((slice) => managedServiceKey(slice) !== undefined);
+    const pods = selectedPods(caches, service);
     const plan = planSlices({
       service,
       pods,
-      slices,
-      nodeOf: (name) => this.#nodes.get(name),
-      zoneShares: () => zoneShares(this.#nodes.list()),
+      slices: present,
+      nodeOf: (name) => nodes.get(name),
+      zoneShares: () => zoneShares(nodes.list()),
     });
-    for (const { type, reason, message } of plan.events) {
-      this.#recorder.event(referenceTo('v1', 'Service', service), type, reason, message);
-    }
-    const done: Action[] = [];
+    const regarding = referenceTo(resources.services, service);
+    recordEvents(recorder, regarding, plan.events);
     try {
-      await writeSlices(this.#context, this.#controller, { key, signal, done }, plan);
+      await writeSlices(sync, plan);
     } catch (error) {
       if (isNamespaceTerminating(error)) return undefined;
       const message = `Error updating Endpoint Slices for Service ${key}: ${errorMessage(error)}`;
-      this.#recorder.event(referenceTo('v1', 'Service', service), 'Warning', 'FailedToUpdateEndpointSlices', message);
+      recorder.event(regarding, 'Warning', 'FailedToUpdateEndpointSlices', message);
       throw error;
     } finally {
-      this.#controller.logPlan(key, [service, ...slices, ...pods], `${pods.length} pods match`, done);
+      sync.logPlan([service, ...present, ...pods], `${pods.length} pods match`);
     }
     return undefined;
+  });
+}
+
+/** Queues the Services that select a pod before or after a change that can affect endpoints. */
+export function watchSelectedPods(controller: Controller, caches: Caches): void {
+  controller.watch(caches.pods, ({ object, previous, kind }) => {
+    if (kind === 'updated' && !affectsEndpoints(object, previous)) return [];
+    return serviceKeys(caches, previous === undefined ? [object] : [object, previous]);
+  });
+}
+
+export function selectedPods(caches: Caches, service: Stored<Service>): readonly Stored<Pod>[] {
+  const neighbours = caches.pods.byIndex(BY_NAMESPACE, service.metadata.namespace ?? '');
+  return neighbours.filter((pod) => selects(service, pod.metadata.labels));
+}
+
+function serviceKeys(caches: Caches, pods: readonly Stored<Pod>[]): Set<string> {
+  const keys = new Set<string>();
+  for (const { metadata } of pods) {
+    for (const service of caches.of(resources.services).byIndex(BY_NAMESPACE, metadata.namespace ?? '')) {
+      if (selects(service, metadata.labels)) keys.add(objectKey(service));
+    }
   }
+  return keys;
 }
 
 /** The key of the slice's Service, if this controller manages the slice. */

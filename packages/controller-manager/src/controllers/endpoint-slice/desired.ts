@@ -1,5 +1,5 @@
 // Upstream: k8s.io/endpointslice/utils.go.
-import type { Stored } from '@wherry/api';
+
 import {
   type DiscoveryV1EndpointPort,
   type Endpoint,
@@ -9,11 +9,12 @@ import {
   type Pod,
   type Service,
   type ServicePort,
+  type Stored,
 } from '@wherry/api';
 import { familyOf, type IpFamily } from '@wherry/formats';
 import { readySinceMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { isTopologyAware } from './zone-hints.ts';
+import { isTopologyAware, ZONE_LABEL } from './zone-hints.ts';
 
 /** Endpoints with the same list of ports; only those can share a slice. */
 export interface PortGroup {
@@ -26,8 +27,6 @@ export interface DesiredEndpoint {
   /** When the pod's readiness last changed; undefined if unknown. */
   readonly sinceMs: number | undefined;
 }
-
-const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 export function isHeadless(service: Service): boolean {
   return service.spec?.clusterIP === 'None';

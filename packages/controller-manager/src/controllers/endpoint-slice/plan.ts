@@ -1,6 +1,5 @@
 import type { EndpointSlice, Node, Pod, Service, Stored } from '@wherry/api';
-import type { IpFamily } from '@wherry/formats';
-import { timeMs } from '../../pods/readiness.ts';
+import { type IpFamily, parseApiTime } from '@wherry/formats';
 import type { PlannedEvent } from '../../status/events.ts';
 import { addressTypes, desiredGroups, isHeadless, type PortGroup } from './desired.ts';
 import { withZoneHints } from './hinted-groups.ts';
@@ -49,7 +48,7 @@ export function planSlices(input: SliceInput): SlicePlan & { readonly events: re
     annotations: {},
     endpointsMax: ENDPOINTS_PER_SLICE_MAX,
     placeholder: true,
-    createdMs: timeMs(creationTimestamp),
+    createdMs: parseApiTime(creationTimestamp),
   };
   const plan = packSlices(template, wanted, slices);
   // Create nothing for a Service that is being deleted: the garbage collector would only delete it again.

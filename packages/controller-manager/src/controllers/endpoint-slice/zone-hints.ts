@@ -18,7 +18,7 @@ export type ZoneHints =
   /** `why` is upstream's event message. */
   | { readonly kind: 'none'; readonly why: string };
 
-const ZONE_LABEL = 'topology.kubernetes.io/zone';
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 const CONTROL_PLANE_LABELS: readonly string[] = [
   'node-role.kubernetes.io/control-plane',
   'node-role.kubernetes.io/master',

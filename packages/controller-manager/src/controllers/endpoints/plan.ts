@@ -1,4 +1,3 @@
-import type { Stored } from '@wherry/api';
 import {
   type EndpointAddress,
   type EndpointPort,
@@ -9,9 +8,10 @@ import {
   type Pod,
   type Service,
   type ServicePort,
+  type Stored,
 } from '@wherry/api';
-import { familyOf } from '@wherry/formats';
-import { readySinceMs, timeMs } from '../../pods/readiness.ts';
+import { familyOf, parseApiTime } from '@wherry/formats';
+import { readySinceMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { addressTypes, endpointHostname, findPort, isHeadless, podAddresses } from '../endpoint-slice/desired.ts';
 import { TRIGGER_TIME, triggerTime } from '../endpoint-slice/packing.ts';
@@ -45,7 +45,7 @@ export function planEndpoints({ service, pods, existing }: EndpointsInput): Endp
   if (same) return undefined;
   const { name, namespace = '' } = service.metadata;
   const { [TRIGGER_TIME]: _, [OVER_CAPACITY]: __, ...annotations } = existing?.metadata?.annotations ?? {};
-  const created = existing === undefined ? [timeMs(service.metadata.creationTimestamp)] : [];
+  const created = existing === undefined ? [parseApiTime(service.metadata.creationTimestamp)] : [];
   const trigger = triggerTime([...created, ...changedPods(pods, existing).map(readySinceMs)]);
   return {
     apiVersion: 'v1',

@@ -2,6 +2,7 @@
 
 import {
   type ApiObject,
+  ignoreErrors,
   isConflict,
   isNotFound,
   notFound,
@@ -13,9 +14,9 @@ import type { EventRecorder, Outcome } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import type { Action } from '../../runtime/controller.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { resourceOfKind } from '../../runtime/discovery.ts';
+import type { Action } from '../../runtime/sync.ts';
 import { AbsentOwners } from './absent-owners.ts';
 import {
   type Affected,
@@ -60,8 +61,8 @@ class GarbageCollector {
       const lists = (await served.caches()).map((cache) => cache.synced(signal));
       await Promise.race([Promise.all(lists), pause(clock, FIRST_SYNC_MS_MAX, signal)]);
       const workers = options.concurrent.garbageCollector;
-      this.#deleteController.run(workers, [], (uid, workSignal) => this.#attemptToDelete(uid, workSignal));
-      this.#orphanController.run(workers, [], (uid, workSignal) => this.#attemptToOrphan(uid, workSignal));
+      this.#deleteController.run(workers, [], (uid, sync) => this.#attemptToDelete(uid, sync.signal));
+      this.#orphanController.run(workers, [], (uid, sync) => this.#attemptToOrphan(uid, sync.signal));
     });
   }
 
@@ -144,12 +145,8 @@ class GarbageCollector {
     // A cluster-scoped object cannot have a namespaced owner. The reference cannot be resolved, so keep the object.
     if (resource.namespaced && identity.namespace === '') return 'solid';
     const options = { signal, ...(resource.namespaced && { namespace: identity.namespace }) };
-    try {
-      const found = await this.#context.client.get(resource, identity.name, options);
-      if (found.metadata.uid === identity.uid) return 'solid';
-    } catch (error) {
-      if (!isObjectGone(error)) throw error;
-    }
+    const found = await this.#context.client.get(resource, identity.name, options).catch(ignoreErrors(isObjectGone));
+    if (found?.metadata.uid === identity.uid) return 'solid';
     this.#absent.add(identity);
     return 'absent';
   }
@@ -185,11 +182,8 @@ class GarbageCollector {
       if (!isConflict(error)) throw error;
       // The object changed. Only its owners matter, so delete it anyway if they are the same.
       if (!(await this.#ownersUnchanged(node, signal))) throw error;
-      try {
-        await this.#context.client.delete(resource, name, { ...options, preconditions: { uid } });
-      } catch (again) {
-        if (!isObjectGone(again) && !isConflict(again)) throw again;
-      }
+      const retry = { ...options, preconditions: { uid } };
+      await this.#context.client.delete(resource, name, retry).catch(ignoreErrors(isObjectGone, isConflict));
     }
     this.#logPlan(node, why, { verb: `delete-${policy.toLowerCase()}`, key: keyOf(node) });
   }
@@ -199,15 +193,11 @@ class GarbageCollector {
     const resource = this.#resourceOf(node);
     if (resource === undefined) return false;
     const { name, namespace } = node.identity;
-    try {
-      const options = { signal, ...(namespace !== '' && { namespace }) };
-      const latest = await this.#context.client.get(resource, name, options);
-      const uids = (owners: readonly OwnerReference[] = []) => owners.map((owner) => owner.uid).join();
-      return latest.metadata.uid === uid && uids(latest.metadata.ownerReferences) === uids(node.owners);
-    } catch (error) {
-      if (isObjectGone(error)) return true;
-      throw error;
-    }
+    const options = { signal, ...(namespace !== '' && { namespace }) };
+    const latest = await this.#context.client.get(resource, name, options).catch(ignoreErrors(isObjectGone));
+    if (latest === undefined) return true;
+    const uids = (owners: readonly OwnerReference[] = []) => owners.map((owner) => owner.uid).join();
+    return latest.metadata.uid === uid && uids(latest.metadata.ownerReferences) === uids(node.owners);
   }
 
   async #unblock(node: GraphNode, signal: AbortSignal): Promise<void> {

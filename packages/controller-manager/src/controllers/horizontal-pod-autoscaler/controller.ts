@@ -1,6 +1,5 @@
 // Upstream: pkg/controller/podautoscaler/horizontal.go, reconcileAutoscaler.
 
-import type { Stored } from '@wherry/api';
 import {
   type HorizontalPodAutoscaler,
   type LabelFilter,
@@ -12,14 +11,16 @@ import {
   type Resource,
   resources,
   type Scale,
+  type Stored,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { ownValue, rfc3339 } from '@wherry/formats';
 import { MetricsApi } from '../../clients/metrics-api.ts';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import { type ControllerContext, errorMessage, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { discover, resourceOfKind } from '../../runtime/discovery.ts';
+import type { PlannedEvent } from '../../status/events.ts';
 import type { History } from './history.ts';
 import { selectorText } from './metric-proposals.ts';
 import {
@@ -69,7 +70,7 @@ class HorizontalPodAutoscalerReconciler {
       return specChanged ? [key] : [];
     });
     const needed = [this.#autoscalers, caches.pods];
-    this.#controller.run(options.concurrent.horizontalPodAutoscaler, needed, (key, signal) =>
+    this.#controller.run(options.concurrent.horizontalPodAutoscaler, needed, (key, { signal }) =>
       this.#reconcile(key, signal),
     );
   }
@@ -114,7 +115,7 @@ class HorizontalPodAutoscalerReconciler {
     this.#histories.set(key, plan.history);
     const { rescale } = plan;
     const done = rescale === undefined ? plan : await this.#rescale(key, target, input, plan, rescale, signal);
-    this.#recordEvents(autoscaler, done);
+    this.#recordEvents(autoscaler, done.events);
     await this.#writeStatus(autoscaler, done.status, signal);
   }
 
@@ -258,9 +259,7 @@ class HorizontalPodAutoscalerReconciler {
     } catch (error) {
       const why = errorMessage(error);
       const message = `New size: ${replicas}; reason: ${reason}; error: ${why}`;
-      this.#recordEvents(autoscaler, {
-        events: [...plan.events, { type: 'Warning', reason: 'FailedRescale', message }],
-      });
+      this.#recordEvents(autoscaler, [...plan.events, { type: 'Warning', reason: 'FailedRescale', message }]);
       const unable = {
         reason: 'FailedUpdateScale',
         message: `the HPA controller was unable to update the target scale: ${why}`,
@@ -276,9 +275,8 @@ class HorizontalPodAutoscalerReconciler {
     return { ...after, events: [...after.events, { type: 'Normal', reason: 'SuccessfulRescale', message }] };
   }
 
-  #recordEvents(autoscaler: Stored<HorizontalPodAutoscaler>, { events }: Pick<AutoscalerPlan, 'events'>): void {
-    const regarding = referenceTo('autoscaling/v2', 'HorizontalPodAutoscaler', autoscaler);
-    for (const { type, reason, message } of events) this.#recorder.event(regarding, type, reason, message);
+  #recordEvents(autoscaler: Stored<HorizontalPodAutoscaler>, events: readonly PlannedEvent[]): void {
+    recordEvents(this.#recorder, referenceTo(resources.horizontalpodautoscalers, autoscaler), events);
   }
 
   async #reportScaleError(
@@ -289,7 +287,7 @@ class HorizontalPodAutoscalerReconciler {
   ): Promise<void> {
     if (signal.aborted) return;
     const why = errorMessage(error);
-    this.#recordEvents(autoscaler, { events: [{ type: 'Warning', reason: 'FailedGetScale', message: why }] });
+    this.#recordEvents(autoscaler, [{ type: 'Warning', reason: 'FailedGetScale', message: why }]);
     const unable = {
       reason: 'FailedGetScale',
       message: `the HPA controller was unable to get the target's current scale: ${why}`,

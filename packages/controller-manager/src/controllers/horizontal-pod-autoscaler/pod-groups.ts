@@ -1,9 +1,8 @@
 // Sorts pods by whether their metrics are usable. Upstream: pkg/controller/podautoscaler/replica_calculator.go,
 // groupPods.
-import type { Stored } from '@wherry/api';
-import { allContainers, isSidecar, milliValue, type Pod } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
-import { timeMs } from '../../pods/readiness.ts';
+
+import { allContainers, isSidecar, milliValue, type Pod, type Stored } from '@wherry/api';
+import { ownValue, parseApiTime } from '@wherry/formats';
 import { MetricFailure, type PodMetrics } from './readings.ts';
 
 /** Upstream's flags for pods that started recently. */
@@ -38,10 +37,10 @@ function isStarting(
   nowMs: number,
 ): boolean {
   const ready = pod.status?.conditions?.find(({ type }) => type === 'Ready');
-  const startedMs = timeMs(pod.status?.startTime);
+  const startedMs = parseApiTime(pod.status?.startTime);
   if (ready === undefined || startedMs === undefined) return true;
   const isUnready = ready.status === 'False';
-  const changedMs = timeMs(ready.lastTransitionTime) ?? 0;
+  const changedMs = parseApiTime(ready.lastTransitionTime) ?? 0;
   if (startedMs + readiness.cpuInitializationMs > nowMs) return isUnready || atMs < changedMs + windowMs;
   return isUnready && startedMs + readiness.initialReadinessDelayMs > changedMs;
 }

@@ -1,7 +1,7 @@
 // Upstream: pkg/controller/job/backoff_utils.go.
+
 import type { Job, Pod } from '@wherry/api';
-import { exponentialBackoffMs } from '@wherry/formats';
-import { timeMs } from '../../pods/readiness.ts';
+import { exponentialBackoffMs, parseApiTime } from '@wherry/formats';
 import { completionIndex } from './indexes.ts';
 import { matchFailurePolicy } from './policies.ts';
 
@@ -65,15 +65,15 @@ function leftMs(failures: number, lastMs: number, nowMs: number): number {
 function finishedMs(pod: Pod): number | undefined {
   let latest: number | undefined;
   for (const status of pod.status?.containerStatuses ?? []) {
-    const finished = timeMs(status.state?.terminated?.finishedAt);
+    const finished = parseApiTime(status.state?.terminated?.finishedAt);
     if (finished !== undefined && (latest === undefined || finished > latest)) latest = finished;
   }
   if (latest !== undefined) return latest;
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata ?? {};
-  const deleted = timeMs(deletionTimestamp);
+  const deleted = parseApiTime(deletionTimestamp);
   if (deleted !== undefined) return deleted - Number(deletionGracePeriodSeconds) * 1000;
   const ready = pod.status?.conditions?.find((condition) => condition.type === 'Ready');
-  return timeMs(ready?.lastTransitionTime) ?? timeMs(creationTimestamp);
+  return parseApiTime(ready?.lastTransitionTime) ?? parseApiTime(creationTimestamp);
 }
 
 export function annotatedCount(pod: Pod, annotation: string): number {

@@ -1,5 +1,5 @@
 import type { Job, JobCondition } from '@wherry/api';
-import { timeMs } from '../../pods/readiness.ts';
+import { parseApiTime } from '@wherry/formats';
 import { isPodFailed, restartsBeyondLimit } from './failures.ts';
 import type { JobView } from './plan.ts';
 import { matchFailurePolicy, matchSuccessPolicy } from './policies.ts';
@@ -69,7 +69,7 @@ function storedDecision(job: Job, now: string): JobCondition | undefined {
 
 function isPastDeadline({ job, nowMs }: JobView, startTime: string | undefined): boolean {
   const seconds = job.spec?.activeDeadlineSeconds;
-  const started = timeMs(startTime);
+  const started = parseApiTime(startTime);
   if (seconds === undefined || started === undefined || job.spec?.suspend === true) return false;
   return nowMs - started >= Number(seconds) * 1000;
 }

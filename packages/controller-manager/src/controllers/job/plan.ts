@@ -1,7 +1,15 @@
-import type { Stored } from '@wherry/api';
-import { isPodActive, isPodReady, type Job, type JobCondition, type JobStatus, type Pod } from '@wherry/api';
+import {
+  isPodActive,
+  isPodReady,
+  type Job,
+  type JobCondition,
+  type JobStatus,
+  type Pod,
+  type Stored,
+} from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
 import type { Owner } from '../../pods/ownership.ts';
-import { isPodTerminating, timeMs } from '../../pods/readiness.ts';
+import { isPodTerminating } from '../../pods/readiness.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
 import { isIndexFailed, isPodFailed } from './failures.ts';
@@ -263,7 +271,7 @@ function byIndex(left: Stored<Pod>, right: Stored<Pod>): number {
 
 function deadlineLeftMs({ job, nowMs }: JobInput, startTime: string | undefined): number | undefined {
   const seconds = job.spec?.activeDeadlineSeconds;
-  const started = timeMs(startTime);
+  const started = parseApiTime(startTime);
   if (seconds === undefined || started === undefined || isSuspended(job)) return undefined;
   const left = started + Number(seconds) * 1000 - nowMs;
   return left > 0 ? left : undefined;

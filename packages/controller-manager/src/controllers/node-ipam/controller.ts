@@ -1,11 +1,8 @@
 // Upstream: pkg/controller/nodeipam/ipam/range_allocator.go.
 
-import type { Stored } from '@wherry/api';
-import { isConflict, isNotFound, type Node, resources } from '@wherry/api';
-import type {} from '@wherry/client';
+import { isConflict, isNotFound, type Node, resources, type Stored } from '@wherry/api';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import type { Action } from '../../runtime/controller.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { parseClusterRanges, planAllocations } from './plan.ts';
 
@@ -15,7 +12,7 @@ const ALL_NODES = 'nodes';
 const RETRY_MS = 30_000;
 
 export function startNodeIpam(context: ControllerContext): void {
-  const { client, caches, options } = context;
+  const { caches, options } = context;
   if (!options.allocateNodeCidrs || options.clusterCidr === undefined) return;
   const ranges = parseClusterRanges(options.clusterCidr, options.nodeMaskSizes);
   const reserved = options.serviceCidr === undefined ? [] : options.serviceCidr.split(',');
@@ -23,23 +20,20 @@ export function startNodeIpam(context: ControllerContext): void {
   const controller = new Controller(context, 'node-ipam-controller');
   const recorder = context.recorder('cidrAllocator');
   controller.watch(nodes, ({ object, kind }) => (kind !== 'deleted' && !hasRange(object) ? [ALL_NODES] : []));
-  controller.run(1, [nodes], async (key, signal) => {
-    const done: Action[] = [];
+  controller.run(1, [nodes], async (key, sync) => {
     let isExhausted = false;
     await forEachConcurrently(planAllocations(nodes.list(), ranges, reserved), async ({ node, podCIDRs }) => {
       const { name, resourceVersion } = node.metadata;
       if (podCIDRs === undefined) {
         isExhausted = true;
         const reason = 'CIDRNotAvailable';
-        recorder.event(referenceTo('v1', 'Node', node), 'Normal', reason, `Node ${name} status is now: ${reason}`);
+        recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, `Node ${name} status is now: ${reason}`);
         return;
       }
       try {
         // The resourceVersion makes the patch conflict if another writer has assigned a CIDR.
         const patch = { metadata: { resourceVersion }, spec: { podCIDR: podCIDRs[0], podCIDRs } };
-        const written = await client.patch(resources.nodes, name, patch, { signal });
-        controller.ownWrites.wrote(key, nodes, written.metadata.resourceVersion);
-        done.push({ verb: 'allocate', key: `nodes/${name}`, resourceVersion: written.metadata.resourceVersion });
+        await sync.patch(resources.nodes, node, 'allocate', patch);
       } catch (error) {
         if (isNotFound(error)) return;
         if (!isConflict(error)) throw error;
@@ -47,7 +41,7 @@ export function startNodeIpam(context: ControllerContext): void {
         controller.queue.addRateLimited(key);
       }
     });
-    controller.logPlan(key, nodes.list(), 'nodes lack a pod CIDR', done);
+    sync.logPlan(nodes.list(), 'nodes lack a pod CIDR');
     return isExhausted ? { requeueAfterMs: RETRY_MS } : undefined;
   });
 }

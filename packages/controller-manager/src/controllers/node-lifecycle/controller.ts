@@ -1,26 +1,25 @@
 // Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go.
 
-import type { Stored } from '@wherry/api';
 import {
   isConflict,
   isNotFound,
   isPodReady,
   type Lease,
   type Node,
-  type Pod,
   resources,
+  type Stored,
   type Taint,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { PodControl, type SyncContext } from '../../clients/pod-control.ts';
+import { PodControl } from '../../clients/pod-control.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import type { Action } from '../../runtime/controller.ts';
 import { Controller } from '../../runtime/controller.ts';
+import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
 import { assessZones, type TokenBucket, takeToken, type Zones, zoneOf } from './zones.ts';
@@ -39,7 +38,7 @@ class NodeLifecycle {
   readonly #leases: Informer<Stored<Lease>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
-  readonly #pods: PodControl;
+  readonly #pods = new PodControl();
   readonly #health = new Map<string, Health>();
   readonly #buckets = new Map<string, TokenBucket>();
   #zones: Zones = { states: new Map(), rates: new Map(), allDown: false };
@@ -50,7 +49,6 @@ class NodeLifecycle {
     this.#leases = context.caches.of(resources.leases);
     this.#controller = new Controller(context, 'node-lifecycle-controller');
     this.#recorder = context.recorder('node-controller');
-    this.#pods = new PodControl(context, this.#controller, this.#recorder);
   }
 
   start(): void {
@@ -64,7 +62,7 @@ class NodeLifecycle {
       return kind === 'deleted' ? [] : [key];
     });
     const needed = [this.#nodes, this.#leases, caches.pods];
-    this.#controller.run(WORKERS, needed, (key, signal) => this.#reconcile(key, signal));
+    this.#controller.run(WORKERS, needed, (key, sync) => this.#reconcile(key, sync));
     scope.run('node monitor', async (signal) => {
       await Promise.all(needed.map((cache) => cache.synced(signal)));
       do this.#monitor();
@@ -74,7 +72,7 @@ class NodeLifecycle {
 
   #recordEvent(node: Stored<Node>, reason: string, message: string): void {
     const text = `Node ${node.metadata.name} event: ${message}`;
-    this.#recorder.event(referenceTo('v1', 'Node', node), 'Normal', reason, text);
+    this.#recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, text);
   }
 
   /** Queues all nodes, and updates the zone states that set the eviction rates. */
@@ -90,7 +88,7 @@ class NodeLifecycle {
     for (const node of nodes) this.#controller.queue.add(node.metadata.name);
   }
 
-  async #reconcile(name: string, signal: AbortSignal): Promise<Outcome | undefined> {
+  async #reconcile(name: string, sync: Sync): Promise<Outcome | undefined> {
     const node = this.#nodes.get(name);
     if (node === undefined) return undefined;
     const { clock, options } = this.#context;
@@ -107,35 +105,26 @@ class NodeLifecycle {
       startupGracePeriodMs: options.nodeStartupGracePeriodMs,
       allDown: this.#zones.allDown,
     });
-    const done: Action[] = [];
-    const version = await this.#writeConditions(node, plan, signal, done);
-    if (plan.podsNotReady) await this.#markPods(name, node, signal, done);
-    await this.#writeTaintsAndLabels(node, version, this.#rateLimitedTaints(node, plan, monotonicMs), signal, done);
-    this.#controller.logPlan(name, [node], plan.why, done);
+    const version = await this.#writeConditions(sync, node, plan);
+    if (plan.podsNotReady) await this.#markPods(sync);
+    await this.#writeTaintsAndLabels(sync, node, version, this.#rateLimitedTaints(node, plan, monotonicMs));
+    sync.logPlan([node], plan.why);
     return undefined;
   }
 
   /** @returns the resourceVersion for further writes to the node */
-  async #writeConditions(
-    node: Stored<Node>,
-    plan: NodePlan,
-    signal: AbortSignal,
-    done: Action[],
-  ): Promise<string | undefined> {
+  async #writeConditions(sync: Sync, node: Stored<Node>, plan: NodePlan): Promise<string> {
     const { name, resourceVersion } = node.metadata;
     if (plan.conditions.length === 0) return resourceVersion;
     // The resourceVersion lets a concurrent status update from the kubelet win.
     const patch = { metadata: { resourceVersion }, status: { conditions: plan.conditions } };
-    const options = { subresource: 'status', type: 'strategic', signal } as const;
-    const written = await this.#context.client.patch(resources.nodes, name, patch, options);
-    const version = written.metadata.resourceVersion;
-    this.#controller.ownWrites.wrote(name, this.#nodes, version);
-    done.push({ verb: 'update-status', key: `nodes/${name}`, resourceVersion: version });
+    const options = { subresource: 'status', type: 'strategic' } as const;
+    const written = await sync.patch(resources.nodes, node, 'update-status', patch, options);
     if (plan.becameNotReady) {
       const message = `Node ${name} status is now: NodeNotReady`;
-      this.#recorder.event(referenceTo('v1', 'Node', node), 'Normal', 'NodeNotReady', message);
+      this.#recorder.event(referenceTo(resources.nodes, node), 'Normal', 'NodeNotReady', message);
     }
-    return version;
+    return written.metadata.resourceVersion;
   }
 
   #rateLimitedTaints(node: Stored<Node>, plan: NodePlan, monotonicMs: number): readonly Taint[] {
@@ -150,35 +139,29 @@ class NodeLifecycle {
   }
 
   async #writeTaintsAndLabels(
+    sync: Sync,
     node: Stored<Node>,
-    resourceVersion: string | undefined,
+    resourceVersion: string,
     taints: readonly Taint[],
-    signal: AbortSignal,
-    done: Action[],
   ): Promise<void> {
     const labels = betaLabels(node);
     const isLabelled = Object.keys(labels).length === 0;
     if (isLabelled && canonicalJson(taints) === canonicalJson(node.spec?.taints ?? [])) return;
-    const { name } = node.metadata;
     try {
       const patch = { metadata: { resourceVersion, ...(!isLabelled && { labels }) }, spec: { taints } };
-      const written = await this.#context.client.patch(resources.nodes, name, patch, { signal });
-      this.#controller.ownWrites.wrote(name, this.#nodes, written.metadata.resourceVersion);
-      done.push({ verb: 'taint', key: `nodes/${name}`, resourceVersion: written.metadata.resourceVersion });
+      await sync.patch(resources.nodes, node, 'taint', patch);
     } catch (error) {
       if (isNotFound(error)) return;
       if (!isConflict(error)) throw error;
-      this.#controller.queue.addRateLimited(name);
+      this.#controller.queue.addRateLimited(sync.key);
     }
   }
 
   /** Marks the pods of an unreachable node as not ready, which removes them from their Services' endpoints. */
-  async #markPods(name: string, node: Stored<Node>, signal: AbortSignal, done: Action[]): Promise<void> {
-    const ready = this.#context.caches.pods.byIndex(BY_NODE, name).filter(isPodReady);
-    await forEachConcurrently(ready, async (pod: Stored<Pod>) => {
-      const regarding = referenceTo('v1', 'Pod', pod);
-      this.#recorder.event(regarding, 'Warning', 'NodeNotReady', 'Node is not ready');
-      const sync: SyncContext = { key: node.metadata.name, regarding, signal, done };
+  async #markPods(sync: Sync): Promise<void> {
+    const ready = this.#context.caches.pods.byIndex(BY_NODE, sync.key).filter(isPodReady);
+    await forEachConcurrently(ready, async (pod) => {
+      this.#recorder.event(referenceTo(resources.pods, pod), 'Warning', 'NodeNotReady', 'Node is not ready');
       const lastTransitionTime = rfc3339(this.#context.clock.now());
       const status = { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime }] };
       await this.#pods.patch(sync, pod, 'mark-not-ready', { metadata: { uid: pod.metadata.uid }, status }, 'status');

@@ -1,5 +1,5 @@
 import { getCondition, type Lease, type Node, type NodeCondition } from '@wherry/api';
-import { timeMs } from '../../pods/readiness.ts';
+import { parseApiTime } from '@wherry/formats';
 
 /**
  * The heartbeats observed from a node. Times are on this process's monotonic clock, so node clock skew has no effect.
@@ -25,7 +25,7 @@ export function observe(previous: Health | undefined, seen: Observation): Health
   const leaseRenewed = seen.lease?.spec?.renewTime;
   if (previous === undefined) {
     // A node that never reported is timed from its creation; any other from now.
-    const ageMs = Math.max(0, seen.nowMs - (timeMs(seen.node.metadata?.creationTimestamp) ?? seen.nowMs));
+    const ageMs = Math.max(0, seen.nowMs - (parseApiTime(seen.node.metadata?.creationTimestamp) ?? seen.nowMs));
     return { probedMs: ready === undefined ? seen.monotonicMs - ageMs : seen.monotonicMs, heartbeat, leaseRenewed };
   }
   const renewed = leaseRenewed !== undefined && leaseRenewed !== previous.leaseRenewed;

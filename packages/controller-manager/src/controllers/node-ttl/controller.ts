@@ -1,5 +1,5 @@
 // Upstream: pkg/controller/ttl/ttl_controller.go.
-import { isNotFound, objectKey, resources } from '@wherry/api';
+import { ignoreErrors, isNotFound, objectKey, resources } from '@wherry/api';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { TTL_ANNOTATION, ttlOf, ttlStep } from './plan.ts';
@@ -7,8 +7,7 @@ import { TTL_ANNOTATION, ttlOf, ttlStep } from './plan.ts';
 const WORKERS = 5;
 
 export function startNodeTtl(context: ControllerContext): void {
-  const { caches, client } = context;
-  const nodes = caches.of(resources.nodes);
+  const nodes = context.caches.of(resources.nodes);
   const controller = new Controller(context, 'ttl-controller');
   let count = 0;
   let step = 0;
@@ -19,20 +18,13 @@ export function startNodeTtl(context: ControllerContext): void {
     step = ttlStep(count, step);
     return step === before ? [key] : nodes.list().map(objectKey);
   });
-  controller.run(WORKERS, [nodes], async (name, signal) => {
+  controller.run(WORKERS, [nodes], async (name, sync) => {
     const node = nodes.get(name);
     const ttl = ttlOf(step);
     if (node === undefined || node.metadata.annotations?.[TTL_ANNOTATION] === ttl) return undefined;
-    try {
-      const patch = { metadata: { annotations: { [TTL_ANNOTATION]: ttl } } };
-      const written = await client.patch(resources.nodes, name, patch, { signal });
-      const { resourceVersion } = written.metadata;
-      controller.ownWrites.wrote(name, nodes, resourceVersion);
-      const action = { verb: 'annotate', key: `nodes/${name}`, resourceVersion };
-      controller.logPlan(name, [node], `the cluster has ${count} nodes`, [action]);
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    const patch = { metadata: { annotations: { [TTL_ANNOTATION]: ttl } } };
+    await sync.patch(resources.nodes, node, 'annotate', patch).catch(ignoreErrors(isNotFound));
+    sync.logPlan([node], `the cluster has ${count} nodes`);
     return undefined;
   });
 }

@@ -1,6 +1,14 @@
 // Upstream: pkg/controller/podgc/gc_controller.go.
-import type { Stored } from '@wherry/api';
-import { isConflict, isNotFound, isPodTerminal, type Node, objectKey, resources } from '@wherry/api';
+import {
+  ignoreErrors,
+  isConflict,
+  isNotFound,
+  isPodTerminal,
+  type Node,
+  objectKey,
+  resources,
+  type Stored,
+} from '@wherry/api';
 import { logPlan } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
@@ -25,7 +33,9 @@ export function startPodGc(context: ControllerContext): void {
         const known = new Map<string, Stored<Node>>(nodes.list().map((node) => [node.metadata.name, node]));
         const terminatedMax = context.options.terminatedPodGcThreshold;
         const actions = planPodGc({ pods: caches.pods.list(), nodes: known, goneNodes, terminatedMax });
-        await forEachConcurrently(actions, (action) => remove(context, action, signal));
+        await forEachConcurrently(actions, (action) =>
+          remove(context, action, signal).catch(ignoreErrors(isNotFound, isConflict)),
+        );
       } catch (error) {
         if (signal.aborted) return;
         context.logger.warn(
@@ -52,13 +62,9 @@ async function findGoneNodes(
   const gone = new Set<string>();
   for (const [name, sinceMs] of missing) {
     if (nowMs - sinceMs < QUARANTINE_MS) continue;
-    try {
-      await client.get(resources.nodes, name, { signal });
-      missing.delete(name);
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-      gone.add(name);
-    }
+    const live = await client.get(resources.nodes, name, { signal }).catch(ignoreErrors(isNotFound));
+    if (live === undefined) gone.add(name);
+    else missing.delete(name);
   }
   return gone;
 }
@@ -67,28 +73,23 @@ async function remove(context: ControllerContext, action: PodGcAction, signal: A
   const { client, clock, logger } = context;
   const { name, namespace = '', uid, generation: observedGeneration } = action.pod.metadata;
   const key = `pods/${objectKey(action.pod)}`;
-  try {
-    if (!isPodTerminal(action.pod)) {
-      const condition = action.disruption && {
-        type: 'DisruptionTarget',
-        status: 'True',
-        observedGeneration,
-        lastTransitionTime: rfc3339(clock.now()),
-        ...action.disruption,
-      };
-      const status = {
-        phase: 'Failed',
-        observedGeneration,
-        ...(condition !== undefined && { conditions: [condition] }),
-      };
-      const options = { namespace, subresource: 'status', type: 'strategic', signal } as const;
-      await client.patch(resources.pods, name, { metadata: { uid }, status }, options);
-    }
-    await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid }, signal });
-  } catch (error) {
-    if (isNotFound(error) || isConflict(error)) return;
-    throw error;
+  if (!isPodTerminal(action.pod)) {
+    const condition = action.disruption && {
+      type: 'DisruptionTarget',
+      status: 'True',
+      observedGeneration,
+      lastTransitionTime: rfc3339(clock.now()),
+      ...action.disruption,
+    };
+    const status = {
+      phase: 'Failed',
+      observedGeneration,
+      ...(condition !== undefined && { conditions: [condition] }),
+    };
+    const options = { namespace, subresource: 'status', type: 'strategic', signal } as const;
+    await client.patch(resources.pods, name, { metadata: { uid }, status }, options);
   }
+  await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid }, signal });
   logPlan(logger, {
     controller: 'pod-garbage-collector',
     key: objectKey(action.pod),

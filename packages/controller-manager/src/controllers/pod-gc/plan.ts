@@ -1,6 +1,5 @@
-import type { Stored } from '@wherry/api';
-import { isConditionTrue, type Node, type Pod } from '@wherry/api';
-import { timeMs } from '../../pods/readiness.ts';
+import { isConditionTrue, type Node, type Pod, type Stored } from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
 
 const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
 
@@ -50,7 +49,7 @@ function surplus({ pods, terminatedMax }: PodGcInput): readonly Stored<Pod>[] {
   const terminated = pods.filter((pod) => !['Pending', 'Running', 'Unknown', undefined].includes(pod.status?.phase));
   if (terminated.length <= terminatedMax) return [];
   const isEvicted = (pod: Stored<Pod>) => Number(pod.status?.phase === 'Failed' && pod.status.reason === 'Evicted');
-  const createdMs = (pod: Stored<Pod>) => timeMs(pod.metadata.creationTimestamp) ?? 0;
+  const createdMs = (pod: Stored<Pod>) => parseApiTime(pod.metadata.creationTimestamp) ?? 0;
   terminated.sort((left, right) => isEvicted(right) - isEvicted(left) || createdMs(left) - createdMs(right));
   return terminated.slice(0, terminated.length - terminatedMax);
 }

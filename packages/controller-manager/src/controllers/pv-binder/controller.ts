@@ -1,9 +1,9 @@
 // Upstream: pkg/controller/volume/persistentvolume/pv_controller.go.
 
-import type { Stored } from '@wherry/api';
 import {
   type ApiObject,
   claimClass,
+  ignoreErrors,
   isConflict,
   isNotFound,
   isPodTerminal,
@@ -12,12 +12,13 @@ import {
   type PersistentVolumeClaim,
   type Resource,
   resources,
+  type Stored,
 } from '@wherry/api';
 import type { EventRecorder, Informer } from '@wherry/client';
 import { BY_CLAIM } from '../../runtime/caches.ts';
-import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import type { Action } from '../../runtime/controller.ts';
+import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
+import type { Sync } from '../../runtime/sync.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import {
   boundClaim,
@@ -33,6 +34,7 @@ import { claimedVolume, planVolume, unclaimedVolume, type VolumePhase } from './
 /** Upstream's --pvclaimbinder-sync-period: how often pending claims are retried and their events repeated. */
 const SYNC_PERIOD_MS = 15_000;
 const VOLUME = 'volume ';
+const { persistentvolumes, persistentvolumeclaims } = resources;
 
 /**
  * Binds claims to volumes. Keys are claim keys, or volume names with a prefix. There is one worker, because two could
@@ -77,10 +79,10 @@ class PvBinder {
         : this.#unbound().flatMap((claim) => (claimClass(claim) === key ? [objectKey(claim)] : [])),
     );
     const all = [this.#claims, this.#volumes, classes, caches.pods];
-    this.#controller.run(1, all, async (key, signal) => {
+    this.#controller.run(1, all, async (key, sync) => {
       try {
-        if (key.startsWith(VOLUME)) return await this.#reconcileVolume(key.slice(VOLUME.length), signal);
-        return await this.#reconcileClaim(key, signal);
+        if (key.startsWith(VOLUME)) return await this.#reconcileVolume(key.slice(VOLUME.length), sync);
+        return await this.#reconcileClaim(key, sync);
       } catch (error) {
         // Another writer changed the object; retry once the cache has caught up.
         if (isConflict(error)) return { requeueAfterMs: 100 };
@@ -102,7 +104,7 @@ class PvBinder {
       .map(objectKey);
   }
 
-  async #reconcileClaim(key: string, signal: AbortSignal) {
+  async #reconcileClaim(key: string, sync: Sync) {
     const claim = this.#claims.get(key);
     if (claim === undefined) return undefined;
     const { caches } = this.#context;
@@ -119,48 +121,32 @@ class PvBinder {
           .filter((pod) => !pod.spec?.nodeName && !isPodTerminal(pod))
           .map((pod) => pod.metadata.name),
     });
-    const done = await this.#actOnClaim(key, claim, plan, signal);
-    this.#controller.logPlan(key, [claim], `claim: ${plan.kind}`, done);
+    await this.#actOnClaim(sync, claim, plan);
+    sync.logPlan([claim], `claim: ${plan.kind}`);
     return plan.kind === 'wait' || plan.kind === 'provision' ? { requeueAfterMs: SYNC_PERIOD_MS } : undefined;
   }
 
-  async #actOnClaim(
-    key: string,
-    claim: Stored<PersistentVolumeClaim>,
-    plan: ClaimPlan,
-    signal: AbortSignal,
-  ): Promise<readonly Action[]> {
-    const { client } = this.#context;
-    const { namespace = '', name } = claim.metadata;
-    const patch = (body: object) =>
-      client.patch(resources.persistentvolumeclaims, name, body, { namespace, signal }).then((written) => {
-        this.#controller.ownWrites.wrote(key, this.#claims, written.metadata.resourceVersion);
-        return written;
-      });
-    const wrote = (written: Stored) => [
-      { verb: plan.kind, key: `persistentvolumeclaims/${key}`, resourceVersion: written.metadata.resourceVersion },
-    ];
+  async #actOnClaim(sync: Sync, claim: Stored<PersistentVolumeClaim>, plan: ClaimPlan): Promise<void> {
     switch (plan.kind) {
       case 'bind':
-        return this.#bind(key, claim, plan.volume, signal);
+        return this.#bind(sync, claim, plan.volume);
       case 'assign-class':
-        return wrote(await patch({ spec: { storageClassName: plan.storageClass } }));
+        await sync.patch(persistentvolumeclaims, claim, plan.kind, { spec: { storageClassName: plan.storageClass } });
+        return;
       case 'provision': {
         const annotations = provisionerAnnotations(claim, plan.provisioner);
-        this.#recordEvent('PersistentVolumeClaim', claim, plan.event);
-        const done = annotations === undefined ? [] : wrote(await patch({ metadata: { annotations } }));
-        return done;
+        this.#recordEvent(persistentvolumeclaims, claim, plan.event);
+        if (annotations === undefined) return;
+        await sync.patch(persistentvolumeclaims, claim, plan.kind, { metadata: { annotations } });
+        return;
       }
       case 'wait':
       case 'lost': {
         const status = unboundStatus(claim, plan.kind === 'lost' ? 'Lost' : 'Pending');
         if (plan.event !== undefined && (plan.kind === 'wait' || status !== undefined)) {
-          this.#recordEvent('PersistentVolumeClaim', claim, plan.event);
+          this.#recordEvent(persistentvolumeclaims, claim, plan.event);
         }
-        if (status === undefined) return [];
-        const written = await this.#writeStatus(resources.persistentvolumeclaims, { ...claim, status }, signal);
-        this.#controller.ownWrites.wrote(key, this.#claims, written.metadata.resourceVersion);
-        return wrote(written);
+        if (status !== undefined) await sync.updateStatus(persistentvolumeclaims, { ...claim, status }, plan.kind);
       }
     }
   }
@@ -168,38 +154,14 @@ class PvBinder {
   /**
    * Writes the volume first: a half-finished binding can be completed, but two claims on one volume cannot be repaired.
    */
-  async #bind(
-    key: string,
-    claim: Stored<PersistentVolumeClaim>,
-    volume: Stored<PersistentVolume>,
-    signal: AbortSignal,
-  ): Promise<readonly Action[]> {
-    const { client } = this.#context;
-    const done: Action[] = [];
-    const recordWrite = <T extends ApiObject>(
-      resource: Resource<T>,
-      cache: Informer<T>,
-      written: Stored<T>,
-      verb: string,
-    ): Stored<T> => {
-      const { resourceVersion } = written.metadata;
-      this.#controller.ownWrites.wrote(key, cache, resourceVersion);
-      done.push({ verb, key: `${resource.resource}/${objectKey(written)}`, resourceVersion });
-      return written;
-    };
-    const { persistentvolumes, persistentvolumeclaims } = resources;
-    const name = volume.metadata.name;
+  async #bind(sync: Sync, claim: Stored<PersistentVolumeClaim>, volume: Stored<PersistentVolume>): Promise<void> {
+    const { name } = volume.metadata;
     let boundVolume = volume;
     const claimed = claimedVolume(volume, claim);
     if (claimed !== undefined) {
       this.#taken.add(name);
       try {
-        boundVolume = recordWrite(
-          persistentvolumes,
-          this.#volumes,
-          await client.update(persistentvolumes, claimed, { signal }),
-          'bind',
-        );
+        boundVolume = await sync.update(persistentvolumes, claimed, 'bind');
       } catch (error) {
         this.#taken.delete(name);
         throw error;
@@ -207,103 +169,63 @@ class PvBinder {
     }
     if (boundVolume.status?.phase !== 'Bound') {
       const status = { ...withoutReason(boundVolume.status), phase: 'Bound' };
-      const written = await this.#writeStatus(persistentvolumes, { ...boundVolume, status }, signal);
-      boundVolume = recordWrite(persistentvolumes, this.#volumes, written, 'update-status');
+      boundVolume = await sync.updateStatus(persistentvolumes, { ...boundVolume, status });
     }
     const bound = boundClaim(claim, name);
-    let current = claim;
-    if (bound !== undefined) {
-      const written = await client.update(persistentvolumeclaims, bound, { signal });
-      current = recordWrite(persistentvolumeclaims, this.#claims, written, 'bind');
-    }
+    const current = bound === undefined ? claim : await sync.update(persistentvolumeclaims, bound, 'bind');
     const status = boundStatus(current, boundVolume);
-    if (status !== undefined) {
-      const written = await this.#writeStatus(persistentvolumeclaims, { ...current, status }, signal);
-      recordWrite(persistentvolumeclaims, this.#claims, written, 'update-status');
-    }
-    return done;
+    if (status !== undefined) await sync.updateStatus(persistentvolumeclaims, { ...current, status });
   }
 
-  async #reconcileVolume(name: string, signal: AbortSignal) {
+  async #reconcileVolume(name: string, sync: Sync) {
     const volume = this.#volumes.get(name);
     if (volume === undefined) return undefined;
-    const claim = await this.#findClaim(volume, signal);
+    const claim = await this.#findClaim(sync, volume);
     const plan = planVolume(volume, claim);
-    const key = VOLUME + name;
-    const { persistentvolumes } = resources;
     switch (plan.kind) {
       case 'sync-claim':
         if (claim !== undefined) this.#controller.queue.add(objectKey(claim));
         return undefined;
       case 'mismatch':
-        this.#recordEvent('PersistentVolume', volume, plan.forVolume);
-        if (claim !== undefined) this.#recordEvent('PersistentVolumeClaim', claim, plan.forClaim);
+        this.#recordEvent(persistentvolumes, volume, plan.forVolume);
+        if (claim !== undefined) this.#recordEvent(persistentvolumeclaims, claim, plan.forClaim);
         return { requeueAfterMs: SYNC_PERIOD_MS };
-      case 'unbind': {
-        const written = await this.#context.client.update(persistentvolumes, unclaimedVolume(volume), { signal });
-        this.#wroteVolume(key, volume, written, 'the claim is bound to another volume', 'unbind');
+      case 'unbind':
+        await sync.update(persistentvolumes, unclaimedVolume(volume), 'unbind');
+        sync.logPlan([volume], 'the claim is bound to another volume');
         return undefined;
-      }
       case 'phase':
-        await this.#setPhase(key, volume, plan.phase, plan.event, signal);
+        await this.#setPhase(sync, volume, plan.phase, plan.event);
         return undefined;
     }
   }
 
-  async #setPhase(
-    key: string,
-    volume: Stored<PersistentVolume>,
-    phase: VolumePhase,
-    event: PlannedEvent | undefined,
-    signal: AbortSignal,
-  ): Promise<void> {
+  async #setPhase(sync: Sync, volume: PersistentVolume, phase: VolumePhase, event?: PlannedEvent): Promise<void> {
     const now = volume.status?.phase;
     // A Failed volume stays Failed until an administrator intervenes.
     if (now === phase || (phase === 'Released' && now === 'Failed')) return;
     const status = { ...withoutReason(volume.status), phase, ...(event !== undefined && { message: event.message }) };
-    const written = await this.#writeStatus(resources.persistentvolumes, { ...volume, status }, signal);
-    if (event !== undefined) this.#recordEvent('PersistentVolume', volume, event);
-    this.#wroteVolume(key, volume, written, `the volume is ${phase.toLowerCase()}`, 'update-status');
-  }
-
-  #wroteVolume(
-    key: string,
-    volume: Stored<PersistentVolume>,
-    written: Stored<PersistentVolume>,
-    why: string,
-    verb: string,
-  ): void {
-    const { name, resourceVersion } = written.metadata;
-    this.#controller.ownWrites.wrote(key, this.#volumes, resourceVersion);
-    this.#controller.logPlan(key, [volume], why, [{ verb, key: `persistentvolumes/${name}`, resourceVersion }]);
+    await sync.updateStatus(persistentvolumes, { ...volume, status });
+    if (event !== undefined) this.#recordEvent(persistentvolumes, volume, event);
+    sync.logPlan([volume], `the volume is ${phase.toLowerCase()}`);
   }
 
   /**
    * The claim that the volume is bound to. Its absence is confirmed with the API server, because that can delete data.
    */
-  async #findClaim(
-    { spec }: Stored<PersistentVolume>,
-    signal: AbortSignal,
-  ): Promise<Stored<PersistentVolumeClaim> | undefined> {
+  async #findClaim(sync: Sync, { spec }: PersistentVolume): Promise<Stored<PersistentVolumeClaim> | undefined> {
     const { namespace = '', name = '', uid } = spec?.claimRef ?? {};
     if (!uid) return undefined;
     const cached = this.#claims.get(`${namespace}/${name}`);
     if (cached?.metadata.uid === uid) return cached;
-    try {
-      const current = await this.#context.client.get(resources.persistentvolumeclaims, name, { namespace, signal });
-      return current.metadata.uid === uid ? current : undefined;
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+    const live = await sync.context.client
+      .get(persistentvolumeclaims, name, { namespace, signal: sync.signal })
+      .catch(ignoreErrors(isNotFound));
+    return live?.metadata.uid === uid ? live : undefined;
   }
 
-  #writeStatus<T extends ApiObject>(resource: Resource<T>, object: T, signal: AbortSignal): Promise<Stored<T>> {
-    return this.#context.client.update(resource, object, { subresource: 'status', signal });
-  }
-
-  #recordEvent(kind: string, object: ApiObject, { type, reason, message }: PlannedEvent): void {
-    this.#recorder.event(referenceTo('v1', kind, object), type, reason, message);
+  #recordEvent(resource: Resource, object: ApiObject, event: PlannedEvent): void {
+    recordEvents(this.#recorder, referenceTo(resource, object), [event]);
   }
 }
 

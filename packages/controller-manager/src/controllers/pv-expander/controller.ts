@@ -1,6 +1,5 @@
 // Upstream: pkg/controller/volume/expand/expand_controller.go.
-import type { Stored } from '@wherry/api';
-import { type PersistentVolumeClaim, resources } from '@wherry/api';
+import { type PersistentVolumeClaim, resources, type Stored } from '@wherry/api';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { needsExpansion } from './plan.ts';
@@ -21,7 +20,7 @@ export function startPvExpander(context: ControllerContext): void {
     if (claim === undefined || volume === undefined || !needsExpansion(claim, volume)) return undefined;
     const type = volume.spec?.csi === undefined ? 'Warning' : 'Normal';
     const message = 'waiting for an external controller to expand this PVC';
-    recorder.event(referenceTo('v1', 'PersistentVolumeClaim', claim), type, 'ExternalExpanding', message);
+    recorder.event(referenceTo(resources.persistentvolumeclaims, claim), type, 'ExternalExpanding', message);
     return undefined;
   });
 }

@@ -1,7 +1,7 @@
 // Upstream: pkg/controller/volume/pvcprotection/pvc_protection_controller.go.
-import type { Stored } from '@wherry/api';
-import { isConflict, isNotFound, type Pod, resources } from '@wherry/api';
+import { type Pod, resources, type Stored } from '@wherry/api';
 import { LivePods } from '../../clients/live-pods.ts';
+import { writeProtection } from '../../clients/protection.ts';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
@@ -19,31 +19,17 @@ export function startPvcProtection(context: ControllerContext): void {
   const live = new LivePods(client, context.scope.signal);
   controller.watchPrimary(claims);
   controller.watch(caches.pods, ({ kind, object }) => (kind === 'deleted' || isShutDown(object) ? keysOf(object) : []));
-  controller.run(WORKERS, [claims, caches.pods], async (key, signal) => {
+  controller.run(WORKERS, [claims, caches.pods], async (key, sync) => {
     const claim = claims.get(key);
     if (claim === undefined) return undefined;
-    const { namespace = '', uid } = claim.metadata;
     const plan = planClaim(claim, caches.pods.byIndex(BY_CLAIM, key));
     if (plan === undefined) return undefined;
     if (plan.kind === 'remove') {
       // The cache may miss a pod that was just scheduled, and removing the finalizer cannot be undone.
-      const pods = await live.list(namespace);
+      const pods = await live.list(claim.metadata.namespace ?? '');
       if (pods.some((pod) => usesClaim(pod, claim))) return { requeueAfterMs: 1_000 };
     }
-    try {
-      const written = await client.update(
-        resources.persistentvolumeclaims,
-        { ...claim, metadata: { ...claim.metadata, finalizers: plan.finalizers } },
-        { signal },
-      );
-      const { resourceVersion } = written.metadata;
-      if (plan.kind === 'remove') controller.ownWrites.deleted(key, claims, key, uid);
-      else controller.ownWrites.wrote(key, claims, resourceVersion);
-      const action = { verb: `${plan.kind}-finalizer`, key: `persistentvolumeclaims/${key}`, resourceVersion };
-      controller.logPlan(key, [claim], plan.why, [action]);
-    } catch (error) {
-      if (!isNotFound(error) && !isConflict(error)) throw error;
-    }
+    await writeProtection(sync, resources.persistentvolumeclaims, claim, plan);
     return undefined;
   });
 }

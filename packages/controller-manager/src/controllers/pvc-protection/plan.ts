@@ -1,4 +1,5 @@
 import { claimNameOf, foreignClaimProblem, type PersistentVolumeClaim, type Pod } from '@wherry/api';
+import { type ProtectionPlan, planProtection } from '../../status/protection.ts';
 
 export const CLAIM_FINALIZER = 'kubernetes.io/pvc-protection';
 
@@ -18,25 +19,8 @@ export function isShutDown({ metadata }: Pod): boolean {
   return metadata?.deletionTimestamp !== undefined && metadata.deletionGracePeriodSeconds === 0;
 }
 
-export type ClaimPlan = {
-  readonly kind: 'add' | 'remove';
-  readonly finalizers: readonly string[];
-  readonly why: string;
-};
-
 /** Adds or removes a claim's finalizer. Admission adds it to new claims, so only older ones lack it. */
-export function planClaim(claim: PersistentVolumeClaim, pods: readonly Pod[]): ClaimPlan | undefined {
-  const { finalizers = [], deletionTimestamp } = claim.metadata ?? {};
-  const has = finalizers.includes(CLAIM_FINALIZER);
-  if (deletionTimestamp === undefined) {
-    return has
-      ? undefined
-      : { kind: 'add', finalizers: [...finalizers, CLAIM_FINALIZER], why: 'the protection finalizer is missing' };
-  }
-  if (!has || pods.some((pod) => usesClaim(pod, claim))) return undefined;
-  return {
-    kind: 'remove',
-    finalizers: finalizers.filter((finalizer) => finalizer !== CLAIM_FINALIZER),
-    why: 'the claim is deleted and no pod uses it',
-  };
+export function planClaim(claim: PersistentVolumeClaim, pods: readonly Pod[]): ProtectionPlan | undefined {
+  const isUsed = () => pods.some((pod) => usesClaim(pod, claim));
+  return planProtection(claim, CLAIM_FINALIZER, isUsed, 'the claim is deleted and no pod uses it');
 }

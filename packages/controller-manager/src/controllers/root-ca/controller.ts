@@ -1,12 +1,12 @@
 // Upstream: pkg/controller/certificates/rootcacertpublisher/publisher.go.
-import { isAlreadyExists, isNamespaceTerminating, resources } from '@wherry/api';
+import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, resources } from '@wherry/api';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { planRootCa, ROOT_CA_NAME } from './plan.ts';
 
 /** Publishes --root-ca-file as a ConfigMap in every namespace. Keys are namespace names. */
 export function startRootCaPublisher(context: ControllerContext): void {
-  const { client, caches, options } = context;
+  const { caches, options } = context;
   const { rootCa } = options;
   if (rootCa === undefined) {
     context.logger.warn({ controller: 'root-ca-certificate-publisher' }, 'not started: no --root-ca-file');
@@ -19,22 +19,15 @@ export function startRootCaPublisher(context: ControllerContext): void {
   controller.watch(configMaps, ({ kind, object }) =>
     kind !== 'added' && object.metadata.name === ROOT_CA_NAME ? [object.metadata.namespace] : [],
   );
-  controller.run(1, [namespaces, configMaps], async (name, signal) => {
+  controller.run(1, [namespaces, configMaps], async (name, sync) => {
     const namespace = namespaces.get(name);
     if (namespace === undefined) return undefined;
     const existing = configMaps.get(`${name}/${ROOT_CA_NAME}`);
     const next = planRootCa(namespace, existing, rootCa);
     if (next === undefined) return undefined;
     const verb = existing === undefined ? 'create' : 'update';
-    try {
-      const written = await client[verb](resources.configmaps, next, { signal });
-      const { resourceVersion } = written.metadata;
-      controller.ownWrites.wrote(name, configMaps, resourceVersion);
-      const key = `configmaps/${name}/${ROOT_CA_NAME}`;
-      controller.logPlan(name, [namespace], 'the published CA is missing or differs', [{ verb, key, resourceVersion }]);
-    } catch (error) {
-      if (!isAlreadyExists(error) && !isNamespaceTerminating(error)) throw error;
-    }
+    await sync[verb](resources.configmaps, next).catch(ignoreErrors(isAlreadyExists, isNamespaceTerminating));
+    sync.logPlan([namespace], 'the published CA is missing or differs');
     return undefined;
   });
 }

@@ -1,18 +1,28 @@
 // Upstream: pkg/controller/serviceaccount/tokens_controller.go.
 
 import { createPrivateKey } from 'node:crypto';
-import type { Stored } from '@wherry/api';
-import { isConflict, isNotFound, objectKey, resources, type Secret, type ServiceAccount } from '@wherry/api';
+import {
+  ignoreErrors,
+  isConflict,
+  isNotFound,
+  objectKey,
+  resources,
+  type Secret,
+  type ServiceAccount,
+  type Stored,
+} from '@wherry/api';
+import { pick } from '@wherry/formats';
 import { signToken } from '@wherry/pki';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
+import type { Sync } from '../../runtime/sync.ts';
 import { accountKey, hasStaleAccountUid, planTokenSecret, TOKEN_TYPE } from './plan.ts';
 
 const WORKERS = 5;
 
 /** Populates Secrets of type service-account-token with a long-lived token, and deletes those whose account is gone. */
 export function startServiceAccountTokens(context: ControllerContext): void {
-  const { client, caches, options, logger } = context;
+  const { caches, options, logger } = context;
   const { serviceAccountKey, rootCa } = options;
   const name = 'serviceaccount-token-controller';
   if (serviceAccountKey === undefined) {
@@ -35,69 +45,46 @@ export function startServiceAccountTokens(context: ControllerContext): void {
       ? secrets.list().flatMap((secret) => (isTokenOf(secret, change.key) ? [objectKey(secret)] : []))
       : [],
   );
-  controller.run(WORKERS, [secrets, accounts], async (key, signal) => {
+  controller.run(WORKERS, [secrets, accounts], async (key, sync) => {
     const secret = secrets.get(key);
     const gone = deleted.get(key);
-    if (gone !== undefined && secret === undefined) await removeReference(key, gone, signal);
+    if (gone !== undefined && secret === undefined) await removeReference(sync, gone);
     if (deleted.get(key) === gone) deleted.delete(key);
     if (secret?.type !== TOKEN_TYPE || secret.metadata.deletionTimestamp !== undefined) return undefined;
-    const account = accounts.get(accountKey(secret)) ?? (await findAccount(accountKey(secret), signal));
-    try {
-      if (account === undefined || hasStaleAccountUid(secret, account)) await remove(key, secret, signal);
-      else await fill(key, secret, account, signal);
-    } catch (error) {
-      // The Secret was deleted or changed; the watch event requeues it.
-      if (!isNotFound(error) && !isConflict(error)) throw error;
+    const account = accounts.get(accountKey(secret)) ?? (await findAccount(sync, secret));
+    // If the Secret was deleted or changed, the watch event requeues it.
+    const ignoreStale = ignoreErrors(isNotFound, isConflict);
+    if (account === undefined || hasStaleAccountUid(secret, account)) {
+      const preconditions = pick(secret.metadata, 'uid', 'resourceVersion');
+      await sync.delete(resources.secrets, secret, { preconditions }).catch(ignoreStale);
+      sync.logPlan([secret], 'the ServiceAccount was deleted');
+    } else {
+      const next = planTokenSecret(secret, account, rootCa, (claims) => signToken(claims, signingKey));
+      if (next !== undefined) await sync.update(resources.secrets, next).catch(ignoreStale);
+      sync.logPlan([secret, account], 'the Secret lacks its token data');
     }
     return undefined;
   });
+}
 
-  /** Asks the API server: a lagging cache must not cause a Secret to be deleted. */
-  async function findAccount(key: string, signal: AbortSignal): Promise<Stored<ServiceAccount> | undefined> {
-    const [namespace = '', account = ''] = key.split('/');
-    if (account === '') return undefined;
-    try {
-      return await client.get(resources.serviceaccounts, account, { namespace, signal });
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
-  }
+/** Asks the API server: a lagging cache must not cause a Secret to be deleted. */
+async function findAccount(
+  { context, signal }: Sync,
+  secret: Stored<Secret>,
+): Promise<Stored<ServiceAccount> | undefined> {
+  const [namespace = '', name = ''] = accountKey(secret).split('/');
+  if (name === '') return undefined;
+  return context.client.get(resources.serviceaccounts, name, { namespace, signal }).catch(ignoreErrors(isNotFound));
+}
 
-  async function fill(
-    key: string,
-    secret: Stored<Secret>,
-    account: Stored<ServiceAccount>,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const next = planTokenSecret(secret, account, rootCa, (claims) => signToken(claims, signingKey));
-    if (next === undefined) return;
-    const written = await client.update(resources.secrets, next, { signal });
-    const { resourceVersion } = written.metadata;
-    controller.ownWrites.wrote(key, secrets, resourceVersion);
-    const actions = [{ verb: 'update', key: `secrets/${key}`, resourceVersion }];
-    controller.logPlan(key, [secret, account], 'the Secret lacks its token data', actions);
-  }
-
-  /** Removes a deleted Secret from its ServiceAccount's `secrets`. A conflict is thrown, so that the key is retried. */
-  async function removeReference(key: string, secret: Stored<Secret>, signal: AbortSignal): Promise<void> {
-    const account = await findAccount(accountKey(secret), signal);
-    if (account?.secrets === undefined || hasStaleAccountUid(secret, account)) return;
-    const others = account.secrets.filter((listed) => listed.name !== secret.metadata.name);
-    if (others.length === account.secrets.length) return;
-    const written = await client.update(resources.serviceaccounts, { ...account, secrets: others }, { signal });
-    const { resourceVersion } = written.metadata;
-    const actions = [{ verb: 'update', key: `serviceaccounts/${accountKey(secret)}`, resourceVersion }];
-    controller.logPlan(key, [account], 'the token Secret was deleted', actions);
-  }
-
-  async function remove(key: string, secret: Stored<Secret>, signal: AbortSignal): Promise<void> {
-    const { name: secretName, namespace = '', uid, resourceVersion } = secret.metadata;
-    const preconditions = { uid, resourceVersion };
-    await client.delete(resources.secrets, secretName, { namespace, preconditions, signal });
-    controller.ownWrites.deleted(key, secrets, key, uid);
-    controller.logPlan(key, [secret], 'the ServiceAccount was deleted', [{ verb: 'delete', key: `secrets/${key}` }]);
-  }
+/** Removes a deleted Secret from its ServiceAccount's `secrets`. A conflict is thrown, so that the key is retried. */
+async function removeReference(sync: Sync, secret: Stored<Secret>): Promise<void> {
+  const account = await findAccount(sync, secret);
+  if (account?.secrets === undefined || hasStaleAccountUid(secret, account)) return;
+  const others = account.secrets.filter((listed) => listed.name !== secret.metadata.name);
+  if (others.length === account.secrets.length) return;
+  await sync.update(resources.serviceaccounts, { ...account, secrets: others });
+  sync.logPlan([account], 'the token Secret was deleted');
 }
 
 function isTokenOf(secret: Stored<Secret>, account: string): boolean {

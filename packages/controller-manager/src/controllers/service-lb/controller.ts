@@ -1,12 +1,21 @@
-import type { Stored } from '@wherry/api';
-import { type EndpointSlice, isConflict, isNotFound, type Node, objectKey, resources, type Service } from '@wherry/api';
+import {
+  type EndpointSlice,
+  isConflict,
+  isNotFound,
+  type Node,
+  objectKey,
+  resources,
+  type Service,
+  type Stored,
+} from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { familyOf, type IpBlock, type IpFamily } from '@wherry/formats';
+import { familyOf, type IpBlock, type IpFamily, pick } from '@wherry/formats';
 import { changeRoutes, presentRoutes } from '../../clients/kernel-routes.ts';
 import { routeCommands } from '../../routes/host-routes.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
 import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
+import type { Sync } from '../../runtime/sync.ts';
 import { isWithin, parseRanges } from './addresses.ts';
 import { type BalancerPlan, balancerAddresses, CLEANUP_FINALIZER, planBalancer, wantsBalancer } from './plan.ts';
 import { type Balanced, balancingNodes, nodesWithEndpoints, planRoutes } from './routes.ts';
@@ -66,7 +75,7 @@ class ServiceLbReconciler {
       [object, previous].some((version) => version !== undefined && isManaged(version)) ? [key] : [],
     );
     // One worker: two could allocate the same address.
-    this.#balancers.run(1, [this.#services], (key, signal) => this.#reconcile(key, signal));
+    this.#balancers.run(1, [this.#services], (key, sync) => this.#reconcile(key, sync));
     this.#routes.watch(this.#services, ({ object, previous }) =>
       [object, previous].some((version) => version !== undefined && isManaged(version)) ? [ALL_ROUTES] : [],
     );
@@ -83,7 +92,7 @@ class ServiceLbReconciler {
     this.#routes.run(1, caches, () => this.#route());
   }
 
-  async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
+  async #reconcile(key: string, sync: Sync): Promise<Outcome | undefined> {
     const service = this.#services.get(key);
     if (service === undefined) return undefined;
     const others = this.#services.list().filter((other) => other !== service && isManaged(other));
@@ -102,7 +111,7 @@ class ServiceLbReconciler {
     });
     if (plan === undefined) return undefined;
     const recordEvent = (type: 'Normal' | 'Warning', reason: string, message: string) =>
-      this.#recorder.event(referenceTo('v1', 'Service', service), type, reason, message);
+      this.#recorder.event(referenceTo(resources.services, service), type, reason, message);
     if (plan.kind === 'refuse') {
       recordEvent('Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${plan.why}`);
       return { requeueAfterMs: REFUSED_MS };
@@ -111,7 +120,7 @@ class ServiceLbReconciler {
     if (ensures) recordEvent('Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
     else recordEvent('Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
     try {
-      await this.#write(key, service, plan, signal);
+      await this.#write(sync, service, plan);
     } catch (error) {
       if (isNotFound(error)) return undefined;
       // The Service changed; the watch event requeues it.
@@ -125,21 +134,14 @@ class ServiceLbReconciler {
   }
 
   /** Writes the finalizer and the status in one patch, conditional on the planned resourceVersion. */
-  async #write(
-    key: string,
-    service: Stored<Service>,
-    plan: Exclude<BalancerPlan, { kind: 'refuse' }>,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const { name, namespace = '', resourceVersion, uid } = service.metadata;
+  async #write(sync: Sync, service: Stored<Service>, plan: Exclude<BalancerPlan, { kind: 'refuse' }>): Promise<void> {
+    const { key, signal } = sync;
+    const { name, namespace = '', resourceVersion } = service.metadata;
     const loadBalancer =
       plan.kind === 'ensure' ? { ingress: plan.addresses.map((ip) => ({ ip, ipMode: 'VIP' })) } : null;
     const patch = { metadata: { resourceVersion, finalizers: plan.finalizers }, status: { loadBalancer } };
-    const written = await this.#context.client.patch(resources.services, name, patch, {
-      namespace,
-      subresource: 'status',
-      signal,
-    });
+    const options = { namespace, subresource: 'status', signal };
+    const written = await this.#context.client.patch(resources.services, name, patch, options);
     if (plan.kind === 'ensure') {
       const { addresses } = plan;
       for (const address of addresses) this.#lastAllocated.set(familyOf(address), address);
@@ -147,11 +149,9 @@ class ServiceLbReconciler {
       this.#allocations = [...this.#allocations, { key, addresses, resourceVersion: version }];
     }
     const isGone = service.metadata.deletionTimestamp !== undefined && plan.finalizers.length === 0;
-    if (isGone) this.#balancers.ownWrites.deleted(key, this.#services, key, uid);
-    else this.#balancers.ownWrites.wrote(key, this.#services, written.metadata.resourceVersion);
-    const why = plan.kind === 'ensure' ? `allocated ${plan.addresses.join(' and ')}` : plan.why;
-    const action = { verb: plan.kind, key: `services/${key}`, resourceVersion: written.metadata.resourceVersion };
-    this.#balancers.logPlan(key, [service], why, [action]);
+    if (!isGone) sync.wrote(resources.services, plan.kind, written);
+    else sync.deleted(resources.services, service, { verb: plan.kind, ...pick(written.metadata, 'resourceVersion') });
+    sync.logPlan([service], plan.kind === 'ensure' ? `allocated ${plan.addresses.join(' and ')}` : plan.why);
   }
 
   async #route(): Promise<Outcome> {

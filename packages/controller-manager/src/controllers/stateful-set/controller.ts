@@ -1,8 +1,7 @@
 // Upstream: pkg/controller/statefulset/stateful_set.go and stateful_pod_control.go.
 
-import type { Stored } from '@wherry/api';
 import {
-  type ControllerRevision,
+  ignoreErrors,
   isAlreadyExists,
   isNamespaceTerminating,
   isNotFound,
@@ -11,14 +10,12 @@ import {
   type StatefulSet,
   type StatefulSetStatus,
 } from '@wherry/api';
-import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { confirmCanAdopt } from '../../clients/adoption.ts';
-import { PodControl, type PodEventMessages, type SyncContext } from '../../clients/pod-control.ts';
-import { RevisionControl } from '../../clients/revision-control.ts';
-import { claim, ownerOf } from '../../pods/ownership.ts';
-import { forEachConcurrently, slowStart } from '../../runtime/batches.ts';
-import { BY_CONTROLLER, ORPHANS } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import type { Outcome } from '@wherry/client';
+import { PodControl, type PodEventMessages } from '../../clients/pod-control.ts';
+import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
+import { type Workload, workloadReconciler } from '../../clients/workload.ts';
+import { type BatchResult, forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
+import { type ControllerContext, errorMessage } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { isClaimOf } from './claims.ts';
@@ -32,188 +29,87 @@ const POD_EVENT_MESSAGES: PodEventMessages = {
   notDeleted: (pod, set, error) => `delete Pod ${pod} in StatefulSet ${set} failed error: ${error}`,
 };
 
+const podControl = new PodControl(POD_EVENT_MESSAGES);
+
 export function startStatefulSets(context: ControllerContext): void {
-  new StatefulSetReconciler(context).start();
+  const { caches, options } = context;
+  const sets = caches.of(resources.statefulsets);
+  const revisions = caches.of(resources.controllerrevisions);
+  const claims = caches.of(resources.persistentvolumeclaims);
+  const controller = new Controller(context, 'statefulset-controller');
+  const reconciler = workloadReconciler(resources.statefulsets, context.recorder('statefulset-controller'), reconcile);
+  controller.watchPrimary(sets);
+  controller.watch(caches.pods, (change) => ownerKeys(change, 'StatefulSet', sets, (set) => set.spec?.selector));
+  // A pod may be waiting for the deletion of its predecessor's claim.
+  controller.watch(claims, ({ kind, object }) => {
+    if (kind !== 'deleted') return [];
+    const { name, namespace } = object.metadata;
+    const waiting = sets.list().filter((set) => set.metadata.namespace === namespace && isClaimOf(set, name));
+    return waiting.map(objectKey);
+  });
+  controller.run(options.concurrent.statefulSet, [sets, caches.pods, revisions, claims], reconciler);
 }
 
-class StatefulSetReconciler {
-  readonly #context: ControllerContext;
-  readonly #sets: Informer<Stored<StatefulSet>>;
-  readonly #revisions: Informer<Stored<ControllerRevision>>;
-  readonly #controller: Controller;
-  readonly #pods: PodControl;
-  readonly #history: RevisionControl;
-  readonly #recorder: EventRecorder;
+async function reconcile(workload: Workload<StatefulSet>): Promise<Outcome | undefined> {
+  const { sync, object: set, owner } = workload;
+  const { caches, clock } = sync.context;
+  const candidates = workload.candidates(resources.pods).filter((pod) => ordinalOf(set, pod) !== undefined);
+  const owned = await claimPodsAndRevisions(workload, set.spec.selector, candidates);
+  if (owned === undefined) return undefined;
+  const claimOf = (name: string) => caches.of(resources.persistentvolumeclaims).get(`${owner.namespace}/${name}`);
+  const plan = planStatefulSet({ set, owner, ...owned, claimOf, nowMs: clock.now() });
+  await act(workload, plan).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
+  return { requeueAfterMs: plan.requeueAfterMs };
+}
 
-  constructor(context: ControllerContext) {
-    this.#context = context;
-    this.#sets = context.caches.of(resources.statefulsets);
-    this.#revisions = context.caches.of(resources.controllerrevisions);
-    this.#controller = new Controller(context, 'statefulset-controller');
-    this.#recorder = context.recorder('statefulset-controller');
-    this.#pods = new PodControl(context, this.#controller, this.#recorder, POD_EVENT_MESSAGES);
-    this.#history = new RevisionControl(context, this.#controller);
+async function act(workload: Workload<StatefulSet>, plan: StatefulSetPlan): Promise<void> {
+  const { sync, owner } = workload;
+  if (!(await ensureRevision(sync, plan.revision))) {
+    const status: StatefulSetStatus = workload.object.status ?? { replicas: 0 };
+    return workload.writeStatus({ ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
   }
-
-  start(): void {
-    const { caches, options } = this.#context;
-    this.#controller.watchPrimary(this.#sets);
-    this.#controller.watch(caches.pods, (change) =>
-      ownerKeys(change, 'StatefulSet', this.#sets, (set) => set.spec?.selector),
-    );
-    const claims = caches.of(resources.persistentvolumeclaims);
-    // A pod may be waiting for the deletion of its predecessor's claim.
-    this.#controller.watch(claims, ({ kind, object }) => {
-      const { name, namespace } = object.metadata;
-      if (kind !== 'deleted') return [];
-      return this.#sets
-        .list()
-        .filter((set) => set.metadata.namespace === namespace && isClaimOf(set, name))
-        .map(objectKey);
-    });
-    const needed = [this.#sets, caches.pods, this.#revisions, claims];
-    this.#controller.run(options.concurrent.statefulSet, needed, (key, signal) => this.#reconcile(key, signal));
+  await forEachConcurrently(plan.claimOwners, ({ claim, ownerReferences }) => {
+    const patch = { metadata: { resourceVersion: claim.metadata?.resourceVersion, ownerReferences } };
+    return sync.patch(resources.persistentvolumeclaims, claim, 'set-owner', patch).catch(ignoreErrors(isNotFound));
+  });
+  for (const name of plan.claimConflicts) {
+    // "manging" is upstream's spelling.
+    const message = `PersistentVolumeClaim ${name} has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim`;
+    workload.event('Warning', 'ConflictingController', message);
   }
+  await forEachConcurrently(plan.relabel, async ({ pod, labels }) => {
+    await podControl.patch(sync, pod, 'relabel', { metadata: { labels } });
+    const message = `update Pod ${pod.metadata.name} in StatefulSet ${owner.name} successful`;
+    workload.event('Normal', 'SuccessfulUpdate', message);
+  });
+  for (const { pod, error } of plan.failures) {
+    workload.event('Warning', 'FailedCreate', POD_EVENT_MESSAGES.notCreated(pod, owner.name, error));
+  }
+  const created = await createClaimsAndPods(workload, plan);
+  await forEachConcurrently(plan.delete, (pod) => podControl.delete(workload, pod));
+  if (plan.status !== undefined) await workload.writeStatus(plan.status);
+  await pruneRevisions(sync, plan.deleteRevisions);
+  throwIfFailed(created);
+}
 
-  async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
-    const set = this.#sets.get(key);
-    if (set?.spec === undefined) {
-      this.#controller.ownWrites.forget(key);
-      return undefined;
-    }
-    const { caches, clock } = this.#context;
-    const owner = ownerOf('apps/v1', 'StatefulSet', set);
-    const sync: SyncContext = { key, regarding: referenceTo('apps/v1', 'StatefulSet', set), signal, done: [] };
-    const candidates = [
-      ...caches.pods.byIndex(BY_CONTROLLER, owner.uid),
-      ...caches.pods.byIndex(ORPHANS, owner.namespace),
-    ].filter((pod) => ordinalOf(set, pod) !== undefined);
-    const claimed = claim(owner, set.spec.selector, candidates);
-    const history = claim(owner, set.spec.selector, [
-      ...this.#revisions.byIndex(BY_CONTROLLER, owner.uid),
-      ...this.#revisions.byIndex(ORPHANS, owner.namespace),
-    ]);
-    if (claimed.adopt.length + claimed.release.length + history.adopt.length > 0) {
-      if (claimed.adopt.length + history.adopt.length > 0)
-        await confirmCanAdopt(this.#context.client, resources.statefulsets, owner, signal);
-      await forEachConcurrently(claimed.adopt, (pod) => this.#pods.adopt(sync, owner, pod));
-      await forEachConcurrently(claimed.release, (pod) => this.#pods.release(sync, owner.uid, pod));
-      await forEachConcurrently(history.adopt, (revision) => this.#history.adopt(sync, owner, revision));
-      this.#controller.logPlan(
-        key,
-        [set, ...claimed.adopt, ...claimed.release],
-        'adopting or releasing objects to match the selector',
-        sync.done,
+/** Creates the claims before the pods that mount them. */
+async function createClaimsAndPods(workload: Workload, plan: StatefulSetPlan): Promise<BatchResult> {
+  const { sync, owner } = workload;
+  try {
+    await forEachConcurrently(plan.createClaims, async (claim) => {
+      const created = await sync.create(resources.persistentvolumeclaims, claim).catch(ignoreErrors(isAlreadyExists));
+      if (created === undefined) return;
+      const { name } = created.metadata;
+      const pod = plan.create.find(({ spec }) =>
+        spec?.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === name),
       );
-      this.#controller.queue.add(key);
-      return undefined;
-    }
-    const claims = caches.of(resources.persistentvolumeclaims);
-    const plan = planStatefulSet({
-      set,
-      owner,
-      pods: claimed.owned,
-      revisions: history.owned,
-      claimOf: (name) => claims.get(`${owner.namespace}/${name}`),
-      nowMs: clock.now(),
+      const message = `create Claim ${name} Pod ${pod?.metadata?.name ?? ''} in StatefulSet ${owner.name} success`;
+      workload.event('Normal', 'SuccessfulCreate', message);
     });
-    try {
-      await this.#act(sync, set, plan);
-    } finally {
-      this.#controller.logPlan(key, [set, ...claimed.owned], plan.why, sync.done);
-    }
-    return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
+  } catch (error) {
+    const message = `create Claim for StatefulSet ${owner.name} failed error: ${errorMessage(error)}`;
+    if (!isNamespaceTerminating(error)) workload.event('Warning', 'FailedCreate', message);
+    return { succeeded: 0, failed: true, failure: error };
   }
-
-  async #act(sync: SyncContext, set: Stored<StatefulSet>, plan: StatefulSetPlan): Promise<void> {
-    const ready = await this.#history.ensure(sync, plan.revision);
-    if (!ready) {
-      const collisionCount = (set.status?.collisionCount ?? 0) + 1;
-      await this.#writeStatus(sync, set, { ...(set.status ?? { replicas: 0 }), collisionCount });
-      return;
-    }
-    await forEachConcurrently(plan.claimOwners, ({ claim: { metadata }, ownerReferences }) =>
-      this.#setClaimOwners(sync, metadata?.name ?? '', {
-        metadata: { resourceVersion: metadata?.resourceVersion, ownerReferences },
-      }),
-    );
-    for (const name of plan.claimConflicts) {
-      // "manging" is upstream's spelling.
-      const message = `PersistentVolumeClaim ${name} has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim`;
-      this.#recorder.event(sync.regarding, 'Warning', 'ConflictingController', message);
-    }
-    await forEachConcurrently(plan.relabel, async ({ pod, labels }) => {
-      await this.#pods.patch(sync, pod, 'relabel', { metadata: { labels } });
-      const message = `update Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name} successful`;
-      this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulUpdate', message);
-    });
-    for (const { pod, error } of plan.failures) {
-      const message = POD_EVENT_MESSAGES.notCreated(pod, set.metadata.name, error);
-      this.#recorder.event(sync.regarding, 'Warning', 'FailedCreate', message);
-    }
-    const created = await this.#create(sync, set, plan);
-    await forEachConcurrently(plan.delete, (pod) => this.#pods.delete(sync, pod));
-    if (plan.status !== undefined) await this.#writeStatus(sync, set, plan.status);
-    await this.#history.prune(sync, plan.deleteRevisions);
-    if (created.failed && !isNamespaceTerminating(created.failure)) throw created.failure;
-  }
-
-  /** Creates the claims before the pods that mount them. */
-  async #create(
-    sync: SyncContext,
-    set: Stored<StatefulSet>,
-    plan: StatefulSetPlan,
-  ): Promise<{ failed: boolean; failure: unknown }> {
-    const { client, caches } = this.#context;
-    const claims = caches.of(resources.persistentvolumeclaims);
-    try {
-      await forEachConcurrently(plan.createClaims, async (template) => {
-        try {
-          const created = await client.create(resources.persistentvolumeclaims, template, { signal: sync.signal });
-          const { name, resourceVersion } = created.metadata;
-          this.#controller.ownWrites.wrote(sync.key, claims, resourceVersion);
-          sync.done.push({ verb: 'create', key: `persistentvolumeclaims/${objectKey(created)}`, resourceVersion });
-          const pod = plan.create.find(({ spec }) =>
-            spec?.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === name),
-          );
-          const message = `create Claim ${name} Pod ${pod?.metadata?.name ?? ''} in StatefulSet ${set.metadata?.name} success`;
-          this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulCreate', message);
-        } catch (error) {
-          if (!isAlreadyExists(error)) throw error;
-        }
-      });
-    } catch (error) {
-      const message = `create Claim for StatefulSet ${set.metadata.name} failed error: ${errorMessage(error)}`;
-      if (!isNamespaceTerminating(error)) this.#recorder.event(sync.regarding, 'Warning', 'FailedCreate', message);
-      return { failed: true, failure: error };
-    }
-    return slowStart(plan.create.length, async (index) => {
-      const pod = plan.create[index];
-      if (pod !== undefined) await this.#pods.create(sync, pod);
-    });
-  }
-
-  async #setClaimOwners(sync: SyncContext, name: string, patch: object): Promise<void> {
-    const { client, caches } = this.#context;
-    const namespace = sync.regarding.namespace ?? '';
-    try {
-      const written = await client.patch(resources.persistentvolumeclaims, name, patch, {
-        namespace,
-        signal: sync.signal,
-      });
-      const { resourceVersion } = written.metadata;
-      this.#controller.ownWrites.wrote(sync.key, caches.of(resources.persistentvolumeclaims), resourceVersion);
-      sync.done.push({ verb: 'set-owner', key: `persistentvolumeclaims/${namespace}/${name}`, resourceVersion });
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
-  }
-
-  async #writeStatus(sync: SyncContext, set: Stored<StatefulSet>, status: StatefulSetStatus): Promise<void> {
-    const options = { subresource: 'status', signal: sync.signal };
-    const written = await this.#context.client.update(resources.statefulsets, { ...set, status }, options);
-    const { resourceVersion } = written.metadata;
-    this.#controller.ownWrites.wrote(sync.key, this.#sets, resourceVersion);
-    sync.done.push({ verb: 'update-status', key: `statefulsets/${sync.key}`, resourceVersion });
-  }
+  return podControl.createAll(workload, plan.create);
 }

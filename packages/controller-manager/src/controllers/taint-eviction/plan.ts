@@ -1,5 +1,5 @@
 import { type Node, type Pod, type Taint, type Toleration, tolerates } from '@wherry/api';
-import { timeMs } from '../../pods/readiness.ts';
+import { parseApiTime } from '@wherry/formats';
 
 export type EvictionPlan =
   | { readonly kind: 'stay' }
@@ -38,8 +38,8 @@ function toleratedMs(tolerations: readonly Toleration[]): number {
 }
 
 function sinceMs(pod: Pod, taint: Taint, firstSeenMs: number): number {
-  const tainted = timeMs(taint.timeAdded);
+  const tainted = parseApiTime(taint.timeAdded);
   if (tainted === undefined) return firstSeenMs;
-  const arrived = timeMs(pod.status?.startTime) ?? timeMs(pod.metadata?.creationTimestamp) ?? 0;
+  const arrived = parseApiTime(pod.status?.startTime) ?? parseApiTime(pod.metadata?.creationTimestamp) ?? 0;
   return Math.max(tainted, arrived);
 }

@@ -1,5 +1,5 @@
 import type { Job } from '@wherry/api';
-import { timeMs } from '../../pods/readiness.ts';
+import { parseApiTime } from '@wherry/formats';
 
 /** Milliseconds until a finished Job is deleted, 0 if it is due; undefined if it has no TTL or has not finished. */
 export function timeToLiveMs(job: Job, nowMs: number): number | undefined {
@@ -8,6 +8,6 @@ export function timeToLiveMs(job: Job, nowMs: number): number | undefined {
   const finished = job.status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   );
-  const finishedMs = timeMs(finished?.lastTransitionTime);
+  const finishedMs = parseApiTime(finished?.lastTransitionTime);
   return finishedMs === undefined ? undefined : Math.max(0, finishedMs + seconds * 1000 - nowMs);
 }
