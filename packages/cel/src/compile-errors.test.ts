@@ -10,7 +10,7 @@ const environment = kubernetesEnvironment({ object: DYN, request, ...AUTHORIZER_
 
 function refusal(source: string): string | undefined {
   const compiled = environment.compile(source);
-  return 'refusal' in compiled ? (compiled.issues ?? compiled.refusal) : undefined;
+  return 'error' in compiled ? (compiled.issues ?? compiled.error) : undefined;
 }
 
 /** Position and message from the official kube-apiserver, for the same expressions in a ValidatingAdmissionPolicy. */

@@ -1,7 +1,7 @@
 // The Common Expression Language as Kubernetes uses it. See DESIGN.md.
 
 export { estimateCost } from './cost/estimate.ts';
-export { patternOf, patternProblem, SEARCH_STEPS_MAX } from './functions/patterns.ts';
+export { cachedPattern, patternProblem, SEARCH_STEPS_MAX } from './functions/patterns.ts';
 export * from './kubernetes/admission.ts';
 export * from './kubernetes/authorizer.ts';
 export * from './kubernetes/devices.ts';

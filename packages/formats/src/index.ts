@@ -4,6 +4,7 @@ export * from './cron/schedule.ts';
 export { messageOf } from './go/error-text.ts';
 export { goText } from './go/go-text.ts';
 export { urlProblem } from './go/go-url.ts';
+export * from './go/semver.ts';
 export * from './hash/fnv.ts';
 export { privateCopy } from './json/deep-copy.ts';
 export { withoutUndefined } from './json/defined.ts';

@@ -1,4 +1,4 @@
-import { resources } from '@wherry/api';
+import { resources, type Stored } from '@wherry/api';
 import type { ApiClient, InformerFactory, SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { Cluster } from './cluster/cluster.ts';
@@ -57,9 +57,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   const metrics = createSchedulerMetrics(options.metrics);
   // Extenders receive whole pods and nodes, so those are not projected.
   const hasExtenders = extenders.length > 0;
-  const namespaced = {
-    [BY_NAMESPACE]: (object: { metadata?: { namespace?: string } }) => [object.metadata?.namespace ?? ''],
-  };
+  const namespaced = { [BY_NAMESPACE]: ({ metadata }: Stored) => [metadata.namespace ?? ''] };
   const pods = informers.informer(resources.pods, {
     fieldSelector: UNFINISHED,
     project: hasExtenders ? withEffectiveRequests : projectPod,

@@ -1,5 +1,4 @@
-import type { Stored } from '@wherry/api';
-import { isNotFound } from '@wherry/api';
+import { ignoreErrors, isNotFound, type Stored } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { type Checkpoint, checkpoints, type VerticalPodAutoscaler } from './api/types.ts';
@@ -51,15 +50,7 @@ export class CheckpointStore {
       const { name, namespace = '' } = metadata;
       const key = `${namespace}/${spec?.vpaObjectName}`;
       const isKept = autoscalers.get(key) !== undefined && (containersOf(key)?.has(spec?.containerName ?? '') ?? true);
-      if (!isKept) await this.#delete(name, namespace, signal);
-    }
-  }
-
-  async #delete(name: string, namespace: string, signal: AbortSignal): Promise<void> {
-    try {
-      await this.#client.delete(checkpoints, name, { namespace, signal });
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
+      if (!isKept) await this.#client.delete(checkpoints, name, { namespace, signal }).catch(ignoreErrors(isNotFound));
     }
   }
 }

@@ -8,6 +8,7 @@ import {
   statusErrorOf,
 } from '@wherry/api';
 import { type ApiClient, readBody } from '@wherry/client';
+import { messageOf } from '@wherry/formats';
 import { targetKey } from './recommendation/target.ts';
 
 type Reference = Pick<OwnerReference, 'kind' | 'name'> & { readonly apiVersion?: string };
@@ -73,7 +74,7 @@ export class Owners {
       const reason =
         kind in wellKnown
           ? `${kind} ${namespace}/${name} does not exist`
-          : `unhandled targetRef ${apiVersion} / ${kind} / ${name}, last error ${error instanceof Error ? error.message : error}`;
+          : `unhandled targetRef ${apiVersion} / ${kind} / ${name}, last error ${messageOf(error)}`;
       return `Cannot read targetRef. Reason: ${reason}`;
     }
     const top = await this.#topmost(namespace, target);

@@ -13,7 +13,7 @@ import {
   SelectorError,
   valuesAtPath,
 } from '@wherry/api';
-import { DYN, kubernetesEnvironment, patternOf, patternProblem } from '@wherry/cel';
+import { cachedPattern, DYN, kubernetesEnvironment, patternProblem } from '@wherry/cel';
 import { type Json, type JsonObject, jsonSyntaxProblem } from '@wherry/formats';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -134,7 +134,7 @@ export function fuzzParsers(seed: number, numRuns: number): void {
     textOf('a (a|bc) ( (?: (?i) ) | * + ? {9} {2,30} {20,} {0} [ ] [a-z] [:alpha:] ^ \\Q \\E \\ \\pL \\x{41} { }'),
     (source) => {
       if (patternProblem(source) !== undefined) return;
-      expect(patternOf(source).programFor('').programSize()).toBeLessThanOrEqual(
+      expect(cachedPattern(source).programFor('').programSize()).toBeLessThanOrEqual(
         Math.min(patternSize(source), PATTERN_SIZE_MAX),
       );
     },

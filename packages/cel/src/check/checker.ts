@@ -1,15 +1,15 @@
 // Upstream: cel-go, checker/checker.go.
 import type { Overload } from '../functions/declaration.ts';
-import type {
-  Call,
-  Comprehension,
-  Expression,
-  ListLiteral,
-  MapLiteral,
-  ObjectLiteral,
-  Select,
+import {
+  type Call,
+  type Comprehension,
+  type Expression,
+  type ListLiteral,
+  type MapLiteral,
+  type ObjectLiteral,
+  qualifiedName,
+  type Select,
 } from '../syntax/expression.ts';
-import { qualifiedName } from '../syntax/expression.ts';
 import type { Issue } from '../syntax/issue.ts';
 import { assign, type Bindings, hasMoreParts, mostGeneral, substitute } from '../types/assign.ts';
 import {
@@ -40,14 +40,17 @@ export interface Declarations {
   readonly objects: (name: string) => Type | undefined;
 }
 
+interface ResolvedCall {
+  /** The candidates. */
+  readonly overloads: readonly Overload[];
+  /** Undefined for a global function, also one with a dotted name. */
+  readonly target: Expression | undefined;
+}
+
 export interface Checked {
   readonly expression: Expression;
   readonly types: ReadonlyMap<Expression, Type>;
-  /** The candidate overloads of each call. `target` is undefined for a global function, also one with a dotted name. */
-  readonly calls: ReadonlyMap<
-    Call,
-    { readonly overloads: readonly Overload[]; readonly target: Expression | undefined }
-  >;
+  readonly calls: ReadonlyMap<Call, ResolvedCall>;
   /** The selections that are really a variable with a dotted name, such as `authorizer.requestResource`. */
   readonly names: ReadonlyMap<Expression, string>;
   readonly issues: readonly Issue[];
@@ -63,10 +66,7 @@ export function check(expression: Expression, declarations: Declarations): Check
 class Checker {
   readonly #declarations: Declarations;
   readonly #types = new Map<Expression, Type>();
-  readonly #calls = new Map<
-    Call,
-    { readonly overloads: readonly Overload[]; readonly target: Expression | undefined }
-  >();
+  readonly #calls = new Map<Call, ResolvedCall>();
   readonly #names = new Map<Expression, string>();
   readonly #issues: Issue[] = [];
   /** Innermost last. */

@@ -70,7 +70,7 @@ const factors: readonly (readonly [string, number])[] = [
 describe('estimateCost', () => {
   it.each(factors)('%s is %d times the cost limit', (source, factor) => {
     const compiled = environment.compile(source);
-    if ('refusal' in compiled || root === undefined) throw new Error('The rule does not compile');
+    if ('error' in compiled || root === undefined) throw new Error('The rule does not compile');
     const { max } = estimateCost(compiled.program.checked, (path) => sizeMaxAt(root, path));
     expect(max / 10_000_000).toBeCloseTo(factor, 5);
   });

@@ -1,7 +1,7 @@
 // Extra cost, charged before a call whose work or result can far exceed what upstream's cost model assumes. An ordinary
 // call has no surcharge, so its cost equals upstream's.
 import { Matches } from '../functions/find-all.ts';
-import { patternOf, SEARCH_STEPS_MAX } from '../functions/patterns.ts';
+import { cachedPattern, SEARCH_STEPS_MAX } from '../functions/patterns.ts';
 import { ListValue, MapValue, Optional, sizeOf, type Value } from '../values/value.ts';
 import { CHARACTER } from './actual.ts';
 
@@ -44,7 +44,7 @@ const comparing: Surcharge = ([one = null, other = null]) =>
 
 const searching: Surcharge = ([text, source], [, isLiteral]) => {
   if (typeof text !== 'string' || typeof source !== 'string') return 0;
-  const { size } = patternOf(source);
+  const { size } = cachedPattern(source);
   const steps = size * (1 + text.length);
   const isOrdinary = size <= INSTRUCTIONS_FREE && steps <= SEARCH_STEPS_FREE;
   const compiling = isLiteral === true && size <= INSTRUCTIONS_FREE ? 0 : Math.min(size, UNITS_MAX / 10);

@@ -5,6 +5,8 @@ import {
   ArrayList,
   type Duration,
   Failure,
+  isInt,
+  isUint,
   type ListValue,
   type MapValue,
   NO_OVERLOAD,
@@ -14,13 +16,9 @@ import {
 } from '../values/value.ts';
 import { declare, type Overload } from './declaration.ts';
 
-const INT_MAX = 2n ** 63n - 1n;
-const UINT_MAX = 2n ** 64n - 1n;
-
-const int = (value: bigint): Value =>
-  value > INT_MAX || value < -INT_MAX - 1n ? new Failure('integer overflow') : value;
-const uint = (value: bigint): Value =>
-  value > UINT_MAX || value < 0n ? new Failure('unsigned integer overflow') : new Uint(value);
+export const int = (value: bigint): Value => (isInt(value) ? value : new Failure('integer overflow'));
+export const uint = (value: bigint): Value =>
+  isUint(value) ? new Uint(value) : new Failure('unsigned integer overflow');
 
 const byZero = new Failure('division by zero');
 const modulusByZero = new Failure('modulus by zero');

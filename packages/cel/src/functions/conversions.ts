@@ -1,4 +1,5 @@
 // Upstream: cel-go, common/stdlib/standard.go.
+
 import { ownValue } from '@wherry/formats';
 import {
   formatDuration,
@@ -18,21 +19,15 @@ import {
   Uint,
   type Value,
 } from '../values/value.ts';
+import { int, uint } from './arithmetic.ts';
 import { declare, type Overload } from './declaration.ts';
 
 const SECOND = 1_000_000_000n;
-const INT_MAX = 2n ** 63n - 1n;
-const UINT_MAX = 2n ** 64n - 1n;
 
 const identity = (value: Value): Value => value;
 const size = (value: Value): Value => BigInt(sizeOf(value));
 const conversionError = (from: string, to: string): Failure =>
   new Failure(`type conversion error from '${from}' to '${to}'`);
-
-const intFrom = (value: bigint): Value =>
-  value > INT_MAX || value < -INT_MAX - 1n ? new Failure('integer overflow') : value;
-const uintFrom = (value: bigint): Value =>
-  value > UINT_MAX || value < 0n ? new Failure('unsigned integer overflow') : new Uint(value);
 
 /** As Go's `%g`: the shortest form, with an exponent for very large and very small values. */
 export function formatDouble(value: number): string {
@@ -49,21 +44,21 @@ const BOOLS: Readonly<Record<string, boolean>> = {
 
 const conversions = declare({
   'int(int): int': identity,
-  'int(uint): int': (value: Uint) => intFrom(value.value),
+  'int(uint): int': (value: Uint) => int(value.value),
   'int(double): int': (value: number) =>
     Math.abs(value) < 2 ** 63 ? BigInt(Math.trunc(value)) : new Failure('integer overflow'),
   'int(string): int': (text: string) =>
     /^[+-]?\d+$/.test(text)
-      ? orConversionError(intFrom(BigInt(text.replace('+', ''))), 'int')
+      ? orConversionError(int(BigInt(text.replace('+', ''))), 'int')
       : conversionError('string', 'int'),
   'int(timestamp): int': ({ nanos }: Timestamp) => (nanos - (((nanos % SECOND) + SECOND) % SECOND)) / SECOND,
   'int(duration): int': ({ nanos }: Duration) => nanos,
   'uint(uint): uint': identity,
-  'uint(int): uint': uintFrom,
+  'uint(int): uint': uint,
   'uint(double): uint': (value: number) =>
     value > -1 && value < 2 ** 64 ? new Uint(BigInt(Math.trunc(value))) : new Failure('unsigned integer overflow'),
   'uint(string): uint': (text: string) =>
-    /^\d+$/.test(text) ? orConversionError(uintFrom(BigInt(text)), 'uint') : conversionError('string', 'uint'),
+    /^\d+$/.test(text) ? orConversionError(uint(BigInt(text)), 'uint') : conversionError('string', 'uint'),
   'double(double): double': identity,
   'double(int): double': (value: bigint) => Number(value),
   'double(uint): double': (value: Uint) => Number(value.value),

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/cel/library/lists.go; cel-go, ext/lists.go, ext/sets.go.
 
 import { compare, equal } from '../values/equality.ts';
-import { ArrayList, Duration, Failure, type ListValue, NO_OVERLOAD, Uint, type Value } from '../values/value.ts';
+import { ArrayList, Duration, Failure, ListValue, NO_OVERLOAD, Uint, type Value } from '../values/value.ts';
 import { ValueSet } from '../values/value-set.ts';
 import { operators } from './arithmetic.ts';
 import { declare, type Overload } from './declaration.ts';
@@ -83,12 +83,9 @@ function slice(list: ListValue, start: bigint, end: bigint): Value {
 function flatten(list: ListValue, depth: bigint): Value {
   if (depth < 0n) return new Failure('level must be non-negative');
   const flat = (nested: ListValue, levels: bigint): Value[] =>
-    [...nested].flatMap((value) => (isList(value) && levels > 0n ? flat(value, levels - 1n) : [value]));
+    [...nested].flatMap((value) => (value instanceof ListValue && levels > 0n ? flat(value, levels - 1n) : [value]));
   return new ArrayList(flat(list, depth));
 }
-
-const isList = (value: Value): value is ListValue =>
-  typeof value === 'object' && value !== null && 'at' in value && 'size' in value;
 
 function sortBy(list: ListValue, keys: ListValue): Value {
   const pairs = [...list].map((value, index) => ({ value, key: keys.at(index) }));

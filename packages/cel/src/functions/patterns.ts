@@ -36,7 +36,7 @@ class Pattern {
 }
 
 /** Do not keep the result: the cache bounds the memory of patterns only if it holds the last reference. */
-export function patternOf(source: string): Pattern {
+export function cachedPattern(source: string): Pattern {
   if (cacheSize > CACHE_SIZE_MAX) {
     cache.clear();
     cacheSize = 0;

@@ -4,10 +4,10 @@ import { type RE2JS, RE2JSException } from 're2js';
 import { ArrayList, characters, Failure, type ListValue, type Value } from '../values/value.ts';
 import { declare, type Overload } from './declaration.ts';
 import { findAll } from './find-all.ts';
-import { patternOf, patternProblem } from './patterns.ts';
+import { cachedPattern, patternProblem } from './patterns.ts';
 
 function compilePattern(source: string, text: string): RE2JS | Failure {
-  const pattern = patternOf(source);
+  const pattern = cachedPattern(source);
   if (pattern.size > PATTERN_SIZE_MAX) return new Failure(patternProblem(source) ?? '');
   try {
     return pattern.programFor(text);

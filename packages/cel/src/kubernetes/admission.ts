@@ -1,5 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/cel/compile.go.
-import type { Compiled, Environment } from '../program/environment.ts';
+import { type Compiled, compileError, type Environment } from '../program/environment.ts';
 import {
   BOOL,
   DYN,
@@ -112,11 +112,11 @@ export function admissionEnvironment({
 /** Compiles an expression and checks that its type is one of `expected`. An empty list accepts any type. */
 export function compileTo(environment: Environment, source: string, expected: readonly Type[]): Compiled {
   const compiled = environment.compile(source);
-  if ('refusal' in compiled) return compiled;
+  if ('error' in compiled) return compiled;
   const { type } = compiled.program;
   if (expected.length === 0 || expected.some((candidate) => sameType(candidate, type))) return compiled;
   const names = expected.map(declaredName);
   const description = names.length === 1 ? names[0] : `one of [${names.join(' ')}]`;
   const issues = `must evaluate to ${description} but got ${declaredName(type)}`;
-  return { refusal: issues, issues };
+  return compileError(issues, issues);
 }

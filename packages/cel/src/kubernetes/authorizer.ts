@@ -56,10 +56,6 @@ class CheckValue extends OpaqueValue {
     this.attributes = attributes;
   }
 
-  override equals(other: OpaqueValue): boolean {
-    return other === this;
-  }
-
   /** The next value of the builder chain, with more attributes set. */
   with(name: string, more: Partial<AuthorizationQuestion>): CheckValue {
     return new CheckValue(name, this.authorize, { ...this.attributes, ...more });
@@ -73,10 +69,6 @@ class DecisionValue extends OpaqueValue {
   constructor(decision: AuthorizationAnswer) {
     super();
     this.decision = decision;
-  }
-
-  override equals(other: OpaqueValue): boolean {
-    return other === this;
   }
 }
 

@@ -29,8 +29,8 @@ describe('device selectors', () => {
     ['device.attributes == 1', expect.stringContaining("applied to '(map(string, map(string, any)), int)'")],
     ['device.driver', 'must evaluate to bool or the unknown type, not string'],
     ['object.x', expect.stringContaining("undeclared reference to 'object'")],
-  ])('%s is refused', (source, refusal) => {
-    expect(compileDeviceSelector(source)).toMatchObject({ refusal });
+  ])('%s is refused', (source, error) => {
+    expect(compileDeviceSelector(source)).toMatchObject({ error, refusal: error });
   });
 
   it('rejects a selector above the cost limit', () => {

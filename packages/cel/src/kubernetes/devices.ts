@@ -1,8 +1,9 @@
 // Upstream: k8s.io/dynamic-resource-allocation/cel/compile.go.
+
 import { parseQuantity } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { estimateCost, type SizeMax } from '../cost/estimate.ts';
-import type { Environment, Program } from '../program/environment.ts';
+import { type Compiled, compileError, type Environment } from '../program/environment.ts';
 import { ANY, BOOL, mapOf, objectType, opaque, STRING, type Type, typeName } from '../types/type.ts';
 import { EntryMap, MapValue, type Value } from '../values/value.ts';
 import { kubernetesEnvironment } from './environment.ts';
@@ -45,18 +46,15 @@ const SIZES: Readonly<Record<string, number>> = {
 };
 const deviceSizeMax: SizeMax = (path) => ownValue(SIZES, path.slice(1).join('.'));
 
-export type DeviceSelector =
-  | { readonly program: Program }
-  | { readonly refusal: string }
-  | { readonly isTooComplex: true };
+export type DeviceSelector = Compiled | { readonly isTooComplex: true };
 
 /** Compiles the CEL selector of a DeviceClass or ResourceClaim. */
 export function compileDeviceSelector(source: string): DeviceSelector {
   const compiled = environment.compile(source);
-  if ('refusal' in compiled) return compiled;
+  if ('error' in compiled) return compiled;
   const { type, checked } = compiled.program;
   if (type.kind !== BOOL.kind && type.kind !== ANY.kind) {
-    return { refusal: `must evaluate to bool or the unknown type, not ${typeName(type)}` };
+    return compileError(`must evaluate to bool or the unknown type, not ${typeName(type)}`);
   }
   return estimateCost(checked, deviceSizeMax).max > SELECTOR_COST_MAX ? { isTooComplex: true } : compiled;
 }

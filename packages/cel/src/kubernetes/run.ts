@@ -43,7 +43,7 @@ export type Variables = Readonly<Record<string, Value>>;
 
 /** @throws OutOfBudget */
 export function run({ source, compiled }: Expression, variables: Variables, budget: Budget): Result {
-  if ('refusal' in compiled) return { failure: `compilation error: ${compiled.refusal}` };
+  if ('error' in compiled) return { failure: `compilation error: ${compiled.error}` };
   const outcome = compiled.program.evaluate(variables);
   budget.spend(outcome.cost);
   return 'value' in outcome ? outcome : { failure: `expression '${source}' resulted in error: ${outcome.failure}` };
@@ -115,7 +115,7 @@ export class LazyVariables extends MapValue {
 
   #evaluate(name: string, { compiled }: Expression): Value {
     const prefix = `composited variable ${JSON.stringify(name)} fails to`;
-    if ('refusal' in compiled) return new Failure(`${prefix} compile: ${compiled.refusal}`);
+    if ('error' in compiled) return new Failure(`${prefix} compile: ${compiled.error}`);
     const outcome = compiled.program.evaluate(this.#variables);
     this.#budget.spend(outcome.cost);
     return 'value' in outcome ? outcome.value : new Failure(`${prefix} evaluate: ${outcome.failure}`);

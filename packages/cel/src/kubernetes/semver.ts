@@ -1,18 +1,18 @@
 // Upstream: k8s.io/apiserver/pkg/cel/library/semverlib.go.
+import { compareSemver, parseSemver, type Semver } from '@wherry/formats';
 import { declare, type Overload } from '../functions/declaration.ts';
 import { opaque } from '../types/type.ts';
 import { Failure, OpaqueValue, type Value } from '../values/value.ts';
 
-/** A semantic version: three numbers and the pre-release identifiers. Build metadata is ignored. */
-export class SemverValue extends OpaqueValue {
+class SemverValue extends OpaqueValue {
   readonly type = opaque('kubernetes.Semver');
+  readonly version: Semver;
   readonly numbers: readonly bigint[];
-  readonly preRelease: readonly string[];
 
-  constructor(numbers: readonly bigint[], preRelease: readonly string[]) {
+  constructor(version: Semver) {
     super();
-    this.numbers = numbers;
-    this.preRelease = preRelease;
+    this.version = version;
+    this.numbers = version.numbers.map(BigInt);
   }
 
   override equals(other: OpaqueValue): boolean {
@@ -20,39 +20,10 @@ export class SemverValue extends OpaqueValue {
   }
 }
 
-const PARTS = ['major', 'minor', 'patch'];
-
-/** The error messages are those of blang/semver, and name the first invalid part. */
 export function parseVersion(text: string): SemverValue | Failure {
-  if (text === '') return new Failure('Version string empty');
-  const [, core = '', preRelease, build] = /^([^+-]*)(?:-([^+]*))?(?:\+(.*))?$/s.exec(text) ?? [];
-  const numbers = core.split('.');
-  if (numbers.length !== 3) return new Failure('No Major.Minor.Patch elements found');
-  for (const [at, number] of numbers.entries()) {
-    if (!/^\d+$/.test(number))
-      return new Failure(`Invalid character(s) found in ${PARTS[at]} number ${JSON.stringify(number)}`);
-    if (/^0\d/.test(number))
-      return new Failure(
-        `${capital(PARTS[at] as string)} number must not contain leading zeroes ${JSON.stringify(number)}`,
-      );
-  }
-  const identifiers = preRelease?.split('.') ?? [];
-  for (const part of identifiers) {
-    if (part === '') return new Failure('Prerelease is empty');
-    if (/^0\d+$/.test(part))
-      return new Failure(`Numeric PreRelease version must not contain leading zeroes ${JSON.stringify(part)}`);
-    if (/[^0-9A-Za-z-]/.test(part))
-      return new Failure(`Invalid character(s) found in prerelease ${JSON.stringify(part)}`);
-  }
-  for (const part of build?.split('.') ?? []) {
-    if (part === '') return new Failure('Build meta data is empty');
-    if (/[^0-9A-Za-z-]/.test(part))
-      return new Failure(`Invalid character(s) found in build meta data ${JSON.stringify(part)}`);
-  }
-  return new SemverValue(numbers.map(BigInt), identifiers);
+  const version = parseSemver(text);
+  return typeof version === 'string' ? new Failure(version) : new SemverValue(version);
 }
-
-const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
 /** Also accepts versions such as "v1.02": it drops the v and leading zeros, and adds missing numbers. */
 function parseNormalized(text: string): SemverValue | Failure {
@@ -65,30 +36,7 @@ function parseNormalized(text: string): SemverValue | Failure {
   return parseVersion([...trimmed, '0', '0'].slice(0, 3).join('.'));
 }
 
-export function compareVersions(one: SemverValue, other: SemverValue): number {
-  for (const [at, number] of one.numbers.entries()) {
-    const otherPart = other.numbers[at] as bigint;
-    if (number !== otherPart) return number > otherPart ? 1 : -1;
-  }
-  // A release is newer than its pre-releases.
-  if (one.preRelease.length === 0 || other.preRelease.length === 0)
-    return Math.sign(other.preRelease.length - one.preRelease.length);
-  for (const [at, part] of one.preRelease.entries()) {
-    const otherPart = other.preRelease[at];
-    if (otherPart === undefined) return 1;
-    const order = comparePart(part, otherPart);
-    if (order !== 0) return order;
-  }
-  return one.preRelease.length === other.preRelease.length ? 0 : -1;
-}
-
-function comparePart(one: string, other: string): number {
-  const isNumber = /^\d+$/.test(one);
-  const isOtherNumber = /^\d+$/.test(other);
-  if (isNumber !== isOtherNumber) return isNumber ? -1 : 1;
-  if (one === other) return 0;
-  return (isNumber ? BigInt(one) > BigInt(other) : one > other) ? 1 : -1;
-}
+const compareVersions = (one: SemverValue, other: SemverValue): number => compareSemver(one.version, other.version);
 
 const read = (text: string, normalize = false): SemverValue | Failure =>
   normalize ? parseNormalized(text) : parseVersion(text);

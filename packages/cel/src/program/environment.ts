@@ -41,6 +41,8 @@ export interface Program {
 
 /** A compile error, with upstream's message. */
 export interface CompileError {
+  readonly error: string;
+  /** @deprecated Use `error`. */
   readonly refusal: string;
   /**
    * The parser's or checker's issues. Undefined if constant folding failed, which upstream reports as an internal
@@ -92,21 +94,25 @@ export class Environment {
 
   compile(source: string): Compiled {
     const parsed = parse(source, this.#bind);
-    if ('issues' in parsed) return compileError(source, parsed.issues);
+    if ('issues' in parsed) return issuesError(source, parsed.issues);
     const checked = check(parsed.expression, this.#declarations);
     const issues = checked.issues.length > 0 ? checked.issues : checkLiterals(checked);
-    if (issues.length > 0) return compileError(source, issues);
+    if (issues.length > 0) return issuesError(source, issues);
     const failure = constantFailure(checked);
-    if (failure !== undefined) return { refusal: `program instantiation failed: ${failure}` };
+    if (failure !== undefined) return compileError(`program instantiation failed: ${failure}`);
     const step = new Planner(checked).plan(parsed.expression);
     const type = checked.types.get(parsed.expression) ?? DYN;
     return { program: { type, checked, evaluate: (variables, costMax) => evaluate(step, variables, costMax) } };
   }
 }
 
-function compileError(source: string, found: readonly Issue[]): CompileError {
+export function compileError(error: string, issues?: string): CompileError {
+  return { error, refusal: error, ...(issues !== undefined && { issues }) };
+}
+
+function issuesError(source: string, found: readonly Issue[]): CompileError {
   const issues = formatIssues(source, found);
-  return { refusal: `compilation failed: ${issues}`, issues };
+  return compileError(`compilation failed: ${issues}`, issues);
 }
 
 /** Overloads by function name. */

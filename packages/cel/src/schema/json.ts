@@ -49,10 +49,16 @@ function fromDeclared(json: unknown, declaration: Declaration): Value {
       return typeof json === 'boolean' ? json : new Failure(`invalid data, expected bool, got ${typeof json}`);
     case 'dyn':
       return fromJson(json);
-    default:
+    case 'string':
+    case 'bytes':
+    case 'timestamp':
+    case 'duration':
       return typeof json === 'string'
         ? fromString(json, schema.format)
         : new Failure(`invalid data, expected string, got ${typeof json}`);
+    default:
+      type.kind satisfies 'uint' | 'null' | 'any' | 'error' | 'type' | 'opaque' | 'parameter';
+      throw new Error(`Cannot convert JSON to ${type.kind}: no schema declares that type`);
   }
 }
 

@@ -86,6 +86,11 @@ export interface Comprehension {
 /** The accumulator of macros. It is not a valid identifier, so it cannot collide with a variable. */
 export const ACCUMULATOR = '@result';
 
+/** The call of an operator or global function. */
+export function call(name: string, offset: number, ...args: readonly Expression[]): Call {
+  return { kind: 'call', offset, name, target: undefined, arguments: args };
+}
+
 /** The dotted name `a.b.c`, if the expression consists only of selections on an identifier. */
 export function qualifiedName(expression: Expression): string | undefined {
   if (expression.kind === 'identifier') return expression.name;

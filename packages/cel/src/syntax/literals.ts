@@ -1,20 +1,17 @@
 // Upstream: cel-go, parser/unescape.go.
-import { Uint, type Value } from '../values/value.ts';
+import { isInt, isUint, Uint, type Value } from '../values/value.ts';
 import type { Token } from './tokens.ts';
-
-const INT_MAX = 2n ** 63n - 1n;
-const UINT_MAX = 2n ** 64n - 1n;
 
 /** The value of a literal token, or upstream's error message. */
 export function literalValue(token: Token, negative: boolean): { readonly value: Value } | { readonly error: string } {
   switch (token.kind) {
     case 'int': {
       const value = negative ? -BigInt(token.text) : BigInt(token.text);
-      return value > INT_MAX || value < -INT_MAX - 1n ? { error: 'invalid int literal' } : { value };
+      return isInt(value) ? { value } : { error: 'invalid int literal' };
     }
     case 'uint': {
       const value = BigInt(token.text.slice(0, -1));
-      return value > UINT_MAX ? { error: 'invalid uint literal' } : { value: new Uint(value) };
+      return isUint(value) ? { value: new Uint(value) } : { error: 'invalid uint literal' };
     }
     case 'double': {
       const value = Number(token.text);

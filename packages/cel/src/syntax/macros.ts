@@ -3,6 +3,7 @@ import {
   ACCUMULATOR,
   type Call,
   type Comprehension,
+  call,
   type Expression,
   type Identifier,
   type Literal,
@@ -59,14 +60,9 @@ function presence(argument: Expression, offset: number): Expression | Issue {
 }
 
 const literal = (value: Literal['value'], offset: number): Literal => ({ kind: 'literal', offset, value });
-const accumulator = (offset: number): Identifier => ({ kind: 'identifier', offset, name: ACCUMULATOR });
-const call = (name: string, offset: number, ...args: readonly Expression[]): Call => ({
-  kind: 'call',
-  offset,
-  name,
-  target: undefined,
-  arguments: args,
-});
+const identifier = (name: string, offset: number): Identifier => ({ kind: 'identifier', offset, name });
+const accumulator = (offset: number): Identifier => identifier(ACCUMULATOR, offset);
+const firstVariable = ({ variables, offset }: MacroCall): Identifier => identifier(variables[0] as string, offset);
 const listOf = (offset: number, ...values: readonly Expression[]): Expression => ({
   kind: 'list',
   offset,
@@ -86,23 +82,23 @@ const comprehension = ({ target, variables, offset }: MacroCall, steps: Steps): 
   ...steps,
 });
 
-const all = (macroCall: MacroCall): Expression =>
-  comprehension(macroCall, {
-    start: literal(true, macroCall.offset),
-    condition: call('@not_strictly_false', macroCall.offset, accumulator(macroCall.offset)),
-    step: call('_&&_', macroCall.offset, accumulator(macroCall.offset), macroCall.rest[0] as Expression),
+const all = (macroCall: MacroCall): Expression => {
+  const { offset, rest } = macroCall;
+  return comprehension(macroCall, {
+    start: literal(true, offset),
+    condition: call('@not_strictly_false', offset, accumulator(offset)),
+    step: call('_&&_', offset, accumulator(offset), rest[0] as Expression),
   });
+};
 
-const exists = (macroCall: MacroCall): Expression =>
-  comprehension(macroCall, {
-    start: literal(false, macroCall.offset),
-    condition: call(
-      '@not_strictly_false',
-      macroCall.offset,
-      call('!_', macroCall.offset, accumulator(macroCall.offset)),
-    ),
-    step: call('_||_', macroCall.offset, accumulator(macroCall.offset), macroCall.rest[0] as Expression),
+const exists = (macroCall: MacroCall): Expression => {
+  const { offset, rest } = macroCall;
+  return comprehension(macroCall, {
+    start: literal(false, offset),
+    condition: call('@not_strictly_false', offset, call('!_', offset, accumulator(offset))),
+    step: call('_||_', offset, accumulator(offset), rest[0] as Expression),
   });
+};
 
 const existsOne = (macroCall: MacroCall): Expression => {
   const { offset, rest } = macroCall;
@@ -133,25 +129,13 @@ const map = collecting(
 );
 
 const filter = (macroCall: MacroCall): Expression =>
-  map({
-    ...macroCall,
-    rest: [
-      macroCall.rest[0] as Expression,
-      { kind: 'identifier', offset: macroCall.offset, name: macroCall.variables[0] as string },
-    ],
-  });
+  map({ ...macroCall, rest: [macroCall.rest[0] as Expression, firstVariable(macroCall)] });
 
 const emptyMap = (offset: number): Expression => ({ kind: 'map', offset, entries: [] });
 
 const transformMap = (macroCall: MacroCall): Expression =>
   collecting(emptyMap, (offset, transform) =>
-    call(
-      'cel.@mapInsert',
-      offset,
-      accumulator(offset),
-      { kind: 'identifier', offset, name: macroCall.variables[0] as string },
-      transform,
-    ),
+    call('cel.@mapInsert', offset, accumulator(offset), firstVariable(macroCall), transform),
   )(macroCall);
 
 const transformMapEntry = collecting(emptyMap, (offset, transform) =>
@@ -167,7 +151,7 @@ const bindName = (variable: string, value: Expression, result: Expression, offse
   accumulator: variable,
   start: value,
   condition: literal(false, offset),
-  step: { kind: 'identifier', offset, name: variable },
+  step: identifier(variable, offset),
   result,
 });
 

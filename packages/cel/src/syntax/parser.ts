@@ -1,6 +1,13 @@
 // A recursive descent parser that reproduces the error messages of upstream's ANTLR parser.
 // Upstream: cel-go, parser/parser.go.
-import type { Call, Expression, ListLiteral, MapLiteral, ObjectLiteral } from './expression.ts';
+import {
+  type Call,
+  call,
+  type Expression,
+  type ListLiteral,
+  type MapLiteral,
+  type ObjectLiteral,
+} from './expression.ts';
 import type { Issue } from './issue.ts';
 import { literalValue } from './literals.ts';
 import { expandMacro } from './macros.ts';
@@ -110,7 +117,7 @@ class Parser {
     if (question !== undefined) {
       const ifTrue = this.#logical('||');
       this.#expect(':');
-      result = call('_?_:_', question.offset, [condition, ifTrue, this.#expression()]);
+      result = call('_?_:_', question.offset, condition, ifTrue, this.#expression());
     }
     this.#depth -= 1;
     return result;
@@ -136,7 +143,7 @@ class Parser {
   #leftToRight(symbols: readonly string[], operand: () => Expression): Expression {
     let left = operand();
     for (let operator = this.#accept(...symbols); operator !== undefined; operator = this.#accept(...symbols)) {
-      left = call(operator.text === 'in' ? '@in' : `_${operator.text}_`, operator.offset, [left, operand()]);
+      left = call(operator.text === 'in' ? '@in' : `_${operator.text}_`, operator.offset, left, operand());
     }
     return left;
   }
@@ -149,7 +156,7 @@ class Parser {
     let count = 1;
     while (this.#accept(first.text) !== undefined) count += 1;
     const operand = this.#member(this.#primary());
-    return count % 2 === 0 ? operand : call(first.text === '!' ? '!_' : '-_', first.offset, [operand]);
+    return count % 2 === 0 ? operand : call(first.text === '!' ? '!_' : '-_', first.offset, operand);
   }
 
   #member(start: Expression): Expression {
@@ -165,7 +172,7 @@ class Parser {
       const optional = this.#accept('?') !== undefined;
       const index = this.#expression();
       this.#expect(']');
-      result = call(optional ? '_[?_]' : '_[_]', bracket.offset, [result, index]);
+      result = call(optional ? '_[?_]' : '_[_]', bracket.offset, result, index);
     }
   }
 
@@ -181,7 +188,7 @@ class Parser {
     const open = optional ? undefined : this.#accept('(');
     if (open !== undefined) return this.#call(name, open, operand);
     if (!optional) return { kind: 'select', offset: dot.offset, operand, field: name.text, presence: false };
-    return call('_?._', dot.offset, [operand, { kind: 'literal', offset: name.offset, value: name.text }]);
+    return call('_?._', dot.offset, operand, { kind: 'literal', offset: name.offset, value: name.text });
   }
 
   #call(name: Token, open: Token, target: Expression | undefined): Expression {
@@ -295,14 +302,6 @@ const startsSymbolically = isSymbol('[', '{', '(', '.', '-', '!', 'true', 'false
 const startsOperand = (token: Token): boolean =>
   token.kind === 'symbol' ? startsSymbolically(token) : token.kind !== 'end';
 
-const call = (name: string, offset: number, args: readonly Expression[]): Call => ({
-  kind: 'call',
-  offset,
-  name,
-  target: undefined,
-  arguments: args,
-});
-
 /** Builds a balanced tree from a chain of `&&` or `||`, as upstream does, which keeps the recursion shallow. */
 function balance(
   name: string,
@@ -315,5 +314,5 @@ function balance(
   const middle = Math.floor((low + high + 1) / 2);
   const left = middle === low ? (terms[middle] as Expression) : balance(name, terms, offsets, low, middle - 1);
   const right = middle === high ? (terms[middle + 1] as Expression) : balance(name, terms, offsets, middle + 1, high);
-  return call(name, offsets[middle] as number, [left, right]);
+  return call(name, offsets[middle] as number, left, right);
 }

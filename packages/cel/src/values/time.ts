@@ -1,11 +1,10 @@
 import { parseGoDuration } from '@wherry/formats';
-import { Duration, Failure, Timestamp } from './value.ts';
+import { Duration, Failure, isInt, Timestamp } from './value.ts';
 
 const SECOND = 1_000_000_000n;
 /** Timestamps span the years 1 to 9999; durations are an int64 of nanoseconds. */
 const TIMESTAMP_MIN = -62_135_596_800n * SECOND;
 const TIMESTAMP_MAX = 253_402_300_800n * SECOND - 1n;
-const DURATION_MAX = 2n ** 63n - 1n;
 
 export const timestamp = (nanos: bigint, offsetMinutes = 0): Timestamp | Failure =>
   nanos < TIMESTAMP_MIN || nanos > TIMESTAMP_MAX
@@ -13,7 +12,7 @@ export const timestamp = (nanos: bigint, offsetMinutes = 0): Timestamp | Failure
     : new Timestamp(nanos, offsetMinutes);
 
 export const duration = (nanos: bigint): Duration | Failure =>
-  nanos > DURATION_MAX || nanos < -DURATION_MAX - 1n ? new Failure('duration overflow') : new Duration(nanos);
+  isInt(nanos) ? new Duration(nanos) : new Failure('duration overflow');
 
 /** Parses a Go duration: "1h30m", "-1.5s", "0". */
 export function parseDuration(text: string): Duration | undefined {

@@ -21,6 +21,9 @@ export type Value =
   | OpaqueValue
   | Failure;
 
+export const isInt = (value: bigint): boolean => BigInt.asIntN(64, value) === value;
+export const isUint = (value: bigint): boolean => BigInt.asUintN(64, value) === value;
+
 export class Failure {
   readonly message: string;
 
@@ -82,7 +85,10 @@ export class Optional {
 /** A value that only library functions can inspect: a URL, quantity, IP address or authorizer. */
 export abstract class OpaqueValue {
   abstract readonly type: Type;
-  abstract equals(other: OpaqueValue): boolean;
+
+  equals(other: OpaqueValue): boolean {
+    return other === this;
+  }
 
   /** The size for `size()` and for costs. */
   get size(): number {
@@ -172,17 +178,10 @@ function mapKey(key: Value): unknown {
 
 /** The name of a value's type, as in `type(x)` and in messages. */
 export function typeNameOf(value: Value): string {
-  switch (typeof value) {
-    case 'boolean':
-      return 'bool';
-    case 'bigint':
-      return 'int';
-    case 'number':
-      return 'double';
-    case 'string':
-      return 'string';
-    default:
-  }
+  if (typeof value === 'boolean') return 'bool';
+  if (typeof value === 'bigint') return 'int';
+  if (typeof value === 'number') return 'double';
+  if (typeof value === 'string') return 'string';
   if (value === null) return 'null_type';
   if (value instanceof Uint8Array) return 'bytes';
   if (value instanceof Uint) return 'uint';

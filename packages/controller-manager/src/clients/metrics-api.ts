@@ -2,8 +2,7 @@
 
 import { compileLabelSelector, formatLabelFilter, type LabelSelector, milliValue, StatusError } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { parseDuration } from '@wherry/formats';
-import { errorMessage } from '../runtime/context.ts';
+import { messageOf, parseDuration } from '@wherry/formats';
 import { getJson } from '../runtime/discovery.ts';
 
 /** The usage of a pod's containers, from metrics.k8s.io. */
@@ -143,7 +142,7 @@ function formatSelector(selector: LabelSelector): string {
  * client-go's messages for responses that are not a Status, which occur when the API is not registered or unavailable.
  */
 function clientGoMessage(error: unknown, resource: string): string {
-  if (!(error instanceof StatusError) || error.reason !== 'Unknown') return errorMessage(error);
+  if (!(error instanceof StatusError) || error.reason !== 'Unknown') return messageOf(error);
   if (error.code === 404) return `the server could not find the requested resource (get ${resource})`;
   if (error.code === 503) return `the server is currently unable to handle the request (get ${resource})`;
   return error.message;

@@ -10,9 +10,9 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import { adoptionPatch, type Claim, releasePatch } from '../pods/ownership.ts';
 import { type BatchResult, forEachConcurrently, slowStart } from '../runtime/batches.ts';
-import { errorMessage } from '../runtime/context.ts';
 import type { Sync } from '../runtime/sync.ts';
 import type { Workload } from './workload.ts';
 
@@ -52,7 +52,7 @@ export class PodControl {
     } catch (error) {
       // A terminating namespace rejects all creations; upstream records no event for that.
       if (!isNamespaceTerminating(error)) {
-        const message = this.#messages.notCreated(pod.metadata?.name ?? '', owner.name, errorMessage(error));
+        const message = this.#messages.notCreated(pod.metadata?.name ?? '', owner.name, messageOf(error));
         workload.event('Warning', 'FailedCreate', message);
       }
       throw error;
@@ -69,7 +69,7 @@ export class PodControl {
     } catch (error) {
       // A conflict means that another pod has the name now.
       if (isNotFound(error) || isConflict(error)) return;
-      workload.event('Warning', 'FailedDelete', this.#messages.notDeleted(name, owner.name, errorMessage(error)));
+      workload.event('Warning', 'FailedDelete', this.#messages.notDeleted(name, owner.name, messageOf(error)));
       throw error;
     }
   }

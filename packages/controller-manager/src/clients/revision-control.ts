@@ -1,3 +1,4 @@
+// The pods and ControllerRevisions of a StatefulSet or DaemonSet.
 import {
   type ControllerRevision,
   controllerOf,
@@ -18,7 +19,6 @@ import type { Sync } from '../runtime/sync.ts';
 import { PodControl } from './pod-control.ts';
 import type { Workload } from './workload.ts';
 
-// The pods and ControllerRevisions of a StatefulSet or DaemonSet.
 const { controllerrevisions } = resources;
 
 /**

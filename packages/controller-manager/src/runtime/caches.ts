@@ -3,9 +3,7 @@ import {
   type ConfigMap,
   controllerOf,
   type EndpointSlice,
-  type Endpoints,
   type Node,
-  objectKey,
   type Pod,
   type Resource,
   resources,
@@ -33,9 +31,9 @@ const byController = (object: ApiObject): readonly string[] => {
   const uid = controllerOf(object.metadata)?.uid;
   return uid === undefined ? [] : [uid];
 };
-const byNamespace = (object: ApiObject): readonly string[] => [object.metadata?.namespace ?? ''];
-const orphans = (object: ApiObject): readonly string[] =>
-  controllerOf(object.metadata) === undefined ? [object.metadata?.namespace ?? ''] : [];
+const byNamespace = ({ metadata }: Stored): readonly string[] => [metadata.namespace ?? ''];
+const orphans = (object: Stored): readonly string[] =>
+  controllerOf(object.metadata) === undefined ? byNamespace(object) : [];
 const owned = { [BY_CONTROLLER]: byController, [ORPHANS]: orphans };
 
 /**
@@ -81,7 +79,7 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.nodes, { project: projectNode }),
   ...cached(resources.namespaces, {}),
   ...cached(resources.services, { indexers: { [BY_NAMESPACE]: byNamespace } }),
-  ...cached(resources.endpoints, { project: (endpoints: Endpoints) => endpoints }),
+  ...cached(resources.endpoints, {}),
   ...cached(resources.endpointslices, { indexers: { [BY_SERVICE]: byService } }),
   ...cached(resources.serviceaccounts, {}),
   ...cached(resources.resourcequotas, { indexers: { [BY_NAMESPACE]: byNamespace } }),
@@ -142,16 +140,14 @@ function projectNode(node: Node): Node {
   return { ...node, status };
 }
 
-function byService(slice: EndpointSlice): readonly string[] {
-  const service = slice.metadata?.labels?.['kubernetes.io/service-name'];
-  return service === undefined ? [] : [`${slice.metadata?.namespace ?? ''}/${service}`];
+function byService({ metadata }: Stored<EndpointSlice>): readonly string[] {
+  const service = metadata.labels?.['kubernetes.io/service-name'];
+  return service === undefined ? [] : [`${metadata.namespace ?? ''}/${service}`];
 }
 
-function trackingJob(pod: Pod): readonly string[] {
-  if (pod.metadata?.finalizers?.includes(JOB_TRACKING_FINALIZER) !== true) return [];
+function trackingJob(pod: Stored<Pod>): readonly string[] {
+  const { finalizers, namespace = '' } = pod.metadata;
+  if (finalizers?.includes(JOB_TRACKING_FINALIZER) !== true) return [];
   const controller = controllerOf(pod.metadata);
-  const namespace = pod.metadata.namespace ?? '';
-  return [
-    controller?.kind === 'Job' ? `${namespace}/${controller.name}` : objectKey({ metadata: { name: namespace } }),
-  ];
+  return [controller?.kind === 'Job' ? `${namespace}/${controller.name}` : namespace];
 }

@@ -49,8 +49,3 @@ export function referenceTo(resource: Resource, object: ApiObject): Regarding {
 export function recordEvents(recorder: EventRecorder, regarding: Regarding, events: readonly PlannedEvent[]): void {
   for (const { type, reason, message } of events) recorder.event(regarding, type, reason, message);
 }
-
-/** The text of an error for an event or a condition. */
-export function errorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

@@ -1,4 +1,4 @@
-import { type ApiObject, type Resource, resources, resourceTable } from '@wherry/api';
+import { type Resource, resources, resourceTable, type Stored } from '@wherry/api';
 import { type Change, type Informer, InformerCache, type InformerFactory } from '@wherry/client';
 import { metadataOnly } from './caches.ts';
 import type { RuntimeContext } from './context.ts';
@@ -11,14 +11,14 @@ const RESYNC_MS = 30_000;
 const BATCH_MS = 1_000;
 const KEY = 'discovery';
 
-type Handler = (resource: DiscoveredResource, change: Change<ApiObject>) => void;
+type Handler = (resource: DiscoveredResource, change: Change<Stored>) => void;
 
 interface Watched {
   /** The version that was last served. */
   resource: DiscoveredResource;
-  readonly cache: Informer<ApiObject>;
+  readonly cache: Informer<Stored>;
   /** Undefined for built-in resources, which use the shared informers. */
-  readonly customCache: InformerCache<ApiObject> | undefined;
+  readonly customCache: InformerCache<Stored> | undefined;
   /** Undefined while the resource is not served. */
   reflector: AbortController | undefined;
 }
@@ -62,13 +62,13 @@ export class ServedResources {
   }
 
   /** The informers of all watched resources, once the first discovery has finished. */
-  async caches(): Promise<readonly Informer<ApiObject>[]> {
+  async caches(): Promise<readonly Informer<Stored>[]> {
     await this.#discovered.promise;
     return [...this.#watched.values()].map(({ cache }) => cache);
   }
 
   /** Custom and aggregated resources that are served now, with their caches. */
-  custom(): ReadonlyMap<DiscoveredResource, Informer<ApiObject>> {
+  custom(): ReadonlyMap<DiscoveredResource, Informer<Stored>> {
     const served = [...this.#watched.values()].filter(({ reflector }) => reflector !== undefined);
     return new Map(served.map(({ resource, cache }) => [resource, cache]));
   }
@@ -93,13 +93,13 @@ export class ServedResources {
       const watched = this.#watched.get(key) ?? this.#add(resource);
       if (watched.customCache === undefined || watched.reflector !== undefined) continue;
       watched.reflector = new AbortController();
-      this.#factory.feed(watched.customCache, resource, watched.reflector.signal);
+      this.#factory.feed(watched.customCache, resource as Resource<Stored>, watched.reflector.signal);
     }
   }
 
   #add(resource: DiscoveredResource): Watched {
     const key = keyOf(resource);
-    const customCache = BUILT_IN.has(key) ? undefined : new InformerCache<ApiObject>({}, metadataOnly);
+    const customCache = BUILT_IN.has(key) ? undefined : new InformerCache<Stored>({}, metadataOnly);
     const watched: Watched = {
       resource,
       customCache,

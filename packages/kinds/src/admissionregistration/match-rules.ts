@@ -1,8 +1,9 @@
 // The rules and conditions that select the requests for a webhook or an admission policy.
 // Upstream: pkg/apis/admissionregistration/validation/validation.go, validateMatchResources,
 // validateRuleWithOperations.
+
 import type { MatchCondition, MatchResources, NamedRuleWithOperations, RuleWithOperations } from '@wherry/api';
-import { duplicate, type ErrorList, invalid, notSupported, required, tooMany } from '../validation/errors.ts';
+import { duplicate, type ErrorList, invalid, required, tooMany } from '../validation/errors.ts';
 import {
   validateLabelSelector,
   validateQualifiedName,
@@ -11,7 +12,7 @@ import {
   validateWith,
 } from '../validation/fields.ts';
 import { pathSegment } from '../validation/names.ts';
-import { validateConditionExpression } from './expressions.ts';
+import { expressionUses, validateExpression } from './expressions.ts';
 
 export const matchPolicies = ['Equivalent', 'Exact'];
 
@@ -41,11 +42,12 @@ export function validateMatchConditions(
   if (conditions === undefined) return;
   if (conditions.length > conditionsMax) errors.push(tooMany(path, conditions.length, conditionsMax));
   const names = new Set<string>();
-  for (const [index, condition] of conditions.entries()) {
-    const { expression, name } = condition;
+  // Match conditions are evaluated before a policy's variables, and cannot refer to them.
+  const context = { hasParams, variables: undefined };
+  for (const [index, { expression, name }] of conditions.entries()) {
     const at = `${path}[${index}]`;
     if (validateRequired(errors, expression.trim(), `${at}.expression`)) {
-      validateConditionExpression(errors, condition, hasParams, `${at}.expression`);
+      validateExpression(errors, expression, expressionUses.condition, context, `${at}.expression`);
     }
     if (!validateRequired(errors, name, `${at}.name`)) continue;
     validateQualifiedName(errors, name, `${at}.name`);
@@ -57,8 +59,7 @@ export function validateMatchConditions(
 export function validateRule(errors: ErrorList, rule: RuleWithOperations, path: string): void {
   validateWildcardList(errors, rule.operations, `${path}.operations`, 'operations');
   for (const [index, operation] of (rule.operations ?? []).entries()) {
-    if (operations.includes(operation)) continue;
-    errors.push(notSupported(`${path}.operations[${index}]`, operation, operations));
+    validateSupported(errors, operation, operations, `${path}.operations[${index}]`);
   }
   validateWildcardList(errors, rule.apiGroups, `${path}.apiGroups`, 'API groups');
   validateWildcardList(errors, rule.apiVersions, `${path}.apiVersions`, 'API versions');

@@ -1,9 +1,10 @@
 // Upstream: pkg/apis/admissionregistration/validation/validation.go, validateMutation.
+
 import type { Mutation } from '@wherry/api';
 import { APPLY_CONFIGURATION, JSON_PATCHES } from '@wherry/cel';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { validateRequired, validateSupported } from '../validation/fields.ts';
-import { type PolicyExpressions, validateMutationExpression } from './expressions.ts';
+import { type PolicyExpressions, validateExpression } from './expressions.ts';
 
 /** For each patch type: the field that holds its expression, and the type of the expression's result. */
 const patchFields = {
@@ -32,7 +33,8 @@ function validateMutation(errors: ErrorList, mutation: Mutation, context: Policy
     } else if (patch === undefined) {
       errors.push(required(at, `must be specified when patchType is ${patchType}`));
     } else if (validateRequired(errors, (patch.expression ?? '').trim(), `${at}.expression`)) {
-      validateMutationExpression(errors, patch.expression ?? '', resultType, context, `${at}.expression`);
+      const use = { resultTypes: [resultType], isMutation: true };
+      validateExpression(errors, patch.expression ?? '', use, context, `${at}.expression`);
     }
   }
 }

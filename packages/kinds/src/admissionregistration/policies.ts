@@ -1,5 +1,6 @@
 // Validation of admission policies and their bindings.
 // Upstream: pkg/apis/admissionregistration/validation/validation.go, ValidateValidatingAdmissionPolicy.
+
 import type {
   AuditAnnotation,
   MatchResources,
@@ -23,14 +24,7 @@ import {
   validateWith,
 } from '../validation/fields.ts';
 import { dns1035Label, dns1123Subdomain, pathSegment } from '../validation/names.ts';
-import {
-  type PolicyExpressions,
-  type VariableTypes,
-  validateAnnotationExpression,
-  validateMessageExpression,
-  validateValidationExpression,
-  validateVariableExpression,
-} from './expressions.ts';
+import { expressionUses, type PolicyExpressions, type VariableTypes, validateExpression } from './expressions.ts';
 import { validateMatchConditions, validateMatchResources } from './match-rules.ts';
 
 /** The fields that validating and mutating policies share. */
@@ -162,28 +156,30 @@ function validateParamRef(errors: ErrorList, reference: ParamRef, path: string):
   validateOneOf(errors, parameterNotFoundAction, ['Deny', 'Allow'], `${path}.parameterNotFoundAction`);
 }
 
-/** Returns the variable's type; undefined if it has no expression, so that it is not declared. */
+/**
+ * A variable can refer to the variables before it.
+ * @returns its type; undefined if it has no expression, so that it is not declared
+ */
 function validateVariable(
   errors: ErrorList,
-  variable: Variable,
+  { expression, name }: Variable,
   context: PolicyExpressions,
   path: string,
 ): Type | undefined {
-  const { expression, name } = variable;
   if (name.trim() === '') errors.push(required(`${path}.name`, 'name is not specified'));
   else if (!isIdentifier(name)) errors.push(invalid(`${path}.name`, name, 'must be a valid CEL identifier'));
   const at = `${path}.expression`;
   if (!validateRequired(errors, expression.trim(), at, 'expression is not specified')) return undefined;
-  return validateVariableExpression(errors, variable, context, at);
+  return validateExpression(errors, expression, expressionUses.variable, context, at);
 }
 
 function validateValidation(errors: ErrorList, validation: Validation, context: PolicyExpressions, path: string): void {
   const { expression, message = '', messageExpression = '', reason } = validation;
   if (validateRequired(errors, expression.trim(), `${path}.expression`, 'expression is not specified')) {
-    validateValidationExpression(errors, validation, context, `${path}.expression`);
+    validateExpression(errors, expression, expressionUses.condition, context, `${path}.expression`);
   }
   if (messageExpression.trim() !== '') {
-    validateMessageExpression(errors, messageExpression, context, `${path}.messageExpression`);
+    validateExpression(errors, messageExpression, expressionUses.message, context, `${path}.messageExpression`);
   } else if (messageExpression !== '') {
     errors.push(invalid(`${path}.messageExpression`, messageExpression, 'must be non-empty if specified'));
   }
@@ -206,8 +202,7 @@ function validateAnnotations(
     errors.push(invalid('spec.auditAnnotations', annotations, detail));
   }
   const keys = new Set<string>();
-  for (const [index, annotation] of annotations.entries()) {
-    const { key, valueExpression } = annotation;
+  for (const [index, { key, valueExpression }] of annotations.entries()) {
     const at = `spec.auditAnnotations[${index}]`;
     if (policyName === '') errors.push(invalid(`${at}.key`, key, 'requires metadata.name be non-empty'));
     else validateQualifiedName(errors, `${policyName}/${key}`, `${at}.key`);
@@ -215,7 +210,8 @@ function validateAnnotations(
     if (length === 0) errors.push(required(`${at}.valueExpression`, 'valueExpression is not specified'));
     else if (length > annotationLengthMax) {
       errors.push(required(`${at}.valueExpression`, `must not exceed ${annotationLengthMax} bytes in length`));
-    } else validateAnnotationExpression(errors, annotation, context, `${at}.valueExpression`);
+    } else
+      validateExpression(errors, valueExpression, expressionUses.auditAnnotation, context, `${at}.valueExpression`);
     if (keys.has(key)) errors.push(duplicate(`${at}.key`, key));
     keys.add(key);
   }

@@ -37,13 +37,13 @@ const noSideEffects = ['None', 'NoneOnDryRun'];
 const sideEffects = ['None', 'NoneOnDryRun', 'Some', 'Unknown'];
 const allRules: RatchetedRules = { noSideEffects: true, knownReviews: true, uniqueNames: true };
 
+const common = { allowUnqualifiedFinalizers: true, generation: true, allowUnconditionalUpdate: false };
+
 export const mutatingWebhookStrategy = webhookStrategy<MutatingWebhookConfiguration>();
 export const validatingWebhookStrategy = webhookStrategy<ValidatingWebhookConfiguration>();
 
 export const validatingAdmissionPolicyStrategy = defineStrategy<ValidatingAdmissionPolicy>({
-  allowUnqualifiedFinalizers: true,
-  generation: true,
-  allowUnconditionalUpdate: false,
+  ...common,
   validateObject: validateValidatingPolicy,
   statusKeepsMetadata: true,
   validateStatus: (errors, { status }) => {
@@ -62,17 +62,13 @@ export const validatingAdmissionPolicyStrategy = defineStrategy<ValidatingAdmiss
 });
 
 export const validatingAdmissionPolicyBindingStrategy = defineStrategy<ValidatingAdmissionPolicyBinding>({
-  allowUnqualifiedFinalizers: true,
-  generation: true,
-  allowUnconditionalUpdate: false,
+  ...common,
   validateObject: (errors, { spec }) => validatePolicyBinding(errors, spec ?? {}),
   columns: bindingColumns<ValidatingAdmissionPolicyBinding>(),
 });
 
 export const mutatingAdmissionPolicyStrategy = defineStrategy<MutatingAdmissionPolicy>({
-  allowUnqualifiedFinalizers: true,
-  generation: true,
-  allowUnconditionalUpdate: false,
+  ...common,
   validateObject: (errors, { spec = {} }) => {
     const variables = validatePolicy(errors, spec, mutableOperations);
     if ((spec.mutations ?? []).length === 0) {
@@ -93,18 +89,14 @@ export const mutatingAdmissionPolicyStrategy = defineStrategy<MutatingAdmissionP
 });
 
 export const mutatingAdmissionPolicyBindingStrategy = defineStrategy<MutatingAdmissionPolicyBinding>({
-  allowUnqualifiedFinalizers: true,
-  generation: true,
-  allowUnconditionalUpdate: false,
+  ...common,
   validateObject: (errors, { spec }) => validateBinding(errors, spec ?? {}),
   columns: bindingColumns<MutatingAdmissionPolicyBinding>(),
 });
 
 function webhookStrategy<T extends MutatingWebhookConfiguration | ValidatingWebhookConfiguration>(): Strategy<T> {
   return defineStrategy<T>({
-    allowUnqualifiedFinalizers: true,
-    generation: true,
-    allowUnconditionalUpdate: false,
+    ...common,
     validateCreate: (errors, { webhooks }) => validateWebhooks(errors, webhooks ?? [], allRules),
     validateChange: (errors, next, old) =>
       validateWebhooks(errors, next.webhooks ?? [], rulesSatisfiedBy(old.webhooks ?? [])),

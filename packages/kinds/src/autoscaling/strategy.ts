@@ -1,6 +1,6 @@
 // Upstream: pkg/registry/autoscaling/horizontalpodautoscaler/strategy.go; pkg/printers/internalversion/printers.go,
 // formatHPAMetrics.
-import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus } from '@wherry/api';
+import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricValueStatus } from '@wherry/api';
 import { ageColumn, nameColumn, none, shortList, text, unset } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { required } from '../validation/errors.ts';
@@ -61,18 +61,12 @@ function metricText(metric: MetricSpec, status: MetricStatus | undefined): strin
   }
 }
 
-interface Amounts {
-  readonly value?: string;
-  readonly averageValue?: string;
-  readonly averageUtilization?: number;
-}
-
-function valueText(target: Amounts | undefined, current: Amounts | undefined): string {
+function valueText(target: MetricValueStatus | undefined, current: MetricValueStatus | undefined): string {
   if (target?.averageValue !== undefined) return `${current?.averageValue ?? unknown}/${target.averageValue} (avg)`;
   return `${current?.value ?? unknown}/${target?.value ?? ''}`;
 }
 
-function utilizationText(target: Amounts | undefined, current: Amounts | undefined): string {
+function utilizationText(target: MetricValueStatus | undefined, current: MetricValueStatus | undefined): string {
   if (target?.averageValue !== undefined) return `${current?.averageValue ?? unknown}/${target.averageValue}`;
   return `${percent(current?.averageUtilization, unknown)}/${percent(target?.averageUtilization, '<auto>')}`;
 }

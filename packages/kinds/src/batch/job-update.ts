@@ -1,5 +1,7 @@
 // Upstream: pkg/apis/batch/validation/validation.go, ValidateJobSpecUpdate.
+
 import { isConditionTrue, type Job, type JobSpec, type PodTemplateSpec } from '@wherry/api';
+import { pick } from '@wherry/formats';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
@@ -58,16 +60,10 @@ function templateToCompare(next: JobSpec, old: Job): PodTemplateSpec {
   const { annotations: _annotations, labels: _labels, ...metadata } = template.metadata ?? {};
   return {
     ...template,
-    metadata: {
-      ...metadata,
-      ...(before.metadata?.annotations === undefined ? {} : { annotations: before.metadata.annotations }),
-      ...(before.metadata?.labels === undefined ? {} : { labels: before.metadata.labels }),
-    },
+    metadata: { ...metadata, ...pick(before.metadata ?? {}, 'annotations', 'labels') },
     spec: {
       ...immutable,
-      ...(oldSpec.nodeSelector === undefined ? {} : { nodeSelector: oldSpec.nodeSelector }),
-      ...(oldSpec.schedulingGates === undefined ? {} : { schedulingGates: oldSpec.schedulingGates }),
-      ...(oldSpec.tolerations === undefined ? {} : { tolerations: oldSpec.tolerations }),
+      ...pick(oldSpec, 'nodeSelector', 'schedulingGates', 'tolerations'),
       ...(oldSpec.affinity === undefined && Object.keys(merged).length === 0 ? {} : { affinity: merged }),
     },
   };

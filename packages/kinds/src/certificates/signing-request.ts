@@ -9,7 +9,7 @@ import { age, nameColumn, none, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
 import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
-import { validateRequired, validateSupported } from '../validation/fields.ts';
+import { validateOneOf, validateRequired } from '../validation/fields.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
 import { validateSignerName } from '../validation/signer-names.ts';
 
@@ -160,14 +160,7 @@ function validateConditions(errors: ErrorList, next: CertificateSigningRequest, 
   for (const [index, { status, type }] of conditions.entries()) {
     const at = `status.conditions[${index}]`;
     validateRequired(errors, type, `${at}.type`);
-    if (validateRequired(errors, status, `${at}.status`)) {
-      validateSupported(
-        errors,
-        status,
-        trueOnly.includes(type) ? ['True'] : ['False', 'True', 'Unknown'],
-        `${at}.status`,
-      );
-    }
+    validateOneOf(errors, status, trueOnly.includes(type) ? ['True'] : ['False', 'True', 'Unknown'], `${at}.status`);
     if (approvalConditions.includes(type) && approvalConditions.some((other) => other !== type && seen.has(other))) {
       errors.push(invalid('status.conditions', type, 'Approved and Denied conditions are mutually exclusive'));
     }

@@ -1,45 +1,40 @@
 // Converts metrics between autoscaling/v2 and the flat JSON that autoscaling/v1 keeps in annotations.
 // Upstream: pkg/apis/autoscaling/v1/conversion.go.
-import type { CrossVersionObjectReference, LabelSelector, MetricSpec, MetricStatus, MetricTarget } from '@wherry/api';
+import type {
+  CrossVersionObjectReference,
+  LabelSelector,
+  MetricIdentifier,
+  MetricSpec,
+  MetricStatus,
+  MetricTarget,
+  MetricValueStatus,
+  ObjectMetricSource,
+} from '@wherry/api';
+import { pick } from '@wherry/formats';
 
 type Json = Readonly<Record<string, unknown>>;
 
-export function writeMetric(metric: MetricSpec): Json {
-  const { containerResource, external, object, pods, resource, type } = metric;
+/** For `JSON.stringify`, which leaves out the undefined fields. */
+export function writeMetric({ containerResource, external, object, pods, resource, type }: MetricSpec): Json {
   return {
     type,
-    ...(object && {
-      object: withoutUndefined({
-        target: object.describedObject,
-        metricName: object.metric.name,
-        selector: object.metric.selector,
-        targetValue: object.target.value ?? '0',
-        averageValue: object.target.averageValue,
-      }),
-    }),
-    ...(pods && {
-      pods: withoutUndefined({
-        metricName: pods.metric.name,
-        selector: pods.metric.selector,
-        targetAverageValue: pods.target.averageValue,
-      }),
-    }),
-    ...(resource && { resource: withoutUndefined({ name: resource.name, ...writeResourceTarget(resource.target) }) }),
-    ...(containerResource && {
-      containerResource: withoutUndefined({
-        name: containerResource.name,
-        container: containerResource.container,
-        ...writeResourceTarget(containerResource.target),
-      }),
-    }),
-    ...(external && {
-      external: withoutUndefined({
-        metricName: external.metric.name,
-        metricSelector: external.metric.selector,
-        targetValue: external.target.value,
-        targetAverageValue: external.target.averageValue,
-      }),
-    }),
+    object: object && {
+      ...writeObject(object),
+      targetValue: object.target.value ?? '0',
+      averageValue: object.target.averageValue,
+    },
+    pods: pods && { ...writeIdentifier(pods.metric), targetAverageValue: pods.target.averageValue },
+    resource: resource && { name: resource.name, ...writeResourceTarget(resource.target) },
+    containerResource: containerResource && {
+      ...pick(containerResource, 'name', 'container'),
+      ...writeResourceTarget(containerResource.target),
+    },
+    external: external && {
+      metricName: external.metric.name,
+      metricSelector: external.metric.selector,
+      targetValue: external.target.value,
+      targetAverageValue: external.target.averageValue,
+    },
   };
 }
 
@@ -77,42 +72,27 @@ export function readMetric(json: Json): MetricSpec {
   };
 }
 
-export function writeMetricStatus(status: MetricStatus): Json {
-  const { containerResource, external, object, pods, resource, type } = status;
+/** As {@link writeMetric}. */
+export function writeMetricStatus({ containerResource, external, object, pods, resource, type }: MetricStatus): Json {
   return {
     type,
-    ...(object && {
-      object: withoutUndefined({
-        target: object.describedObject,
-        metricName: object.metric.name,
-        selector: object.metric.selector,
-        currentValue: object.current.value ?? '0',
-        averageValue: object.current.averageValue,
-      }),
-    }),
-    ...(pods && {
-      pods: withoutUndefined({
-        metricName: pods.metric.name,
-        selector: pods.metric.selector,
-        currentAverageValue: pods.current.averageValue,
-      }),
-    }),
-    ...(resource && { resource: withoutUndefined({ name: resource.name, ...writeCurrent(resource.current) }) }),
-    ...(containerResource && {
-      containerResource: withoutUndefined({
-        name: containerResource.name,
-        container: containerResource.container,
-        ...writeCurrent(containerResource.current),
-      }),
-    }),
-    ...(external && {
-      external: withoutUndefined({
-        metricName: external.metric.name,
-        metricSelector: external.metric.selector,
-        currentValue: external.current.value ?? '0',
-        currentAverageValue: external.current.averageValue,
-      }),
-    }),
+    object: object && {
+      ...writeObject(object),
+      currentValue: object.current.value ?? '0',
+      averageValue: object.current.averageValue,
+    },
+    pods: pods && { ...writeIdentifier(pods.metric), currentAverageValue: pods.current.averageValue },
+    resource: resource && { name: resource.name, ...writeCurrent(resource.current) },
+    containerResource: containerResource && {
+      ...pick(containerResource, 'name', 'container'),
+      ...writeCurrent(containerResource.current),
+    },
+    external: external && {
+      metricName: external.metric.name,
+      metricSelector: external.metric.selector,
+      currentValue: external.current.value ?? '0',
+      currentAverageValue: external.current.averageValue,
+    },
   };
 }
 
@@ -150,10 +130,12 @@ export function readMetricStatus(json: Json): MetricStatus {
   };
 }
 
-interface Amounts {
-  readonly value?: string;
-  readonly averageValue?: string;
-  readonly averageUtilization?: number;
+function writeIdentifier({ name, selector }: MetricIdentifier): Json {
+  return { metricName: name, selector };
+}
+
+function writeObject({ describedObject, metric }: Omit<ObjectMetricSource, 'target'>): Json {
+  return { target: describedObject, ...writeIdentifier(metric) };
 }
 
 function writeResourceTarget({ averageUtilization, averageValue }: MetricTarget): Json {
@@ -164,15 +146,15 @@ function readResourceTarget(json: Json): MetricTarget {
   return target(undefined, json['targetAverageValue'], json['targetAverageUtilization']);
 }
 
-function writeCurrent({ averageUtilization, averageValue }: Amounts): Json {
+function writeCurrent({ averageUtilization, averageValue }: MetricValueStatus): Json {
   return { currentAverageUtilization: averageUtilization, currentAverageValue: averageValue ?? '0' };
 }
 
-function readCurrent(json: Json): Amounts {
+function readCurrent(json: Json): MetricValueStatus {
   return amounts(undefined, json['currentAverageValue'], json['currentAverageUtilization']);
 }
 
-function amounts(value: unknown, averageValue: unknown, averageUtilization: unknown): Amounts {
+function amounts(value: unknown, averageValue: unknown, averageUtilization: unknown): MetricValueStatus {
   return {
     ...(typeof value === 'string' ? { value } : {}),
     ...(typeof averageValue === 'string' ? { averageValue } : {}),
@@ -192,10 +174,6 @@ function target(value: unknown, averageValue: unknown, averageUtilization: unkno
   return { type, ...values };
 }
 
-function identifier(name: unknown, selector: unknown): { readonly name: string; readonly selector?: LabelSelector } {
+function identifier(name: unknown, selector: unknown): MetricIdentifier {
   return { name: String(name ?? ''), ...(selector ? { selector: selector as LabelSelector } : {}) };
-}
-
-function withoutUndefined(json: Json): Json {
-  return Object.fromEntries(Object.entries(json).filter(([, value]) => value !== undefined));
 }

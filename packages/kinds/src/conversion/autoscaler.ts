@@ -9,7 +9,7 @@ import type {
   MetricStatus,
   ObjectMeta,
 } from '@wherry/api';
-import { isObject, parseJson } from '@wherry/formats';
+import { isObject, parseJson, pick } from '@wherry/formats';
 import { readMetric, readMetricStatus, writeMetric, writeMetricStatus } from './autoscaler-metrics.ts';
 
 const metricsAnnotation = 'autoscaling.alpha.kubernetes.io/metrics';
@@ -32,17 +32,13 @@ export function autoscalerToV2(old: HorizontalPodAutoscalerV1): HorizontalPodAut
     apiVersion: 'autoscaling/v2',
     kind: 'HorizontalPodAutoscaler',
     ...(old.metadata === undefined ? {} : { metadata: withoutRoundTripAnnotations(old.metadata) }),
-    ...(old.spec === undefined
-      ? {}
-      : {
-          spec: {
-            scaleTargetRef: old.spec.scaleTargetRef,
-            maxReplicas: old.spec.maxReplicas,
-            ...(old.spec.minReplicas === undefined ? {} : { minReplicas: old.spec.minReplicas }),
-            metrics,
-            ...(behavior === undefined ? {} : { behavior }),
-          },
-        }),
+    ...(old.spec && {
+      spec: {
+        ...pick(old.spec, 'scaleTargetRef', 'maxReplicas', 'minReplicas'),
+        metrics,
+        ...(behavior && { behavior }),
+      },
+    }),
     ...(old.status === undefined ? {} : { status: statusToV2(old.status, annotations) }),
   };
 }
@@ -66,25 +62,19 @@ export function autoscalerToV1(next: HorizontalPodAutoscaler): HorizontalPodAuto
     apiVersion: 'autoscaling/v1',
     kind: 'HorizontalPodAutoscaler',
     ...(next.metadata === undefined ? {} : { metadata: withAnnotations(next.metadata, annotations) }),
-    ...(next.spec === undefined
-      ? {}
-      : {
-          spec: {
-            scaleTargetRef: next.spec.scaleTargetRef,
-            maxReplicas: next.spec.maxReplicas,
-            ...(next.spec.minReplicas === undefined ? {} : { minReplicas: next.spec.minReplicas }),
-            ...(percent === undefined ? {} : { targetCPUUtilizationPercentage: percent }),
-          },
-        }),
-    ...(next.status === undefined
-      ? {}
-      : {
-          status: {
-            ...status,
-            currentReplicas: status.currentReplicas ?? 0,
-            ...(currentPercent === undefined ? {} : { currentCPUUtilizationPercentage: currentPercent }),
-          },
-        }),
+    ...(next.spec && {
+      spec: {
+        ...pick(next.spec, 'scaleTargetRef', 'maxReplicas', 'minReplicas'),
+        ...(percent !== undefined && { targetCPUUtilizationPercentage: percent }),
+      },
+    }),
+    ...(next.status && {
+      status: {
+        ...status,
+        currentReplicas: status.currentReplicas ?? 0,
+        ...(currentPercent !== undefined && { currentCPUUtilizationPercentage: currentPercent }),
+      },
+    }),
   };
 }
 

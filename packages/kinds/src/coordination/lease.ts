@@ -1,14 +1,15 @@
 // Upstream: pkg/apis/coordination/validation/validation.go.
+
 import type { Lease, LeaseCandidate } from '@wherry/api';
+import { compareSemver, parseSemver, type Semver } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
-import { notNegative, validateQualifiedName, validateRequired } from '../validation/fields.ts';
+import { validateNonNegative, validateQualifiedName, validateRequired } from '../validation/fields.ts';
 import { configMapKey } from '../validation/names.ts';
-import { compareSemantic, isSemanticVersion } from '../validation/semantic-version.ts';
 
 const oldestVersion = 'OldestEmulationVersion';
-const noVersion = '0.0.0';
+const noVersion: Semver = { numbers: ['0', '0', '0'], preRelease: [] };
 
 export const leaseStrategy = defineStrategy<Lease>({
   allowUnqualifiedFinalizers: true,
@@ -19,10 +20,7 @@ export const leaseStrategy = defineStrategy<Lease>({
     if (seconds !== undefined && seconds <= 0) {
       errors.push(invalid('spec.leaseDurationSeconds', seconds, 'must be greater than 0'));
     }
-    const transitions = spec?.leaseTransitions;
-    if (transitions !== undefined && transitions < 0) {
-      errors.push(invalid('spec.leaseTransitions', transitions, notNegative));
-    }
+    validateNonNegative(errors, spec?.leaseTransitions, 'spec.leaseTransitions');
     if (spec?.strategy !== undefined) validateLeaseStrategy(errors, spec.strategy);
     if (spec?.preferredHolder && !spec.strategy) {
       errors.push(forbidden('spec.preferredHolder', 'may only be specified if `strategy` is defined'));
@@ -38,16 +36,16 @@ export const leaseCandidateStrategy = defineStrategy<LeaseCandidate>({
   allowUnconditionalUpdate: false,
   validateObject: (errors, { spec }) => {
     validateRequired(errors, spec?.leaseName, 'spec.leaseName');
-    const emulated = validateVersion(errors, spec?.emulationVersion || noVersion, 'spec.emulationVersion');
+    const emulated = validateVersion(errors, spec?.emulationVersion || '0.0.0', 'spec.emulationVersion');
     if (validateRequired(errors, spec?.binaryVersion, 'spec.binaryVersion')) {
       const binary = validateVersion(errors, spec?.binaryVersion ?? '', 'spec.binaryVersion');
-      if (compareSemantic(binary, emulated) < 0) {
+      if (compareSemver(binary, emulated) < 0) {
         const detail = 'must be greater than or equal to `emulationVersion`';
         errors.push(invalid('spec.binaryVersion', spec?.binaryVersion, detail));
       }
     }
     if (!validateRequired(errors, spec?.strategy, 'spec.strategy')) return;
-    if (spec?.strategy === oldestVersion && compareSemantic(emulated, noVersion) === 0) {
+    if (spec?.strategy === oldestVersion && compareSemver(emulated, noVersion) === 0) {
       const detail = "must be specified when `strategy` is 'OldestEmulationVersion'";
       errors.push(required('spec.emulationVersion', detail));
     }
@@ -76,8 +74,9 @@ function validateLeaseStrategy(errors: ErrorList, strategy: string): void {
 }
 
 /** Returns the version, or 0.0.0 if it is invalid. */
-function validateVersion(errors: ErrorList, version: string, path: string): string {
-  if (isSemanticVersion(version)) return version;
+function validateVersion(errors: ErrorList, version: string, path: string): Semver {
+  const parsed = parseSemver(version);
+  if (typeof parsed !== 'string') return parsed;
   errors.push(invalid(path, version, 'must be a valid semantic version'));
   return noVersion;
 }

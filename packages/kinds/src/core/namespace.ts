@@ -1,16 +1,17 @@
 // Upstream: pkg/registry/core/namespace/strategy.go; pkg/apis/core/validation/validation.go, ValidateNamespace.
+
 import type { Namespace } from '@wherry/api';
+import { pick } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
 import { validateWith } from '../validation/fields.ts';
+import { isQualifiedFinalizer } from '../validation/finalizers.ts';
 import { asPrefix, dns1123Label, qualifiedName } from '../validation/names.ts';
 
 /** Keeps a namespace until its contents are deleted. */
 export const namespaceFinalizer = 'kubernetes';
 export const namespaceNameLabel = 'kubernetes.io/metadata.name';
-
-const standardFinalizers = new Set([namespaceFinalizer, 'orphan', 'foregroundDeletion']);
 
 export const namespaceStrategy = defineStrategy<Namespace>({
   validateName: asPrefix(dns1123Label),
@@ -27,8 +28,7 @@ export const namespaceStrategy = defineStrategy<Namespace>({
   },
   prepareForUpdate: (next, old) => {
     const { finalizers: _finalizers, ...spec } = next.spec ?? {};
-    const finalizers = old.spec?.finalizers;
-    return { ...withNameLabel(next), spec: finalizers === undefined ? spec : { ...spec, finalizers } };
+    return { ...withNameLabel(next), spec: { ...spec, ...pick(old.spec ?? {}, 'finalizers') } };
   },
   validateCreate: (errors, namespace) => {
     for (const finalizer of namespace.spec?.finalizers ?? []) validateFinalizer(errors, finalizer, 'spec.finalizers');
@@ -44,10 +44,7 @@ export const namespaceStrategy = defineStrategy<Namespace>({
   },
   subresources: {
     finalize: {
-      prepareForUpdate: (next, old) => ({
-        ...next,
-        ...(old.status === undefined ? {} : { status: old.status }),
-      }),
+      prepareForUpdate: (next, old) => ({ ...next, ...pick(old, 'status') }),
       validateChange: (errors, next) => {
         for (const [index, finalizer] of (next.spec?.finalizers ?? []).entries()) {
           validateFinalizer(errors, finalizer, `spec.finalizers[${index}]`);
@@ -69,7 +66,7 @@ function withNameLabel(namespace: Namespace): Namespace {
 
 function validateFinalizer(errors: ErrorList, finalizer: string, path: string): void {
   validateWith(errors, qualifiedName, finalizer, path);
-  if (!finalizer.includes('/') && !standardFinalizers.has(finalizer)) {
+  if (!isQualifiedFinalizer(finalizer)) {
     const detail = 'name is neither a standard finalizer name nor is it fully qualified';
     errors.push(invalid(path, finalizer, detail));
   }

@@ -105,7 +105,7 @@ export function validateSelectors(
 
 function validateSelector(errors: ErrorList, expression: string, path: string): void {
   const selector = compileDeviceSelector(expression);
-  if ('refusal' in selector) errors.push(invalid(path, expression, selector.refusal));
+  if ('error' in selector) errors.push(invalid(path, expression, selector.error));
   if ('isTooComplex' in selector) errors.push(forbidden(path, 'too complex, exceeds cost limit'));
 }
 

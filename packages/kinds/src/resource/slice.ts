@@ -1,5 +1,6 @@
 // The spec of a ResourceSlice: the devices that a driver publishes.
 // Upstream: pkg/apis/resource/validation/validation.go, validateResourceSliceSpec.
+
 import type {
   Counter,
   Device,
@@ -9,11 +10,11 @@ import type {
   ResourcePool,
   ResourceSliceSpec,
 } from '@wherry/api';
+import { parseSemver } from '@wherry/formats';
 import { validateNodeSelector } from '../core/scheduling/affinity.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { type ErrorList, invalid, required, tooLong } from '../validation/errors.ts';
 import { validateDnsLabel, validateDnsSubdomain, validateImmutable, validateRequired } from '../validation/fields.ts';
-import { isSemanticVersion } from '../validation/semantic-version.ts';
 import { validateBindingConditions } from './binding-conditions.ts';
 import { validateCapacity } from './capacity.ts';
 import { validateList, validateSet } from './lists.ts';
@@ -177,7 +178,7 @@ function validateAttribute(errors: ErrorList, attribute: DeviceAttribute, path: 
     errors.push(tooLong(`${path}.string`, attributeLengthMax));
   }
   if (version !== undefined) {
-    if (!isSemanticVersion(version)) {
+    if (typeof parseSemver(version) === 'string') {
       const detail = 'must be a string compatible with semver.org spec 2.0.0';
       errors.push(invalid(`${path}.version`, version, detail));
     }

@@ -1,4 +1,5 @@
 // Upstream: pkg/apis/storage/validation/validation.go, ValidateCSIDriver, ValidateCSINode, ValidateCSIStorageCapacity.
+
 import type { CSIDriver, CSINode, CSIStorageCapacity } from '@wherry/api';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { ageColumn, count, flag, nameColumn, none, text, unset } from '../strategy/columns.ts';
@@ -9,6 +10,7 @@ import {
   notNegative,
   validateImmutable,
   validateLabelSelector,
+  validateNonNegative,
   validateQualifiedName,
   validateRequired,
   validateSupported,
@@ -60,10 +62,13 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
     }
   },
   validateChange: (errors, next, old) => {
-    for (const field of ['attachRequired', 'volumeLifecycleModes'] as const) {
-      const path = field === 'attachRequired' ? 'spec.attachedRequired' : 'spec.volumeLifecycleModes';
-      validateImmutable(errors, next.spec[field], old.spec[field], path);
-    }
+    validateImmutable(errors, next.spec.attachRequired, old.spec.attachRequired, 'spec.attachedRequired');
+    validateImmutable(
+      errors,
+      next.spec.volumeLifecycleModes,
+      old.spec.volumeLifecycleModes,
+      'spec.volumeLifecycleModes',
+    );
   },
   columns: [
     nameColumn,
@@ -87,10 +92,7 @@ export const csiNodeStrategy = defineStrategy<CSINode>({
       if (validateRequired(errors, driver.nodeID, `${at}.nodeID`) && driver.nodeID.length > nodeIdLengthMax) {
         errors.push(invalid(`${at}.nodeID`, driver.nodeID, `must be ${nodeIdLengthMax} characters or less`));
       }
-      const allocatable = driver.allocatable?.count;
-      if (allocatable !== undefined && allocatable < 0) {
-        errors.push(invalid(`${at}.allocatable.count`, allocatable, notNegative));
-      }
+      validateNonNegative(errors, driver.allocatable?.count, `${at}.allocatable.count`);
       if (names.has(driver.name)) errors.push(duplicate(`${at}.name`, driver.name));
       names.add(driver.name);
       const keys = driver.topologyKeys ?? [];

@@ -1,6 +1,8 @@
 // Builds a Strategy from the few hooks that a kind needs. Upstream's kinds implement every method of
 // RESTCreateStrategy and RESTUpdateStrategy, and a second strategy for their status, by hand.
+
 import type { ApiObject } from '@wherry/api';
+import { pick } from '@wherry/formats';
 import type { ErrorList } from '../validation/errors.ts';
 import type { Strategy, StrategyContext, UpdateStrategy } from './strategy.ts';
 
@@ -98,9 +100,8 @@ function defineSubresource<T extends ApiObject>({ validateChange, ...rest }: Sub
 
 function withOldMetadata<T extends ApiObject>(next: T, old: T): T {
   const { annotations: _a, finalizers: _f, labels: _l, ownerReferences: _o, ...rest } = next.metadata ?? {};
-  const { annotations, finalizers, labels, ownerReferences } = old.metadata ?? {};
-  const kept = Object.entries({ annotations, finalizers, labels, ownerReferences }).filter(([, value]) => value);
-  return { ...next, metadata: { ...rest, ...Object.fromEntries(kept) } };
+  const kept = pick(old.metadata ?? {}, 'annotations', 'finalizers', 'labels', 'ownerReferences');
+  return { ...next, metadata: { ...rest, ...kept } };
 }
 
 function identity<T>(object: T): T {

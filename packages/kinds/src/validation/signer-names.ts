@@ -1,7 +1,8 @@
 // Domain-prefixed names such as `example.com/name`: signers, ingress controllers and a Job's `managedBy`.
 // Upstream: pkg/apis/core/validation/names.go; k8s.io/apimachinery/pkg/util/validation/validation.go,
 // IsDomainPrefixedPath.
-import { type ErrorList, invalid, required, tooLong } from './errors.ts';
+import { type ErrorList, invalid, tooLong } from './errors.ts';
+import { validateRequired } from './fields.ts';
 import { dns1123Label, dns1123Subdomain } from './names.ts';
 
 const pathPattern = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
@@ -10,10 +11,7 @@ const domainLengthMax = 253;
 const signerNameLengthMax = 571;
 
 export function validateDomainPath(errors: ErrorList, value: string, path: string): void {
-  if (value === '') {
-    errors.push(required(path));
-    return;
-  }
+  if (!validateRequired(errors, value, path)) return;
   const separator = value.indexOf('/');
   if (separator <= 0 || separator === value.length - 1) {
     errors.push(invalid(path, value, 'must be a domain-prefixed path (such as "acme.io/foo")'));
@@ -28,10 +26,7 @@ export function validateDomainPath(errors: ErrorList, value: string, path: strin
 
 /** Stricter than {@link validateDomainPath}: the domain has at least two labels, and there is exactly one slash. */
 export function validateSignerName(errors: ErrorList, value: string, path: string): void {
-  if (value === '') {
-    errors.push(required(path));
-    return;
-  }
+  if (!validateRequired(errors, value, path)) return;
   const [domain = '', name, ...more] = value.split('/');
   if (name === undefined || more.length > 0) {
     const detail = "must be a fully qualified domain and path of the form 'example.com/signer-name'";

@@ -1,4 +1,5 @@
 import { type Container, type ContainerStatus, compareQuantities, getCondition, type Pod } from '@wherry/api';
+import { jsonEqual } from '@wherry/formats';
 
 type Amounts = Readonly<Record<string, string>>;
 
@@ -18,7 +19,7 @@ export function withEffectiveRequests(pod: Pod): Pod {
     const wanted = container.resources?.requests;
     const requests =
       containerStatus === undefined ? wanted : maxRequests(containerStatus, isInfeasible ? undefined : wanted);
-    return requests === undefined || sameAmounts(requests, wanted)
+    return requests === undefined || jsonEqual(requests, wanted ?? {})
       ? container
       : { ...container, resources: { ...container.resources, requests } };
   };
@@ -42,9 +43,4 @@ function maxRequests({ resources, allocatedResources }: ContainerStatus, wanted:
     }
   }
   return effective;
-}
-
-function sameAmounts(left: Amounts, right: Amounts = {}): boolean {
-  const names = Object.keys(left);
-  return names.length === Object.keys(right).length && names.every((name) => left[name] === right[name]);
 }

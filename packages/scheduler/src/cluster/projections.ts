@@ -1,4 +1,5 @@
 import type { ApiObject, Container, LabelSelector, Node, Pod, PodSpec, Service, Volume } from '@wherry/api';
+import { pick } from '@wherry/formats';
 import { withEffectiveRequests } from './effective-requests.ts';
 
 /** Keeps only the fields that scheduling reads: pods take most of this process's memory. */
@@ -22,12 +23,7 @@ export function projectPod(pod: Pod): Pod {
       ...(initContainers === undefined ? {} : { initContainers: initContainers.map(projectContainer) }),
       ...projectVolumes(volumes),
     },
-    status: {
-      ...(status?.phase === undefined ? {} : { phase: status.phase }),
-      ...(status?.conditions === undefined ? {} : { conditions: status.conditions }),
-      ...(status?.nominatedNodeName === undefined ? {} : { nominatedNodeName: status.nominatedNodeName }),
-      ...(status?.startTime === undefined ? {} : { startTime: status.startTime }),
-    },
+    status: pick(status ?? {}, 'phase', 'conditions', 'nominatedNodeName', 'startTime'),
   };
 }
 
@@ -40,34 +36,17 @@ function projectVolumes(volumes: readonly Volume[] = []): Pick<PodSpec, 'volumes
   return claimed.length === 0 ? {} : { volumes: claimed };
 }
 
-function projectContainer({ name, image, resources, ports, restartPolicy }: Container): Container {
-  return {
-    name,
-    ...(image === undefined ? {} : { image }),
-    ...(resources === undefined ? {} : { resources }),
-    ...(ports === undefined ? {} : { ports }),
-    ...(restartPolicy === undefined ? {} : { restartPolicy }),
-  };
+function projectContainer(container: Container): Container {
+  return pick(container, 'name', 'image', 'resources', 'ports', 'restartPolicy');
 }
 
 export function projectNode(node: Node): Node {
-  const { metadata, spec, status } = node;
-  const { annotations: _annotations, ...keptMetadata } = metadata ?? {};
-  return {
-    metadata: keptMetadata,
-    ...(spec === undefined ? {} : { spec }),
-    status: {
-      ...(status?.allocatable === undefined ? {} : { allocatable: status.allocatable }),
-      ...(status?.images === undefined ? {} : { images: status.images }),
-    },
-  };
+  const { annotations: _annotations, ...metadata } = node.metadata ?? {};
+  return { metadata, ...pick(node, 'spec'), status: pick(node.status ?? {}, 'allocatable', 'images') };
 }
 
-export function projectService({ metadata, spec }: Service): Service {
-  return {
-    ...(metadata === undefined ? {} : { metadata }),
-    spec: spec?.selector === undefined ? {} : { selector: spec.selector },
-  };
+export function projectService(service: Service): Service {
+  return { ...pick(service, 'metadata'), spec: pick(service.spec ?? {}, 'selector') };
 }
 
 /** The selector of a ReplicaSet, StatefulSet or ReplicationController. */

@@ -1,4 +1,3 @@
-import type { Stored } from '@wherry/api';
 import {
   compileLabelSelector,
   controllerOf,
@@ -8,9 +7,11 @@ import {
   labelsMatch,
   objectKey,
   type Pod,
+  type PodAffinity,
   type PodAffinityTerm,
   podRequests,
   type ResourceAmounts,
+  type Stored,
   type Toleration,
 } from '@wherry/api';
 
@@ -119,18 +120,7 @@ function hostPortsOf(pod: Stored<Pod>): readonly HostPort[] {
   return ports.length === 0 ? NO_PORTS : ports;
 }
 
-function compileAffinities(
-  affinity:
-    | {
-        readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly PodAffinityTerm[];
-        readonly preferredDuringSchedulingIgnoredDuringExecution?: readonly {
-          readonly weight: number;
-          readonly podAffinityTerm: PodAffinityTerm;
-        }[];
-      }
-    | undefined,
-  namespace: string,
-): PodAffinities {
+function compileAffinities(affinity: PodAffinity | undefined, namespace: string): PodAffinities {
   if (affinity === undefined) return NO_AFFINITY;
   return {
     required: (affinity.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) =>

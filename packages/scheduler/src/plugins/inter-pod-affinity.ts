@@ -1,5 +1,7 @@
 // Upstream: pkg/scheduler/framework/plugins/interpodaffinity/filtering.go and scoring.go.
+
 import type { Labels } from '@wherry/api';
+import { firstRefusal } from '../framework/cycle.ts';
 import { DomainSums } from '../framework/domain-sums.ts';
 import type { PlacedTerms } from '../framework/placed-terms.ts';
 import {
@@ -30,16 +32,7 @@ export const interPodAffinity: FilterPlugin = {
       (check) => check !== undefined,
     );
     if (checks.length === 0) return SKIP;
-    return {
-      kind: 'check',
-      check(row) {
-        for (const check of checks) {
-          const refused = check(row);
-          if (refused !== undefined) return refused;
-        }
-        return undefined;
-      },
-    };
+    return { kind: 'check', check: (row) => firstRefusal(checks, row) };
   },
   mayHelp,
 };

@@ -1,8 +1,18 @@
 // Upstream: pkg/scheduler/schedule_one.go, bindingCycle.
-import type { Stored } from '@wherry/api';
-import { type ApiObject, type Binding, isNotFound, type Pod, type Resource, resources, StatusError } from '@wherry/api';
+
+import {
+  type ApiObject,
+  type Binding,
+  isNotFound,
+  type Pod,
+  type Resource,
+  resources,
+  StatusError,
+  type Stored,
+} from '@wherry/api';
 import { type ApiClient, logPlan, type SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Extender } from '../extenders/extender.ts';
 import type { Placed } from '../framework/cycle.ts';
@@ -65,7 +75,7 @@ export class Binder {
       if (signal.aborted) return;
       queue.failed(queued, clock.monotonicMs());
       metrics.attempted(info.schedulerName, 'error', 0);
-      failures.report(info, 'SchedulerError', messageOf(error), []);
+      failures.report(info, 'SchedulerError', bindingErrorMessage(error), []);
       return;
     } finally {
       reservation?.release();
@@ -166,16 +176,14 @@ async function runPreBind(reservation: Reservation | undefined, signal: AbortSig
   try {
     await reservation?.preBind(signal);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new PreBindError(`running PreBind plugin "${reservation?.plugin}": ${reason}`, { cause: error });
+    throw new PreBindError(`running PreBind plugin "${reservation?.plugin}": ${messageOf(error)}`, { cause: error });
   }
 }
 
-function messageOf(error: unknown): string {
-  if (error instanceof PreBindError) return error.message;
-  return `binding rejected: ${error instanceof Error ? error.message : String(error)}`;
+function bindingErrorMessage(error: unknown): string {
+  return error instanceof PreBindError ? error.message : `binding rejected: ${messageOf(error)}`;
 }
 
 export function podReference({ info }: Pick<QueuedPod, 'info'>) {
-  return { apiVersion: 'v1', kind: 'Pod', metadata: info.pod.metadata ?? {} };
+  return { apiVersion: 'v1', kind: 'Pod', metadata: info.pod.metadata };
 }

@@ -1,4 +1,11 @@
-import { compileLabelSelector, isNotFound, type PodDisruptionBudget, resources } from '@wherry/api';
+import {
+  compileLabelSelector,
+  ignoreErrors,
+  isNotFound,
+  type PodDisruptionBudget,
+  resources,
+  type Stored,
+} from '@wherry/api';
 import { type ApiClient, type Informer, logPlan, type SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
@@ -21,7 +28,7 @@ export interface PreemptorOptions {
   readonly client: ApiClient;
   readonly cluster: Cluster;
   readonly queue: SchedulingQueue;
-  readonly budgets: Informer<PodDisruptionBudget>;
+  readonly budgets: Informer<Stored<PodDisruptionBudget>>;
   /** By scheduler name. */
   readonly events: ReadonlyMap<string, SeriesRecorder>;
   readonly clock: Clock;
@@ -153,16 +160,13 @@ export class Preemptor {
     cluster.nominations.delete(pod.key);
     const patch = { metadata: { uid: pod.uid }, status: { nominatedNodeName: '' } };
     const name = pod.pod.metadata.name;
-    try {
-      await client.patch(resources.pods, name, patch, { namespace: pod.namespace, subresource: 'status', signal });
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    const options = { namespace: pod.namespace, subresource: 'status', signal };
+    await client.patch(resources.pods, name, patch, options).catch(ignoreErrors(isNotFound));
   }
 
   #budgets(): readonly Budget[] {
     return this.#options.budgets.list().map(({ metadata, spec, status }) => ({
-      namespace: metadata?.namespace ?? '',
+      namespace: metadata.namespace ?? '',
       filter: compileLabelSelector(spec?.selector),
       disruptionsAllowed: status?.disruptionsAllowed ?? 0,
       disrupted: new Set(Object.keys(status?.disruptedPods ?? {})),

@@ -1,6 +1,7 @@
 // Upstream: pkg/scheduler/schedule_one.go, ScheduleOne.
+
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import { rfc3339Micro } from '@wherry/formats';
+import { messageOf, rfc3339Micro } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { AttemptLog } from '../explanation/attempt-log.ts';
 import { buildRecord } from '../explanation/attempt-record.ts';
@@ -133,7 +134,7 @@ export class Scheduler {
       if (signal.aborted) return;
       queue.failed(queued, clock.monotonicMs());
       metrics.attempted(info.schedulerName, 'error', clock.monotonicMs() - state.startMs);
-      failures.report(info, 'SchedulerError', error instanceof Error ? error.message : String(error), []);
+      failures.report(info, 'SchedulerError', messageOf(error), []);
     }
   }
 

@@ -1,6 +1,7 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import type { Credentials, DelegatedAccess } from '@wherry/client';
+import { messageOf } from '@wherry/formats';
 import type { AttemptLog } from '../explanation/attempt-log.ts';
 import type { AttemptRecord } from '../explanation/attempt-record.ts';
 import { numbersText } from '../explanation/numbers.ts';
@@ -11,7 +12,7 @@ const PATH = '/attempts';
 export function attemptsEndpoint(attempts: AttemptLog, access: DelegatedAccess): RequestListener {
   return (request, response) => {
     handle(attempts, access, request, response).catch((error: unknown) =>
-      send(response, 500, { message: error instanceof Error ? error.message : String(error) }),
+      send(response, 500, { message: messageOf(error) }),
     );
   };
 }

@@ -26,28 +26,15 @@ export function mergeLimitRanges(ranges: readonly LimitRange[]): Ranges {
 
 function rangeOf(ranges: readonly LimitRange[], wanted: string): Range {
   const items = ranges.flatMap(({ spec }) => spec?.limits ?? []).filter(({ type }) => type === wanted);
-  const strictest = (each: readonly (Quantities | undefined)[], sign: 1 | -1): Quantities => {
+  const strictest = (field: keyof Range, sign: 1 | -1): Quantities => {
     const found: Record<string, string | number> = {};
-    for (const [resource, amount] of each.flatMap((amounts) => Object.entries(amounts ?? {}))) {
+    for (const [resource, amount] of items.flatMap((item) => Object.entries(item[field] ?? {}))) {
       const known = found[resource];
       if (known === undefined || compareQuantities(amount, known) * sign > 0) found[resource] = amount;
     }
     return found;
   };
-  return {
-    min: strictest(
-      items.map(({ min }) => min),
-      1,
-    ),
-    max: strictest(
-      items.map(({ max }) => max),
-      -1,
-    ),
-    default: strictest(
-      items.map((item) => item.default),
-      -1,
-    ),
-  };
+  return { min: strictest('min', 1), max: strictest('max', -1), default: strictest('default', -1) };
 }
 
 export interface Resources {

@@ -1,13 +1,15 @@
 // Upstream: pkg/controller/volume/attachdetach/reconciler/reconciler.go.
-import type { Stored } from '@wherry/api';
+
 import {
   type AttachedVolume,
   isPodTerminal,
   type Node,
   type PersistentVolume,
   type Pod,
+  type Stored,
   type VolumeAttachment,
 } from '@wherry/api';
+import type { PlannedEvent } from '../../status/events.ts';
 
 export interface AttachInput {
   readonly node: Node;
@@ -23,11 +25,8 @@ export interface AttachInput {
   readonly nowMs: number;
 }
 
-export interface AttachEvent {
+export interface AttachEvent extends PlannedEvent {
   readonly pod: Pod;
-  readonly type: 'Normal' | 'Warning';
-  readonly reason: 'SuccessfulAttachVolume' | 'FailedAttachVolume';
-  readonly message: string;
 }
 
 export interface AttachPlan {

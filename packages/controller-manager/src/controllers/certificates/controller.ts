@@ -11,10 +11,10 @@ import {
   type SubjectAccessReview,
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
-import { pick, rfc3339 } from '@wherry/formats';
+import { messageOf, pick, rfc3339 } from '@wherry/formats';
 import type { CertificateAuthority, RequestedSubject } from '../../clients/certificate-authority.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage } from '../../runtime/context.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import {
@@ -57,7 +57,7 @@ export function startCertificateApproving(context: ControllerContext): void {
     try {
       subject = (await readRequest(decode(request.spec.request))).subject;
     } catch (error) {
-      context.logger.info({ request: name, reason: errorMessage(error) }, 'cannot parse a certificate signing request');
+      context.logger.info({ request: name, reason: messageOf(error) }, 'cannot parse a certificate signing request');
       return undefined;
     }
     const known = knownAddresses(subject.commonName.slice(NODE_PREFIX.length), {

@@ -12,10 +12,10 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
-import { rfc3339 } from '@wherry/formats';
+import { messageOf, rfc3339 } from '@wherry/formats';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage } from '../../runtime/context.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { controllerKey } from '../../runtime/owner-keys.ts';
 import { type CronJobPlan, planCronJob, withActive } from './plan.ts';
@@ -64,7 +64,7 @@ async function createJob(workload: Workload, job: Job): Promise<Stored<Job> | un
       const found = await workload.sync.get(resources.jobs, objectKey(job));
       return controllerOf(found.metadata)?.uid === workload.owner.uid ? found : undefined;
     }
-    workload.event('Warning', 'FailedCreate', `Error creating job: ${errorMessage(error)}`);
+    workload.event('Warning', 'FailedCreate', `Error creating job: ${messageOf(error)}`);
     throw error;
   }
 }
@@ -75,7 +75,7 @@ async function deleteJob(workload: Workload, job: Stored<Job>): Promise<void> {
     workload.event('Normal', 'SuccessfulDelete', `Deleted job ${job.metadata.name}`);
   } catch (error) {
     if (isNotFound(error)) return;
-    workload.event('Warning', 'FailedDelete', `Deleted job: ${errorMessage(error)}`);
+    workload.event('Warning', 'FailedDelete', `Deleted job: ${messageOf(error)}`);
     throw error;
   }
 }

@@ -3,6 +3,7 @@ import { parseApiTime, parseSchedule, type Schedule, ScheduleError, zoneOffset }
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import type { PlannedEvent } from '../../status/events.ts';
+import { finishedCondition } from '../../status/job.ts';
 
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 /** More missed runs than this raise a TooManyMissedTimes event. */
@@ -191,12 +192,7 @@ function updateActiveJobs({ cronJob, jobs }: CronJobInput): {
   return { status, events };
 }
 
-export function outcomeOf(job: Stored<Job>): 'Complete' | 'Failed' | undefined {
-  const done = job.status?.conditions?.find(
-    ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
-  );
-  return done === undefined ? undefined : done.type === 'Complete' ? 'Complete' : 'Failed';
-}
+const outcomeOf = (job: Job): string | undefined => finishedCondition(job)?.type;
 
 function jobsBeyondHistory({ cronJob, jobs }: CronJobInput): readonly Stored<Job>[] {
   const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = cronJob.spec ?? {};

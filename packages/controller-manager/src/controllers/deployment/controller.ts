@@ -13,12 +13,12 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
-import { pick, rfc3339 } from '@wherry/formats';
+import { messageOf, pick, rfc3339 } from '@wherry/formats';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { adoptionPatch, type Claim, claim, releasePatch } from '../../pods/ownership.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage } from '../../runtime/context.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { controllerKey, ownerKeys } from '../../runtime/owner-keys.ts';
 import { actionKey, type Sync } from '../../runtime/sync.ts';
@@ -166,7 +166,7 @@ async function resolveCollision(workload: Workload<Deployment>, replicaSet: Repl
 
 async function reportFailedCreate(workload: Workload<Deployment>, set: ReplicaSet, error: unknown): Promise<void> {
   const { spec, status } = workload.object;
-  const message = `Failed to create new replica set "${set.metadata?.name}": ${errorMessage(error)}`;
+  const message = `Failed to create new replica set "${set.metadata?.name}": ${messageOf(error)}`;
   const reason = 'ReplicaSetCreateError';
   workload.event('Warning', reason, message);
   if (spec.progressDeadlineSeconds === undefined) return;

@@ -1,5 +1,6 @@
 import {
   type Condition,
+  isBeingDeleted,
   isPodReady,
   labelSelectorMatches,
   type Pod,
@@ -44,7 +45,9 @@ export function planDisruption(input: DisruptionInput): DisruptionPlan {
   const { disruptedPods, requeueAfterMs } = pendingEvictions(input);
   const healthy = pods.filter(
     (pod) =>
-      isPodReady(pod) && pod.metadata.deletionTimestamp === undefined && !Object.hasOwn(disruptedPods, podName(pod)),
+      isPodReady(pod) &&
+      pod.metadata.deletionTimestamp === undefined &&
+      !Object.hasOwn(disruptedPods, pod.metadata.name),
   ).length;
   const { expected, desired, unmanaged } = expectations(input);
   const disruptionsAllowed = expected === 0 ? 0 : Math.max(0, healthy - desired);
@@ -82,16 +85,12 @@ export function failSafe(budget: PodDisruptionBudget, message: string, now: stri
   return { ...status, disruptionsAllowed: 0, conditions: [...others, condition] };
 }
 
-const podName = (pod: Stored<Pod>): string => pod.metadata.name;
-
 /** Evictions that the API server granted and whose pods are not being deleted yet. */
 function pendingEvictions({ budget, pods, nowMs }: DisruptionInput): {
   readonly disruptedPods: Readonly<Record<string, string>>;
   readonly requeueAfterMs: number | undefined;
 } {
-  const waiting = new Map(
-    pods.filter((pod) => pod.metadata.deletionTimestamp === undefined).map((pod) => [podName(pod), pod]),
-  );
+  const waiting = new Set(pods.filter((pod) => !isBeingDeleted(pod)).map(({ metadata }) => metadata.name));
   const left: Record<string, string> = {};
   let requeueAfterMs: number | undefined;
   for (const [name, grantedAt] of Object.entries(budget.status?.disruptedPods ?? {})) {

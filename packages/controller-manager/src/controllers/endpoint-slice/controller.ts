@@ -10,9 +10,10 @@ import {
   type Service,
   type Stored,
 } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import { writeSlices } from '../../clients/slice-control.ts';
 import { BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage, recordEvents, referenceTo } from '../../runtime/context.ts';
+import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
@@ -57,7 +58,7 @@ export function startEndpointSlices(context: ControllerContext): void {
       await writeSlices(sync, plan);
     } catch (error) {
       if (isNamespaceTerminating(error)) return undefined;
-      const message = `Error updating Endpoint Slices for Service ${key}: ${errorMessage(error)}`;
+      const message = `Error updating Endpoint Slices for Service ${key}: ${messageOf(error)}`;
       recorder.event(regarding, 'Warning', 'FailedToUpdateEndpointSlices', message);
       throw error;
     } finally {

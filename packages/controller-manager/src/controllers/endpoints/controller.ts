@@ -1,7 +1,8 @@
 // Upstream: pkg/controller/endpoint/endpoints_controller.go, syncService.
 
 import { type Endpoints, ignoreErrors, isNamespaceTerminating, isNotFound, resources, type Stored } from '@wherry/api';
-import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import { messageOf } from '@wherry/formats';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { selectedPods, watchSelectedPods } from '../endpoint-slice/controller.ts';
@@ -35,7 +36,7 @@ export function startEndpoints(context: ControllerContext): void {
     } catch (error) {
       if (isNamespaceTerminating(error)) return undefined;
       const reason = existing === undefined ? 'FailedToCreateEndpoint' : 'FailedToUpdateEndpoint';
-      const message = `Failed to ${verb} endpoint ${key}: ${errorMessage(error)}`;
+      const message = `Failed to ${verb} endpoint ${key}: ${messageOf(error)}`;
       recorder.event(referenceTo(resources.endpoints, next), 'Warning', reason, message);
       throw error;
     }

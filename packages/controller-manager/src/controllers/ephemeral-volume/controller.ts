@@ -1,6 +1,7 @@
 // Upstream: pkg/controller/volume/ephemeral/controller.go.
 import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, isNotFound, resources } from '@wherry/api';
-import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import { messageOf } from '@wherry/formats';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { controllerKey } from '../../runtime/owner-keys.ts';
 import { hasEphemeralVolumes, planEphemeralVolumes } from './plan.ts';
@@ -37,7 +38,7 @@ export function startEphemeralVolumes(context: ControllerContext): void {
       } catch (error) {
         if (isAlreadyExists(error)) return { requeueAfterMs: 1_000 };
         if (isNamespaceTerminating(error)) return undefined;
-        warn(errorMessage(error));
+        warn(messageOf(error));
         if (isNotFound(error)) return undefined;
         throw error;
       }

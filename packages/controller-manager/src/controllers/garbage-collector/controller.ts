@@ -8,6 +8,7 @@ import {
   notFound,
   type OwnerReference,
   type Resource,
+  type Stored,
   statusErrorOf,
 } from '@wherry/api';
 import type { EventRecorder, Outcome } from '@wherry/client';
@@ -70,8 +71,7 @@ class GarbageCollector {
     return resource === undefined ? undefined : this.#context.served.current(resource);
   }
 
-  #forget(object: ApiObject): Affected {
-    const uid = object.metadata?.uid ?? '';
+  #forget({ metadata: { uid } }: Stored): Affected {
     const node = this.#graph.get(uid);
     if (node !== undefined && node.dependents.size > 0) this.#absent.add(node.identity);
     return this.#graph.remove(uid);

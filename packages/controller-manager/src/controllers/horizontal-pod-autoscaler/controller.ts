@@ -14,10 +14,10 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { ownValue, rfc3339 } from '@wherry/formats';
+import { messageOf, ownValue, rfc3339 } from '@wherry/formats';
 import { MetricsApi } from '../../clients/metrics-api.ts';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage, recordEvents, referenceTo } from '../../runtime/context.ts';
+import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { discover, resourceOfKind } from '../../runtime/discovery.ts';
 import type { PlannedEvent } from '../../status/events.ts';
@@ -142,7 +142,7 @@ class HorizontalPodAutoscalerReconciler {
     try {
       filter = parseLabelSelector(selector);
     } catch (error) {
-      const message = `couldn't convert selector into a corresponding internal selector object: ${errorMessage(error)}`;
+      const message = `couldn't convert selector into a corresponding internal selector object: ${messageOf(error)}`;
       return { reason: 'InvalidSelector', message };
     }
     this.#selectors.set(key, filter);
@@ -257,7 +257,7 @@ class HorizontalPodAutoscalerReconciler {
       const actions = [{ verb: 'scale', key: `${resource.resource}/${objectKey(scale)}`, resourceVersion }];
       this.#controller.logPlan(key, [autoscaler], `${scale.spec?.replicas ?? 0} to ${replicas}: ${reason}`, actions);
     } catch (error) {
-      const why = errorMessage(error);
+      const why = messageOf(error);
       const message = `New size: ${replicas}; reason: ${reason}; error: ${why}`;
       this.#recordEvents(autoscaler, [...plan.events, { type: 'Warning', reason: 'FailedRescale', message }]);
       const unable = {
@@ -286,7 +286,7 @@ class HorizontalPodAutoscalerReconciler {
     signal: AbortSignal,
   ): Promise<void> {
     if (signal.aborted) return;
-    const why = errorMessage(error);
+    const why = messageOf(error);
     this.#recordEvents(autoscaler, [{ type: 'Warning', reason: 'FailedGetScale', message: why }]);
     const unable = {
       reason: 'FailedGetScale',
@@ -318,7 +318,7 @@ async function wrapError<T>(prefix: string, work: () => Promise<T>, separator = 
   try {
     return await work();
   } catch (error) {
-    const reason = errorMessage(error);
+    const reason = messageOf(error);
     throw new MetricFailure(`${prefix}${separator}${reason}`, { cause: error });
   }
 }

@@ -12,8 +12,9 @@ import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import type { Sync } from '../../runtime/sync.ts';
+import { isFinished } from '../../status/job.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
-import { isFinished, type JobPlan, planJob } from './plan.ts';
+import { type JobPlan, planJob } from './plan.ts';
 import { isTracked } from './tracking.ts';
 
 /** Back-off after a failed reconcile, as upstream. */

@@ -12,7 +12,7 @@ import type { Owner } from '../../pods/ownership.ts';
 import { isPodTerminating } from '../../pods/readiness.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
-import { isIndexFailed, isPodFailed } from './failures.ts';
+import { INDEX_FAILURES, INDEX_IGNORED_FAILURES, isIndexFailed, isPodFailed } from './failures.ts';
 import { findFinish, newCondition, withCondition } from './finish.ts';
 import { completionIndex, formatIndexes, parseIndexes } from './indexes.ts';
 import { manage } from './manage.ts';
@@ -57,12 +57,6 @@ export interface JobView extends JobInput {
   readonly failedIndexes: ReadonlySet<number> | undefined;
   /** The last failed pod of each index that awaits a replacement, under backoffLimitPerIndex. */
   readonly lastFailed: ReadonlyMap<number, Stored<Pod>>;
-}
-
-export function isFinished(job: Job): boolean {
-  return (job.status?.conditions ?? []).some(
-    ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
-  );
 }
 
 export const isSuspended = (job: Job): boolean => job.spec?.suspend === true;
@@ -167,10 +161,7 @@ function findLastFailed(
 
 function failuresOf(pod: Stored<Pod>): number {
   const annotations = pod.metadata.annotations ?? {};
-  return (
-    Number(annotations['batch.kubernetes.io/job-index-failure-count'] ?? 0) +
-    Number(annotations['batch.kubernetes.io/job-index-ignored-failure-count'] ?? 0)
-  );
+  return Number(annotations[INDEX_FAILURES] ?? 0) + Number(annotations[INDEX_IGNORED_FAILURES] ?? 0);
 }
 
 function isDone(view: JobView): boolean {

@@ -10,9 +10,9 @@ import {
   type Stored,
   statusErrorOf,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/formats';
+import { messageOf, rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
-import { type ControllerContext, errorMessage } from '../../runtime/context.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { discover, isEvents } from '../../runtime/discovery.ts';
 import type { Sync } from '../../runtime/sync.ts';
@@ -53,7 +53,7 @@ export function startNamespaces(context: ControllerContext): void {
   scope.onClose(stop);
   // A terminating namespace waits for the deletion of its last object.
   served.onChange((_, { kind, object }) => {
-    if (kind === 'deleted') enqueue(object.metadata?.namespace ?? '', BATCH_MS);
+    if (kind === 'deleted') enqueue(object.metadata.namespace ?? '', BATCH_MS);
   });
   controller.run(options.concurrent.namespace, [namespaces], async (name, sync) => {
     const namespace = namespaces.get(name);
@@ -137,7 +137,7 @@ async function deleteResource(
     if (signal.aborted) throw error;
     // A resource that is no longer served, or does not support list or delete, does not block the namespace.
     if (isNotFound(error) || statusErrorOf(error)?.code === 405) return;
-    progress.deletionFailures.push(`${groupResource(resource)}: ${errorMessage(error)}`);
+    progress.deletionFailures.push(`${groupResource(resource)}: ${messageOf(error)}`);
   }
 }
 

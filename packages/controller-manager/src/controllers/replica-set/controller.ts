@@ -14,13 +14,13 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
-import { rfc3339 } from '@wherry/formats';
+import { messageOf, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
 import { type Workload, type WorkloadObject, workloadReconciler } from '../../clients/workload.ts';
 import { podFromTemplate } from '../../pods/template.ts';
 import { forEachConcurrently, slowStart } from '../../runtime/batches.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage } from '../../runtime/context.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { planReplicas, type ReplicaFailure, type ReplicaPlan, type ReplicaTarget, replicaStatus } from './plan.ts';
@@ -126,5 +126,5 @@ async function act(workload: Workload, target: ReplicaTarget, plan: ReplicaPlan)
 
 function replicaFailure(failed: Failed | undefined): ReplicaFailure | undefined {
   if (failed?.reason === undefined || isNamespaceTerminating(failed.error)) return undefined;
-  return { reason: failed.reason, message: errorMessage(failed.error) };
+  return { reason: failed.reason, message: messageOf(failed.error) };
 }

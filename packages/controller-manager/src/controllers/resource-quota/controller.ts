@@ -35,7 +35,7 @@ export function startResourceQuotas(context: ControllerContext): void {
     previous !== undefined && sameAmounts(previous.spec?.hard, object.spec?.hard) && isCounted(object) ? [] : [key],
   );
   served.onChange((resource, change) => {
-    const neighbours = quotas.byIndex(BY_NAMESPACE, change.object.metadata?.namespace ?? '');
+    const neighbours = quotas.byIndex(BY_NAMESPACE, change.object.metadata.namespace ?? '');
     for (const quota of quotasToReplenish(neighbours, resource, change, clock)) {
       controller.enqueue(objectKey(quota), change.object);
     }

@@ -9,11 +9,11 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { familyOf, type IpBlock, type IpFamily, pick } from '@wherry/formats';
+import { familyOf, type IpBlock, type IpFamily, messageOf, pick } from '@wherry/formats';
 import { changeRoutes, presentRoutes } from '../../clients/kernel-routes.ts';
 import { routeCommands } from '../../routes/host-routes.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
-import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { isWithin, parseRanges } from './addresses.ts';
@@ -125,7 +125,7 @@ class ServiceLbReconciler {
       if (isNotFound(error)) return undefined;
       // The Service changed; the watch event requeues it.
       if (isConflict(error)) return undefined;
-      recordEvent('Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${errorMessage(error)}`);
+      recordEvent('Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${messageOf(error)}`);
       throw error;
     }
     if (ensures) recordEvent('Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');

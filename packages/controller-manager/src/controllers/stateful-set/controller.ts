@@ -11,11 +11,12 @@ import {
   type StatefulSetStatus,
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
+import { messageOf } from '@wherry/formats';
 import { PodControl, type PodEventMessages } from '../../clients/pod-control.ts';
 import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { type BatchResult, forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
-import { type ControllerContext, errorMessage } from '../../runtime/context.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { isClaimOf } from './claims.ts';
@@ -107,7 +108,7 @@ async function createClaimsAndPods(workload: Workload, plan: StatefulSetPlan): P
       workload.event('Normal', 'SuccessfulCreate', message);
     });
   } catch (error) {
-    const message = `create Claim for StatefulSet ${owner.name} failed error: ${errorMessage(error)}`;
+    const message = `create Claim for StatefulSet ${owner.name} failed error: ${messageOf(error)}`;
     if (!isNamespaceTerminating(error)) workload.event('Warning', 'FailedCreate', message);
     return { succeeded: 0, failed: true, failure: error };
   }

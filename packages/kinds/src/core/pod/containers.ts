@@ -2,13 +2,7 @@
 // validateEphemeralContainers.
 import type { Container, ContainerPort, EphemeralContainer, PodSpec } from '@wherry/api';
 import { duplicate, type ErrorList, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
-import {
-  validateDnsLabel,
-  validateOneOf,
-  validatePortNumber,
-  validateSupported,
-  validateWith,
-} from '../../validation/fields.ts';
+import { validateDnsLabel, validateOneOf, validatePortNumber, validateWith } from '../../validation/fields.ts';
 import { portName } from '../../validation/names.ts';
 import { validateEnvironment, validateEnvironmentFrom } from './environment.ts';
 import { type VolumesByName, validateVolumeDevices, validateVolumeMounts } from './mounts.ts';
@@ -47,7 +41,7 @@ export function validateContainers(errors: ErrorList, scope: PodScope, path: str
     validateHooksAndProbes(errors, container, scope, at);
     validateRestartPolicy(errors, container, 'regular', at);
   }
-  validateHostPorts(errors, containers, path, new Set());
+  validateHostPorts(errors, containers, path);
 }
 
 export function validateInitContainers(errors: ErrorList, scope: PodScope, path: string): void {
@@ -60,7 +54,7 @@ export function validateInitContainers(errors: ErrorList, scope: PodScope, path:
     if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
     else if (container.name !== '') names.add(container.name);
     // Each init container is validated alone: they run one at a time, so they may reuse a host port.
-    validateHostPorts(errors, [container], path, new Set());
+    validateHostPorts(errors, [container], path);
     if (isSidecar(container)) {
       validateHooksAndProbes(errors, container, scope, at);
       continue;
@@ -159,17 +153,12 @@ function validatePorts(errors: ErrorList, ports: readonly ContainerPort[], path:
     if (!port.containerPort) errors.push(required(`${at}.containerPort`));
     else validatePortNumber(errors, port.containerPort, `${at}.containerPort`);
     if (port.hostPort) validatePortNumber(errors, port.hostPort, `${at}.hostPort`);
-    if (!port.protocol) errors.push(required(`${at}.protocol`));
-    else validateSupported(errors, port.protocol, protocols, `${at}.protocol`);
+    validateOneOf(errors, port.protocol, protocols, `${at}.protocol`);
   }
 }
 
-function validateHostPorts(
-  errors: ErrorList,
-  containers: readonly Container[],
-  path: string,
-  taken: Set<string>,
-): void {
+function validateHostPorts(errors: ErrorList, containers: readonly Container[], path: string): void {
+  const taken = new Set<string>();
   for (const [index, container] of containers.entries()) {
     for (const [position, port] of (container.ports ?? []).entries()) {
       if (!port.hostPort) continue;

@@ -1,8 +1,9 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateResourceRequirements, validatePodResourceClaims.
+
 import type { ContainerResizePolicy, PodResourceClaim, ResourceRequirements } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { duplicate, type ErrorList, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
-import { type StringMap, validateDnsLabel, validateDnsSubdomain, validateSupported } from '../../validation/fields.ts';
+import { type StringMap, validateDnsLabel, validateDnsSubdomain, validateOneOf } from '../../validation/fields.ts';
 import { compareQuantities, isMultipleOf } from '../../validation/quantities.ts';
 import {
   isHugePages,
@@ -31,7 +32,8 @@ export function validateResources(
   for (const name in limits) {
     const at = `${path}.limits[${name}]`;
     validateResource(errors, name, at);
-    validateAmount(errors, name, limits[name] ?? '', at);
+    validateResourceQuantity(errors, name, limits[name] ?? '', at);
+    validateHugePages(errors, name, limits[name] ?? '', at);
   }
   for (const name in requests) {
     const quantity = requests[name] ?? '';
@@ -56,10 +58,8 @@ export function validateResizePolicy(
   for (const [index, policy] of policies.entries()) {
     if (seen.has(policy.resourceName)) errors.push(duplicate(`${path}[${index}]`, policy.resourceName));
     seen.add(policy.resourceName);
-    if (policy.resourceName === '') errors.push(required(path));
-    else validateSupported(errors, policy.resourceName, resizableResources, path);
-    if (policy.restartPolicy === '') errors.push(required(path));
-    else validateSupported(errors, policy.restartPolicy, restartChoices, path);
+    validateOneOf(errors, policy.resourceName, resizableResources, path);
+    validateOneOf(errors, policy.restartPolicy, restartChoices, path);
     if (podRestartPolicy === 'Never' && policy.restartPolicy !== 'NotRequired') {
       errors.push(invalid(path, policy.restartPolicy, "must be 'NotRequired' when `restartPolicy` is 'Never'"));
     }
@@ -103,11 +103,6 @@ export function validateOverhead(errors: ErrorList, overhead: StringMap | undefi
 }
 
 const noClaims: ReadonlySet<string> = new Set();
-
-function validateAmount(errors: ErrorList, name: string, quantity: string, path: string): void {
-  validateResourceQuantity(errors, name, quantity, path);
-  validateHugePages(errors, name, quantity, path);
-}
 
 function validateHugePages(errors: ErrorList, name: string, quantity: string, path: string): void {
   if (isHugePages(name) && !isMultipleOf(quantity, name.slice('hugepages-'.length))) {

@@ -1,6 +1,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodEphemeralContainersUpdate, ValidatePodResize.
+
 import type { Container, EphemeralContainer, Pod } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
+import { ownValue, pick } from '@wherry/formats';
 import type { SubresourceOptions } from '../../strategy/define.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid } from '../../validation/errors.ts';
@@ -108,8 +109,7 @@ function withOldComputeResources(container: Container, old: Container): Containe
     const previous = old.resources?.[part];
     if (previous === undefined) return undefined;
     const { cpu: _cpu, memory: _memory, ...others } = container.resources?.[part] ?? {};
-    const { cpu, memory } = previous;
-    return { ...others, ...(cpu === undefined ? {} : { cpu }), ...(memory === undefined ? {} : { memory }) };
+    return { ...others, ...pick(previous, 'cpu', 'memory') };
   };
   const [requests, limits] = [merged('requests'), merged('limits')];
   const claims = container.resources?.claims;
@@ -129,23 +129,14 @@ function withResourcesOf(
   const isSame = old.length === next.length && old.every(({ name }, index) => name === next[index]?.name);
   if (!isSame) return undefined;
   return old.map((container, index) => {
-    const requested = next[index];
     const { resources: _resources, resizePolicy: _policy, ...rest } = container;
-    return {
-      ...rest,
-      ...(requested?.resources === undefined ? {} : { resources: requested.resources }),
-      ...(requested?.resizePolicy === undefined ? {} : { resizePolicy: requested.resizePolicy }),
-    };
+    return { ...rest, ...pick(next[index] ?? container, 'resources', 'resizePolicy') };
   });
 }
 
 /** The old pod with the new metadata and these parts of the spec. */
 function withSpec(next: Pod, old: Pod, changes: Partial<NonNullable<Pod['spec']>>): Pod {
-  return {
-    ...old,
-    ...(next.metadata === undefined ? {} : { metadata: next.metadata }),
-    spec: { containers: [], ...old.spec, ...changes },
-  };
+  return { ...old, ...pick(next, 'metadata'), spec: { containers: [], ...old.spec, ...changes } };
 }
 
 function isMirror(pod: Pod): boolean {

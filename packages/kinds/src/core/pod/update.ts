@@ -1,5 +1,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodUpdate.
+
 import type { Container, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '@wherry/api';
+import { pick } from '@wherry/formats';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
 import { inclusiveRange, type StringMap } from '../../validation/fields.ts';
@@ -131,9 +133,7 @@ function withMutableFieldsReset(errors: ErrorList, spec: PodSpec, old: PodSpec):
   let rest: PodSpec = {
     ...immutable,
     containers: withOldImages(spec.containers, old.containers),
-    ...(old.activeDeadlineSeconds === undefined ? {} : { activeDeadlineSeconds: old.activeDeadlineSeconds }),
-    ...(old.schedulingGates === undefined ? {} : { schedulingGates: old.schedulingGates }),
-    ...(old.tolerations === undefined ? {} : { tolerations: old.tolerations }),
+    ...pick(old, 'activeDeadlineSeconds', 'schedulingGates', 'tolerations'),
   };
   if (spec.initContainers !== undefined) {
     rest = { ...rest, initContainers: withOldImages(spec.initContainers, old.initContainers ?? []) };

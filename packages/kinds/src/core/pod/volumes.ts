@@ -8,7 +8,7 @@ import type {
   Volume,
 } from '@wherry/api';
 import { duplicate, type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
-import { validateDnsLabel, validateRequired, validateSupported } from '../../validation/fields.ts';
+import { validateDnsLabel, validateOneOf, validateRequired } from '../../validation/fields.ts';
 import { dns1123Subdomain } from '../../validation/names.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';
 import { isNegativeQuantity } from '../../validation/quantities.ts';
@@ -181,9 +181,7 @@ function validateEphemeral(errors: ErrorList, source: EphemeralVolumeSource, pat
 
 function validateImageVolume(errors: ErrorList, source: ImageVolumeSource, path: string): void {
   validateRequired(errors, source.reference, `${path}.reference`);
-  if (validateRequired(errors, source.pullPolicy, `${path}.pullPolicy`)) {
-    validateSupported(errors, source.pullPolicy, pullPolicies, `${path}.pullPolicy`);
-  }
+  validateOneOf(errors, source.pullPolicy, pullPolicies, `${path}.pullPolicy`);
 }
 
 function other(kind: VendorSource): (errors: ErrorList, source: object, path: string) => void {

@@ -48,11 +48,7 @@ function withOldClusterIps(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec
   let clusterIPs = isKept && all.length === 0 ? old.all : all;
   // An old client changes `clusterIP` and sends `clusterIPs` back unchanged.
   if (clusterIP !== old.first && semanticEqual(clusterIPs, old.all)) clusterIPs = clusterIP === '' ? [] : [clusterIP];
-  return {
-    ...rest,
-    ...(clusterIP === '' ? {} : { clusterIP }),
-    ...(clusterIPs.length === 0 ? {} : { clusterIPs }),
-  };
+  return { ...rest, ...(clusterIP !== '' && { clusterIP }), ...(clusterIPs.length > 0 && { clusterIPs }) };
 }
 
 function withOldNodePorts(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec {

@@ -148,7 +148,7 @@ class ExpressionValidator {
   }
 
   #validateCost(path: string, subject: string, compiled: Compiled, declaration: Declaration, times: number): void {
-    if ('refusal' in compiled) return;
+    if ('error' in compiled) return;
     const cost = estimateCost(compiled.program.checked, (part) => sizeMaxAt(declaration, part)).max * times;
     this.#costs.push({ path, cost });
     if (cost <= EXPRESSION_COST_MAX) return;
@@ -166,7 +166,7 @@ function typeProblem(
   wrongTypeMessage: string,
   name: string,
 ): string | undefined {
-  if ('refusal' in compiled) return name + compiled.refusal;
+  if ('error' in compiled) return name + compiled.error;
   return compiled.program.type.kind === kind ? undefined : wrongTypeMessage;
 }
 

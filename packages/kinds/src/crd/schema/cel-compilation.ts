@@ -39,7 +39,7 @@ export function compileRules(schema: JSONSchemaProps, isRoot: boolean): Compiled
 }
 
 function usesOldSelf(compiled: Compiled): boolean {
-  if ('refusal' in compiled) return false;
+  if ('error' in compiled) return false;
   for (const part of compiled.program.checked.types.keys()) {
     if (part.kind === 'identifier' && part.name === 'oldSelf') return true;
   }

@@ -147,8 +147,8 @@ class RuleValidator {
     for (const compiledRule of rules) {
       const { rule, condition, isTransition } = compiledRule;
       if (isTransition && before === undefined && rule.optionalOldSelf !== true) continue;
-      if ('refusal' in condition) {
-        addError(`rule compile error: ${condition.refusal}`);
+      if ('error' in condition) {
+        addError(`rule compile error: ${condition.error}`);
         continue;
       }
       const oldSelf = rule.optionalOldSelf === true ? new Optional(before) : before;
@@ -177,7 +177,7 @@ class RuleValidator {
 
   #failureMessage({ rule, message }: CompiledRule, variables: Readonly<Record<string, Value>>): string {
     const fallback = rule.message ? messageOrRule(rule) : `failed rule: ${messageOrRule(rule)}`;
-    if (message === undefined || 'refusal' in message) return fallback;
+    if (message === undefined || 'error' in message) return fallback;
     const outcome = message.program.evaluate(variables);
     this.#budget -= outcome.cost;
     if ('failure' in outcome || typeof outcome.value !== 'string') return fallback;

@@ -11,7 +11,7 @@ import {
   tooMany,
   typeInvalid,
 } from '@wherry/api';
-import { patternOf, SEARCH_STEPS_MAX } from '@wherry/cel';
+import { cachedPattern, SEARCH_STEPS_MAX } from '@wherry/cel';
 import { isInt64, isJsonNumber, type Json, type JsonObject, jsonEqual } from '@wherry/formats';
 import { formatValidator } from './formats.ts';
 import { oldField, oldItems } from './ratcheting.ts';
@@ -97,7 +97,7 @@ class ValueValidator {
   }
 
   #matchesPattern(source: string, text: string): boolean {
-    const pattern = patternOf(source);
+    const pattern = cachedPattern(source);
     const steps = pattern.size * text.length;
     this.#charge(steps > SEARCH_STEPS_MAX ? Number.POSITIVE_INFINITY : steps / SEARCH_STEPS_PER_STEP);
     return pattern.programFor(text).test(text);
