@@ -35,7 +35,7 @@ export {
 export { commandRunner, type Refusal, type RunCommand } from './netfilter/run-command.ts';
 export { openExtraListeners } from './ops/extra-listeners.ts';
 export { Health, type HealthCheck } from './ops/health.ts';
-export { closeServer, listenHost, listenOn, parseBindAddress } from './ops/listen.ts';
+export { closerOf, listenHost, listenOn, parseBindAddress } from './ops/listen.ts';
 export { createMetrics, type Metrics } from './ops/metrics.ts';
 export { type OpsServer, type OpsServerOptions, startOpsServer } from './ops/ops-server.ts';
 export { type Observer, QuickHistogram } from './ops/quick-histogram.ts';

@@ -5,6 +5,12 @@ import type { ApiRequest, ApiResponse, Handle, Peer } from '../request/exchange.
 import { peerOf } from './peer.ts';
 import { connectionClosed, type ResponseSender, readWhole } from './streams.ts';
 
+interface Head {
+  readonly headers: IncomingHttpHeaders;
+  /** Names and values in turn. Node joins a repeated header's values in `headers`. */
+  readonly rawHeaders: readonly string[];
+}
+
 class Http2Request implements ApiRequest {
   readonly method: string;
   readonly path: string;
@@ -12,8 +18,9 @@ class Http2Request implements ApiRequest {
   readonly peer: Peer;
   readonly #stream: ServerHttp2Stream;
   readonly #headers: IncomingHttpHeaders;
+  readonly #rawHeaders: readonly string[];
 
-  constructor(stream: ServerHttp2Stream, headers: IncomingHttpHeaders) {
+  constructor(stream: ServerHttp2Stream, { headers, rawHeaders }: Head) {
     const target = String(headers[':path'] ?? '/');
     const mark = target.indexOf('?');
     this.method = String(headers[':method'] ?? 'GET');
@@ -22,6 +29,7 @@ class Http2Request implements ApiRequest {
     this.peer = peerOf(stream.session?.socket as TLSSocket);
     this.#stream = stream;
     this.#headers = headers;
+    this.#rawHeaders = rawHeaders;
   }
 
   header(name: string): string | undefined {
@@ -30,8 +38,9 @@ class Http2Request implements ApiRequest {
   }
 
   headers(name: string): readonly string[] {
-    const value = this.#headers[name];
-    return value === undefined ? [] : Array.isArray(value) ? value : [value];
+    // HTTP/2 may split a cookie header, and RFC 9113 §8.2.3 has the parts joined again.
+    if (name === 'cookie' && this.#headers.cookie !== undefined) return [this.#headers.cookie];
+    return this.#rawHeaders.filter((_, index, raw) => index % 2 === 1 && raw[index - 1] === name);
   }
 
   headerNames(): Iterable<string> {
@@ -50,14 +59,14 @@ class Http2Request implements ApiRequest {
 export function serveHttp2(
   handle: Handle,
   stream: ServerHttp2Stream,
-  headers: IncomingHttpHeaders,
+  head: Head,
   sender: ResponseSender,
   logger: Logger,
 ): void {
   const closed = new AbortController();
   stream.on('error', (error) => logger.debug({ err: error }, 'HTTP/2 stream failed'));
   stream.on('close', () => closed.abort(connectionClosed));
-  const request = new Http2Request(stream, headers);
+  const request = new Http2Request(stream, head);
   handle(request, closed.signal)
     .then((response) => respond(stream, request, response, closed.signal, sender))
     .catch((error: unknown) => {

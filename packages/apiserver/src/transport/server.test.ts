@@ -211,6 +211,20 @@ describe('HttpServer', () => {
     session.close();
   });
 
+  it('keeps the values of a repeated header apart over HTTP/2', async () => {
+    const session = connect(`https://127.0.0.1:${server.address.port}`, { ca, ...admin });
+    const stream = session.request({
+      ':path': '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+      ':method': 'POST',
+      'content-type': 'application/json',
+      'impersonate-user': 'ann',
+      'impersonate-group': ['a', 'b, c'],
+    });
+    const { status } = JSON.parse((await stream.end('{}').toArray()).join(''));
+    expect(status.userInfo.groups).toEqual(['a', 'b, c', 'system:authenticated']);
+    session.close();
+  });
+
   it('answers 401 to a certificate of another authority', async () => {
     const foreign = {
       cert: await readFile(join(folder, 'apiserver-etcd-client.crt'), 'utf8'),

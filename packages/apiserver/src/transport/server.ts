@@ -1,13 +1,14 @@
-import type { IncomingMessage } from 'node:http';
+import type { IncomingMessage, Server } from 'node:http';
 import {
   createSecureServer,
   type Http2SecureServer,
+  type IncomingHttpHeaders,
   type ServerHttp2Session,
   type ServerHttp2Stream,
 } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { Clock, Logger } from '@wherry/daemon';
+import { type Clock, closerOf, type Logger } from '@wherry/daemon';
 import type { Handle } from '../request/exchange.ts';
 import { createApp } from './app.ts';
 import { serveHttp2 } from './http2.ts';
@@ -38,17 +39,19 @@ const HTTP1_HEADER_BYTES_MAX = 512 * 1024;
 const CONNECTIONS_MAX = 20_000;
 /** Upstream's idle timeout, which clients that keep connections open rely on. */
 const IDLE_MS_MAX = 90_000;
+/** How long requests may go on at shutdown: half of the time in which a daemon must stop. */
+const GRACE_MS = 5_000;
+const SWEEP_EVERY_MS = 50;
 
 /** HTTP/2 and HTTP/1.1 on one TLS port. */
 export class HttpServer {
-  readonly #app: { close(): PromiseLike<unknown> };
-  readonly #server: Http2SecureServer;
-  readonly #drain: AbortController;
+  readonly address: AddressInfo;
+  /** Stops accepting connections, ends the watches and gives other requests `GRACE_MS` to finish. */
+  readonly close: () => Promise<void>;
 
-  private constructor(app: { close(): PromiseLike<unknown> }, server: Http2SecureServer, drain: AbortController) {
-    this.#app = app;
-    this.#server = server;
-    this.#drain = drain;
+  private constructor(address: AddressInfo, close: () => Promise<void>) {
+    this.address = address;
+    this.close = close;
   }
 
   static async listen(options: ServerOptions): Promise<HttpServer> {
@@ -62,6 +65,7 @@ export class HttpServer {
       keepAliveTimeout: IDLE_MS_MAX,
     };
     const server = Object.assign(secureServer(options), http1);
+    const destroy = closerOf(server);
     const app = createApp({
       handle,
       sender,
@@ -82,19 +86,33 @@ export class HttpServer {
     const otherAddresses = await Promise.all(others.map((other) => sharedPort(other, address.port)));
     await app.listen(address);
     const closeOthers = await listenOnAll(server, [address, ...otherAddresses], CONNECTIONS_MAX);
-    const close = () => Promise.all([app.close(), closeOthers()]);
-    return new HttpServer({ close }, server, drain);
+    return new HttpServer(server.address() as AddressInfo, async () => {
+      drain.abort(new Error('the server is shutting down'));
+      await awaitConnections(Promise.all([app.close(), closeOthers()]), server, destroy, options);
+    });
   }
+}
 
-  get address(): AddressInfo {
-    return this.#server.address() as AddressInfo;
-  }
-
-  /** Stops accepting connections, ends the watches and lets other requests finish. */
-  async close(): Promise<void> {
-    this.#drain.abort(new Error('the server is shutting down'));
-    await this.#app.close();
-  }
+/** Waits for `closed`. Node closes only the HTTP/1.1 connections that are idle at first, so this closes the others. */
+async function awaitConnections(
+  closed: Promise<unknown>,
+  server: Http2SecureServer,
+  destroy: () => Promise<void>,
+  { clock, logger }: ServerOptions,
+): Promise<void> {
+  const sweep = (): void => {
+    // With `allowHTTP1` the server has this method of HTTP/1.1 servers.
+    (server as unknown as Server).closeIdleConnections();
+    next = clock.setTimer(SWEEP_EVERY_MS, sweep);
+  };
+  let next = clock.setTimer(SWEEP_EVERY_MS, sweep);
+  const deadline = clock.setTimer(GRACE_MS, () => {
+    logger.warn({}, 'closing the connections that outlasted the grace period');
+    void destroy();
+  });
+  await closed;
+  next.cancel();
+  deadline.cancel();
 }
 
 /** Some clients offer h2c with every HTTP/1.1 request. The server ignores the offer and answers normally. */
@@ -128,11 +146,15 @@ function useNativeStreams(
   drain: AbortSignal,
 ): void {
   server.removeAllListeners('stream');
-  server.on('stream', (stream: ServerHttp2Stream, headers) => serveHttp2(handle, stream, headers, sender, logger));
+  server.on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, _flags: number, rawHeaders: string[]) =>
+    serveHttp2(handle, stream, { headers, rawHeaders }, sender, logger),
+  );
   server.on('session', (session) => {
     session.setLocalWindowSize?.(8 * 1024 * 1024);
     closeWhenIdle(session, clock);
     const end = (): void => session.close();
+    // A TLS handshake may end after the shutdown has begun.
+    if (drain.aborted) end();
     drain.addEventListener('abort', end, { once: true });
     // Otherwise the signal would keep every closed session alive.
     session.on('close', () => drain.removeEventListener('abort', end));

@@ -1,5 +1,4 @@
-import type { Server as HttpServer } from 'node:http';
-import type { AddressInfo, ListenOptions, Server } from 'node:net';
+import type { AddressInfo, ListenOptions, Server, Socket } from 'node:net';
 import { formatHostPort, type HostPort, parseHostPort } from '@wherry/formats';
 
 /** @param where names the address in the error @throws Error when the address cannot be bound */
@@ -14,12 +13,22 @@ export function listenOn(
   });
 }
 
-/** Stops listening and closes all connections, also those with a request in progress. */
-export function closeServer(server: HttpServer): Promise<void> {
-  return new Promise((resolve) => {
-    server.close(() => resolve());
-    server.closeAllConnections();
+/**
+ * Tracks a server's connections from now on. Node's `closeAllConnections` misses those that are upgraded or in their
+ * TLS handshake, and `close` would wait for them.
+ * @returns a function that stops listening and destroys every connection
+ */
+export function closerOf(server: Server): () => Promise<void> {
+  const sockets = new Set<Socket>();
+  server.on('connection', (socket) => {
+    sockets.add(socket);
+    socket.on('close', () => sockets.delete(socket));
   });
+  return () =>
+    new Promise((resolve) => {
+      server.close(() => resolve());
+      for (const socket of sockets) socket.destroy();
+    });
 }
 
 /** Parses a flag such as --healthz-bind-address. With port 0 the kernel chooses. @throws Error that names the flag */

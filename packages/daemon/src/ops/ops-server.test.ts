@@ -1,7 +1,30 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { testAuthority } from '../testing/certificates.ts';
 import { Health } from './health.ts';
 import { createMetrics } from './metrics.ts';
 import { type OpsServer, startOpsServer } from './ops-server.ts';
+
+it('closes a connection that has not finished its TLS handshake', async () => {
+  const tls = await (await testAuthority()).issue('daemon');
+  const server = await startOpsServer({
+    host: '127.0.0.1',
+    port: 0,
+    health: new Health(),
+    metrics: createMetrics(),
+    tls,
+  });
+  const open = () =>
+    connect(server.address.port, '127.0.0.1')
+      .on('error', () => undefined)
+      .resume();
+  const silent = open();
+  // By the time a later connection has been refused, this one has been accepted.
+  await once(open().end('not TLS'), 'close');
+  await Promise.all([server.close(), once(silent, 'close')]);
+  expect(silent.destroyed).toBe(true);
+});
 
 describe('startOpsServer', () => {
   let server: OpsServer;

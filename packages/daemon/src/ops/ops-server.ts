@@ -3,7 +3,7 @@ import { createServer as createTlsServer, type ServerOptions } from 'node:https'
 import type { AddressInfo } from 'node:net';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import type { Health } from './health.ts';
-import { closeServer, listenHost, listenOn } from './listen.ts';
+import { closerOf, listenHost, listenOn } from './listen.ts';
 import type { Metrics } from './metrics.ts';
 
 export interface OpsServerOptions {
@@ -38,8 +38,8 @@ export async function startOpsServer(options: OpsServerOptions): Promise<OpsServ
   };
   const server: Server = options.tls ? createTlsServer(tlsOptions(options.tls), listener) : createServer(listener);
   const { host, port } = options;
-  const address = await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port));
-  return { address, close: () => closeServer(server) };
+  const close = closerOf(server);
+  return { address: await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port)), close };
 }
 
 function tlsOptions({ cert, key, clientCa }: NonNullable<OpsServerOptions['tls']>): ServerOptions {

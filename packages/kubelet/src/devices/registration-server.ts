@@ -2,8 +2,8 @@
 // served with node:http2: the gRPC library would add to every start.
 
 import { createServer, type ServerHttp2Stream } from 'node:http2';
-import { listenOn, readAtMost } from '@wherry/daemon';
-import { messageOf } from '../host/errors.ts';
+import { closerOf, listenOn, readAtMost } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 
 /** The gRPC message prefix: compression flag and length. */
 const headerBytes = 5;
@@ -23,19 +23,11 @@ export async function serveRegistration(
       (error: unknown) => respond(stream, messageOf(error)),
     );
   });
-  const sessions = new Set<{ destroy(): void }>();
-  server.on('session', (session) => {
-    sessions.add(session);
-    session.on('close', () => sessions.delete(session));
-    // A plugin that is killed resets its connection.
-    session.on('error', () => session.destroy());
-  });
+  // A plugin that is killed resets its connection.
+  server.on('session', (session) => session.on('error', () => session.destroy()));
+  const close = closerOf(server);
   await listenOn(server, { path: socketPath });
-  return () =>
-    new Promise((resolve) => {
-      server.close(() => resolve());
-      for (const session of sessions) session.destroy();
-    });
+  return close;
 }
 
 async function refuse(): Promise<never> {

@@ -1,5 +1,3 @@
-export { messageOf } from '@wherry/formats';
-
 /** Whether it is a system error with one of these codes, such as `ENOENT`. */
 export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
   return error instanceof Error && 'code' in error && codes.includes(String(error.code));

@@ -3,11 +3,10 @@
 // Upstream: pkg/kubelet/images/image_manager.go, EnsureImageExists.
 import type { BoundPod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { formatDuration, setNewest } from '@wherry/formats';
+import { formatDuration, messageOf, setNewest } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { EventType, PodEvents } from '../apiclient/pod-events.ts';
 import { Semaphore } from '../concurrency/semaphore.ts';
-import { messageOf } from '../host/errors.ts';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/backoff.ts';
 import type { StartFailure } from '../runtime/plan/runtime-state.ts';
 import { type ImageInfo, identityOf, type RegistryAuth, type Runtime } from '../runtime/runtime.ts';

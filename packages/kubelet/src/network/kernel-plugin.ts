@@ -2,8 +2,8 @@
 // from Node costs more than the commands themselves, so one shell configures both namespaces of a pod.
 import { writeFile } from 'node:fs/promises';
 import { commandRunner, silentLogger } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
-import { messageOf } from '../host/errors.ts';
 import { type AttachedSandbox, type NetworkPlugin, PeerRouteError } from './network-plugin.ts';
 import { NodeFirewall } from './node-firewall.ts';
 import { ipv4, ipv6, type KernelFamily } from './plan/ip-family.ts';

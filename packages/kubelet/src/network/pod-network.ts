@@ -4,7 +4,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import type { BoundPod, Node } from '@wherry/api';
-import { messageOf, unlessMissing } from '../host/errors.ts';
+import { messageOf } from '@wherry/formats';
+import { unlessMissing } from '../host/errors.ts';
 import type { RuntimePod, RuntimeSandbox } from '../runtime/plan/runtime-state.ts';
 import { type AttachedSandbox, type NetworkPlugin, PeerRouteError } from './network-plugin.ts';
 import { kernelFamilyOf } from './plan/ip-family.ts';

@@ -13,12 +13,12 @@ import type {
   Secret,
   Service,
 } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { cgroupSettings } from '../cgroups/plan/container-cgroup.ts';
 import type { AllocatedDevices } from '../devices/device-manager.ts';
 import type { RunCommand } from '../host/commands.ts';
-import { messageOf } from '../host/errors.ts';
 import { containerHash } from '../podspec/container-hash.ts';
 import { envFileValue } from '../podspec/env-file.ts';
 import { ContainerConfigError, containerEnvironment } from '../podspec/environment.ts';

@@ -1,9 +1,8 @@
 // Starts one container: back-off, image pull, creation, start, postStart hook. Each failure has upstream's reason.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, startContainer.
 import type { BoundPod, Container } from '@wherry/api';
-import { formatDuration } from '@wherry/formats';
+import { formatDuration, messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
-import { messageOf } from '../host/errors.ts';
 import type { ImageOutcome } from '../images/image-puller.ts';
 import { containerHash } from '../podspec/container-hash.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';

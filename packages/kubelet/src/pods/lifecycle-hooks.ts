@@ -2,10 +2,9 @@
 // Upstream: pkg/kubelet/lifecycle/handlers.go.
 
 import { type Container, type HTTPGetAction, type LifecycleHandler, type Pod, quote } from '@wherry/api';
-import { formatHostPort } from '@wherry/formats';
+import { formatHostPort, messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { withDeadline } from '../concurrency/deadline.ts';
-import { messageOf } from '../host/errors.ts';
 import { httpResponseToHttps } from '../probes/http-probe.ts';
 import { httpRequest, withoutHeader } from '../probes/plan/http-request.ts';
 import type { PodEnvironment } from './pod-environment.ts';

@@ -3,8 +3,8 @@
 
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import type { BoundPod } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
-import { messageOf } from '../host/errors.ts';
 import {
   formatResolvConf,
   nodeHostsFile,

@@ -2,7 +2,8 @@
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, getTerminationMessage.
 
 import type { Container } from '@wherry/api';
-import { messageOf, unlessMissing } from '../host/errors.ts';
+import { messageOf } from '@wherry/formats';
+import { unlessMissing } from '../host/errors.ts';
 import { readTail } from '../host/files.ts';
 import { containerNamed, everyContainer } from '../podspec/pod-containers.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';

@@ -8,6 +8,7 @@ import { PassThrough, Readable } from 'node:stream';
 import type { Pod, Status } from '@wherry/api';
 import type { Access } from '@wherry/client';
 import { createMetrics, Health, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { type TestAuthority, type TestPair, testAuthority } from '@wherry/daemon/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
@@ -15,7 +16,6 @@ import type { PodDirectory } from '../pods/pod-directory.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { ExecOptions, LogOptions, Session } from '../runtime/runtime.ts';
 import { nodeStats } from '../stats/node-stats.ts';
-import { type TestAuthority, type TestPair, testAuthority } from '../testing/certificates.ts';
 import { SpdyTestClient, webSocketMessages } from '../testing/spdy-client.ts';
 import { KubeletServer } from './kubelet-server.ts';
 

@@ -8,15 +8,17 @@ import type { Pod } from '@wherry/api';
 import type { Access } from '@wherry/client';
 import {
   type Clock,
+  closerOf,
   type Health,
   type Logger,
   levelOfFailure,
   listenHost,
+  listenOn,
   type Metrics,
   openExtraListeners,
 } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
-import { messageOf } from '../host/errors.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import { readySandbox } from '../runtime/plan/runtime-state.ts';
 import { type Runtime, RuntimeError, type Session } from '../runtime/runtime.ts';
@@ -87,8 +89,7 @@ export class KubeletServer {
   });
   /** For tunnelled SPDY. ws rejects a subprotocol with a slash in its name, so the header is added by hand. */
   readonly #tunnels = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax });
-  /** Connections that were upgraded to SPDY. */
-  readonly #upgraded = new Set<Duplex>();
+  readonly #close: () => Promise<void>;
   #closeOthers: (() => Promise<unknown>) | undefined;
 
   constructor(options: KubeletServerOptions) {
@@ -101,6 +102,7 @@ export class KubeletServer {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },
     );
+    this.#close = closerOf(this.#server);
     if (options.certificates !== undefined) this.#selectCertificateByAddress(options.certificates);
     this.#tunnels.on('headers', (headers) => {
       headers.push(`Sec-WebSocket-Protocol: ${tunnelledPortForwardProtocol}`);
@@ -130,12 +132,7 @@ export class KubeletServer {
   /** @param others additional addresses to listen on, with the same port */
   async listen(others: readonly string[] = []): Promise<void> {
     const { address, port } = this.#options;
-    await new Promise<void>((resolve, reject) => {
-      this.#server.once('error', (cause) =>
-        reject(new Error(`Cannot listen on ${address}:${port}: ${cause.message}`, { cause })),
-      );
-      this.#server.listen({ port, host: listenHost(address) }, resolve);
-    });
+    await listenOn(this.#server, { port, host: listenHost(address) }, `${address}:${port}`);
     this.#closeOthers = await openExtraListeners(
       this.#server,
       others.map((host) => ({ host, port })),
@@ -148,13 +145,7 @@ export class KubeletServer {
   }
 
   async close(): Promise<void> {
-    for (const socket of [...this.#sockets.clients, ...this.#tunnels.clients]) socket.terminate();
-    for (const socket of this.#upgraded) socket.destroy();
-    await new Promise<void>((resolve) => {
-      this.#server.close(() => resolve());
-      this.#server.closeAllConnections();
-    });
-    await this.#closeOthers?.();
+    await Promise.all([this.#closeOthers?.(), this.#close()]);
   }
 
   #fail(response: ServerResponse, error: unknown): void {
@@ -305,8 +296,6 @@ export class KubeletServer {
     socket.write(
       `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${protocol}\r\n\r\n`,
     );
-    this.#upgraded.add(socket);
-    socket.once('close', () => this.#upgraded.delete(socket));
     void this.#serveSpdy(socket, serve);
   }
 

@@ -3,7 +3,7 @@
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Clock } from '@wherry/daemon';
-import { messageOf } from '../host/errors.ts';
+import { messageOf } from '@wherry/formats';
 import { dialPod, type ForwardTarget } from './port-forward.ts';
 import { SpdyConnection, type SpdyStream } from './spdy/connection.ts';
 

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { connect } from 'node:net';
 import { type Duplex, duplexPair } from 'node:stream';
-import { messageOf } from '../host/errors.ts';
+import { messageOf } from '@wherry/formats';
 import type { ChannelSocket } from './channel-socket.ts';
 import { HttpError } from './http-error.ts';
 

@@ -1,7 +1,7 @@
 // Connects an exec or attach session of the runtime to a client. The client's protocol separates the streams: by a
 // channel number in each message (command-channels.ts), or with one stream each (command-spdy.ts).
 import type { Status } from '@wherry/api';
-import { messageOf } from '../host/errors.ts';
+import { messageOf } from '@wherry/formats';
 import { RuntimeError, type Session } from '../runtime/runtime.ts';
 
 export interface RemoteStreams {

@@ -2,8 +2,8 @@
 // Upstream: pkg/kubelet/kubelet_pods.go, makeMounts.
 import { resolve } from 'node:path';
 import type { Container, Pod, VolumeMount } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
-import { messageOf } from '../host/errors.ts';
 import { mountAt } from '../host/plan/mount-table.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import { expand } from '../podspec/expand.ts';

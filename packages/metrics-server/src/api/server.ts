@@ -5,7 +5,7 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { forbidden, internalError, type StatusError, statusErrorOf, unauthorized } from '@wherry/api';
 import type { Access, AccessAttributes } from '@wherry/client';
-import { closeServer, type Health, type Logger, levelOfFailure, listenOn, type Metrics } from '@wherry/daemon';
+import { closerOf, type Health, type Logger, levelOfFailure, listenOn, type Metrics } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { type Authorities, callerOf } from '../access/delegated-auth.ts';
 import { answer, documentAt, type Sources, type Target, targetOf, verbOf } from './handler.ts';
@@ -27,6 +27,7 @@ export interface MetricsServerOptions {
 export class MetricsServer {
   readonly #options: MetricsServerOptions;
   readonly #server: Server;
+  readonly close: () => Promise<void>;
   #authorities: Authorities;
 
   constructor(options: MetricsServerOptions) {
@@ -38,6 +39,7 @@ export class MetricsServer {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },
     );
+    this.close = closerOf(this.#server);
   }
 
   get port(): number {
@@ -57,10 +59,6 @@ export class MetricsServer {
 
   async listen(): Promise<void> {
     await listenOn(this.#server, { host: this.#options.host, port: this.#options.port });
-  }
-
-  close(): Promise<void> {
-    return closeServer(this.#server);
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {

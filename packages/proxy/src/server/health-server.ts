@@ -1,7 +1,7 @@
 // Upstream: pkg/proxy/healthcheck/proxy_health.go.
 
 import { createServer } from 'node:http';
-import { closeServer, listenOn, type OpsServer } from '@wherry/daemon';
+import { closerOf, listenOn, type OpsServer } from '@wherry/daemon';
 
 export interface ProxyHealth {
   /** False when programming fails or lags, so that load balancers avoid the node. */
@@ -42,5 +42,6 @@ export async function startHealthServer(
     response.writeHead(isOk ? 200 : 503, { 'content-type': 'application/json', 'x-content-type-options': 'nosniff' });
     response.end(JSON.stringify({ ...details, ...(path === '/healthz' ? { nodeEligible } : {}) }));
   });
-  return { address: await listenOn(server, { port, host }), close: () => closeServer(server) };
+  const close = closerOf(server);
+  return { address: await listenOn(server, { port, host }), close };
 }

@@ -1,7 +1,7 @@
 // Upstream: pkg/proxy/healthcheck/service_health.go.
 
-import { createServer, type Server } from 'node:http';
-import { closeServer, type Logger } from '@wherry/daemon';
+import { createServer } from 'node:http';
+import { closerOf, type Logger } from '@wherry/daemon';
 import { addressOf } from '../plan/addresses.ts';
 import type { HealthCheck } from '../plan/health-check.ts';
 
@@ -9,7 +9,7 @@ import type { HealthCheck } from '../plan/health-check.ts';
 const CONNECTIONS_MAX = 100;
 
 interface Served {
-  readonly server: Server;
+  readonly close: () => Promise<void>;
   check: HealthCheck;
 }
 
@@ -34,13 +34,13 @@ export class ServiceHealth {
     }
     if (served !== undefined) {
       this.#served.delete(key);
-      void closeServer(served.server);
+      void served.close();
     }
     if (check !== undefined) this.#open(key, check);
   }
 
   close(): void {
-    for (const { server } of this.#served.values()) void closeServer(server);
+    for (const { close } of this.#served.values()) void close();
     this.#served.clear();
   }
 
@@ -57,7 +57,7 @@ export class ServiceHealth {
       });
       response.end(JSON.stringify({ service: { namespace, name }, localEndpoints, serviceProxyHealthy }));
     });
-    const served: Served = { server, check };
+    const served: Served = { close: closerOf(server), check };
     server.maxConnections = CONNECTIONS_MAX;
     server.on('error', (error) =>
       this.#logger.warn({ err: error, key, port: check.port }, 'cannot serve the health check node port'),

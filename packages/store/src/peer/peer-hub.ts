@@ -46,7 +46,6 @@ export class PeerHub implements Peers {
   /** Created once, because reconnecting is on the critical path of a failover. */
   readonly #secureContext: SecureContext;
   readonly #links = new Map<NodeId, PeerLink>();
-  readonly #sockets = new Set<TLSSocket>();
   readonly #inboxes = new Set<PeerInbox>();
   /** URLs that peers have advertised since this process started. */
   readonly #advertised = new Map<NodeId, readonly string[]>();
@@ -185,12 +184,11 @@ export class PeerHub implements Peers {
     server.on('tlsClientError', (error, socket) =>
       logger.warn({ err: error, remote: socket.remoteAddress }, 'peer refused'),
     );
-    this.#listener = await listen(server, this.#options.listen, this.#sockets);
+    this.#listener = await listen(server, this.#options.listen);
   }
 
   #accept(socket: TLSSocket): void {
     socket.setNoDelay(true);
-    this.#sockets.add(socket);
     const inbox: PeerInbox = new PeerInbox(socket, {
       check: (hello) => this.#check(hello, inbox),
       isEmpty: () => this.#events?.isEmpty() === true,
@@ -205,7 +203,6 @@ export class PeerHub implements Peers {
     });
     this.#inboxes.add(inbox);
     socket.on('close', () => {
-      this.#sockets.delete(socket);
       this.#inboxes.delete(inbox);
     });
     inbox.start();

@@ -1,5 +1,5 @@
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http';
-import { createServer, type TLSSocket } from 'node:tls';
+import { createServer } from 'node:tls';
 import { type GrpcServerParts, serveGrpc } from '../etcd/server/grpc-server.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { Page, Pages } from '../service/pages.ts';
@@ -26,7 +26,6 @@ export function listenForClients(
   tls: TlsFiles,
   parts: SessionParts & { readonly sessions: Set<FramedSession>; readonly grpc: GrpcServerParts },
 ): Promise<Listener> {
-  const sockets = new Set<TLSSocket>();
   const pages = pagesServer(parts.grpc.pages);
   const server = createServer(
     {
@@ -40,8 +39,6 @@ export function listenForClients(
     (socket) => {
       socket.setNoDelay(true);
       socket.setKeepAlive(true, 30_000);
-      sockets.add(socket);
-      socket.on('close', () => sockets.delete(socket));
       if (socket.alpnProtocol === GRPC_PROTOCOL) {
         serveGrpc(socket, parts.grpc);
         return;
@@ -59,7 +56,7 @@ export function listenForClients(
   server.on('tlsClientError', (error, socket) =>
     parts.logger.warn({ err: error, remote: socket.remoteAddress }, 'client refused'),
   );
-  return listen(server, address, sockets);
+  return listen(server, address);
 }
 
 /** Serves clients that negotiate HTTP/1.1 or nothing. It does not listen; sockets are handed to it. */

@@ -1,5 +1,5 @@
-import type { AddressInfo } from 'node:net';
-import type { Server, TLSSocket } from 'node:tls';
+import type { Server } from 'node:tls';
+import { closerOf, listenOn } from '@wherry/daemon';
 
 /** PEM texts for one side of a mutual TLS connection. */
 export interface TlsFiles {
@@ -16,22 +16,11 @@ export interface Listener {
 }
 
 /** Starts listening. `close` also destroys the open connections. */
-export function listen(
+export async function listen(
   server: Server,
-  address: { readonly host: string; readonly port: number },
-  sockets: ReadonlySet<TLSSocket>,
+  { host, port }: { readonly host: string; readonly port: number },
 ): Promise<Listener> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(address.port, address.host, () => {
-      server.off('error', reject);
-      const { address: host, port } = server.address() as AddressInfo;
-      const close = () =>
-        new Promise<void>((closed) => {
-          server.close(() => closed());
-          for (const socket of sockets) socket.destroy();
-        });
-      resolve({ host, port, close });
-    });
-  });
+  const close = closerOf(server);
+  const bound = await listenOn(server, { host, port });
+  return { host: bound.address, port: bound.port, close };
 }

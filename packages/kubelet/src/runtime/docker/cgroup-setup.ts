@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { Logger } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';
 import { pageBytes } from '../../cgroups/cgroup-files.ts';
@@ -11,7 +12,6 @@ import { type CgroupMount, cgroupMounts, cgroupPaths } from '../../cgroups/plan/
 import { cgroupVersion, PodCgroups } from '../../cgroups/pod-cgroups.ts';
 import { Slices } from '../../cgroups/systemd-slices.ts';
 import type { RunCommand } from '../../host/commands.ts';
-import { messageOf } from '../../host/errors.ts';
 import type { NodeSettings } from './create-options.ts';
 import { statusOf } from './errors.ts';
 import { type Ownership, scoutLabels } from './labels.ts';

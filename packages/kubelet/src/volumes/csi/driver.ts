@@ -2,7 +2,7 @@
 // Upstream: pkg/volume/csi/csi_client.go.
 
 import type { Clock } from '@wherry/daemon';
-import { messageOf } from '../../host/errors.ts';
+import { messageOf } from '@wherry/formats';
 import { methodsOf, PluginClient } from '../../plugins/plugin-client.ts';
 import {
   csiMessages,

@@ -1,7 +1,7 @@
 // Handles a container's mounts that overlap: at the same path, or nested.
 import { lstat, mkdir, stat, unlink, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { messageOf } from '../../host/errors.ts';
+import { messageOf } from '@wherry/formats';
 import { ContainerConfigError } from '../../podspec/environment.ts';
 import type { Mount } from '../../runtime/runtime.ts';
 import { unlessUnresolvable } from './sub-path.ts';

@@ -1,0 +1,77 @@
+import { once } from 'node:events';
+import { connect as connectHttp2 } from 'node:http2';
+import { connect } from 'node:net';
+import { connect as connectTls } from 'node:tls';
+import { silentLogger, systemClock } from '@wherry/daemon';
+import { testAuthority } from '@wherry/daemon/testing';
+import { expect, it, vi } from 'vitest';
+import { HttpServer } from './server.ts';
+
+const authority = await testAuthority();
+const { cert, key } = await authority.issue('apiserver');
+
+async function start(clock = systemClock) {
+  const logger = { ...silentLogger, warn: vi.fn() };
+  const [received, answer] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const server = await HttpServer.listen({
+    async handle() {
+      received.resolve();
+      await answer.promise;
+      return { kind: 'bytes', status: 200, headers: {}, body: Buffer.from('done') };
+    },
+    host: '127.0.0.1',
+    port: 0,
+    certificate: cert,
+    key,
+    clientAuthorities: [],
+    clock,
+    logger,
+    onHandshakeError: () => undefined,
+  });
+  const { port } = server.address;
+  const tls = { host: '127.0.0.1', port, ca: authority.cert };
+  return { server, tls, logger, received: received.promise, answer: answer.resolve };
+}
+
+/** A TCP connection that the server has accepted, before its TLS handshake. */
+async function accepted({ tls, received }: Awaited<ReturnType<typeof start>>) {
+  const socket = connect(tls).on('error', () => undefined);
+  await once(socket, 'connect');
+  // By the time a later connection has been served, this one has been accepted.
+  const later = connectTls(tls).on('error', () => undefined);
+  later.write('GET /api HTTP/1.1\r\nHost: a\r\n\r\n');
+  await received;
+  later.destroy();
+  return socket;
+}
+
+it('lets a request finish, and then closes its keep-alive connection', async () => {
+  const { server, tls, logger, received, answer } = await start();
+  const socket = connectTls(tls);
+  socket.write('GET /api HTTP/1.1\r\nHost: a\r\n\r\n');
+  await received;
+  const closed = server.close();
+  await systemClock.sleep(50);
+  answer();
+  expect((await socket.toArray()).join('')).toMatch(/^HTTP\/1.1 200.*done$/s);
+  await closed;
+  expect(logger.warn).not.toHaveBeenCalled();
+});
+
+it('closes an HTTP/2 connection whose handshake ends during the shutdown', async () => {
+  const started = await start();
+  const { server, tls, logger } = started;
+  const socket = await accepted(started);
+  const closed = server.close();
+  const createConnection = () => connectTls({ ...tls, socket, ALPNProtocols: ['h2'] });
+  connectHttp2('https://127.0.0.1', { createConnection }).on('error', () => undefined);
+  await closed;
+  expect(logger.warn).not.toHaveBeenCalled();
+});
+
+it('closes a silent connection after the grace period', async () => {
+  const started = await start({ ...systemClock, setTimer: (ms, run) => systemClock.setTimer(ms / 20, run) });
+  const socket = await accepted(started);
+  await Promise.all([started.server.close(), once(socket.resume(), 'close')]);
+  expect(started.logger.warn).toHaveBeenCalledWith({}, 'closing the connections that outlasted the grace period');
+});

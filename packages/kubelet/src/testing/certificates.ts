@@ -1,1 +1,0 @@
-export { type TestAuthority, type TestPair, testAuthority } from '@wherry/daemon/testing';
