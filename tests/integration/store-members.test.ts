@@ -56,9 +56,11 @@ async function cluster(
       .map(({ name, peerUrl }) => `${name}=${peerUrl}`)
       .join()}`;
   for (const index of [0, 1, 2]) made.start(index, initial(3));
-  const client = await made.client();
-  await eventually('the members serve', () => client.put({ key: 'first', value: '' }));
-  return { store: made, ctl: await Etcdctl.of(made, 0, 1, 2), initial };
+  const ctl = await Etcdctl.of(made, 0, 1, 2);
+  // A write alone would show only that a majority has started.
+  await eventually('all members serve', () => ctl.lines('endpoint', 'health'));
+  await (await made.client()).put({ key: 'first', value: '' });
+  return { store: made, ctl, initial };
 }
 
 async function idOf(ctl: Etcdctl, name: string): Promise<string> {
@@ -152,14 +154,19 @@ describe('members', () => {
     const members = new Set([0, 1, 2]);
     while (members.size > 1) {
       const ctl = await Etcdctl.of(store, ...members);
-      const [status] = await ctl.json<readonly { readonly Status: { readonly leader: number } }[]>(
-        'endpoint',
-        'status',
-      );
-      const listed = await ctl.json<Listed>('member', 'list');
-      const leader = listed.members.find(({ ID }) => ID === status?.Status.leader);
-      await eventually('the leader may go', () => ctl.lines('member', 'remove', BigInt(leader?.ID ?? 0).toString(16)));
-      const index = store.members.findIndex(({ name }) => name === leader?.name);
+      // A member that has just started, or whose leader has just left, may not know a leader yet.
+      const leader = await eventually('the first member knows the leader', async () => {
+        const [status] = await ctl.json<readonly { readonly Status: { readonly leader: number } }[]>(
+          'endpoint',
+          'status',
+        );
+        const listed = await ctl.json<Listed>('member', 'list');
+        const found = listed.members.find(({ ID }) => ID === status?.Status.leader);
+        if (found === undefined) throw new Error(`its leader is ${status?.Status.leader}`);
+        return found;
+      });
+      await eventually('the leader may go', () => ctl.lines('member', 'remove', BigInt(leader.ID).toString(16)));
+      const index = store.members.findIndex(({ name }) => name === leader.name);
       expect(await store.ended(index)).toBe(1);
       members.delete(index);
       await eventually('the others go on', () => client.put({ key: `without/${index}`, value: '' }));
