@@ -57,6 +57,10 @@ describe('boundaries', () => {
     expect(offences(guarded, ({ text }) => codeOnly(text).match(banned) ?? [])).toEqual([]);
   });
 
+  it('has no subclass of String, which makes V8 look up string methods slowly in the whole process', () => {
+    expect(offences(production, ({ text }) => codeOnly(text).match(/\bclass\b.* extends String\b/g) ?? [])).toEqual([]);
+  });
+
   it('lets only the API server import the store', () => {
     const users = sources.filter(({ imports }) =>
       imports.some(({ specifier }) => specifier.startsWith('@wherry/store')),

@@ -22,7 +22,7 @@ export class Matches extends ArrayList {
 
 /** @param limit the most matches to return; all if negative */
 export function findAll(program: RE2JS, text: string, limit: bigint): Matches {
-  const metered = new MeteredText(text);
+  const metered = meteredText(text);
   const matcher = program.matcher(metered as unknown as string);
   const stepsPerCharacter = program.programSize() + STEPS_PER_CHARACTER;
   const matches: string[] = [];
@@ -36,28 +36,26 @@ export function findAll(program: RE2JS, text: string, limit: bigint): Matches {
   return new Matches(matches, extraSteps);
 }
 
-/** re2js has no step counter, but accepts a String object and searches it only through these two methods. */
-class MeteredText extends String {
-  furthestRead = 0;
-  readonly #text: string;
-  readonly #lastSearches = new Map<string, { readonly from: number; readonly found: number }>();
-
-  constructor(text: string) {
-    super(text);
-    this.#text = text;
-  }
-
-  override charCodeAt(index: number): number {
-    if (index > this.furthestRead) this.furthestRead = index;
-    return this.#text.charCodeAt(index);
-  }
-
-  /** Each search first looks for the pattern's literals. Reusing the last answer makes that one pass per literal. */
-  override indexOf(literal: string, from = 0): number {
-    const last = this.#lastSearches.get(literal);
-    if (last !== undefined && last.from <= from && (last.found < 0 || last.found >= from)) return last.found;
-    const found = this.#text.indexOf(literal, from);
-    this.#lastSearches.set(literal, { from, found });
-    return found;
-  }
+/**
+ * re2js has no step counter, but accepts a String object and searches it only through these two methods. Not a subclass
+ * of String: declaring one makes V8 look up string methods slowly in the whole process.
+ */
+function meteredText(text: string): { furthestRead: number } {
+  const lastSearches = new Map<string, { readonly from: number; readonly found: number }>();
+  const metered = Object.assign(Object(text) as object, {
+    furthestRead: 0,
+    charCodeAt(index: number): number {
+      if (index > metered.furthestRead) metered.furthestRead = index;
+      return text.charCodeAt(index);
+    },
+    // Each search first looks for the pattern's literals. Reusing the last answer makes that one pass per literal.
+    indexOf(literal: string, from = 0): number {
+      const last = lastSearches.get(literal);
+      if (last !== undefined && last.from <= from && (last.found < 0 || last.found >= from)) return last.found;
+      const found = text.indexOf(literal, from);
+      lastSearches.set(literal, { from, found });
+      return found;
+    },
+  });
+  return metered;
 }
