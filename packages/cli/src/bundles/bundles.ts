@@ -1,6 +1,8 @@
-import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundleCache } from './cache-folders.ts';
+
+// launch.ts runs this file unbundled on every start. An import would evaluate every export of node:fs, streams too.
+const { readFileSync, statSync } = process.getBuiltinModule('node:fs');
 
 /**
  * A bundled program. Programs always run bundled, because a bundle loads over twenty times faster than its sources. A

@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto';
-import { accessSync, constants, existsSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
+
+// Not imported, for the reason in bundles.ts.
+const { accessSync, constants, existsSync } = process.getBuiltinModule('node:fs');
 
 export const bundleFolder = join('.cache', 'bundles');
 
@@ -9,6 +9,8 @@ export const bundleFolder = join('.cache', 'bundles');
 export function bundleCache(root: string): string {
   const own = join(root, bundleFolder);
   if (isWritable(own)) return own;
+  const { createHash } = process.getBuiltinModule('node:crypto');
+  const { homedir } = process.getBuiltinModule('node:os');
   const cache = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
   return join(cache, 'wherry', createHash('sha256').update(root).digest('hex').slice(0, 16), 'bundles');
 }
