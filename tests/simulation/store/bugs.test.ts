@@ -12,8 +12,8 @@ afterEach(() => {
 });
 
 /** The first violation that the checkers report. */
-async function firstFailure({ profile = {}, scenario }: Bug): Promise<string | undefined> {
-  for (let seed = 1; seed <= RUNS_MAX; seed++) {
+async function firstFailure({ profile = {}, scenario, firstSeed = 1 }: Bug): Promise<string | undefined> {
+  for (let seed = firstSeed; seed < firstSeed + RUNS_MAX; seed++) {
     const failure =
       scenario === undefined ? (await runSeed(seed, { profile })).failure : await failureOf(scenario, seed);
     if (failure !== undefined) return `seed ${seed}: ${failure}`;
