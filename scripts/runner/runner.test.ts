@@ -57,6 +57,7 @@ describe('choose', () => {
 describe('the schedule', () => {
   const all = {
     long: { seconds: 300, cores: 1.5 },
+    middle: { seconds: 300, cores: 1 },
     short: { seconds: 10, cores: 0.5 },
     first: { seconds: 200, cores: 1, locks: ['engine'] },
     second: { seconds: 150, cores: 1, locks: ['engine'] },
@@ -66,7 +67,8 @@ describe('the schedule', () => {
 
   it.each([
     ['the largest first', ['short', 'long'], [], 2, 'long'],
-    ['a queue for a lock before all others', ['long', 'second', 'first'], [], 2, 'first'],
+    ['a queue for a lock counts as one suite', ['middle', 'second', 'first'], [], 2, 'first'],
+    ['a suite that is larger than that queue', ['second', 'first', 'long'], [], 2, 'long'],
     ['a lock is held by one suite', ['second', 'short'], ['first'], 2, 'short'],
     ['what fits runs beside', ['short'], ['long'], 2, 'short'],
     ['a small suite fills a gap', ['first', 'short'], ['long'], 2, 'short'],

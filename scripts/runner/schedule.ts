@@ -8,8 +8,8 @@ const locksOf = ({ cores, locks = [] }: Demand): readonly string[] => (cores ===
 const ROUNDING = 1e-6;
 
 /**
- * The suite to start now, if any fits. The longest queue for a lock goes first, or it would still run at the end; then
- * the most demanding suite, so that small ones fill the gaps.
+ * The suite to start now, if any fits. The most demanding one goes first, so that small ones fill the gaps. A suite
+ * counts with all that wait for its lock, or they would still run at the end.
  */
 export function nextSuite<T extends Demand>(
   waiting: readonly T[],
@@ -20,9 +20,9 @@ export function nextSuite<T extends Demand>(
   const used = running.reduce((total, suite) => total + coresOf(suite), 0);
   const fits = (suite: T): boolean => used === 0 || coresOf(suite) === 0 || used + coresOf(suite) <= cores + ROUNDING;
   const workOf = (suite: T): number => suite.seconds * coresOf(suite);
-  const queuedWork = ({ locks = [] }: T): number =>
+  const queuedWork = (suite: T): number =>
     waiting
-      .filter((other) => other.locks?.some((lock) => locks.includes(lock)))
+      .filter((other) => other === suite || other.locks?.some((lock) => suite.locks?.includes(lock)))
       .reduce((total, other) => total + workOf(other), 0);
   return waiting
     .filter((suite) => fits(suite) && !locksOf(suite).some((lock) => held.has(lock)))
