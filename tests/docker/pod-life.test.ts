@@ -1,5 +1,5 @@
 // Pod lifecycle features of the kubelet, tested on one set of pods that start together.
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Container, Pod, PodSpec } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -136,7 +136,9 @@ describe('pod lifecycle', () => {
     const file = join(folder, 'static.json');
     await mkdir(folder, { recursive: true });
     const { metadata: _, ...pod } = podOf('', { containers: [{ name: 'main', ...node(untilTold) }] });
-    await writeFile(file, JSON.stringify({ ...pod, metadata: { name: 'static', namespace } }));
+    // The kubelet would report a half-written manifest as an error.
+    await writeFile(`${file}.new`, JSON.stringify({ ...pod, metadata: { name: 'static', namespace } }));
+    await rename(`${file}.new`, file);
     const isReady = () =>
       cluster.kubectlOk(['wait', '--for=condition=Ready', 'pod/static-node-1', '-n', namespace, '--timeout=5s']);
     await eventually('it is shown and ready', isReady);

@@ -1,19 +1,22 @@
 // Reading bodies from and writing responses to Node streams, shared by HTTP/1.1 and HTTP/2.
 import type { Readable, Writable } from 'node:stream';
-import { requestEntityTooLarge, type StatusError } from '@wherry/api';
+import { badRequest, requestEntityTooLarge, type StatusError } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { drained } from '../request/drained.ts';
 import type { ChunksResponse, StreamResponse } from '../request/exchange.ts';
 import { WriteBudget } from './write-budget.ts';
 
-/** The abort reason of every request; shared, because capturing a stack trace per request is expensive. */
-export const connectionClosed = new Error('the connection was closed');
+/**
+ * The abort reason of every request; shared, because capturing a stack trace per request is expensive. It is the
+ * client's error, so a request that fails with it is not logged or counted as the server's.
+ */
+export const connectionClosed: StatusError = badRequest('the connection was closed');
 
 export function bodyTooLarge(bytesMax: number): StatusError {
   return requestEntityTooLarge(`limit is ${bytesMax}`);
 }
 
-/** @throws StatusError RequestEntityTooLarge; Error when the client disconnects first */
+/** @throws StatusError RequestEntityTooLarge, or BadRequest when the client disconnects first */
 export function readWhole(body: Readable, bytesMax: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     if (body.destroyed) return reject(connectionClosed);
@@ -29,8 +32,7 @@ export function readWhole(body: Readable, bytesMax: number): Promise<Buffer> {
     };
     body.on('data', take);
     body.on('end', () => resolve(chunks.length === 1 && chunks[0] !== undefined ? chunks[0] : Buffer.concat(chunks)));
-    body.on('error', reject);
-    body.on('aborted', () => reject(connectionClosed));
+    for (const event of ['error', 'aborted']) body.on(event, () => reject(connectionClosed));
   });
 }
 

@@ -129,8 +129,9 @@ export class StaticPods {
   async #podIn(file: string): Promise<BoundPod | undefined> {
     const { nodeName, clock, logger } = this.#options;
     try {
-      const manifest = readYaml(await readFile(file)).value;
-      return staticPod(manifest, { file, nodeName, nowMs: clock.now() });
+      // The file may have been removed since the folder was listed.
+      const bytes = await readFile(file).catch(unlessMissing);
+      return bytes && staticPod(readYaml(bytes).value, { file, nodeName, nowMs: clock.now() });
     } catch (error) {
       logger.error({ err: error, file }, 'cannot read the manifest of a static pod');
       return undefined;
