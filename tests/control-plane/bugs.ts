@@ -38,7 +38,7 @@ const bugs: readonly Bug[] = [
     plant: wrong(Cluster.prototype, 'assume', () => () => undefined),
   },
   {
-    name: 'whoever asks for the lease has it',
+    name: 'every candidate acquires the lease',
     plant: wrong(LeaderElector.prototype, 'run', () => (_scope, lead) => lead()),
   },
   {

@@ -136,7 +136,7 @@ describe('kubelet on Docker', () => {
     const page = await get(`[${second}]`);
     expect(page).toContain(`${first},${second}\n`);
     expect(page).toContain(`\n${first}\tdual\n${second}\tdual`);
-    for (const door of ['127.0.0.1:28080', '[fd00:10:251:7::1]:28080']) expect(await get(door)).toBe(page);
+    for (const address of ['127.0.0.1:28080', '[fd00:10:251:7::1]:28080']) expect(await get(address)).toBe(page);
     await end(test);
   });
 

@@ -127,15 +127,15 @@ test('a store member on a host of its own has its own pairs, which only the stor
     nowMs,
   );
   const authority = await certificate('etcd/ca');
-  for (const door of ['server', 'peer']) {
-    const leaf = await certificate(`etcd/host-2/${door}`);
-    expect(leaf.verify(authority.publicKey), door).toBe(true);
-    expect([leaf.checkIP('192.0.2.12'), leaf.checkIP('127.0.0.1'), leaf.checkHost('host-2')], door).toEqual([
+  for (const role of ['server', 'peer']) {
+    const leaf = await certificate(`etcd/host-2/${role}`);
+    expect(leaf.verify(authority.publicKey), role).toBe(true);
+    expect([leaf.checkIP('192.0.2.12'), leaf.checkIP('127.0.0.1'), leaf.checkHost('host-2')], role).toEqual([
       '192.0.2.12',
       '127.0.0.1',
       'host-2',
     ]);
     // Members use their serving certificates as client certificates with each other.
-    expect([...(leaf.keyUsage ?? [])].sort(), door).toEqual(['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']);
+    expect([...(leaf.keyUsage ?? [])].sort(), role).toEqual(['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']);
   }
 });

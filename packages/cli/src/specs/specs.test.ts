@@ -264,8 +264,8 @@ describe('a replicated control plane', () => {
   });
 
   test('no two daemons share a listening address', () => {
-    const doors = specsOf(several).flatMap((spec) => spec.addresses);
-    expect(new Set(doors).size).toBe(doors.length);
+    const addresses = specsOf(several).flatMap((spec) => spec.addresses);
+    expect(new Set(addresses).size).toBe(addresses.length);
   });
 
   test('the serving certificate covers every address of an API server', () => {
@@ -275,9 +275,9 @@ describe('a replicated control plane', () => {
 });
 
 test('daemons accept injected faults only if that is enabled', () => {
-  const doors = (changed: Partial<ClusterConfig>) =>
+  const injectionFlags = (changed: Partial<ClusterConfig>) =>
     specsOf(changed).flatMap(({ flags }) => flags.filter((flag) => flag.startsWith('--enable-fault-injection')));
-  expect(doors({})).toEqual([]);
-  expect(doors({ faultInjection: true })).toContain('--enable-fault-injection=/home/lab/run/store-1.sock');
-  expect(doors({ faultInjection: true })).toHaveLength(specsOf().length);
+  expect(injectionFlags({})).toEqual([]);
+  expect(injectionFlags({ faultInjection: true })).toContain('--enable-fault-injection=/home/lab/run/store-1.sock');
+  expect(injectionFlags({ faultInjection: true })).toHaveLength(specsOf().length);
 });

@@ -159,18 +159,18 @@ function get(path: string, pair: TestPair = caller, headers: Record<string, stri
   });
 }
 
-interface Spoken {
+interface Received {
   readonly channels: Map<number, string>;
   readonly protocol: string;
 }
 
 /** Opens a WebSocket, sends messages and gathers what comes back by channel until the server closes. */
-function speak(
+function exchange(
   path: string,
   protocols: readonly string[],
   messages: readonly Buffer[],
   isText = false,
-): Promise<Spoken> {
+): Promise<Received> {
   return new Promise((resolve, reject) => {
     const socket = new WebSocket(`wss://127.0.0.1:${port}${path}`, [...protocols], { ca: authority.cert, ...caller });
     const channels = new Map<number, string>();
@@ -230,7 +230,7 @@ function tunnelSpdy(path: string, protocol: string): Promise<SpdyTestClient> {
 
 const message = (channel: number, text: string) => Buffer.concat([Buffer.from([channel]), Buffer.from(text)]);
 const closeStdin = Buffer.from([255, 0]);
-const statusIn = (spoken: Spoken): Status => JSON.parse(spoken.channels.get(3) ?? '{}') as Status;
+const statusIn = (received: Received): Status => JSON.parse(received.channels.get(3) ?? '{}') as Status;
 
 beforeAll(async () => {
   logFolder = await mkdtemp(join(tmpdir(), 'wherry-logs-'));
@@ -375,10 +375,10 @@ describe('KubeletServer', () => {
   it.each(['v5.channel.k8s.io', 'v4.channel.k8s.io'])('runs a command over %s', async (protocol) => {
     const path = '/exec/default/web/c?command=cat&command=0&input=1&output=1&error=1';
     // Closing stdin belongs to v5; a server that takes it in v4 too does no harm.
-    const spoken = await speak(path, [protocol], [message(0, 'hello'), closeStdin]);
-    expect(spoken.protocol).toBe(protocol);
-    expect([spoken.channels.get(1), spoken.channels.get(2)]).toEqual(['hello', 'HELLO']);
-    expect(statusIn(spoken)).toEqual({ metadata: {}, status: 'Success' });
+    const received = await exchange(path, [protocol], [message(0, 'hello'), closeStdin]);
+    expect(received.protocol).toBe(protocol);
+    expect([received.channels.get(1), received.channels.get(2)]).toEqual(['hello', 'HELLO']);
+    expect(statusIn(received)).toEqual({ metadata: {}, status: 'Success' });
   });
 
   it.each([
@@ -390,30 +390,30 @@ describe('KubeletServer', () => {
     const isText = protocol.includes('base64');
     const stdin = isText ? Buffer.from(`0${Buffer.from('hello').toString('base64')}`) : message(0, 'hello');
     const path = '/exec/default/web/c?command=head&command=3&input=1&output=1';
-    const spoken = await speak(path, protocol === '' ? [] : [protocol], [stdin], isText);
-    expect(spoken.protocol).toBe(protocol);
-    expect(spoken.channels.get(1)).toBe('hello');
-    if (words === undefined) expect(statusIn(spoken)).toMatchObject({ reason: 'NonZeroExitCode' });
-    else expect(spoken.channels.get(3)).toBe(words);
+    const received = await exchange(path, protocol === '' ? [] : [protocol], [stdin], isText);
+    expect(received.protocol).toBe(protocol);
+    expect(received.channels.get(1)).toBe('hello');
+    if (words === undefined) expect(statusIn(received)).toMatchObject({ reason: 'NonZeroExitCode' });
+    else expect(received.channels.get(3)).toBe(words);
   });
 
   it('reports the exit code of a failed command', async () => {
-    const spoken = await speak(
+    const received = await exchange(
       '/exec/default/web/c?command=false&command=3&input=1&output=1',
       ['v5.channel.k8s.io'],
       [closeStdin],
     );
-    expect(statusIn(spoken)).toMatchObject({
+    expect(statusIn(received)).toMatchObject({
       status: 'Failure',
       reason: 'NonZeroExitCode',
       details: { causes: [{ reason: 'ExitCode', message: '3' }] },
     });
-    expect(spoken.channels.has(2)).toBe(false);
+    expect(received.channels.has(2)).toBe(false);
   });
 
   it('passes the size of the terminal on', async () => {
     const resize = message(4, JSON.stringify({ Width: 120, Height: 40 }));
-    await speak(
+    await exchange(
       '/exec/default/web/c?command=sh&command=0&input=1&output=1&tty=1',
       ['v5.channel.k8s.io'],
       [resize, closeStdin],
@@ -422,9 +422,9 @@ describe('KubeletServer', () => {
   });
 
   it('refuses an unknown protocol and a missing container before the upgrade', async () => {
-    await expect(speak('/exec/default/web/c?command=x', ['v1.unknown'], [])).rejects.toThrow('status 400');
-    await expect(speak('/exec/default/web/late?command=x', ['v5.channel.k8s.io'], [])).rejects.toThrow('status 404');
-    await expect(speak('/portForward/default/web', ['portforward.k8s.io'], [])).rejects.toThrow('status 400');
+    await expect(exchange('/exec/default/web/c?command=x', ['v1.unknown'], [])).rejects.toThrow('status 400');
+    await expect(exchange('/exec/default/web/late?command=x', ['v5.channel.k8s.io'], [])).rejects.toThrow('status 404');
+    await expect(exchange('/portForward/default/web', ['portforward.k8s.io'], [])).rejects.toThrow('status 400');
   });
 
   it('runs a command over SPDY, a stream each', async () => {
@@ -435,16 +435,16 @@ describe('KubeletServer', () => {
       streams.set(streamtype, await client.open({ streamtype }));
     const of = (name: string): number => streams.get(name) ?? 0;
     client.send(of('stdin'), 'hello', true);
-    expect(await client.heard(of('stdout'))).toEqual({ text: 'hello', reset: false });
-    expect(await client.heard(of('stderr'))).toEqual({ text: 'HELLO', reset: false });
-    expect(JSON.parse((await client.heard(of('error'))).text)).toMatchObject({ reason: 'NonZeroExitCode' });
+    expect(await client.received(of('stdout'))).toEqual({ text: 'hello', reset: false });
+    expect(await client.received(of('stderr'))).toEqual({ text: 'HELLO', reset: false });
+    expect(JSON.parse((await client.received(of('error'))).text)).toMatchObject({ reason: 'NonZeroExitCode' });
   });
 
   it('passes on the terminal size over SPDY, and rejects unexpected streams', async () => {
     runtime.sizes.length = 0;
     const path = '/exec/default/web/c?command=sh&command=0&input=1&output=1&tty=1';
     const client = await upgradeToSpdy(path, 'v4.channel.k8s.io');
-    expect(await client.heard(await client.open({ streamtype: 'stderr' }))).toEqual({ text: '', reset: true });
+    expect(await client.received(await client.open({ streamtype: 'stderr' }))).toEqual({ text: '', reset: true });
     await client.open({ streamtype: 'error' });
     const [stdin, stdout, resize] = [
       await client.open({ streamtype: 'stdin' }),
@@ -453,7 +453,7 @@ describe('KubeletServer', () => {
     ];
     client.send(resize, '{"Width":80,"Height":24}\n{"Width":90,"Height":25}\n');
     client.send(stdin, 'x', true);
-    await client.heard(stdout);
+    await client.received(stdout);
     expect(runtime.sizes).toEqual(['80x24', '90x25']);
   });
 
@@ -477,12 +477,12 @@ describe('KubeletServer', () => {
     const [one, other] = [await pair('0'), await pair('1')];
     client.send(one.data, 'to one', true);
     client.send(other.data, 'to other', true);
-    expect((await client.heard(other.data)).text).toBe('to other');
-    expect((await client.heard(one.data)).text).toBe('to one');
-    expect(await client.heard(one.error)).toEqual({ text: '', reset: false });
+    expect((await client.received(other.data)).text).toBe('to other');
+    expect((await client.received(one.data)).text).toBe('to one');
+    expect(await client.received(one.error)).toEqual({ text: '', reset: false });
     await new Promise((resolve) => echo.close(resolve));
     const refused = await pair('2');
-    expect((await client.heard(refused.error)).text).toContain(
+    expect((await client.received(refused.error)).text).toContain(
       `error forwarding port ${echoPort} to pod web, uid u: connect ECONNREFUSED`,
     );
     client.leave();
@@ -513,15 +513,15 @@ describe('KubeletServer', () => {
   it('forwards a port, and reports a closed one', async () => {
     const echo = createServer((socket) => socket.pipe(socket));
     const echoPort = await listen(echo);
-    const spoken = await speak(
+    const received = await exchange(
       `/portForward/default/web?port=${echoPort}`,
       ['portforward.k8s.io'],
       [message(0, 'ping')],
     );
     const header = Buffer.from([echoPort & 0xff, echoPort >> 8]).toString('latin1');
-    expect(spoken.channels.get(0)).toBe(`${header}ping`);
+    expect(received.channels.get(0)).toBe(`${header}ping`);
     await new Promise((resolve) => echo.close(resolve));
-    const refused = await speak(`/portForward/default/web?port=${echoPort}`, ['v4.channel.k8s.io'], []);
+    const refused = await exchange(`/portForward/default/web?port=${echoPort}`, ['v4.channel.k8s.io'], []);
     expect(refused.channels.get(1)).toContain(`error forwarding port ${echoPort} to pod`);
   });
 });

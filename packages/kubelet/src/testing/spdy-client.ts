@@ -2,7 +2,7 @@ import { Duplex } from 'node:stream';
 import { dataHead, FrameReader, HeaderReader, HeaderWriter, ping, synStream } from '@wherry/daemon/spdy';
 
 /** What the server sent on a stream until its end or reset. */
-export interface Heard {
+export interface Received {
   readonly text: string;
   readonly reset: boolean;
 }
@@ -12,7 +12,7 @@ export class SpdyTestClient {
   readonly #transport: Duplex;
   readonly #headersOut = new HeaderWriter();
   readonly #headersIn = new HeaderReader();
-  readonly #heard = new Map<number, { parts: Buffer[]; done: PromiseWithResolvers<Heard> }>();
+  readonly #received = new Map<number, { parts: Buffer[]; done: PromiseWithResolvers<Received> }>();
   #nextId = 1;
   pings = 0;
 
@@ -25,7 +25,7 @@ export class SpdyTestClient {
   async open(headers: Readonly<Record<string, string>>): Promise<number> {
     const id = this.#nextId;
     this.#nextId += 2;
-    this.#heard.set(id, { parts: [], done: Promise.withResolvers<Heard>() });
+    this.#received.set(id, { parts: [], done: Promise.withResolvers<Received>() });
     this.#transport.write(synStream(id, await this.#headersOut.write(new Map(Object.entries(headers)))));
     return id;
   }
@@ -43,8 +43,8 @@ export class SpdyTestClient {
     this.#transport.write(ping(1));
   }
 
-  heard(id: number): Promise<Heard> {
-    const stream = this.#heard.get(id);
+  received(id: number): Promise<Received> {
+    const stream = this.#received.get(id);
     if (stream === undefined) throw new Error(`stream ${id} was never opened`);
     return stream.done.promise;
   }
@@ -61,14 +61,14 @@ export class SpdyTestClient {
         if (frame.kind === 'headers') await this.#headersIn.read(frame.headers);
         if (frame.kind === 'reset') this.#settle(frame.streamId, true);
         if (frame.kind !== 'data') continue;
-        this.#heard.get(frame.streamId)?.parts.push(frame.payload);
+        this.#received.get(frame.streamId)?.parts.push(frame.payload);
         if (frame.fin) this.#settle(frame.streamId, false);
       }
     }
   }
 
   #settle(id: number, reset: boolean): void {
-    const stream = this.#heard.get(id);
+    const stream = this.#received.get(id);
     stream?.done.resolve({ text: Buffer.concat(stream.parts).toString(), reset });
   }
 }

@@ -11,14 +11,14 @@ const late: StorageClass = {
   volumeBindingMode: 'WaitForFirstConsumer',
 };
 
-interface Wish {
+interface ClaimOptions {
   readonly node?: string;
   readonly by?: string;
   readonly spec?: PersistentVolumeClaim['spec'];
 }
 
 /** A 1Gi claim that waits for this provisioner. */
-function claim({ node, by = provisioner, spec = {} }: Wish = {}): PersistentVolumeClaim {
+function claim({ node, by = provisioner, spec = {} }: ClaimOptions = {}): PersistentVolumeClaim {
   const annotations = {
     'volume.kubernetes.io/storage-provisioner': by,
     ...(node !== undefined && { 'volume.kubernetes.io/selected-node': node }),

@@ -41,7 +41,7 @@ async function answersTo(frames: readonly Frame[]): Promise<ReadonlyMap<number, 
       if (id === ASKED_LAST) resolve();
     });
     stream.on('data', (chunk: Buffer) => reader.push(chunk));
-    stream.on('close', () => reject(new Error('the door was closed')));
+    stream.on('close', () => reject(new Error('the stream was closed')));
     for (const frame of [...frames, last]) stream.write(bytesOf(frame));
   });
   stream.destroy();

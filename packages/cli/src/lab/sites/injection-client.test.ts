@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { withdrawFault } from './injection-client.ts';
 
 test('a partial response rejects instead of crashing', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'wherry-door-'));
+  const folder = await mkdtemp(join(tmpdir(), 'wherry-injection-'));
   const socket = join(folder, 'daemon.sock');
   const dying = createServer((_, response) => response.end('{"id"')).listen(socket);
   await once(dying, 'listening');

@@ -117,7 +117,7 @@ describe('a connection', () => {
     client.send(other, 'b', true);
     client.send(one, 'c', true);
     client.ping();
-    expect(await Promise.all([client.heard(one), client.heard(other)])).toEqual([
+    expect(await Promise.all([client.received(one), client.received(other)])).toEqual([
       { text: 'ac', reset: false },
       { text: 'b', reset: false },
     ]);
@@ -144,8 +144,8 @@ describe('a connection', () => {
       if (stream.headers.get('name') === 'bad') throw new Error('no');
       stream.end('welcome');
     });
-    expect(await client.heard(await client.open({ name: 'bad' }))).toEqual({ text: '', reset: true });
-    expect(await client.heard(await client.open({ name: 'good' }))).toEqual({ text: 'welcome', reset: false });
+    expect(await client.received(await client.open({ name: 'bad' }))).toEqual({ text: '', reset: true });
+    expect(await client.received(await client.open({ name: 'good' }))).toEqual({ text: 'welcome', reset: false });
     client.leave();
   });
 
