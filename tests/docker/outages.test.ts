@@ -79,6 +79,12 @@ describe('component outages', () => {
 
   it('restarts no container when a kubelet restarts', async () => {
     const before = await echoPods(cluster, namespace);
+    // On a slow machine the restart outlasts the fast profile's tolerations, and the pods would rightly be evicted.
+    for (const { metadata, spec } of before.filter((pod) => pod.spec?.nodeName === 'node-1')) {
+      const tolerations = spec?.tolerations?.map((toleration) => ({ ...toleration, tolerationSeconds: 300 }));
+      const patch = JSON.stringify({ spec: { tolerations } });
+      await cluster.kubectlOk(['patch', 'pod', metadata?.name ?? '', '-n', namespace, '-p', patch]);
+    }
     await cluster.wherryOk(['daemon', 'kill', 'kubelet-node-1']);
     await cluster.wherryOk(['daemon', 'start', 'kubelet-node-1']);
     await eventually('node-1 is Ready', async () => expect(readiness(await nodeNamed('node-1'))).toBe('True'));
