@@ -395,19 +395,18 @@ describe.each(DATAPLANES)('%s', (mode) => {
         rule({ kind: 'forward', endpoints: moved }, { protocol: 'udp' }),
         rule(to('pod2'), { protocol: 'udp', serving: moved }),
       ];
-      const script = `const s = require('dgram').createSocket('${family === 'IPv4' ? 'udp4' : 'udp6'}'); s.bind(40000); s.on('message', (m) => process.stdout.write(String(m) + '\\n')); s.on('error', () => 0);
+      const script = `const s = require('dgram').createSocket('${family === 'IPv4' ? 'udp4' : 'udp6'}'); s.bind(40000, () => console.log('bound')); s.on('message', (m) => process.stdout.write(String(m) + '\\n')); s.on('error', () => 0);
       process.stdin.on('data', () => s.send('x', 80, '${clusterIp}'));`;
       await world.call('resync', [step[0] as ServiceRule]);
       const client = world.spawn('pod3', script);
-      const ask = async (): Promise<string> => {
+      await new Promise((done) => client.stdout?.once('data', done));
+      const ask = async (waitMs = 10_000): Promise<string> => {
         const answer = new Promise<string>((done) => client.stdout?.once('data', (data: Buffer) => done(String(data))));
-        const silence = new Promise<string>((done) => setTimeout(done, 400, 'silence'));
+        const silence = new Promise<string>((done) => setTimeout(done, waitMs, 'silence').unref());
         client.stdin?.write('go');
         return (await Promise.race([answer, silence])).split(' ')[0] ?? '';
       };
-      const heard: string[] = [];
-      await new Promise((done) => setTimeout(done, 300));
-      heard.push(await ask());
+      const answers = [await ask()];
       for (const [from, next] of [
         [0, 1],
         [1, 2],
@@ -417,9 +416,10 @@ describe.each(DATAPLANES)('%s', (mode) => {
         [4, 1],
       ] as const) {
         await world.call('apply', ruleChanges([step[from] as ServiceRule], [step[next] as ServiceRule]));
-        heard.push(await ask());
+        // Step 2 has no endpoints, so no answer will come.
+        answers.push(await ask(next === 2 ? 400 : undefined));
       }
-      expect(heard).toEqual(['pod1', 'pod2', 'silence', 'pod1', 'pod1:8081', 'pod1:8081', 'pod2']);
+      expect(answers).toEqual(['pod1', 'pod2', 'silence', 'pod1', 'pod1:8081', 'pod1:8081', 'pod2']);
     });
 
     it.runIf(mode !== 'userspace')('drops packets to unallocated cluster IPs', async () => {
