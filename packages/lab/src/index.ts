@@ -15,6 +15,7 @@ export { NumberedWriter } from './load/numbered-writer.ts';
 export { causalChain, Writers, withCauses } from './record/causes.ts';
 export type { TimelineEvent } from './record/event.ts';
 export { followLogs } from './record/follow-logs.ts';
+export type { Cpus } from './record/host-load.ts';
 export { readLogs } from './record/read-logs.ts';
 export { type PageAssets, renderLive, renderReport } from './report/render-report.ts';
 export { describeFault, describeStep } from './run/describe.ts';

@@ -36,6 +36,9 @@ export const labCommands: CommandDefinition = (parent, context) => {
       ).conflicts('cluster'),
     )
     .option('--keep', 'leave the cluster running afterwards')
+    .addOption(
+      new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']),
+    )
     .addOption(new Option('--own-cluster').hideHelp())
     .addHelpText('after', outcome)
     .action(async (name: string, flags: RunFlags) => (await import('../lab/run-lab.ts')).runLab(context, name, flags));
@@ -67,4 +70,5 @@ export const labCommands: CommandDefinition = (parent, context) => {
 
 const outcome = `
 Exit code: 0 if all checks passed, 2 if one failed, 1 if the experiment could not run.
+A run on an overloaded host is inconclusive unless an invariant was violated; load does not change the exit code.
 The report is a self-contained HTML file; "wherry lab report" prints its path.`;

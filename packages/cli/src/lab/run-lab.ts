@@ -22,6 +22,7 @@ import { requireConfig } from '../state/stored-config.ts';
 import { findExperiment, isExperimentFile } from './experiments.ts';
 import { beginFault, endFault } from './fault-lifecycle.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
+import { hostCpus } from './host-cpus.ts';
 import { saveRun } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
 import { ownSite } from './sites/local-cluster.ts';
@@ -32,6 +33,7 @@ export interface RunFlags {
   readonly cluster?: string;
   readonly kubeconfig?: string;
   readonly keep?: true;
+  readonly output?: 'json';
   /** Set inside a container: the cluster of --cluster was created for this run. */
   readonly ownCluster?: true;
 }
@@ -50,6 +52,10 @@ export async function runLab(context: Context, name: string, flags: RunFlags): P
   else await runElsewhere(context, experiment, run, flags.kubeconfig);
 }
 
+/** The context for text meant for people. With `-o json` it goes to stderr, so that stdout has the JSON alone. */
+const progress = (context: Context, { output }: RunFlags): Context =>
+  output === undefined ? context : { ...context, terminal: { ...context.terminal, out: context.terminal.err } };
+
 interface RunRequest {
   /** The name or file as given on the command line. */
   readonly name: string;
@@ -62,14 +68,14 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   const own = flags.cluster === undefined;
   const keepCluster = !own || flags.keep !== undefined;
   const layout = clusterLayout(context.home, flags.cluster ?? `lab-${experiment.name}`.slice(0, 30).replace(/-$/, ''));
-  if (own) await start(context, layout, experiment, flags.profile);
+  if (own) await start(progress(context, flags), layout, experiment, flags.profile);
   // Ctrl-C aborts the experiment, but not the cleanup.
-  const cleanupContext: Context = { ...context, signal: new AbortController().signal };
+  const cleanupContext: Context = { ...progress(context, flags), signal: new AbortController().signal };
   const record = readContainerRecord(layout);
   if (record !== undefined) {
     const { forward } = await import('../container/forward.ts');
-    const ownCluster = own ? ['--own-cluster'] : [];
-    const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(run.seed), ...ownCluster, '--', run.name];
+    const more = [...(own ? ['--own-cluster'] : []), ...(flags.output === undefined ? [] : ['-o', flags.output])];
+    const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(run.seed), ...more, '--', run.name];
     const command = { words, changes: 'runs', ...(isExperimentFile(run.name) ? { reads: run.name } : {}) } as const;
     throw new Exit(
       await forward(context, layout, record, command).finally(() => keepCluster || remove(cleanupContext, layout)),
@@ -161,23 +167,30 @@ interface RunTarget {
 async function execute(
   context: Context,
   experiment: Experiment,
-  { name, seed }: RunRequest,
+  { name, seed, flags }: RunRequest,
   { where, ...target }: RunTarget,
 ): Promise<void> {
-  context.terminal.out(`${experiment.title}\n`);
+  const { terminal } = progress(context, flags);
+  terminal.out(`${experiment.title}\n`);
   const result = await runExperiment(experiment, {
     ...target,
     clock: context.clock,
+    cpus: hostCpus(),
     random: seededRandom(seed),
     seed,
     command: `wherry lab run ${name} ${where} --seed ${seed}`,
     node: process.version,
     signal: context.signal,
-    onStep: (step) => context.terminal.out(stepLine(step)),
+    onStep: (step) => terminal.out(stepLine(step)),
   });
   const { run, page } = await saveRun(context, result);
-  printResult(context, result);
-  context.terminal.out(`\nReport: ${page}\nRun:    ${run}`);
+  printResult(progress(context, flags), result);
+  terminal.out(`\nReport: ${page}\nRun:    ${run}`);
+  if (flags.output === 'json') {
+    // The timeline can have 200,000 events; it is in the run's record.
+    const { events: _events, writes: _writes, traffic: _traffic, spans: _spans, lanes: _lanes, ...summary } = result;
+    context.terminal.out(JSON.stringify({ run, report: page, ...summary }, undefined, 2));
+  }
   if (!result.held) process.exitCode = CHECK_FAILED;
 }
 
@@ -186,7 +199,7 @@ function stepLine({ what, startedMs, endedMs, problem }: StepResult): string {
   return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${problem}`;
 }
 
-function printResult({ terminal }: Context, { expectations, invariants }: RunResult): void {
+function printResult({ terminal }: Context, { expectations, invariants, host, verdict }: RunResult): void {
   terminal.out('');
   for (const { what, observedMs, wanted, upstream, held } of expectations) {
     const observed = observedMs === undefined ? 'never' : formatDuration(observedMs);
@@ -197,4 +210,13 @@ function printResult({ terminal }: Context, { expectations, invariants }: RunRes
     else terminal.out(`${problems.length === 0 ? '✓' : '✗'} ${what}`);
     for (const problem of problems.slice(0, 10)) terminal.out(`    ${problem}`);
   }
+  if (host === undefined) return;
+  const load = `load ${host.load} on ${host.cores} ${host.cores === 1 ? 'core' : 'cores'}`;
+  if (!host.overloaded) terminal.out(`\nHost: ${load}`);
+  else if (verdict === 'failed')
+    terminal.out(`\nThe host was overloaded (${load}), but load explains no violated invariant.`);
+  else
+    terminal.out(
+      `\nInconclusive: the host was overloaded (${load}), so the times may be the host's and not the cluster's.`,
+    );
 }

@@ -21,6 +21,8 @@ export interface ReaderOptions {
 export class Reader {
   /** Lists whose resourceVersion was lower than that of an earlier list. */
   readonly stepsBack: string[] = [];
+  /** How many lists were answered. */
+  lists = 0;
   readonly #options: ReaderOptions;
   readonly #stop = new AbortController();
   readonly #found = new Map<string, number>();
@@ -79,6 +81,7 @@ export class Reader {
     try {
       if (!byList) return await client.get(resources.configmaps, name, options);
       const list = await client.list(resources.configmaps, { ...options, fieldSelector: `metadata.name=${name}` });
+      this.lists += 1;
       const revision = BigInt(list.metadata?.resourceVersion ?? '0');
       if (revision < this.#revision) this.stepsBack.push(`a list at ${revision} came after one at ${this.#revision}`);
       else this.#revision = revision;

@@ -1,5 +1,6 @@
 import { formatDuration } from '@wherry/formats';
 import { type Expectation, type Experiment, timeFor } from '../experiments/experiment.ts';
+import type { HostLoad } from '../record/host-load.ts';
 import type { ExpectationResult, InvariantResult, RunResult } from './result.ts';
 
 /** What was observed during a run. */
@@ -19,6 +20,16 @@ export function evaluateRun(
   const { invariants } = observed;
   const held = expectations.every((each) => each.held) && invariants.every(({ problems }) => problems.length === 0);
   return { expectations, invariants, held };
+}
+
+/** Load distorts times and can make a step time out, but it never excuses a violated invariant. */
+export function runVerdict(
+  { held, invariants }: Pick<RunResult, 'held' | 'invariants'>,
+  { overloaded }: HostLoad,
+): NonNullable<RunResult['verdict']> {
+  if (invariants.some(({ problems }) => problems.length > 0)) return 'failed';
+  if (overloaded) return 'inconclusive';
+  return held ? 'passed' : 'failed';
 }
 
 function checkExpectation(

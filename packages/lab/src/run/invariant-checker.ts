@@ -4,7 +4,7 @@ import type { Clock } from '@wherry/daemon';
 import { ContainerObserver } from '../checks/container-observer.ts';
 import { overlaps } from '../checks/container-runs.ts';
 import { lateResponses } from '../checks/late-responses.ts';
-import { duplicateLeaders } from '../checks/leaders.ts';
+import { duplicateLeaders, termLed } from '../checks/leaders.ts';
 import { podProblems } from '../checks/pod-rules.ts';
 import { hashProblems } from '../checks/store-hashes.ts';
 import { WatchHistory } from '../checks/watch-history.ts';
@@ -13,10 +13,12 @@ import { type LostWriteWindow, NumberedWriter } from '../load/numbered-writer.ts
 import { Reader } from '../load/reader.ts';
 import type { TrafficRequest } from '../load/traffic.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { type Finding, judgeInvariants } from './invariants.ts';
 import type { InvariantResult } from './result.ts';
 
 /** The namespace of the lab's background writes. */
 export const NAMESPACE = 'wherry-lab';
+const NO_STORE = 'the store is out of reach';
 
 /** Runs a writer, a reader and watchers for a whole run, and checks the invariants against what they observed. */
 export class InvariantChecker {
@@ -58,25 +60,46 @@ export class InvariantChecker {
     forgotten: LostWriteWindow | undefined,
   ): Promise<readonly InvariantResult[]> {
     const hasStore = (await this.#cluster.logs()).some(({ member }) => member.startsWith('store'));
+    const { writer, pods } = this;
+    const reader = this.#reader;
+    const runs = this.#containers?.runs ?? [];
+    const changes = pods.events.filter(({ revision }) => revision > pods.firstRevision);
+    const isBound = pods.events.some(({ object }) => (object.spec?.nodeName ?? '') !== '');
+    const isDeleted = pods.events.some(({ type, object }) => type === 'DELETED' || object.metadata?.deletionTimestamp);
+    const isAnswered = visits.some(({ answer }) => answer !== undefined);
+    const hasLeader = events.some((event) => termLed(event) !== undefined);
+    return judgeInvariants({
+      'no-lost-write': finding(await writer.problems(forgotten), writer.acknowledged > 0, 'no write was acknowledged'),
+      'one-leader-per-term': finding(duplicateLeaders(events), hasLeader, hasStore ? 'no member led' : NO_STORE),
+      'same-history': hasStore ? await this.#compareMembers() : { problems: [], unchecked: NO_STORE },
+      linearizable: finding(reader.problems(forgotten), reader.lists > 0, 'no read was answered'),
+      'monotonic-resource-version': finding(reader.stepsBack, reader.lists > 1, 'fewer than two lists were answered'),
+      'ordered-watch': finding(pods.problems, changes.length > 0, 'no pod changed'),
+      'one-node-per-pod': finding(podProblems(pods.events), isBound, 'no pod was bound'),
+      'one-pod-per-name': finding(overlaps(runs), runs.length > 0, 'no containers to look at'),
+      'no-request-after-grace': finding(
+        lateResponses(visits, pods.events),
+        isAnswered && isDeleted,
+        isAnswered ? 'no pod was deleted' : 'no traffic to pods',
+      ),
+    });
+  }
+
+  async #compareMembers(): Promise<Finding> {
     const { storeHashes } = this.#cluster;
-    const noStore = 'the store is out of reach';
-    const found: Readonly<Record<string, readonly string[] | string>> = {
-      'no acknowledged write is lost': await this.writer.problems(forgotten),
-      'the store has one leader in each term': hasStore ? duplicateLeaders(events) : noStore,
-      'all members of the store have the same history':
-        hasStore && storeHashes ? await hashProblems(storeHashes, this.#reader.revision, this.#clock) : noStore,
-      'reads are linearizable': this.#reader.problems(forgotten),
-      'the resourceVersion never goes back': this.#reader.stepsBack,
-      'a watcher sees all changes in their order': this.pods.problems,
-      'a pod is bound to one node': podProblems(this.pods.events),
-      'two pods of one name never run at once': this.#containers
-        ? overlaps(this.#containers.runs)
-        : 'no containers to look at',
-      'no request reaches a pod after its grace period':
-        visits.length > 0 ? lateResponses(visits, this.pods.events) : 'no traffic to pods',
+    if (storeHashes === undefined) return { problems: [], unchecked: NO_STORE };
+    let answered = 0;
+    const fetchHashes = async () => {
+      const hashes = await storeHashes();
+      answered = hashes.length;
+      return hashes;
     };
-    return Object.entries(found).map(([what, problems]) =>
-      typeof problems === 'string' ? { what, problems: [], unchecked: problems } : { what, problems },
-    );
+    const problems = await hashProblems(fetchHashes, this.#reader.revision, this.#clock);
+    return finding(problems, answered > 1, 'there is no second member to compare with');
   }
 }
+
+const finding = (problems: readonly string[], hasEvidence: boolean, otherwise: string): Finding => ({
+  problems,
+  unchecked: hasEvidence ? undefined : otherwise,
+});

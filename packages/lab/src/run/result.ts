@@ -1,4 +1,5 @@
 import type { TimelineEvent } from '../record/event.ts';
+import type { HostLoad } from '../record/host-load.ts';
 
 /** The result of a run. It is stored as JSON, and the report is rendered from it alone. */
 export interface RunResult {
@@ -31,6 +32,9 @@ export interface RunResult {
   readonly events: readonly TimelineEvent[];
   /** Whether all steps, expectations and invariants passed. */
   readonly held: boolean;
+  /** `inconclusive`: the host was overloaded and no invariant was violated. Absent in old records, like `host`. */
+  readonly verdict?: 'passed' | 'failed' | 'inconclusive';
+  readonly host?: HostLoad;
 }
 
 interface Outcomes {
@@ -76,6 +80,9 @@ export interface ExpectationResult {
 }
 
 export interface InvariantResult {
+  /** For example `no-lost-write`. Absent in old records, like `verdict`. */
+  readonly id?: string;
+  readonly verdict?: 'held' | 'violated' | 'not-checked';
   readonly what: string;
   readonly problems: readonly string[];
   /** Why this run could not check the invariant. */

@@ -9,10 +9,11 @@ import { Crowd } from '../load/crowd.ts';
 import type { LostWriteWindow } from '../load/numbered-writer.ts';
 import { nodePortUrl, Traffic } from '../load/traffic.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { type Cpus, type HostLoad, measureLoad } from '../record/host-load.ts';
 import { splitArguments, substituteVariables } from './command-line.ts';
 import { type ConditionContext, checkCondition, parseObjectPath } from './conditions.ts';
 import { describeFault, describeStep } from './describe.ts';
-import { evaluateRun } from './evaluate.ts';
+import { evaluateRun, runVerdict } from './evaluate.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
 import type { DoneStep } from './perform-fault.ts';
 import { planSteps } from './plan-steps.ts';
@@ -37,6 +38,8 @@ export interface RunOptions {
   readonly cluster: LabCluster;
   readonly faults: Faults;
   readonly clock: Clock;
+  /** Without it the host's load is not measured, and the result has no `host` and no `verdict`. */
+  readonly cpus?: Cpus;
   /** Seeded, so that the same seed gives the same waits. */
   readonly random: Random;
   readonly seed: number;
@@ -89,7 +92,8 @@ class Run {
   }
 
   async execute(): Promise<RunResult> {
-    const { clock } = this.#options;
+    const { clock, cpus } = this.#options;
+    const ended = new AbortController();
     await this.#makeNamespace();
     const server = await fetchServerVersion(this.#client);
     await this.#checker.start();
@@ -97,14 +101,17 @@ class Run {
       await this.#until(async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet', READY_MS_MAX);
       const startedMs = clock.now();
       await this.#recorder.start(startedMs);
+      const load = cpus && measureLoad(cpus, clock, ended.signal);
       await this.#runSteps();
       await this.#endAllFaults();
       await this.#until(() => this.#hasRecovered(), RECOVERY_MS_MAX).catch((error: Error) =>
         this.#recordStep('writes are acknowledged again', clock.now(), error.message),
       );
+      ended.abort();
       await this.#checker.stop();
-      return await this.#result(startedMs, server);
+      return withLoad(await this.#result(startedMs, server), await load);
     } finally {
+      ended.abort();
       await this.#checker.stop();
       await this.#endAllFaults();
       // Best effort: the cluster may no longer respond.
@@ -336,6 +343,9 @@ class Run {
       await this.#endFault(name);
   }
 }
+
+const withLoad = (result: RunResult, host: HostLoad | undefined): RunResult =>
+  host === undefined ? result : { ...result, host, verdict: runVerdict(result, host) };
 
 async function fetchServerVersion(client: ApiClient): Promise<string> {
   const body = await readBody(await client.raw({ method: 'GET', path: '/version' }));
