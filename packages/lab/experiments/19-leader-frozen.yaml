@@ -1,8 +1,11 @@
-title: The leading scheduler is frozen for 20 seconds, and wakes up
+title: A frozen scheduler loses its Lease, and then two lead at once
 learn: |
-  A frozen process does not notice that time passes. Its Lease expires and a standby takes over; when it resumes, it
-  briefly believes that it still leads. Its writes to objects that changed in the meantime are rejected, because each
-  write carries a resourceVersion. It then reads the Lease, sees another holder, and restarts as a candidate.
+  A frozen leader cannot renew its Lease, so a standby takes over. When it resumes, its clock tells it that its renew
+  deadline has passed, and it restarts as a candidate.
+
+  A leader whose clock runs slow gets no such warning. The second half cuts one off while its Binding for a pod is on
+  the way. The standby takes over and binds the pod, and both believe that they lead. A Lease is no fencing: the stale
+  Binding reaches the API server, which refuses it with 409 Conflict only because the pod already has a node.
 cluster: { stores: 1, schedulers: 2 }
 steps:
   - until: { leader: scheduler }
@@ -13,13 +16,55 @@ steps:
     as: frozen
   - until: { leader: scheduler, other: true }
     as: led
-  - wait: 3s
   - mend: frozen
     as: awake
   - until: { event: '^scheduler.*: starting anew', happened: true }
   - until: { leader: scheduler, other: true }
     as: one
-    note: only one leads in the end
+  - apply:
+      - apiVersion: v1
+        kind: Node
+        metadata: { name: lab-node, labels: { lab: two-leaders } }
+        status: { allocatable: { pods: '10' } }
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: lab-first }
+        spec: &pod
+          nodeSelector: { lab: two-leaders }
+          tolerations: [{ operator: Exists }]
+          terminationGracePeriodSeconds: 0
+          containers: [{ name: web, image: "wherry/echo:1" }]
+    note: a Node without a kubelet is enough to bind pods to
+  - until: { event: '^scheduler.*: scheduler default/lab-first: lab-node', happened: true }
+  - fault: clock
+    target: scheduler-leader
+    rate: 0.1
+    for: 120s
+    as: slow
+    note: its renew deadline now takes ten times as long as the standby expects
+  - fault: cut
+    target: [scheduler-leader, apiserver]
+    oneWay: true
+    for: 120s
+    as: cut
+    note: it still receives watch events, but its requests wait in the network
+  - apply:
+      - { apiVersion: v1, kind: Pod, metadata: { name: lab-contested }, spec: *pod }
+    note: the leader sees the pod and sends a Binding
+  - until: { event: '^scheduler.*: scheduler default/lab-contested: lab-node', happened: true }
+    note: the standby has taken over, and binds the pod
+  - run: status
+    says: 'scheduler-1 .* yes .*\nscheduler-2 .* yes '
+    note: two leaders
+  - mend: cut
+  - until: { event: 'create pods/default/lab-contested/binding, answered with 409', happened: true }
+    note: the old leader's Binding arrives, and is refused
+  - until: { leader: scheduler, other: true }
+    note: its next renewal shows it another holder, and it restarts
+  - mend: slow
+  - delete: pods/lab-first
+  - delete: pods/lab-contested
+  - delete: nodes/lab-node
 expect:
   - what: until the standby leads
     from: frozen

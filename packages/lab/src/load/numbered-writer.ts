@@ -42,6 +42,8 @@ const REQUEST_TIMEOUT_MS = 15_000;
  * is read back before the next write.
  */
 export class NumberedWriter {
+  /** How long each acknowledged write took, in the order of `acknowledgedMs`. */
+  readonly tookMs: number[] = [];
   readonly #options: Required<WriterOptions>;
   readonly #stop = new AbortController();
   readonly #objects = new Map<string, Numbers>();
@@ -155,9 +157,11 @@ export class NumberedWriter {
   ): Promise<ConfigMap | undefined> {
     const { client } = this.#options;
     numbers.asked = numbers.acknowledged + 1;
+    const sentMs = this.#options.clock.now();
     try {
       const written = await write(client, AbortSignal.timeout(REQUEST_TIMEOUT_MS));
       this.#ackTimesMs.push(this.#options.clock.now());
+      this.tookMs.push(this.#options.clock.now() - sentMs);
       this.#acknowledge(name, numbers, written);
       this.#latest = { name, numbers };
       return written;

@@ -16,6 +16,8 @@ export interface TrafficRequest {
   readonly sentMs: number;
   /** The start of the response body; absent if the request failed. */
   readonly answer?: string;
+  /** How long the answer took. */
+  readonly tookMs?: number;
 }
 
 /** Sends twenty requests a second to an application, each on a new connection so that each is load-balanced again. */
@@ -48,7 +50,7 @@ export class Traffic {
     while (await pause(this.#clock, INTERVAL_MS, this.#stop.signal)) {
       const sentMs = this.#clock.now();
       const visit: Promise<unknown> = fetchBody(url).then((answer) => {
-        this.visits.push(answer === undefined ? { sentMs } : { sentMs, answer });
+        this.visits.push(answer === undefined ? { sentMs } : { sentMs, answer, tookMs: this.#clock.now() - sentMs });
         inFlight.delete(visit);
       });
       inFlight.add(visit);

@@ -25,7 +25,7 @@ export interface RunResult {
   readonly traffic?: Outcomes;
   /** Which daemons were affected by a fault, and when. */
   readonly outages: readonly Outage[];
-  /** Periods of leadership and pod states. */
+  /** Periods of leadership, and states of nodes and pods. */
   readonly spans: readonly Span[];
   /** Every daemon of the cluster. */
   readonly lanes: readonly string[];
@@ -40,6 +40,8 @@ export interface RunResult {
 interface Outcomes {
   readonly acknowledgedMs: readonly number[];
   readonly failedMs: readonly number[];
+  /** How long each acknowledged request took, in the order of `acknowledgedMs`. Absent in old records. */
+  readonly tookMs?: readonly number[];
 }
 
 export interface StepResult {
@@ -49,12 +51,21 @@ export interface StepResult {
   readonly endedMs: number;
   /** Why the step failed. */
   readonly problem?: string;
+  /** The end of what a `run` step printed. */
+  readonly output?: string;
+  /** Set on the step from which the first expectation is measured. */
+  readonly isOrigin?: true;
 }
 
 export interface Outage {
   readonly what: string;
+  /** The name of a fault, or `stop` for `wherry down`. Absent in old records. */
+  readonly kind?: string;
   /** Names of daemons. */
   readonly members: readonly string[];
+  /** For a network fault, the daemons at each end. With `oneWay`, only traffic from the first to the second suffers. */
+  readonly sides?: readonly [readonly string[], readonly string[]];
+  readonly oneWay?: true;
   readonly fromMs: number;
   readonly toMs: number;
 }

@@ -1,8 +1,9 @@
-import { type ApiObject, groupVersion, type Resource, resources, StatusError } from '@wherry/api';
+import { type ApiObject, groupVersion, type Node, type Resource, resources, StatusError } from '@wherry/api';
 import { type ApiClient, readBody, undiciTransport, unlessNotFound } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
-import type { LabCluster } from '../cluster/lab-cluster.ts';
+import { WatchHistory } from '../checks/watch-history.ts';
+import type { LabCluster, Member } from '../cluster/lab-cluster.ts';
 import { type Experiment, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { Crowd } from '../load/crowd.ts';
@@ -12,20 +13,22 @@ import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, type HostLoad, measureLoad } from '../record/host-load.ts';
 import { splitArguments, substituteVariables } from './command-line.ts';
 import { type ConditionContext, checkCondition, parseObjectPath } from './conditions.ts';
-import { describeFault, describeStep } from './describe.ts';
+import { describeStep } from './describe.ts';
 import { evaluateRun, runVerdict } from './evaluate.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
+import { commandOutages, faultOutage } from './outages.ts';
 import type { DoneStep } from './perform-fault.ts';
 import { planSteps } from './plan-steps.ts';
 import { Recorder } from './recorder.ts';
 import { reloadingClient } from './reloading-client.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
-import { leaderSpans, podSpans } from './spans.ts';
+import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
 
 const POLL_MS = 50;
 const WARM_WRITES = 20;
 const READY_MS_MAX = 60_000;
 const RECOVERY_MS_MAX = 60_000;
+const OUTPUT_CHARACTERS_MAX = 4_000;
 const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
 
 /** Starts and ends faults. A fault ends with this process at the latest. */
@@ -67,6 +70,7 @@ class Run {
   readonly #client: ApiClient;
   readonly #checker: InvariantChecker;
   readonly #recorder: Recorder;
+  readonly #nodes: WatchHistory<Node>;
   readonly #moments = new Map<string, number>();
   /** IDs of active faults, by step name. */
   readonly #faults = new Map<string, string>();
@@ -77,7 +81,10 @@ class Run {
   readonly #remembered: Map<string, string>;
   /** By fault ID. A `mend` step shortens the outage. */
   readonly #outages = new Map<string, Omit<Outage, 'toMs'> & { toMs: number }>();
-  #lanes: readonly string[] = [];
+  /** The daemons at the start, or when the latest fault began. */
+  #members: readonly Member[] = [];
+  /** What the current step's command printed. */
+  #output: string | undefined;
   readonly #ledBefore = new Map<string, string>();
   readonly #steps: StepResult[] = [];
 
@@ -89,6 +96,7 @@ class Run {
     this.#remembered = new Map([['folder', cluster.folder]]);
     this.#checker = new InvariantChecker(cluster, client, clock, experiment.forgets !== undefined);
     this.#recorder = new Recorder(cluster);
+    this.#nodes = new WatchHistory('nodes', client, resources.nodes, clock, true);
   }
 
   async execute(): Promise<RunResult> {
@@ -98,6 +106,8 @@ class Run {
     const server = await fetchServerVersion(this.#client);
     await this.#checker.start();
     try {
+      await this.#nodes.start();
+      this.#members = await this.#options.cluster.members();
       await this.#until(async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet', READY_MS_MAX);
       const startedMs = clock.now();
       await this.#recorder.start(startedMs);
@@ -113,6 +123,7 @@ class Run {
     } finally {
       ended.abort();
       await this.#checker.stop();
+      await this.#nodes.stop();
       await this.#endAllFaults();
       // Best effort: the cluster may no longer respond.
       await this.#client.delete(resources.namespaces, NAMESPACE).catch(() => undefined);
@@ -138,18 +149,32 @@ class Run {
       invariants: await this.#checker.invariants(events, visits, this.#forgotten()),
     });
     const since = (times: readonly number[]) => times.filter((time) => time >= startedMs);
-    const sent = (answered: boolean) =>
-      visits.filter(({ answer }) => (answer !== undefined) === answered).map(({ sentMs }) => sentMs);
+    const { true: answered = [], false: failed = [] } = Object.groupBy(
+      visits,
+      ({ answer }) => `${answer !== undefined}`,
+    );
+    const acknowledgedMs = since(writer.acknowledgedMs);
+    const tookMs = writer.tookMs.slice(writer.tookMs.length - acknowledgedMs.length);
+    const traffic = {
+      acknowledgedMs: answered.map(({ sentMs }) => sentMs),
+      failedMs: failed.map(({ sentMs }) => sentMs),
+      tookMs: answered.map((visit) => visit.tookMs ?? 0),
+    };
     const load = {
-      writes: { acknowledgedMs: since(writer.acknowledgedMs), failedMs: since(writer.failedMs) },
-      ...(visits.length === 0 ? {} : { traffic: { acknowledgedMs: sent(true), failedMs: sent(false) } }),
+      writes: { acknowledgedMs, failedMs: since(writer.failedMs), tookMs },
+      ...(visits.length === 0 ? {} : { traffic }),
     };
     const held = this.#steps.every(({ problem }) => problem === undefined) && outcome.held;
     const run = { experiment: name, title, learn, profile, seed, command, node, server, startedMs, endedMs };
-    const outages = [...this.#outages.values()];
+    const outages = [...this.#outages.values(), ...commandOutages(this.#steps, this.#members, endedMs)];
+    const lanes = this.#members.map((member) => member.name);
     const own = pods.events.filter(({ object }) => object.metadata?.namespace !== 'kube-system');
-    const spans = [...leaderSpans(events, outages, run.endedMs), ...podSpans(own, startedMs, run.endedMs)];
-    return { ...run, steps: this.#steps, ...outcome, ...load, outages, spans, lanes: this.#lanes, events, held };
+    const spans = [
+      ...leaderSpans(events, outages, endedMs),
+      ...nodeSpans(this.#nodes.events, startedMs, endedMs),
+      ...podSpans(own, startedMs, endedMs),
+    ];
+    return { ...run, steps: this.#steps, ...outcome, ...load, outages, spans, lanes, events, held };
   }
 
   /** Stops at the first failed step, because later steps depend on it. */
@@ -161,16 +186,19 @@ class Run {
       } catch (error) {
         this.#options.signal.throwIfAborted();
         const problem = messageOf(error);
-        this.#recordStep(describeStep(step), startedMs, problem, step.note);
+        this.#recordStep(describeStep(step), startedMs, problem, step);
         return;
       }
-      this.#recordStep(describeStep(step), startedMs, undefined, step.note);
+      this.#recordStep(describeStep(step), startedMs, undefined, step);
     }
   }
 
-  #recordStep(what: string, startedMs: number, problem?: string, note?: string): void {
+  #recordStep(what: string, startedMs: number, problem?: string, step?: Step): void {
     const endedMs = this.#options.clock.now();
-    const result: StepResult = { what, startedMs, endedMs, ...withoutUndefined({ note, problem }) };
+    const isOrigin = step?.as !== undefined && step.as === this.#experiment.expect[0]?.from;
+    const more = withoutUndefined({ note: step?.note, problem, output: this.#output });
+    const result: StepResult = { what, startedMs, endedMs, ...more, ...(isOrigin && { isOrigin }) };
+    this.#output = undefined;
     this.#steps.push(result);
     this.#options.onStep(result);
   }
@@ -187,13 +215,8 @@ class Run {
         atMs = clock.now();
         const { id, steps } = await this.#options.faults.begin(step.request);
         this.#faults.set(step.as ?? id, id);
-        const members = steps.flatMap((done) => this.#affectedLanes(done));
-        this.#outages.set(id, {
-          what: describeFault(step.request),
-          members,
-          fromMs: atMs,
-          toMs: atMs + step.request.forMs,
-        });
+        const planned = steps.map((done) => done.step);
+        this.#outages.set(id, faultOutage(step.request, planned, this.#members, atMs));
         break;
       }
       case 'mend':
@@ -243,6 +266,7 @@ class Run {
     const { code, output } = await this.#options.cluster.command(
       splitArguments(substituteVariables(command, this.#remembered)),
     );
+    this.#output = output.trimEnd().slice(-OUTPUT_CHARACTERS_MAX) || undefined;
     if ((code !== 0) !== fails) throw new Error(`the command exited with code ${code}: ${output.trim().slice(-500)}`);
     const found =
       says === undefined ? [output.trim()] : new RegExp(substituteVariables(says, this.#remembered), 'm').exec(output);
@@ -277,13 +301,9 @@ class Run {
     }
   }
 
-  #affectedLanes({ step }: DoneStep): readonly string[] {
-    return 'member' in step ? [step.member] : this.#lanes.filter((lane) => lane.endsWith(`-${step.node}`));
-  }
-
   async #rememberLeaders(): Promise<void> {
     const members = await this.#options.cluster.members();
-    this.#lanes = members.map(({ name }) => name);
+    this.#members = members;
     for (const kind of kindsWithLeader) {
       const leader = members.find((member) => member.kind === kind && member.leader);
       if (leader !== undefined) this.#ledBefore.set(kind, leader.name);

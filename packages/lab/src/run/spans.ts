@@ -1,10 +1,12 @@
-import { isPodReady, type Pod } from '@wherry/api';
+import { getCondition, isPodReady, type Node, type Pod } from '@wherry/api';
 import type { ObservedEvent } from '../checks/watch-history.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { endsProcess } from './outages.ts';
 import type { Outage, Span } from './result.ts';
 
 /** More pod lanes than this make the timeline unreadable. */
 const PODS_MAX = 30;
+const NODES_MAX = 12;
 
 /** The states of pods over time: one lane per pod, in order of appearance. */
 export function podSpans(events: readonly ObservedEvent<Pod>[], startedMs: number, endedMs: number): readonly Span[] {
@@ -12,53 +14,78 @@ export function podSpans(events: readonly ObservedEvent<Pod>[], startedMs: numbe
   return [...pods.values()]
     .filter((changes) => (changes.at(-1)?.atMs ?? 0) >= startedMs || changes.at(-1)?.type !== 'DELETED')
     .slice(0, PODS_MAX)
-    .flatMap((changes) => spansForPod(changes, startedMs, endedMs));
+    .flatMap((changes) => objectSpans(changes, podState, startedMs, endedMs));
 }
 
-function spansForPod(changes: readonly ObservedEvent<Pod>[], startedMs: number, endedMs: number): readonly Span[] {
+/** The readiness and taints of nodes over time. In a large cluster, the nodes that changed most get the lanes. */
+export function nodeSpans(events: readonly ObservedEvent<Node>[], startedMs: number, endedMs: number): readonly Span[] {
+  return [...Map.groupBy(events, ({ key }) => key).values()]
+    .map((changes) => objectSpans(changes, nodeState, startedMs, endedMs))
+    .sort((a, b) => b.length - a.length)
+    .slice(0, NODES_MAX)
+    .flat()
+    .sort((a, b) => a.lane.localeCompare(b.lane, 'en', { numeric: true }));
+}
+
+type State = Pick<Span, 'lane' | 'what' | 'good'>;
+
+function objectSpans<T>(
+  changes: readonly ObservedEvent<T>[],
+  stateOf: (object: T) => State,
+  startedMs: number,
+  endedMs: number,
+): readonly Span[] {
   const spans: Span[] = [];
   for (const [index, { type, object, atMs }] of changes.entries()) {
-    if (type === 'DELETED') break;
-    const { what, good } = displayState(object);
+    if (type === 'DELETED') continue;
+    const state = stateOf(object);
     const toMs = changes[index + 1]?.atMs ?? endedMs;
     const before = spans.at(-1);
     // Extend the previous span if the displayed state did not change.
-    if (before?.what === what) spans[spans.length - 1] = { ...before, toMs };
-    else spans.push({ lane: `pod ${object.metadata?.name}`, what, good, fromMs: atMs, toMs });
+    if (before?.what === state.what && before.toMs === atMs) spans[spans.length - 1] = { ...before, toMs };
+    else spans.push({ ...state, fromMs: atMs, toMs });
   }
   return spans
     .filter(({ toMs }) => toMs >= startedMs)
     .map((span) => ({ ...span, fromMs: Math.max(span.fromMs, startedMs) }));
 }
 
-function displayState(pod: Pod): Pick<Span, 'what' | 'good'> {
+function podState(pod: Pod): State {
   const { metadata, spec, status } = pod;
+  const lane = `pod ${metadata?.name}`;
   const where = spec?.nodeName === undefined ? '' : ` on ${spec.nodeName}`;
-  if (metadata?.deletionTimestamp !== undefined) return { what: `ending${where}`, good: false };
-  if (isPodReady(pod)) return { what: `ready${where}`, good: true };
-  return { what: `${(status?.phase ?? 'Pending').toLowerCase()}${where}`, good: status?.phase === 'Succeeded' };
+  if (metadata?.deletionTimestamp !== undefined) {
+    const isEvicted = getCondition(status?.conditions, 'DisruptionTarget')?.status === 'True';
+    return { lane, what: `${isEvicted ? 'evicted, ' : ''}Terminating${where}`, good: false };
+  }
+  if (isPodReady(pod)) return { lane, what: `ready${where}`, good: true };
+  const phase = status?.phase === 'Running' ? 'not ready' : (status?.phase ?? 'Pending').toLowerCase();
+  return { lane, what: `${phase}${where}`, good: status?.phase === 'Succeeded' };
 }
 
-/** Periods of leadership. Each ends when another daemon becomes leader or a fault hits this one. */
+function nodeState({ metadata, spec, status }: Node): State {
+  const good = getCondition(status?.conditions, 'Ready')?.status === 'True';
+  const effects = Map.groupBy(spec?.taints ?? [], ({ key }) => key.replace('node.kubernetes.io/', ''));
+  const taints = [...effects].map(([key, all]) => `, taint ${key}:${all.map(({ effect }) => effect).join('+')}`);
+  return { lane: `node ${metadata?.name}`, what: `${good ? 'Ready' : 'NotReady'}${taints.join('')}`, good };
+}
+
+/**
+ * The periods in which each daemon believed that it led: until it logs another role or stops, or is killed. Another
+ * daemon's election does not end one, so the periods overlap where two believed it at once.
+ */
 export function leaderSpans(
   events: readonly TimelineEvent[],
   outages: readonly Outage[],
   endedMs: number,
 ): readonly Span[] {
-  const leaders = events.filter(({ kind, text }) => kind === 'leader' && /^(leader in term|became leader)/.test(text));
-  return leaders.map(({ lane, text, atMs }, index) => {
-    const next = leaders.slice(index + 1).find((other) => kindOf(other.lane) === kindOf(lane));
-    const broken = outages.find(({ members, fromMs }) => members.includes(lane) && fromMs > atMs);
-    const toMs = Math.min(next?.atMs ?? endedMs, broken?.fromMs ?? endedMs);
-    return {
-      lane,
-      what: text.replace(/^leader in/, 'leads,').replace('became leader', 'leads'),
-      good: true,
-      fromMs: atMs,
-      toMs,
-    };
+  const changes = events.filter(({ kind, text }) => kind === 'leader' || (kind === 'life' && /^stop/.test(text)));
+  return changes.flatMap(({ lane, text, atMs }, index) => {
+    if (!/^(leader in term|became leader)/.test(text)) return [];
+    const next = changes.find((other, at) => at > index && other.lane === lane);
+    const deaths = outages.filter((each) => endsProcess(each) && each.members.includes(lane) && each.fromMs >= atMs);
+    const toMs = Math.min(next?.atMs ?? endedMs, ...deaths.map(({ fromMs }) => fromMs));
+    const what = text.replace(/^leader in/, 'leads,').replace('became leader', 'leads');
+    return [{ lane, what, good: true, fromMs: atMs, toMs }];
   });
 }
-
-/** `store-2` gives `store`. */
-const kindOf = (lane: string): string => lane.replace(/-\d+$/, '');

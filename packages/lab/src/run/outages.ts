@@ -1,0 +1,52 @@
+import type { Member } from '../cluster/lab-cluster.ts';
+import type { FaultStep } from '../faults/plan.ts';
+import { type FaultRequest, faultNames } from '../faults/request.ts';
+import { select } from '../faults/select.ts';
+import { describeFault } from './describe.ts';
+import type { Outage, StepResult } from './result.ts';
+
+/** @param members the cluster just before the fault, when `store-leader` and the like still mean what they meant to it */
+export function faultOutage(
+  request: FaultRequest,
+  steps: readonly FaultStep[],
+  members: readonly Member[],
+  fromMs: number,
+): Outage {
+  const names = (found: readonly Member[]) => found.map(({ name }) => name);
+  const hit = steps.flatMap((step) => ('member' in step ? [step.member] : names(select(members, step.node))));
+  const { kind, forMs, oneWay, targets } = request;
+  const outage = { what: describeFault(request), kind, members: hit, fromMs, toMs: fromMs + forMs };
+  if (faultNames[kind].targets === 1) return outage;
+  const [from = '', to = ''] = targets;
+  const first = names(select(members, from));
+  const second = to === 'docker' ? [to] : names(select(members, to)).filter((name) => !first.includes(name));
+  return { ...outage, sides: [first, second], ...(oneWay === true && { oneWay }) };
+}
+
+/**
+ * The outages that commands caused, such as `wherry daemon kill store-2`. Each lasts from the start of its command to
+ * the start of the one that undoes it, because the record does not say when in a command the process ended or began.
+ */
+export function commandOutages(steps: readonly StepResult[], members: readonly Member[], endedMs: number): Outage[] {
+  const commands = steps.filter(({ problem, what }) => problem === undefined && !what.endsWith('(is refused)'));
+  const changes = commands.flatMap(({ what, startedMs }) => {
+    const [, verb, target] =
+      /^wherry (down|up|(?:daemon|node) (?:kill|pause|start|resume))(?: +([^-\s]\S*)|\s|$)/.exec(what) ?? [];
+    const hit = members.filter(({ name, kind, node }) => target === undefined || [name, kind, node].includes(target));
+    return verb === undefined ? [] : [{ what, verb, members: hit.map(({ name }) => name), atMs: startedMs }];
+  });
+  return changes.flatMap(({ what, verb, members: hit, atMs }, index) => {
+    if (/up|start|resume/.test(verb) || hit.length === 0) return [];
+    const kind = verb === 'down' ? 'stop' : verb.endsWith('pause') ? 'pause' : 'kill';
+    const undoing = kind === 'pause' ? /resume|kill|down/ : /up|start/;
+    const ends = Map.groupBy(hit, (name) => {
+      const end = changes.slice(index + 1).find((later) => undoing.test(later.verb) && later.members.includes(name));
+      return end?.atMs ?? endedMs;
+    });
+    return [...ends].map(([toMs, names]) => ({ what, kind, members: names, fromMs: atMs, toMs }));
+  });
+}
+
+/** Whether the outage ends its daemons' processes. A paused or partitioned daemon keeps its role. */
+export const endsProcess = ({ kind = '' }: Outage): boolean =>
+  ['kill', 'stop', 'move', 'kill-node', 'failing-disk', 'torn-write'].includes(kind);
