@@ -21,7 +21,7 @@ place.addEventListener('pointerdown', ({ target }) => {
 
 const source = new EventSource('events');
 source.addEventListener('begin', ({ data }) => {
-  timeline = new Timeline({ own: [], outages: [], spans: [], events: [], ...JSON.parse(data) });
+  timeline = new Timeline({ own: [], spans: [], events: [], ...JSON.parse(data) });
   place.replaceChildren(...timeline.elements());
   state.textContent = 'Live. Scale something, kill something, and see who reacts to whom.';
 });

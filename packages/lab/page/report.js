@@ -1,20 +1,88 @@
 // The report of one run. Loaded after timeline.js.
 const run = JSON.parse(document.getElementById('run').textContent);
 run.own = ['writes', ...(run.traffic === undefined ? [] : ['traffic']), 'lab'];
+// Beats are numbered through all episodes.
+run.beats = run.story.episodes.flatMap(({ beats, fromMs }) =>
+  beats.map((beat) => Object.assign(beat, { sinceMs: fromMs })),
+);
+for (const [index, beat] of run.beats.entries()) beat.number = index + 1;
 const root = document.getElementById('report');
 const timeline = new Timeline(run);
 const since = (atMs) => timeline.since(atMs);
 const verdict = (held, good, bad) => make('span', { class: held ? 'good' : 'bad' }, held ? good : bad);
 
+/** The title of each phase, and what stands there if the record shows nothing of it. */
+const phases = {
+  fault: ['Fault'],
+  detection: ['Detection', 'No daemon logged that it noticed.'],
+  reaction: ['Reaction', 'The record links no decision to it.'],
+  impact: ['What users felt'],
+  recovery: ['Recovery', 'The record shows none.'],
+};
+
 function head() {
-  const profile = run.profile === 'fast' ? ', with shortened timings (profile fast)' : ", with upstream's own timings";
+  const profile = run.profile === 'fast' ? 'shortened timings (profile fast)' : "upstream's own timings";
+  const outcome = run.verdict ?? (run.held ? 'passed' : 'failed');
+  const failures = [
+    ...run.invariants.filter(({ problems }) => problems.length > 0).map(({ what }) => `Violated: ${what}.`),
+    ...run.expectations.filter(({ held }) => !held).map(({ what }) => `Not as expected: ${what}.`),
+    ...run.steps.filter(({ problem }) => problem !== undefined).map(({ what }) => `Step failed: ${what}.`),
+  ];
+  const load = run.host && `load ${run.host.load} on ${run.host.cores} cores`;
+  const facts = [new Date(run.startedMs).toLocaleString(), time(timeline.lengthMs), profile, load].filter(Boolean);
+  const overload = `The host was overloaded (${load}), so the times may be the host's and not the cluster's.`;
   return [
+    make('p', { class: 'soft small' }, `Wherry failure lab · ${run.experiment}`),
     make('h1', {}, run.title),
-    ...run.learn.split(/\n\s*\n/).map((text) => make('p', {}, text)),
-    make('p', { class: 'verdict' }, verdict(run.held, 'All checks passed.', 'Some checks failed.')),
-    make('p', { class: 'soft' }, `${new Date(run.startedMs).toLocaleString()}, ${time(timeline.lengthMs)}${profile}.`),
+    make('p', { class: 'facts soft' }, make('strong', { class: `chip ${outcome}` }, outcome), facts.join(' · ')),
+    ...(run.host?.overloaded ? [make('p', { class: 'warn small' }, overload)] : []),
+    ...failures.map((text) => make('p', { class: 'bad' }, text)),
   ];
 }
+
+function beatItem(beat) {
+  const { number, phase, atMs, sinceMs, lane, text } = beat;
+  const show = () => {
+    timeline.show(0, timeline.lengthMs);
+    timeline.choose({ beat });
+    timeline.event.scrollIntoView({ behavior: 'smooth', block: 'end' });
+  };
+  const first = phase === 'fault' ? `at ${time(atMs - run.startedMs)}` : 'throughout';
+  const when = atMs === sinceMs ? first : `after ${time(atMs - sinceMs)}`;
+  const who = { writes: 'API clients', traffic: 'app users' }[lane] ?? lane.replace(/^node /, '');
+  return make(
+    'button',
+    { type: 'button', class: 'beat', onclick: show },
+    make('b', {}, String(number)),
+    make('span', { class: 'when' }, when),
+    make('span', { class: 'who' }, who),
+    make('span', { class: 'text' }, text),
+  );
+}
+
+function story() {
+  const { episodes, untold } = run.story;
+  const told = episodes.flatMap(({ beats }, index) => {
+    const sections = Object.entries(phases).map(([phase, [title, nothing]]) => {
+      const items = beats.filter((beat) => beat.phase === phase).map(beatItem);
+      const content = items.length > 0 ? items : [make('p', { class: 'soft small' }, nothing)];
+      return make('section', { style: `--phase: var(--${phase})` }, make('h3', {}, title), make('div', {}, ...content));
+    });
+    const title = episodes.length === 1 ? 'What happened' : `What happened, part ${index + 1}`;
+    return [make('h2', {}, title), make('div', { class: 'story' }, ...sections)];
+  });
+  if (episodes.length === 0) return [make('p', { class: 'soft' }, 'This run got to no fault, so it has no story.')];
+  return untold === 0
+    ? told
+    : [...told, make('p', { class: 'soft' }, `${untold} later faults are only on the timeline.`)];
+}
+
+const lesson = () => [
+  make('h2', {}, 'What it teaches'),
+  ...run.learn.split(/\n\s*\n/).map((text) => make('p', {}, text)),
+];
+
+const sourceLink = (href) => (/^https?:\/\//.test(href ?? '') ? make('a', { href }, 'source') : undefined);
 
 function expectations() {
   const rows = run.expectations.map((each) =>
@@ -28,7 +96,7 @@ function expectations() {
         verdict(each.held, time(each.observedMs), time(each.observedMs)),
       ),
       make('td', { 'data-name': 'Expected' }, each.wanted),
-      make('td', { 'data-name': 'Upstream' }, each.upstream, ' ', make('a', { href: each.source }, 'source')),
+      make('td', { 'data-name': 'Upstream' }, each.upstream, ' ', sourceLink(each.source)),
     ),
   );
   const header = ['What', 'Here', 'Expected', 'Upstream'].map((name) => make('th', {}, name));
@@ -47,31 +115,44 @@ function load() {
 }
 
 function invariants() {
-  const items = run.invariants.map(({ what, problems, unchecked }) =>
-    make(
+  const items = run.invariants.map(({ id, what, problems, unchecked, verdict: recorded }) => {
+    const outcome = recorded ?? (problems.length > 0 ? 'violated' : unchecked === undefined ? 'held' : 'not-checked');
+    const found = problems.slice(0, 20).map((text) => make('li', {}, text));
+    return make(
       'li',
-      unchecked === undefined ? {} : { class: 'soft' },
-      unchecked === undefined ? verdict(problems.length === 0, '✓ ', '✗ ') : '– ',
-      unchecked === undefined ? what : `${what} (not checked: ${unchecked})`,
-      ...(problems.length === 0 ? [] : [make('ul', {}, ...problems.slice(0, 20).map((text) => make('li', {}, text)))]),
-    ),
-  );
-  return [make('h2', {}, 'Invariants'), make('ul', { class: 'plain' }, ...items)];
+      {},
+      make('span', { class: `chip ${outcome}` }, outcome.replace('-', ' ')),
+      make(
+        'div',
+        {},
+        `${what} `,
+        id && make('code', { class: 'soft' }, id),
+        unchecked && make('div', { class: 'soft small' }, unchecked),
+        found.length === 0 ? undefined : make('ul', { class: 'bad small' }, ...found),
+      ),
+    );
+  });
+  return [make('h2', {}, 'Invariants'), make('ul', { class: 'invariants' }, ...items)];
 }
 
 function steps() {
-  const rows = run.steps.map(({ what, note, problem, startedMs, endedMs }) =>
+  const items = run.steps.map(({ what, note, problem, output, startedMs, endedMs }) =>
     make(
-      'tr',
+      'li',
       {},
-      make('td', { class: 'figure', 'data-name': 'At' }, since(startedMs)),
-      make('td', {}, what, ...(problem === undefined ? [] : [make('div', { class: 'bad' }, problem)])),
-      make('td', { class: 'figure', 'data-name': 'Took' }, time(endedMs - startedMs)),
-      make('td', { class: 'soft' }, note ?? ''),
+      make('span', { class: 'soft' }, since(startedMs)),
+      make(
+        'div',
+        {},
+        what,
+        note && make('div', { class: 'soft small' }, note),
+        problem && make('div', { class: 'bad' }, problem),
+        output && make('pre', { tabindex: 0 }, output),
+      ),
+      make('span', { class: 'soft' }, time(endedMs - startedMs)),
     ),
   );
-  const header = ['At', 'Step', 'Took', ''].map((name) => make('th', {}, name));
-  return [make('h2', {}, 'Steps'), make('table', {}, make('tr', {}, ...header), ...rows)];
+  return [make('h2', {}, 'Steps'), make('ol', { class: 'steps' }, ...items)];
 }
 
 function rerunSection() {
@@ -86,5 +167,7 @@ function rerunSection() {
   ];
 }
 
-root.append(...head(), ...expectations(), ...invariants(), ...timeline.elements(), ...steps(), ...rerunSection());
-timeline.draw();
+root.append(...head(), ...story(), ...timeline.elements(), ...lesson());
+root.append(...expectations(), ...invariants(), ...steps(), ...rerunSection());
+const first = run.story.episodes.find(({ chainEnd }) => chainEnd !== undefined);
+timeline.choose(first === undefined ? { beat: run.beats[0] } : { index: first.chainEnd, sinceMs: first.fromMs });

@@ -1,4 +1,5 @@
 // The timeline of a run or of a live cluster. It uses no library, so that a saved report opens anywhere.
+// Loaded after lanes.js.
 
 /** Creates an element with attributes and children. Strings are inserted as text, never as HTML. */
 function make(name, attributes = {}, ...children) {
@@ -9,14 +10,6 @@ function make(name, attributes = {}, ...children) {
   }
   element.append(...children.filter((child) => child !== undefined));
   return element;
-}
-
-function time(ms) {
-  if (ms === undefined) return '–';
-  if (Math.abs(ms) < 1000) return `${Math.round(ms)} ms`;
-  return Math.abs(ms) < 60_000
-    ? `${(ms / 1000).toFixed(2)} s`
-    : `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`;
 }
 
 /** Shortens a name in the middle, because pod names differ at the end. */
@@ -35,7 +28,11 @@ const kinds = {
   problem: ['Warnings', '#e0685e'],
   other: ['Everything else', '#94a0b0'],
 };
-const LANE = 24;
+/** Heights in pixels: a row's line of events, and a line of text. */
+const DOTS = 21;
+const LINE = 15;
+/** Below this width, a lane's name stands above it. */
+const NARROW = 560;
 const AXIS = 24;
 /** A click within this many pixels selects an event. */
 const NEAR = 12;
@@ -45,24 +42,23 @@ const CAUSES_MAX = 20;
 /** Drawn on a canvas: each pixel of a lane is painted at most once per kind, so 100,000 events stay responsive. */
 // biome-ignore lint/correctness/noUnusedVariables: live.js and report.js use it; the page joins the scripts.
 class Timeline {
-  /** @param run the times, lanes, events, writes and outages to draw; `add` appends more */
+  /** @param run the times, lanes, events, spans, bands and numbered beats to draw; `add` appends more events */
   constructor(run) {
-    this.run = run;
-    const others = run.events.map(({ lane }) => lane).filter((lane) => !run.own.includes(lane));
-    this.lanes = [...new Set([...run.own, ...run.lanes, ...others, ...run.spans.map(({ lane }) => lane)])];
+    this.run = { bands: [], beats: [], ...run };
+    const others = [...this.run.bands, ...run.events, ...run.spans].map(({ lane }) => lane);
+    this.lanes = [...new Set([...run.own, ...run.lanes, ...others])];
+    this.quiet = new Set(run.story === undefined ? [] : this.quietLanes());
+    this.folded = true;
     this.shown = new Set(Object.keys(kinds).filter((kind) => kind !== 'other'));
     this.from = 0;
     this.to = this.lengthMs;
-    this.chosen = undefined;
-    this.canvas = make('canvas', {
-      height: AXIS + this.lanes.length * LANE,
-      'aria-label': 'Events over time, one lane for each daemon',
-    });
+    this.chosen = {};
+    this.canvas = make('canvas', { role: 'img', 'aria-label': 'Events over time, one lane for each daemon' });
     this.event = make('div', { class: 'event', 'aria-live': 'polite' });
     this.listen();
     new ResizeObserver(() => this.draw()).observe(this.canvas);
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.draw());
-    this.choose(this.bestExample());
+    this.choose({});
   }
 
   get lengthMs() {
@@ -73,12 +69,17 @@ class Timeline {
     return `+${time(Math.max(0, atMs - this.run.startedMs))}`;
   }
 
-  /** The event whose causal chain involves the most daemons. It is selected initially, as an example. */
-  bestExample() {
-    const { events } = this.run;
-    const laneCounts = events.map((_, index) => new Set(this.causesOf(index).map((each) => events[each].lane)).size);
-    const longest = laneCounts.reduce((a, b) => Math.max(a, b), 0);
-    return longest > 1 ? laneCounts.lastIndexOf(longest) : undefined;
+  /** The daemons and pods to which nothing happened. */
+  quietLanes() {
+    const { events, spans, bands, beats, own, startedMs, endedMs } = this.run;
+    const active = [
+      ...events.filter(({ atMs, kind }) => atMs > startedMs && kind !== 'other'),
+      ...spans.filter(({ lane, fromMs, toMs }) => lane.startsWith('node ') || fromMs > startedMs || toMs < endedMs),
+      ...bands,
+      ...beats,
+    ];
+    const busy = new Set([...own, ...active.map(({ lane }) => lane)]);
+    return this.lanes.filter((lane) => !busy.has(lane));
   }
 
   elements() {
@@ -89,16 +90,24 @@ class Timeline {
     });
     const whole = make('button', { type: 'button', onclick: () => this.show(0, this.lengthMs) }, 'Whole run');
     const zoomIn = make('button', { type: 'button', onclick: () => this.zoom(0.5, 0.5) }, 'Zoom in');
+    const unfold = make('button', { type: 'button', class: 'fold', onclick: () => fold(!this.folded) });
+    const fold = (folded) => {
+      this.folded = folded;
+      unfold.textContent = `${folded ? '▸ Show' : '▾ Hide'} lanes in which nothing happened: ${[...this.quiet].join(', ')}`;
+      unfold.setAttribute('aria-expanded', !folded);
+      this.draw();
+    };
+    fold(true);
     return [
-      make('h2', {}, 'Timeline'),
+      make('div', { class: 'heading' }, make('h2', {}, 'Timeline'), zoomIn, whole),
+      make('div', { class: 'timeline' }, this.canvas, this.quiet.size === 0 ? undefined : unfold),
+      this.event,
+      make('div', { class: 'tools' }, ...filters),
       make(
         'p',
-        { class: 'soft' },
-        'Point at an event to see its causes, and click to select it. Drag to pan; Ctrl+scroll zooms.',
+        { class: 'soft small' },
+        'Select a dot to see its causes, or a bar to read it. Drag to pan; Ctrl+scroll zooms.',
       ),
-      make('div', { class: 'tools' }, ...filters, zoomIn, whole),
-      make('div', { class: 'timeline' }, this.canvas),
-      this.event,
     ];
   }
 
@@ -139,179 +148,197 @@ class Timeline {
   }
 
   get left() {
-    return Math.min(180, this.width * 0.3);
+    return this.width < NARROW ? 0 : 190;
   }
 
-  x(ms) {
-    return this.left + ((ms - this.from) / (this.to - this.from)) * (this.width - this.left);
+  /** The rows from top to bottom. Each is only as high as what it has to show. */
+  layOut() {
+    const { run } = this;
+    const lanes = this.lanes.filter((lane) => !this.folded || !this.quiet.has(lane));
+    const rows = lanes.flatMap((lane) => {
+      const of = (all) => all.filter((each) => each.lane === lane);
+      const row = { lane, name: lane, spans: of(run.spans), beats: of(run.beats) };
+      row.bands = of(run.bands).sort((a, b) => a.fromMs - b.fromMs);
+      if (!run.own.includes(lane) || lane === 'lab') return [row];
+      const what = lane === 'writes' ? 'API writes' : 'App requests';
+      const rates = { ...row, name: `${what}: ok, failed`, curve: 'rates' };
+      const latency = { ...row, name: `${what}: latency`, curve: 'latency', beats: [] };
+      return run[lane].tookMs === undefined ? [rates] : [rates, latency];
+    });
+    let y = AXIS;
+    for (const row of rows) {
+      row.start = y;
+      row.top = y + (this.left === 0 ? LINE + 2 : 0);
+      // Bands that overlap get a line each for their labels.
+      const ends = [];
+      row.bandLines = row.bands.map(({ fromMs, toMs }) => {
+        const line = [...ends, 0].findIndex((endMs) => endMs <= fromMs);
+        ends[line] = toMs;
+        return line;
+      });
+      const below = row.top + ends.length * LINE + (row.beats.length > 0 ? DOTS : 0);
+      const hasDots = !/^(pod|node) /.test(row.lane);
+      row.beatsY = row.top + ends.length * LINE + 12;
+      row.dotsY = below + (hasDots ? DOTS / 2 : 6);
+      row.barY = below + (hasDots ? DOTS - 1 : 4);
+      row.bottom = row.curve ? below + CURVE : row.barY + (row.spans.length > 0 ? BAR + 3 : 1);
+      if (row.curve) row.dotsY = row.bottom - 2;
+      y = row.bottom;
+    }
+    return rows;
   }
 
   draw() {
-    const { canvas, lanes } = this;
-    const width = canvas.clientWidth;
+    const { canvas, run } = this;
     // Read once per frame: querying the DOM for each event would dominate the drawing time.
-    this.width = width;
-    const height = AXIS + lanes.length * LANE;
+    this.width = canvas.clientWidth;
+    if (this.width === 0) return;
+    const { width, left } = this;
+    this.rows = this.layOut();
+    const height = this.rows.at(-1)?.bottom ?? AXIS;
     const ratio = devicePixelRatio || 1;
     canvas.width = width * ratio;
     canvas.height = height * ratio;
     canvas.style.height = `${height}px`;
     const pen = canvas.getContext('2d');
     pen.scale(ratio, ratio);
-    const style = getComputedStyle(document.documentElement);
-    const colour = (name) => style.getPropertyValue(name);
-    pen.font = '12px system-ui, sans-serif';
+    pen.font = '11.5px system-ui, sans-serif';
     pen.textBaseline = 'middle';
-    this.axis(pen, colour, width, height);
-    for (const [index, lane] of lanes.entries()) {
-      const y = AXIS + index * LANE;
-      pen.fillStyle = colour('--line');
-      pen.fillRect(0, y, width, 1);
-      pen.fillStyle = colour('--ink');
-      pen.fillText(shortened(lane, (this.left - 16) / 6), 8, y + LANE / 2, this.left - 16);
-    }
+    const style = getComputedStyle(document.documentElement);
+    const msPerPixel = (this.to - this.from) / (width - left);
+    const view = {
+      pen,
+      left,
+      right: width,
+      colour: (name) => style.getPropertyValue(name),
+      x: (atMs) => left + (atMs - run.startedMs - this.from) / msPerPixel,
+      timeAt: (x) => run.startedMs + this.from + (x - left) * msPerPixel,
+    };
+    this.view = view;
+    this.axis(view, height);
     pen.save();
     pen.beginPath();
-    pen.rect(this.left, 0, width - this.left, height);
+    pen.rect(left, 0, width - left, height);
     pen.clip();
-    this.spans(pen, colour);
-    this.outages(pen, colour('--bad'));
-    for (const lane of ['writes', 'traffic']) {
-      this.ticks(pen, lane, this.run[lane]?.acknowledgedMs ?? [], colour('--good'));
-      this.ticks(pen, lane, this.run[lane]?.failedMs ?? [], colour('--bad'));
+    for (const row of this.rows) {
+      for (const [at, band] of row.bands.entries()) paint.band(view, band, row, row.top + row.bandLines[at] * LINE + 9);
+      for (const span of row.spans) paint.span(view, span, row.barY);
+      if (row.curve) row.scale = paint.curve(view, run, row);
     }
-    this.dots(pen);
-    this.chain(pen, colour('--accent'));
+    const dotsY = new Map(this.rows.map((row) => [row.lane, row.dotsY]));
+    this.chain(view, dotsY);
+    this.dots(view, dotsY);
+    this.numbers = this.rows.flatMap((row) => paint.beats(view, row));
     pen.restore();
+    for (const row of this.rows) this.name(view, row);
   }
 
-  axis(pen, colour, width, height) {
-    const about = (this.to - this.from) / Math.max(2, (width - this.left) / 90);
+  name({ pen, colour, left, right }, { name, scale = '', start, bottom }) {
+    pen.fillStyle = colour('--line');
+    pen.fillRect(0, start, right, 1);
+    const y = left === 0 ? start + 10 : (start + bottom) / 2 - (scale === '' ? 0 : 7);
+    pen.fillStyle = colour('--ink');
+    pen.fillText(shortened(name, left === 0 ? 50 : 28), 8, y, (left || right) - 14);
+    pen.fillStyle = colour('--soft');
+    if (left === 0) pen.fillText(scale, pen.measureText(name).width + 18, y);
+    else pen.fillText(scale, 8, y + LINE);
+  }
+
+  axis({ pen, colour, left, right, x }, height) {
+    const about = (this.to - this.from) / Math.max(2, (right - left) / 70);
     const power = 10 ** Math.floor(Math.log10(about));
-    const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => each >= about) ?? about;
+    const steps = about > 10_000 ? [15_000, 30_000, 60_000, 120_000, 300_000] : [1, 2, 5, 10].map((n) => n * power);
+    const step = steps.find((each) => each >= about) ?? about;
     for (let ms = Math.ceil(this.from / step) * step; ms <= this.to; ms += step) {
-      const x = this.x(ms);
-      pen.fillStyle = colour('--line');
-      pen.fillRect(x, AXIS, 1, height);
+      const at = x(this.run.startedMs + ms);
+      pen.fillStyle = colour('--grid');
+      pen.fillRect(at, 0, 1, height);
       pen.fillStyle = colour('--soft');
-      pen.fillText(time(ms), x + 4, AXIS / 2);
+      if (at + pen.measureText(time(ms)).width + 4 < right) pen.fillText(time(ms), at + 4, AXIS / 2);
     }
   }
 
-  /** Draws leadership and pod states as a line along the lane's lower edge, labelled where there is space. */
-  spans(pen, colour) {
-    for (const { lane, what, good, fromMs, toMs } of this.run.spans) {
-      const [from, to] = [this.x(fromMs - this.run.startedMs), this.x(toMs - this.run.startedMs)];
-      const y = AXIS + this.lanes.indexOf(lane) * LANE;
-      pen.fillStyle = colour(good ? '--good' : '--soft');
-      pen.fillRect(from, y + LANE - 4, Math.max(1, to - from - 1), 3);
-      pen.fillStyle = colour('--soft');
-      if (pen.measureText(what).width < to - Math.max(from, this.left) - 12)
-        pen.fillText(what, Math.max(from, this.left) + 6, y + LANE / 2 - 2);
-    }
-  }
-
-  /** Draws outages as red bands, labelled with the fault where there is space. */
-  outages(pen, colour) {
-    for (const { what, members, fromMs, toMs } of this.run.outages) {
-      const [from, to] = [this.x(fromMs - this.run.startedMs), this.x(toMs - this.run.startedMs)];
-      for (const member of members) {
-        const y = AXIS + this.lanes.indexOf(member) * LANE;
-        pen.fillStyle = colour;
-        pen.globalAlpha = 0.16;
-        pen.fillRect(from, y + 1, Math.max(2, to - from), LANE - 1);
-        pen.globalAlpha = 1;
-        if (pen.measureText(what).width < to - from - 12)
-          pen.fillText(what, Math.max(from, this.left) + 6, y + LANE / 2);
-      }
-    }
-  }
-
-  ticks(pen, lane, times, colour) {
-    const y = AXIS + this.lanes.indexOf(lane) * LANE;
-    pen.fillStyle = colour;
-    let last = -1;
-    for (const atMs of times) {
-      const x = Math.round(this.x(atMs - this.run.startedMs));
-      if (x === last) continue;
-      last = x;
-      pen.fillRect(x, y + 5, 1, LANE - 10);
-    }
-  }
-
-  dots(pen) {
+  dots({ pen, x: xOf }, dotsY) {
     const painted = new Map(Object.keys(kinds).map((kind) => [kind, new Set()]));
     this.places = [];
-    const place = new Map(this.lanes.map((lane, index) => [lane, AXIS + index * LANE + LANE / 2]));
     for (const [index, { atMs, lane, kind }] of this.run.events.entries()) {
       const ms = atMs - this.run.startedMs;
-      if (!this.shown.has(kind) || ms < this.from || ms > this.to) continue;
-      const x = this.x(ms);
-      const y = place.get(lane);
+      const y = dotsY.get(lane);
+      if (!this.shown.has(kind) || ms < this.from || ms > this.to || y === undefined) continue;
+      const x = xOf(atMs);
       this.places.push({ x, y, index });
       const key = y * this.width + Math.round(x / 2);
       if (painted.get(kind).has(key)) continue;
       painted.get(kind).add(key);
       pen.fillStyle = kinds[kind][1];
       pen.beginPath();
-      pen.arc(x, y, kind === 'other' ? 2 : 4, 0, 7);
+      pen.arc(x, y, kind === 'other' ? 2 : 3, 0, 7);
       pen.fill();
     }
   }
 
-  /** Draws the selected event's causal chain as a line across the lanes. */
-  chain(pen, colour) {
-    pen.strokeStyle = colour;
-    pen.lineWidth = 2;
+  /** Draws the selected event's causal chain as a line across the lanes, and a ring around each of its events. */
+  chain({ pen, colour, x }, dotsY) {
+    const points = this.causesOf(this.chosen)
+      .map(({ atMs, lane }) => [x(atMs), dotsY.get(lane)])
+      .filter(([, y]) => y !== undefined);
+    pen.strokeStyle = colour('--accent');
+    pen.lineWidth = 1.5;
     pen.beginPath();
-    for (const index of this.causesOf(this.chosen)) {
-      const { atMs, lane } = this.run.events[index];
-      pen.lineTo(this.x(atMs - this.run.startedMs), AXIS + this.lanes.indexOf(lane) * LANE + LANE / 2);
+    for (const point of points) pen.lineTo(...point);
+    for (const [at, y] of points) {
+      pen.moveTo(at + 6, y);
+      pen.arc(at, y, 6, 0, 7);
     }
     pen.stroke();
   }
 
-  causesOf(index) {
+  /** From the first cause to the event itself. A chain of the story does not reach back before its fault. */
+  causesOf({ index, beat, sinceMs = beat?.sinceMs ?? 0 }) {
+    const { events } = this.run;
     const chain = [];
     for (
-      let next = index;
-      next !== undefined && chain.length < CAUSES_MAX && !chain.includes(next);
-      next = this.run.events[next].cause
+      let next = events[index ?? beat?.event];
+      next !== undefined && next.atMs >= sinceMs && chain.length < CAUSES_MAX && !chain.includes(next);
+      next = events[next.cause]
     )
-      chain.push(next);
+      chain.unshift(next);
     return chain;
   }
 
-  /** Selects an event, which stays selected when the pointer leaves. */
-  choose(index) {
-    this.chosen = index;
-    this.showDetails(index);
+  /** Selects an event by `index`, a `beat` of the story, or a `period`. It stays selected when the pointer leaves. */
+  choose(target) {
+    this.chosen = target;
+    this.showDetails(target);
     this.draw();
   }
 
-  /** Shows the event under the pointer, or else the selected one. */
-  showDetails(index) {
-    const lines = this.causesOf(index).map((each, depth) => {
-      const { atMs, lane, text, details = [] } = this.run.events[each];
-      const more = depth === 0 ? details.map((line) => make('li', {}, line)) : [];
-      return make(
-        'li',
-        {},
-        make('span', { class: 'soft' }, `${this.since(atMs)} ${lane}: `),
-        text,
-        ...(more.length === 0 ? [] : [make('ul', {}, ...more)]),
+  showDetails(target) {
+    const line = (when, lane, text, details = []) => {
+      const more = details.length === 0 ? undefined : make('ul', {}, ...details.map((each) => make('li', {}, each)));
+      return make('li', {}, make('span', { class: 'soft' }, `${when} · ${lane}`), make('div', {}, text, more));
+    };
+    const chain = this.causesOf(target);
+    const lines = chain.map(({ atMs, lane, text, details }, at) =>
+      line(this.since(atMs), lane, text, at === chain.length - 1 ? details : []),
+    );
+    const { beat, period } = target;
+    if (beat && lines.length === 0) lines.push(line(this.since(beat.atMs), beat.lane, beat.text));
+    if (period)
+      lines.push(
+        line(`${this.since(period.fromMs)} to ${this.since(period.toMs)}`, period.lane, period.label ?? period.what),
       );
-    });
-    const hint = make('span', { class: 'soft' }, 'No event is selected.');
-    this.event.replaceChildren(lines.length === 0 ? hint : make('ul', { class: 'plain' }, ...lines));
+    const title = lines.length > 1 ? 'Chain of causes' : lines.length === 1 ? 'Selected' : 'Nothing is selected';
+    this.event.replaceChildren(make('h3', {}, title), make('ol', {}, ...lines));
   }
 
   hover(x, y) {
-    const index = this.nearest(x, y);
-    if (index === this.under) return;
-    this.under = index;
-    this.canvas.style.cursor = index === undefined ? '' : 'pointer';
-    this.showDetails(index ?? this.chosen);
+    const target = this.nearest(x, y);
+    const under = target.index ?? target.beat ?? target.period;
+    if (under === this.under) return;
+    this.under = under;
+    this.canvas.style.cursor = under === undefined ? '' : 'pointer';
+    this.showDetails(under === undefined ? this.chosen : target);
   }
 
   listen() {
@@ -337,6 +364,10 @@ class Timeline {
       if (dragged?.moved === false) this.choose(this.nearest(event.offsetX, event.offsetY));
       dragged = undefined;
     });
+    canvas.addEventListener('pointercancel', () => {
+      dragged = undefined;
+    });
+    canvas.addEventListener('pointerleave', () => this.hover(-NEAR, -NEAR));
     canvas.addEventListener(
       'wheel',
       (event) => {
@@ -348,12 +379,19 @@ class Timeline {
     );
   }
 
+  /** What is at this point: a number of the story, else an event, else a bar or band. */
   nearest(x, y) {
-    let best;
-    for (const place of this.places) {
-      const distance = Math.hypot(place.x - x, place.y - y);
-      if (distance <= (best?.distance ?? NEAR)) best = { distance, index: place.index };
-    }
-    return best?.index;
+    const closest = (places) =>
+      places
+        .map((place) => ({ place, distance: Math.hypot(place.x - x, place.y - y) }))
+        .filter(({ distance }) => distance <= NEAR)
+        .sort((a, b) => a.distance - b.distance)[0]?.place;
+    const found = closest(this.numbers) ?? closest(this.places);
+    if (found !== undefined) return found;
+    const row = this.rows.find(({ top, bottom }) => y >= top && y < bottom);
+    if (row === undefined || x < this.left) return {};
+    const atMs = this.view.timeAt(x);
+    const periods = y >= row.barY ? [...row.spans, ...row.bands] : [...row.bands, ...row.spans];
+    return { period: periods.find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs) };
   }
 }

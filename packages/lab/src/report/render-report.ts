@@ -1,4 +1,6 @@
 import type { RunResult } from '../run/result.ts';
+import { bandsOf } from '../story/bands.ts';
+import { tellStory } from '../story/story.ts';
 
 /** The stylesheet and scripts from packages/lab/page. */
 export interface PageAssets {
@@ -9,8 +11,9 @@ export interface PageAssets {
 
 /** Renders a self-contained HTML file with the run's data and the scripts that draw it. */
 export function renderReport(result: RunResult, assets: PageAssets): string {
+  const shown = { ...result, story: tellStory(result), bands: result.outages.flatMap(bandsOf) };
   // Escape `<` so that the data cannot close the script element.
-  const data = JSON.stringify(result).replaceAll('<', '\\u003c');
+  const data = JSON.stringify(shown).replaceAll('<', '\\u003c');
   const body = `<main id="report"></main>
 <script type="application/json" id="run">${data}</script>`;
   return page(`${result.title} · Wherry failure lab`, body, assets);

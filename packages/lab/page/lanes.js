@@ -1,0 +1,165 @@
+// Paints the parts of the timeline's rows. `view` has the canvas context `pen`, the theme's `colour`s, the plot's
+// `left` and `right` edges, and `x` and `timeAt`, which convert between times and pixels.
+
+const BAR = 16;
+const CURVE = 46;
+/** Curves have at most one point for this many pixels, and for this much time. */
+const BUCKET = 6;
+const BUCKET_MS_MIN = 250;
+
+function time(ms) {
+  if (ms === undefined) return '–';
+  if (Math.abs(ms) < 1000) return `${Math.round(ms)} ms`;
+  if (Math.abs(ms) < 60_000) return `${Number((ms / 1000).toFixed(2))} s`;
+  const seconds = Math.round(ms / 1000);
+  return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+}
+
+/** Writes as much of the text as fits between two x positions. */
+function fitText({ pen, left, right }, text, from, to, y) {
+  const start = Math.max(from, left) + 5;
+  const room = Math.min(to, right) - start - 3;
+  let length = text.length;
+  const cut = () => (length === text.length ? text : `${text.slice(0, length)}…`);
+  while (length > 3 && pen.measureText(cut()).width > room) length--;
+  if (length > 3 || (length === text.length && pen.measureText(text).width <= room)) pen.fillText(cut(), start, y);
+}
+
+function tint(pen, colour, alpha, ...rectangle) {
+  pen.fillStyle = colour;
+  pen.globalAlpha = alpha;
+  pen.fillRect(...rectangle);
+  pen.globalAlpha = 1;
+}
+
+/** A period of leadership, or a state of a node or pod. */
+function paintSpan(view, { what, good, fromMs, toMs }, y) {
+  const { pen, colour, x } = view;
+  const [from, to] = [x(fromMs), x(toMs)];
+  const width = Math.max(1, to - from - 1);
+  tint(pen, colour('--panel'), 1, from, y, width, BAR);
+  tint(pen, colour(good ? '--good' : '--warn'), 0.24, from, y, width, BAR);
+  tint(pen, colour(good ? '--good' : '--warn'), 1, from, y, Math.min(2, width), BAR);
+  pen.fillStyle = colour('--ink');
+  fitText(view, what, from, to, y + BAR / 2 + 0.5);
+}
+
+/** An outage, over the whole row. The two sides of a partition have different colours. */
+function paintBand(view, { label, side, fromMs, toMs }, row, labelY) {
+  const { pen, colour, x } = view;
+  const [from, to] = [x(fromMs), x(toMs)];
+  const shade = colour(side === 'B' ? '--side' : '--bad');
+  tint(pen, shade, 0.14, from, row.top, Math.max(2, to - from), row.bottom - row.top);
+  tint(pen, shade, 1, from, row.top, 1.5, row.bottom - row.top);
+  // A label may run past a short band, unless another band follows.
+  const next = row.bands.find((band) => band.fromMs >= toMs);
+  fitText(view, label, from, next === undefined ? view.right : x(next.fromMs), labelY);
+}
+
+/** Groups requests by time. @returns one point per bucket in view, with its rate and its slowest request */
+function buckets({ left, right, x, timeAt }, run, times, tookMs = []) {
+  const [fromMs, toMs] = [timeAt(left), Math.min(timeAt(right), run.endedMs)];
+  const sizeMs = Math.max(BUCKET_MS_MIN, timeAt(left + BUCKET) - fromMs);
+  const indexOf = (atMs) => Math.floor((atMs - run.startedMs) / sizeMs);
+  const first = Math.max(0, indexOf(fromMs) - 1);
+  // The run's last bucket is incomplete, and would look like a drop.
+  const last = Math.min(indexOf(toMs) + 1, indexOf(run.endedMs) - 1);
+  const points = Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => ({
+    x: x(run.startedMs + (first + index + 0.5) * sizeMs),
+    rate: 0,
+  }));
+  for (const [index, atMs] of times.entries()) {
+    const point = points[indexOf(atMs) - first];
+    if (point === undefined) continue;
+    point.rate += 1000 / sizeMs;
+    if (tookMs[index] !== undefined) point.slowestMs = Math.max(point.slowestMs ?? 0, tookMs[index]);
+  }
+  return points;
+}
+
+/** A filled line, broken where a point has no value. */
+function paintLine({ pen }, points, key, highest, bottom, shade) {
+  const parts = [[]];
+  for (const point of points) {
+    if (point[key] === undefined) parts.push([]);
+    else parts.at(-1).push([point.x, bottom - (point[key] / highest) * (CURVE - 12)]);
+  }
+  pen.strokeStyle = pen.fillStyle = shade;
+  pen.lineWidth = 1.5;
+  pen.lineJoin = pen.lineCap = 'round';
+  for (const part of parts.filter(({ length }) => length > 0)) {
+    pen.beginPath();
+    for (const [x, y] of [part[0], ...part]) pen.lineTo(x, y);
+    pen.stroke();
+    pen.lineTo(part.at(-1)[0], bottom);
+    pen.lineTo(part[0][0], bottom);
+    pen.globalAlpha = 0.14;
+    pen.fill();
+    pen.globalAlpha = 1;
+  }
+}
+
+/** Answers and errors per second, or the latency of the slowest answer. @returns the scale, in words */
+function paintCurve(view, run, { lane, curve, bottom }) {
+  const { acknowledgedMs, failedMs, tookMs } = run[lane];
+  const answers = buckets(view, run, acknowledgedMs, tookMs);
+  const highest = (points, key) => Math.max(1, ...points.map((point) => point[key] ?? 0));
+  if (curve === 'latency') {
+    paintLine(view, answers, 'slowestMs', highest(answers, 'slowestMs'), bottom - 2, view.colour('--accent'));
+    return `up to ${time(highest(answers, 'slowestMs'))}`;
+  }
+  const errors = buckets(view, run, failedMs);
+  const top = highest([...answers, ...errors], 'rate');
+  const nearErrors = errors.map((point, at) =>
+    [at - 1, at, at + 1].some((each) => errors[each]?.rate > 0) ? point : {},
+  );
+  paintLine(view, answers, 'rate', top, bottom - 2, view.colour('--good'));
+  paintLine(view, nearErrors, 'rate', top, bottom - 2, view.colour('--bad'));
+  return `up to ${Math.round(top)} a second`;
+}
+
+/** The numbers of the story. Those that would cover each other move right, with a line to their time on the line of events. */
+function paintBeats(view, { beats, beatsY: y, dotsY }) {
+  const { pen, colour, x, left, right } = view;
+  const shown = beats.filter(({ atMs }) => x(atMs) >= left - 1 && x(atMs) <= right + 1).sort((a, b) => a.atMs - b.atMs);
+  const isWide = right - left > 600;
+  const places = shown.map((beat) => {
+    const label = isWide ? (beat.label ?? '') : '';
+    return { beat, label, x: x(beat.atMs), width: 20 + (label === '' ? 0 : pen.measureText(label).width + 10) };
+  });
+  let free = left + 10;
+  for (const place of places) {
+    place.x = Math.max(place.x, free);
+    free = place.x + place.width + 1;
+  }
+  free = right + 10;
+  for (const place of places.toReversed()) {
+    place.x = Math.min(place.x, free - place.width);
+    free = place.x;
+  }
+  for (const { beat, x: at } of places) {
+    pen.strokeStyle = colour(`--${beat.phase}`);
+    pen.lineWidth = 1.25;
+    pen.beginPath();
+    pen.moveTo(at, y + 7);
+    pen.lineTo(x(beat.atMs), dotsY);
+    pen.stroke();
+  }
+  for (const { beat, label, x: at, width } of places) {
+    pen.fillStyle = colour(`--${beat.phase}`);
+    pen.beginPath();
+    pen.roundRect(at - 9, y - 9, width - 2, 18, 9);
+    pen.fill();
+    pen.fillStyle = colour('--panel');
+    pen.fillText(label, at + 11, y + 0.5);
+    pen.save();
+    pen.font = 'bold 11px system-ui, sans-serif';
+    pen.textAlign = 'center';
+    pen.fillText(beat.number, at, y + 0.5);
+    pen.restore();
+  }
+  return places.map(({ beat, x: at }) => ({ x: at, y, beat }));
+}
+
+// biome-ignore lint/correctness/noUnusedVariables: timeline.js uses it; the page joins the scripts.
+const paint = { span: paintSpan, band: paintBand, curve: paintCurve, beats: paintBeats };

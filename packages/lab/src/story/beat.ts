@@ -1,0 +1,49 @@
+import { formatDuration } from '@wherry/formats';
+import type { TimelineEvent } from '../record/event.ts';
+
+export const phases = ['fault', 'detection', 'reaction', 'impact', 'recovery'] as const;
+
+/** One statement of a story. It says only what the record shows. */
+export interface Beat {
+  readonly phase: (typeof phases)[number];
+  readonly atMs: number;
+  /** The lane of the timeline: a daemon, `node a`, `pod a`, `writes`, `traffic` or `lab`. */
+  readonly lane: string;
+  readonly text: string;
+  /** A word or two for the timeline. */
+  readonly label?: string;
+  /** Index of the event that shows it. */
+  readonly event?: number;
+}
+
+/** From a fault until the next one that does not overlap it, or the end of the run. */
+export interface Period {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+export const isWithin = ({ fromMs, toMs }: Period, atMs: number): boolean => atMs >= fromMs && atMs < toMs;
+
+export const roughly = (ms: number): string => formatDuration(Math.round(ms < 1000 ? ms : Math.round(ms / 100) * 100));
+
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+/** `store-2` gives `store`. */
+export const kindOf = (lane: string): string => lane.replace(/-\d+$/, '');
+
+/** A controller that keeps reacting to its own writes has chains as long as the run. */
+const CAUSES_MAX = 20;
+
+/** The event and its nearest causes, as far back as the start of the period. */
+export function causesIn(
+  events: readonly TimelineEvent[],
+  last: TimelineEvent,
+  { fromMs }: Period,
+): readonly TimelineEvent[] {
+  const chain = new Set([last]);
+  for (const { cause = -1 } of chain) {
+    const next = events[cause];
+    if (next !== undefined && next.atMs >= fromMs && chain.size < CAUSES_MAX) chain.add(next);
+  }
+  return [...chain];
+}

@@ -1,0 +1,176 @@
+import type { TimelineEvent } from '../record/event.ts';
+import type { RunResult } from '../run/result.ts';
+import { type Beat, causesIn, counted, isWithin, kindOf, type Period, roughly } from './beat.ts';
+
+/** Turns the first event whose text matches into a beat, or for a recovery the last. */
+interface Rule {
+  readonly phase: Beat['phase'];
+  readonly pattern: RegExp;
+  readonly label?: string;
+  readonly when?: (event: TimelineEvent, run: RunResult, period: Period) => boolean;
+  /** @param all every event of the period that matches */
+  readonly say: (match: readonly string[], event: TimelineEvent, all: readonly TimelineEvent[]) => string;
+}
+
+/** The most controllers whose follow-up decisions a story tells. */
+const FOLLOWERS_MAX = 4;
+
+const field = ({ details = [] }: TimelineEvent, name: string): string | undefined =>
+  details.find((line) => line.startsWith(`${name}: `))?.slice(name.length + 2);
+
+/** A plan's actions, as `verb resource/namespace/name`. */
+const actions = ({ details = [] }: TimelineEvent): readonly string[] =>
+  details.filter((line) => !line.startsWith('saw ')).map((line) => line.replace(/ → \d+$/, ''));
+
+const countActions = (events: readonly TimelineEvent[], start: string): number =>
+  new Set(events.flatMap(actions).filter((action) => action.startsWith(start))).size;
+
+/** Whether a fault of the period is on a daemon of this kind. If not, a change of leader is only a side effect. */
+const hitsItsKind = ({ lane }: TimelineEvent, { outages }: RunResult, period: Period): boolean =>
+  outages.some(({ members, fromMs }) => isWithin(period, fromMs) && members.map(kindOf).includes(kindOf(lane)));
+
+const rules: readonly Rule[] = [
+  {
+    phase: 'detection',
+    pattern: /^(preCandidate|candidate) in term/,
+    label: 'election',
+    say: ([, role]) =>
+      `Knows no leader, and asks the other members for ${role === 'candidate' ? 'votes' : 'pre-votes'}.`,
+  },
+  {
+    phase: 'detection',
+    pattern: /^follower in term (\d+)/,
+    label: 'steps down',
+    when: ({ lane, atMs }, { spans }) => spans.some((span) => span.lane === lane && span.toMs === atMs),
+    say: ([, term]) => `Steps down as the Raft leader, and is a follower in term ${term}.`,
+  },
+  {
+    phase: 'detection',
+    pattern: /^became leader/,
+    label: 'takes the Lease',
+    when: hitsItsKind,
+    say: (_, event) => `Finds the Lease ${field(event, 'lease')} expired or free, and takes it.`,
+  },
+  {
+    phase: 'detection',
+    pattern: /^starting anew/,
+    label: 'restarts',
+    say: (_, event) => `Gives up and restarts: ${field(event, 'reason')}.`,
+  },
+  {
+    phase: 'detection',
+    pattern: /^node-lifecycle-controller (\S+): no heartbeat for (\d+) ms/,
+    label: 'NotReady',
+    say: ([, node, ms]) => `Has had no heartbeat from ${node} for ${roughly(Number(ms))}, and marks it NotReady.`,
+  },
+  {
+    phase: 'detection',
+    pattern: /^(backend is (?!ready).*|store endpoint went silent)/,
+    say: ([text], event) => `Logs “${text}” about ${field(event, 'backend') ?? field(event, 'endpoint') ?? 'a peer'}.`,
+  },
+  {
+    phase: 'reaction',
+    pattern: /^leader in term (\d+)/,
+    label: 'elected',
+    say: ([, term]) => `Wins the election, and is the Raft leader of term ${term}.`,
+  },
+  {
+    phase: 'reaction',
+    pattern: /^node-lifecycle-controller (\S+): (no heartbeat|Ready is (Unknown|False))/,
+    label: 'taint',
+    when: (event) => countActions([event], 'taint ') > 0,
+    say: ([, node], _, all) => {
+      const pods = countActions(all, 'mark-not-ready ');
+      return `Taints ${node}${pods === 0 ? '' : `, and marks ${counted(pods, 'pod')} not ready`}.`;
+    },
+  },
+  {
+    phase: 'reaction',
+    pattern: /^taint-eviction-controller \S+: (.*)/,
+    label: 'eviction',
+    say: ([, why], _, all) => `Evicts ${counted(countActions(all, 'delete '), 'pod')}: ${why}.`,
+  },
+  {
+    phase: 'recovery',
+    pattern: /^became leader/,
+    when: (...given) => !hitsItsKind(...given),
+    say: (_, event) => `Takes the Lease ${field(event, 'lease')}.`,
+  },
+  {
+    phase: 'reaction',
+    pattern: /create pods\/(\S+)\/binding, answered with 409/,
+    label: '409',
+    say: ([, pod]) => `Refuses a Binding for pod ${pod} with 409 Conflict.`,
+  },
+];
+
+/**
+ * What daemons detected and did in this period. A controller's decision counts only if its chain of causes leads to
+ * one of those beats or to one of `roots`: to come after a fault is not to come from it.
+ */
+export function daemonBeats(run: RunResult, period: Period, roots: readonly TimelineEvent[]): readonly Beat[] {
+  // The leaders from before the run are recorded at its first instant.
+  const events = run.events.filter(
+    ({ atMs, lane }) => lane !== 'lab' && atMs > run.startedMs && isWithin(period, atMs),
+  );
+  const beat = (phase: Beat['phase'], event: TimelineEvent, text: string, label?: string): Beat => {
+    const { atMs, lane } = event;
+    return { phase, atMs, lane, text, event: run.events.indexOf(event), ...(label !== undefined && { label }) };
+  };
+  const told = new Set<TimelineEvent>();
+  const beats = rules.flatMap(({ phase, pattern, label, when, say }) => {
+    const all = events.filter((event) => pattern.test(event.text) && (when?.(event, run, period) ?? true));
+    for (const event of all) told.add(event);
+    const one = phase === 'recovery' ? all.at(-1) : all[0];
+    return one === undefined ? [] : [beat(phase, one, say(pattern.exec(one.text) ?? [], one, all), label)];
+  });
+
+  const warning = events.find(({ kind, text }) => kind === 'problem' && text !== 'fault injection is enabled');
+  if (warning !== undefined && !beats.some(({ phase }) => phase === 'detection')) {
+    const detail = warning.details?.[0] === undefined ? '' : ` (${warning.details[0]})`;
+    beats.push(beat('detection', warning, `Logs the first warning after the fault: ${warning.text}${detail}.`));
+  }
+
+  const plans = events.filter((event) => event.kind === 'plan' && !told.has(event) && mainAction(event) !== undefined);
+  const elected = events.find(({ text }) => text === 'became leader');
+  // Work that waited for a leader: what caused it is older than the election.
+  const firstPlan = plans.find(
+    ({ lane, atMs, cause = -1 }) =>
+      lane === elected?.lane &&
+      atMs >= elected.atMs &&
+      isWithin({ ...period, toMs: elected.atMs }, run.events[cause]?.atMs ?? 0),
+  );
+  if (firstPlan !== undefined)
+    beats.push(beat('reaction', firstPlan, `Catches up as the new leader. ${describePlan(firstPlan)}`));
+
+  const causes = new Set([...told, ...roots]);
+  const caused = plans.filter(
+    (plan) => plan !== firstPlan && causesIn(run.events, plan, period).some((each) => causes.has(each)),
+  );
+  const byController = Map.groupBy(caused, ({ text }) => text.split(' ')[0]);
+  // It repeats what the EndpointSlice controller does.
+  byController.delete('endpoints-controller');
+  for (const [first] of [...byController.values()].slice(0, FOLLOWERS_MAX))
+    if (first !== undefined) beats.push(beat('reaction', first, describePlan(first)));
+  return beats;
+}
+
+/** A plan's last action other than a status update. The kubelet's earlier ones only prepare for it. */
+const mainAction = (plan: TimelineEvent): string | undefined =>
+  actions(plan).findLast((action) => !action.startsWith('update-status'));
+
+const verbs: Readonly<Record<string, string>> = {
+  create: 'creates',
+  update: 'updates',
+  delete: 'deletes',
+  'delete-background': 'deletes',
+  deletecollection: 'deletes all',
+  bind: 'binds',
+  'start-container': 'starts a container,',
+};
+
+function describePlan(plan: TimelineEvent): string {
+  const [, controller, why] = /^(\S+) .*?: (.*)$/s.exec(plan.text) ?? [];
+  const [verb = '', object] = mainAction(plan)?.split(' ') ?? [];
+  return `The ${controller} ${verbs[verb] ?? `does “${verb}” on`} ${object}: ${why}.`;
+}

@@ -1,0 +1,233 @@
+import { describe, expect, test } from 'vitest';
+import { renderReport } from '../report/render-report.ts';
+import { bandsOf } from './bands.ts';
+import { tellStory } from './story.ts';
+
+const every = (stepMs, fromMs, toMs) => Array.from({ length: (toMs - fromMs) / stepMs }, (_, i) => fromMs + i * stepMs);
+const outage = (kind, members, fromMs = 1000, toMs = 8000, more = {}) => ({
+  what: `${kind} it`,
+  kind,
+  members,
+  fromMs,
+  toMs,
+  ...more,
+});
+const logs = (atMs, lane, kind, text, ...details) => ({ atMs, lane, kind, text, details });
+const plan = (atMs, lane, text, cause, ...details) => ({ atMs, lane, kind: 'plan', text, details, cause });
+const span = (lane, what, fromMs, toMs, good = true) => ({ lane, what, good, fromMs, toMs });
+const record = (more) => ({
+  title: 'A run',
+  startedMs: 0,
+  endedMs: 10_000,
+  steps: [],
+  events: [],
+  spans: [],
+  outages: [outage('kill', ['store-1'])],
+  writes: { acknowledgedMs: every(100, 0, 10_000), failedMs: [] },
+  ...more,
+});
+const told = (more, ...phases) =>
+  tellStory(record(more))
+    .episodes.flatMap(({ beats }) => beats)
+    .filter(({ phase }) => phases.length === 0 || phases.includes(phase))
+    .map(({ phase, atMs, lane, text }) => `${phase} ${atMs} ${lane}: ${text}`);
+
+test('a partitioned Raft leader', () => {
+  const sides = [['store-1'], ['store-2', 'store-3']];
+  expect(
+    told({
+      outages: [outage('cut', sides.flat(), 1000, 8000, { sides })],
+      steps: [{ what: 'end "cut"', startedMs: 7900, endedMs: 8001 }],
+      events: [
+        logs(0, 'store-1', 'leader', 'leader in term 1'),
+        logs(2000, 'store-2', 'leader', 'preCandidate in term 1'),
+        logs(2010, 'store-2', 'leader', 'leader in term 2'),
+        logs(2020, 'store-3', 'leader', 'follower in term 2', 'leader: 2'),
+        logs(2500, 'store-1', 'leader', 'follower in term 1', 'leader: 0'),
+        logs(7940, 'store-1', 'leader', 'follower in term 2', 'leader: 0'),
+        logs(7950, 'store-1', 'leader', 'follower in term 2', 'leader: 2'),
+      ],
+      spans: [span('store-1', 'leads, term 1', 0, 2500), span('store-2', 'leads, term 2', 2010, 10_000)],
+      writes: { acknowledgedMs: [...every(100, 0, 1100), ...every(100, 2600, 10_000)], failedMs: [2500] },
+    }),
+  ).toEqual([
+    'fault 1000 store-1: A partition separates store-1 from store-2, store-3.',
+    'detection 2000 store-2: Knows no leader, and asks the other members for pre-votes.',
+    'detection 2500 store-1: Steps down as the Raft leader, and is a follower in term 1.',
+    'reaction 2010 store-2: Wins the election, and is the Raft leader of term 2.',
+    'reaction 2010 store-1: Has not stepped down, so for 490ms both it and store-2 believe that they lead.',
+    'impact 1000 writes: The API acknowledged no write for 1.6s. 1 write failed.',
+    'recovery 2600 writes: Writes are acknowledged again.',
+    'recovery 7950 store-1: Follows the leader of term 2.',
+    'recovery 8000 store-1: The fault “cut it” ends, having lasted 7s.',
+  ]);
+});
+
+describe('a dead node', () => {
+  const run = {
+    outages: [outage('kill-node', ['kubelet-a'], 1000, 8000, { what: 'kill-node a' })],
+    events: [
+      plan(100, 'manager', 'deployment-controller d: new', undefined, 'create replicasets/x/r → 1'),
+      plan(
+        5000,
+        'manager',
+        'node-lifecycle-controller a: no heartbeat for 4011 ms',
+        0,
+        'mark-not-ready pods/x/old → 2',
+        'taint nodes/a → 3',
+      ),
+      plan(7000, 'manager', 'taint-eviction-controller x/old: its toleration expired', 1, 'delete pods/x/old'),
+      plan(7010, 'scheduler', 'scheduler x/new: b is best', 4, 'bind pods/x/new'),
+      plan(7020, 'manager', 'replicaset-controller x/r: 0 of 1 replicas exist', 2, 'create pods/x/new → 4'),
+      plan(7030, 'manager', 'job-controller x/unrelated: it is due', 0, 'create pods/x/job → 5'),
+    ],
+    spans: [
+      span('node a', 'NotReady', 5000, 9000, false),
+      span('node a', 'Ready', 9000, 10_000),
+      span('pod job', 'ready on b', 7100, 10_000),
+      span('pod new', 'ready on b', 7200, 10_000),
+    ],
+  };
+
+  test('its story has causes before effects, and no decision that merely came later', () => {
+    expect(told(run, 'fault', 'detection', 'reaction', 'recovery')).toEqual([
+      'fault 1000 kubelet-a: a loses power, and with it kubelet-a.',
+      'detection 5000 manager: Has had no heartbeat from a for 4s, and marks it NotReady.',
+      'reaction 5000 manager: Taints a, and marks 1 pod not ready.',
+      'reaction 7000 manager: Evicts 1 pod: its toleration expired.',
+      'reaction 7020 manager: The replicaset-controller creates pods/x/new: 0 of 1 replicas exist.',
+      'reaction 7010 scheduler: The scheduler binds pods/x/new: b is best.',
+      'recovery 7200 pod new: The new pod is ready on b.',
+      'recovery 8000 kubelet-a: The fault “kill-node a” ends, having lasted 7s.',
+      'recovery 9000 node a: Ready again: a.',
+    ]);
+  });
+
+  test('the chain shown first is the one from the fault', () => {
+    expect(tellStory(record(run)).episodes[0].chainEnd).toBe(3);
+  });
+});
+
+const elected = logs(4000, 'manager-2', 'leader', 'became leader', 'lease: l');
+const takesOver = 'detection 4000 manager-2: Finds the Lease l expired or free, and takes it.';
+const request = (atMs) => logs(atMs, 'apiserver-1', 'request', 'admin (wherry): create namespaces/n');
+const account = (cause) =>
+  plan(6000, 'manager-2', 'accounts n: none exists', cause, 'create serviceaccounts/n/default → 9');
+const managerKilled = [outage('kill', ['manager-1'])];
+
+test.each([
+  ['nothing is logged', {}, []],
+  ['an election before the fault', { events: [logs(500, 'store-2', 'leader', 'leader in term 2')] }, []],
+  ['a member that never led follows', { events: [logs(2000, 'store-2', 'leader', 'follower in term 2')] }, []],
+  [
+    'only a warning',
+    { events: [logs(2000, 'dns', 'problem', 'lookup failed', 'timeout')] },
+    ['detection 2000 dns: Logs the first warning after the fault: lookup failed (timeout).'],
+  ],
+  ['a Lease changes hands after a fault elsewhere', { events: [elected] }, []],
+  [
+    'work waited for a leader',
+    { outages: managerKilled, events: [request(2000), elected, account(0)] },
+    [
+      takesOver,
+      'reaction 6000 manager-2: Catches up as the new leader. The accounts creates serviceaccounts/n/default: none exists.',
+    ],
+  ],
+  [
+    'work came after the election',
+    { outages: managerKilled, events: [elected, request(5000), account(1)] },
+    [takesOver],
+  ],
+  [
+    'a stale Binding',
+    { events: [logs(2000, 'apiserver-1', 'request', 's (s): create pods/x/p/binding, answered with 409')] },
+    ['reaction 2000 apiserver-1: Refuses a Binding for pod x/p with 409 Conflict.'],
+  ],
+])('detection and reaction: %s', (_, run, wanted) => {
+  expect(told(run, 'detection', 'reaction')).toEqual(wanted);
+});
+
+const fine = 'impact 1000 writes: No write failed. The longest gap between acknowledged writes was 100ms.';
+
+test.each([
+  ['nothing', {}, [fine]],
+  [
+    'writes that never resume',
+    { writes: { acknowledgedMs: [500, 2000, 2100], failedMs: [] } },
+    ['impact 2100 writes: The API acknowledged no write for 7.9s. No write failed.'],
+  ],
+  [
+    'failures during the set-up',
+    { traffic: { acknowledgedMs: [2000, 3000], failedMs: [500] } },
+    [fine, 'impact 1000 traffic: The application answered all of 2 requests.'],
+  ],
+  [
+    'requests that fail for a while',
+    { traffic: { acknowledgedMs: [1500, 4100, 3000], failedMs: [4000, 2000] } },
+    [
+      fine,
+      'impact 2000 traffic: 2 of 3 requests to the application failed, within 2s.',
+      'recovery 4100 traffic: The application answers every request again.',
+    ],
+  ],
+  [
+    'requests that fail to the end',
+    { traffic: { acknowledgedMs: [], failedMs: [2000, 9000] } },
+    [fine, 'impact 2000 traffic: 2 of 2 requests to the application failed, within 7s.'],
+  ],
+])('users feel %s', (_, run, wanted) => {
+  expect(told({ ...run, outages: [outage('kill', ['store-1'], 1000, 10_000)] }, 'impact', 'recovery')).toEqual(wanted);
+});
+
+test.each([
+  [
+    'overlap',
+    [
+      [1000, 5000],
+      [4000, 6000],
+    ],
+    [1000],
+    0,
+  ],
+  [
+    'follow each other',
+    [
+      [5000, 6000],
+      [1000, 2000],
+    ],
+    [1000, 5000],
+    0,
+  ],
+  ['are many', every(1000, 1000, 9000).map((atMs) => [atMs, atMs + 1]), every(1000, 1000, 7000), 2],
+])('episodes of faults that %s', (_, times, starts, untold) => {
+  const story = tellStory(record({ outages: times.map((each) => outage('pause', ['a'], ...each)) }));
+  expect([story.episodes.map(({ fromMs }) => fromMs), story.untold]).toEqual([starts, untold]);
+});
+
+test('without an outage, the story starts at the action that the first measurement follows', () => {
+  const steps = [
+    { what: 'apply Pod a', startedMs: 100, endedMs: 200 },
+    { what: 'wherry create namespace n', startedMs: 1900, endedMs: 2100 },
+    { what: 'until it exists', startedMs: 2100, endedMs: 2200, isOrigin: true },
+  ];
+  expect(told({ outages: [], steps, events: [request(2000), account(0)] }, 'fault', 'reaction')).toEqual([
+    'fault 1900 lab: No daemon is broken. The step is: wherry create namespace n.',
+    'reaction 6000 manager-2: The accounts creates serviceaccounts/n/default: none exists.',
+  ]);
+  expect(told({ outages: [], steps: steps.slice(0, 2) })).toEqual([]);
+});
+
+test.each([
+  [{ kind: 'cut', sides: [['a'], ['b']] }, ['a side A: cannot reach b', 'b side B: cannot reach a']],
+  [{ kind: 'cut', sides: [['a'], ['b']], oneWay: true }, ['a side A: cannot send to b', 'b side B: cannot hear a']],
+  [{ kind: 'pause', members: ['a'] }, ['a frozen']],
+  [{ what: 'from an old record', members: ['a'] }, ['a from an old record']],
+])('the bands of %j', (given, wanted) => {
+  expect(bandsOf(given).map(({ lane, label }) => `${lane} ${label}`)).toEqual(wanted);
+});
+
+test('a report carries its story, and text from the cluster cannot end the script element', () => {
+  const html = renderReport(record({ events: [logs(2000, 'dns', 'problem', '</script>')] }), { css: '', scripts: [] });
+  const { story } = JSON.parse(/id="run">(.*?)<\/script>/s.exec(html)[1]);
+  expect(story.episodes[0].beats[1].text).toContain('</script>');
+});

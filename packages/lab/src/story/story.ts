@@ -1,0 +1,156 @@
+import type { TimelineEvent } from '../record/event.ts';
+import type { Outage, RunResult } from '../run/result.ts';
+import { describeOutage, listed } from './bands.ts';
+import { type Beat, causesIn, isWithin, kindOf, type Period, phases, roughly } from './beat.ts';
+import { daemonBeats } from './daemon-beats.ts';
+import { trafficBeats, writeBeats } from './impact.ts';
+
+/** Faults that overlap, and what followed until the next fault. */
+export interface Episode extends Period {
+  /** By phase, and within a phase by time. A phase of which the record shows nothing has no beat. */
+  readonly beats: readonly Beat[];
+  /** Index of the event at the end of the longest chain of causes within the episode. */
+  readonly chainEnd?: number;
+}
+
+export interface Story {
+  readonly episodes: readonly Episode[];
+  /** How many further episodes the run had. */
+  readonly untold: number;
+}
+
+const EPISODES_MAX = 6;
+
+/** What happened in a run: fault, detection, reaction, impact on users, recovery. */
+export function tellStory(run: RunResult): Story {
+  const groups = overlapping(run.outages);
+  if (groups.length === 0) return { episodes: stepEpisode(run), untold: 0 };
+  const episodes = groups.slice(0, EPISODES_MAX).map((outages, index) => {
+    const period = { fromMs: outages[0]?.fromMs ?? 0, toMs: groups[index + 1]?.[0]?.fromMs ?? run.endedMs + 1 };
+    const beats = outages.flatMap((outage) => outageBeats(run, outage, period));
+    return episode(run, period, beats, []);
+  });
+  return { episodes, untold: groups.length - episodes.length };
+}
+
+function overlapping(outages: readonly Outage[]): readonly (readonly Outage[])[] {
+  const groups: Outage[][] = [];
+  for (const outage of outages.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const last = groups.at(-1);
+    if (last?.some(({ toMs }) => toMs > outage.fromMs)) last.push(outage);
+    else groups.push([outage]);
+  }
+  return groups;
+}
+
+/** A run that breaks no daemon starts its story at the last action before its first measurement. */
+function stepEpisode(run: RunResult): readonly Episode[] {
+  const before = run.steps.slice(0, run.steps.findIndex(({ isOrigin }) => isOrigin) + 1);
+  const step = before.findLast(({ what }) => !/^(until|for|wait) /.test(what));
+  if (step === undefined) return [];
+  const { startedMs, endedMs, what } = step;
+  const requests = run.events.filter(
+    ({ kind, text, atMs }) => kind === 'request' && !text.startsWith('system:') && atMs >= startedMs && atMs <= endedMs,
+  );
+  const fault: Beat = {
+    phase: 'fault',
+    atMs: startedMs,
+    lane: 'lab',
+    text: `No daemon is broken. The step is: ${what}.`,
+  };
+  return [episode(run, { fromMs: startedMs, toMs: run.endedMs + 1 }, [fault], requests)];
+}
+
+function outageBeats(run: RunResult, outage: Outage, period: Period): readonly Beat[] {
+  const { what, members, fromMs, toMs } = outage;
+  const [lane = 'lab'] = members;
+  const beats: Beat[] = [{ phase: 'fault', atMs: fromMs, lane, text: describeOutage(outage) }];
+  if (toMs >= run.endedMs) return beats;
+  beats.push({
+    phase: 'recovery',
+    atMs: toMs,
+    lane,
+    text: `The fault “${what}” ends, having lasted ${roughly(toMs - fromMs)}.`,
+  });
+  // The end of a fault is recorded once it is undone everywhere, so a member may have rejoined just before.
+  const mend = run.steps.find(
+    (step) => step.what.startsWith('end "') && step.startedMs <= toMs && toMs <= step.endedMs,
+  );
+  const event = run.events.findIndex(
+    (each) =>
+      members.includes(each.lane) &&
+      isWithin({ ...period, fromMs: mend?.startedMs ?? toMs }, each.atMs) &&
+      each.text.startsWith('follower in term') &&
+      each.details?.includes('leader: 0') === false,
+  );
+  const follows = run.events[event];
+  if (follows === undefined) return beats;
+  const text = `Follows the leader of ${follows.text.replace('follower in ', '')}.`;
+  return [...beats, { phase: 'recovery', atMs: follows.atMs, lane: follows.lane, text, event }];
+}
+
+/** Nodes that were NotReady and are Ready again, and the pods that the story's reactions created. */
+function readyBeats(run: RunResult, period: Period, reactions: readonly Beat[]): readonly Beat[] {
+  const ready = run.spans.filter(({ good, fromMs }) => good && isWithin(period, fromMs));
+  const nodes = ready.filter(
+    ({ lane, fromMs }) =>
+      lane.startsWith('node ') && run.spans.some((span) => span.lane === lane && !span.good && span.toMs === fromMs),
+  );
+  const created = reactions
+    .flatMap(({ event = -1 }) => run.events[event]?.details ?? [])
+    .flatMap((line) => /^create pods\/\S+\/(\S+)/.exec(line)?.[1] ?? []);
+  const pod = ready.find(({ lane, what }) => what.startsWith('ready') && created.includes(lane.replace('pod ', '')));
+  const [node] = nodes.toSorted((a, b) => a.fromMs - b.fromMs);
+  const names = [...new Set(nodes.map(({ lane }) => lane.replace('node ', '')))];
+  const beats: Beat[] = [];
+  if (pod) beats.push({ phase: 'recovery', atMs: pod.fromMs, lane: pod.lane, text: `The new pod is ${pod.what}.` });
+  if (node)
+    beats.push({ phase: 'recovery', atMs: node.fromMs, lane: node.lane, text: `Ready again: ${listed(names)}.` });
+  return beats;
+}
+
+/** The repairs that only an operator can make. */
+function repairBeats({ steps }: RunResult, period: Period): readonly Beat[] {
+  return steps.flatMap(({ what, problem, endedMs }) => {
+    const command = /wherry store (recover|snapshot restore)/.exec(what)?.[0];
+    if (command === undefined || problem !== undefined || what.endsWith('(is refused)')) return [];
+    const text = `An operator has run “${command}”.`;
+    return isWithin(period, endedMs) ? [{ phase: 'recovery', atMs: endedMs, lane: 'lab', text } as const] : [];
+  });
+}
+
+/** The first time that a daemon began to lead while another of its kind had not stepped down. */
+function twoLeaders({ spans }: RunResult, period: Period): readonly Beat[] {
+  const leaders = spans.filter(({ what }) => what.startsWith('leads'));
+  for (const { lane, fromMs, toMs } of leaders.filter((span) => isWithin(period, span.fromMs))) {
+    const old = leaders.find(
+      (span) => kindOf(span.lane) === kindOf(lane) && span.fromMs < fromMs && span.toMs > fromMs,
+    );
+    if (old === undefined) continue;
+    const text = `Has not stepped down, so for ${roughly(Math.min(toMs, old.toMs) - fromMs)} both it and ${lane} believe that they lead.`;
+    return [{ phase: 'reaction', atMs: fromMs, lane: old.lane, text, label: 'two leaders' }];
+  }
+  return [];
+}
+
+function episode(run: RunResult, period: Period, given: readonly Beat[], roots: readonly TimelineEvent[]): Episode {
+  const daemons = daemonBeats(run, period, roots);
+  const causesOf = ({ event = -1 }: Beat) => {
+    const last = run.events[event];
+    return last === undefined ? [] : causesIn(run.events, last, period).slice(1);
+  };
+  // A plan is logged after its writes, and so sometimes after their effects. No effect is told before its cause.
+  const orderMs = (beat: Beat) => Math.max(beat.atMs, ...causesOf(beat).map(({ atMs }) => atMs));
+  const depth = (a: Beat, b: Beat) => causesOf(a).length - causesOf(b).length;
+  const beats = [
+    ...given,
+    ...daemons,
+    ...repairBeats(run, period),
+    ...twoLeaders(run, period),
+    ...writeBeats(run, period),
+    ...trafficBeats(run, period),
+    ...readyBeats(run, period, daemons),
+  ].sort((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase) || orderMs(a) - orderMs(b) || depth(a, b));
+  const chainEnd = daemons.toSorted(depth).at(-1)?.event;
+  return { ...period, beats, ...(chainEnd !== undefined && { chainEnd }) };
+}
