@@ -13,7 +13,6 @@ export interface Band {
 const NAMED_MAX = 4;
 const states: Readonly<Record<string, string>> = {
   kill: 'killed',
-  stop: 'stopped',
   pause: 'frozen',
   move: 'killed, to return at a new address',
   'kill-node': 'killed with its node',

@@ -25,9 +25,12 @@ const actions = ({ details = [] }: TimelineEvent): readonly string[] =>
 const countActions = (events: readonly TimelineEvent[], start: string): number =>
   new Set(events.flatMap(actions).filter((action) => action.startsWith(start))).size;
 
-/** Whether a fault of the period is on a daemon of this kind. If not, a change of leader is only a side effect. */
+/** Whether a change of leader answers a fault. If not, it is a side effect, or the return of a daemon that was down. */
 const hitsItsKind = ({ lane }: TimelineEvent, { outages }: RunResult, period: Period): boolean =>
-  outages.some(({ members, fromMs }) => isWithin(period, fromMs) && members.map(kindOf).includes(kindOf(lane)));
+  outages
+    .filter(({ fromMs }) => isWithin(period, fromMs))
+    .filter(({ kind, members }) => !((kind === 'kill' || kind === 'stop') && members.includes(lane)))
+    .some(({ members }) => members.map(kindOf).includes(kindOf(lane)));
 
 const rules: readonly Rule[] = [
   {

@@ -124,6 +124,7 @@ test.each([
     { events: [logs(2000, 'dns', 'problem', 'lookup failed', 'timeout')] },
     ['detection 2000 dns: Logs the first warning after the fault: lookup failed (timeout).'],
   ],
+  ['a killed daemon returns and leads', { outages: [outage('kill', ['manager-2'])], events: [elected] }, []],
   ['a Lease changes hands after a fault elsewhere', { events: [elected] }, []],
   [
     'work waited for a leader',
@@ -202,6 +203,18 @@ test.each([
 ])('episodes of faults that %s', (_, times, starts, untold) => {
   const story = tellStory(record({ outages: times.map((each) => outage('pause', ['a'], ...each)) }));
   expect([story.episodes.map(({ fromMs }) => fromMs), story.untold]).toEqual([starts, untold]);
+});
+
+test('a recovery names the repair and the last change of leader', () => {
+  const steps = [
+    { what: 'wherry store recover (is refused)', startedMs: 1500, endedMs: 2000 },
+    { what: 'wherry store recover --yes', startedMs: 2500, endedMs: 3000 },
+  ];
+  expect(told({ steps, events: [elected, { ...elected, atMs: 9000 }] }, 'recovery')).toEqual([
+    'recovery 3000 lab: An operator has run “wherry store recover”.',
+    'recovery 8000 store-1: The fault “kill it” ends, having lasted 7s.',
+    'recovery 9000 manager-2: Takes the Lease l.',
+  ]);
 });
 
 test('without an outage, the story starts at the action that the first measurement follows', () => {
