@@ -53,8 +53,7 @@ steps:
     note: the leader sees the pod and sends a Binding
   - until: { event: '^scheduler.*: scheduler default/lab-contested: lab-node', happened: true }
     note: the standby has taken over, and binds the pod
-  - run: status
-    says: 'scheduler-1 .* yes .*\nscheduler-2 .* yes '
+  - until: { run: status, says: 'scheduler-1 .* yes .*\nscheduler-2 .* yes ' }
     note: two leaders
   - mend: cut
   - until: { event: 'create pods/default/lab-contested/binding, answered with 409', happened: true }

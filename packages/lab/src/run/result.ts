@@ -51,7 +51,7 @@ export interface StepResult {
   readonly endedMs: number;
   /** Why the step failed. */
   readonly problem?: string;
-  /** The end of what a `run` step printed. */
+  /** The end of what the step's last command printed. */
   readonly output?: string;
   /** Set on the step from which the first expectation is measured. */
   readonly isOrigin?: true;

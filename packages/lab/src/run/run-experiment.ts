@@ -263,15 +263,18 @@ class Run {
   }
 
   async #command({ command, fails, says, remember }: Step & { readonly kind: 'run' }): Promise<void> {
-    const { code, output } = await this.#options.cluster.command(
-      splitArguments(substituteVariables(command, this.#remembered)),
-    );
-    this.#output = output.trimEnd().slice(-OUTPUT_CHARACTERS_MAX) || undefined;
+    const { code, output } = await this.#runCommand(splitArguments(substituteVariables(command, this.#remembered)));
     if ((code !== 0) !== fails) throw new Error(`the command exited with code ${code}: ${output.trim().slice(-500)}`);
     const found =
       says === undefined ? [output.trim()] : new RegExp(substituteVariables(says, this.#remembered), 'm').exec(output);
     if (found === null) throw new Error(`unexpected output: ${output.trim().slice(-500)}`);
     if (remember !== undefined) this.#remembered.set(remember, found[1] ?? found[0] ?? '');
+  }
+
+  async #runCommand(words: readonly string[]): ReturnType<LabCluster['command']> {
+    const result = await this.#options.cluster.command(words);
+    this.#output = result.output.trimEnd().slice(-OUTPUT_CHARACTERS_MAX) || undefined;
+    return result;
   }
 
   #conditionContext(): ConditionContext {
@@ -280,7 +283,7 @@ class Run {
       traffic: this.#traffic,
       events: () => this.#recorder.logged(),
       remembered: this.#remembered,
-      cluster: this.#options.cluster,
+      cluster: { ...this.#options.cluster, command: (words) => this.#runCommand(words) },
       client: this.#client,
       lastWriteMs: () => this.#checker.writer.acknowledgedMs.at(-1) ?? 0,
       nowMs: () => this.#options.clock.now(),
