@@ -1,8 +1,8 @@
 import { seededRandom } from '@wherry/daemon';
+import type { Limits, Operation } from '@wherry/lab';
+import { checkLinearizable } from '@wherry/lab';
 import { describe, expect, it } from 'vitest';
-import { checkLinearizable } from './check.ts';
 import { checkStore } from './check-store.ts';
-import type { Limits, Operation } from './model.ts';
 import { type HistoryShape, randomHistory } from './random-history.ts';
 import { type Result, type StoreInput, type StoreOutput, storeModel } from './store-model.ts';
 import type { SeenEvent } from './witness.ts';

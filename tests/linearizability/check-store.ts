@@ -1,5 +1,5 @@
-import { checkLinearizable, type Verdict } from './check.ts';
-import type { Limits, Operation } from './model.ts';
+import type { Limits, Operation } from '@wherry/lab';
+import { checkLinearizable, type Verdict } from '@wherry/lab';
 import { settle } from './settle.ts';
 import { hasWritten, type StoreInput, type StoreOutput, storeModel } from './store-model.ts';
 import { type SeenEvent, witness } from './witness.ts';

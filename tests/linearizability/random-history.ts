@@ -1,8 +1,8 @@
 import { type Random, seededRandom } from '@wherry/daemon';
+import type { Operation } from '@wherry/lab';
 import { Mvcc } from '../../packages/store/src/mvcc/mvcc.ts';
 import { isRefusal } from '../../packages/store/src/mvcc/refusal.ts';
 import { txn } from '../../packages/store/src/mvcc/txn.ts';
-import type { Operation } from './model.ts';
 import { fromResponse, toRequest } from './store-messages.ts';
 import type { Action, StoreInput, StoreOutput } from './store-model.ts';
 import type { SeenEvent } from './witness.ts';

@@ -1,4 +1,4 @@
-import type { Operation } from './model.ts';
+import type { Operation } from '@wherry/lab';
 import type { Action, SeenKey, StoreInput, StoreOutput } from './store-model.ts';
 
 type StoreOperation = Operation<StoreInput, StoreOutput>;

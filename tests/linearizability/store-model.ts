@@ -1,4 +1,4 @@
-import type { Model } from './model.ts';
+import type { Model } from '@wherry/lab';
 
 export type Action =
   | { readonly kind: 'put'; readonly key: string; readonly value: string }

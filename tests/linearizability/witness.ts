@@ -1,4 +1,4 @@
-import type { Operation } from './model.ts';
+import type { Operation } from '@wherry/lab';
 import type { Action, StoreInput, StoreOutput } from './store-model.ts';
 import { hasWritten } from './store-model.ts';
 

@@ -1,5 +1,5 @@
 import { checkStore } from '../linearizability/check-store.ts';
-import { within } from '../linearizability/model.ts';
+import { within } from '../linearizability/limits.ts';
 import { hasWritten, type SeenKey, storeModel } from '../linearizability/store-model.ts';
 import type { SerializableRead, Traffic } from './traffic.ts';
 import type { Batch, Event } from './watching.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Random, seededRandom } from '@wherry/daemon';
-import type { Operation } from '../linearizability/model.ts';
+import type { Operation } from '@wherry/lab';
 import { randomInput } from '../linearizability/random-history.ts';
 import { fromResponse, toRequest } from '../linearizability/store-messages.ts';
 import type { SeenKey, StoreInput, StoreOutput } from '../linearizability/store-model.ts';

@@ -11,6 +11,8 @@ export { experimentSchema } from './experiments/schema.ts';
 export { type FaultStep, killsEngine, planFault } from './faults/plan.ts';
 export { planInCompose, planOnHost } from './faults/plan-external.ts';
 export { checkRequest, type FaultName, type FaultRequest, faultNames, isFaultName } from './faults/request.ts';
+export { checkLinearizable, type Verdict } from './linearizability/check.ts';
+export type { Limits, Model, Operation } from './linearizability/model.ts';
 export { NumberedWriter } from './load/numbered-writer.ts';
 export { causalChain, Writers, withCauses } from './record/causes.ts';
 export type { TimelineEvent } from './record/event.ts';

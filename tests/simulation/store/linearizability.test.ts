@@ -1,6 +1,6 @@
+import type { Limits } from '@wherry/lab';
 import { describe, expect, it } from 'vitest';
 import { checkStore } from '../../linearizability/check-store.ts';
-import type { Limits } from '../../linearizability/model.ts';
 import { clientHistory } from './checkers/client-history.ts';
 import { requestWeights } from './profile.ts';
 import { StoreSimulation } from './simulation.ts';

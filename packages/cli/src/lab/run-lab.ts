@@ -208,7 +208,7 @@ function printResult({ terminal }: Context, { expectations, invariants, host, ve
   for (const { what, problems, unchecked } of invariants) {
     if (unchecked !== undefined) terminal.out(`- ${what} (not checked: ${unchecked})`);
     else terminal.out(`${problems.length === 0 ? '✓' : '✗'} ${what}`);
-    for (const problem of problems.slice(0, 10)) terminal.out(`    ${problem}`);
+    for (const line of problems.slice(0, 10).flatMap((problem) => problem.split('\n'))) terminal.out(`    ${line}`);
   }
   if (host === undefined) return;
   const load = `load ${host.load} on ${host.cores} ${host.cores === 1 ? 'core' : 'cores'}`;

@@ -1,3 +1,4 @@
+import type { ApiObject } from '@wherry/api';
 import type { ServerConnection } from '@wherry/client';
 import type { Fault } from '@wherry/daemon';
 import type { Containers } from '../checks/container-observer.ts';
@@ -51,6 +52,8 @@ export interface LabCluster {
   connection(): Promise<ServerConnection>;
   /** Hashes of the store members that respond, all at one revision. */
   readonly storeHashes?: () => Promise<readonly StoreHash[]>;
+  /** Objects as the store has them, not an API server's cache. @param path such as `configmaps/default` */
+  readonly storedObjects?: (path: string) => Promise<readonly ApiObject[]>;
   /** The containers of all pods, if a single engine runs them. */
   containers?(): Containers | undefined;
   /** Log files of every daemon that has run, including the API servers' audit logs. */

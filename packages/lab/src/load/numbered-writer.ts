@@ -2,6 +2,7 @@ import { type ConfigMap, isNotFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import { ABSENT, type History, versionOf } from './history.ts';
 
 /** The counter of one object: the highest value acknowledged, and the highest value sent. */
 interface Numbers {
@@ -31,6 +32,8 @@ export interface WriterOptions {
   readonly writers?: number;
   /** Delay between two writes of one writer. */
   readonly everyMs?: number;
+  /** Records every request. With it, each object also gets one update with a stale resourceVersion. */
+  readonly history?: History | undefined;
 }
 
 /** How often an object is updated before the next one is created. */
@@ -55,7 +58,7 @@ export class NumberedWriter {
   #done: Promise<unknown> | undefined;
 
   constructor(options: WriterOptions) {
-    this.#options = { writers: 3, everyMs: 80, ...options };
+    this.#options = { writers: 3, everyMs: 80, history: undefined, ...options };
   }
 
   get acknowledged(): number {
@@ -134,32 +137,44 @@ export class NumberedWriter {
   }
 
   async #writeObject(name: string): Promise<void> {
-    const { namespace, everyMs, clock } = this.#options;
+    const { everyMs, clock, history } = this.#options;
     const numbers: Numbers = { acknowledged: -1, asked: -1, fromMs: Number.POSITIVE_INFINITY, toMs: 0 };
     this.#objects.set(name, numbers);
     let known: ConfigMap | undefined;
+    let first: ConfigMap | undefined;
     while (!this.#stop.signal.aborted && numbers.acknowledged < UPDATES) {
-      const before = known;
-      known = await this.#tryWrite(name, numbers, async (client, signal) =>
-        before === undefined
-          ? client.create(resources.configmaps, { metadata: { name }, data: { number: '0' } }, { namespace, signal })
-          : client.update(resources.configmaps, { ...before, data: { number: String(numbers.asked) } }, { signal }),
-      );
+      known = await this.#tryWrite(name, numbers, known);
+      first ??= known;
       await clock.sleep(everyMs);
+    }
+    if (history === undefined || first === undefined || this.#stop.signal.aborted) return;
+    // It must fail, and the history shows if it did not.
+    await this.#send(name, first, numberOf(first) + 1).catch(() => undefined);
+  }
+
+  /** Creates the object, or updates it if it is still as `before`. */
+  async #send(name: string, before: ConfigMap | undefined, number: number): Promise<ConfigMap> {
+    const { client, namespace, history } = this.#options;
+    const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
+    const data = { number: String(number) };
+    const end = history?.begin('writer', name, { kind: 'write', number, ifRevision: versionOf(before).revision });
+    let written: ConfigMap | undefined;
+    try {
+      written = await (before === undefined
+        ? client.create(resources.configmaps, { metadata: { name }, data }, { namespace, signal })
+        : client.update(resources.configmaps, { ...before, data }, { signal }));
+      return written;
+    } finally {
+      end?.(written && versionOf(written));
     }
   }
 
   /** Performs one write. @returns the current object, or undefined if it does not exist */
-  async #tryWrite(
-    name: string,
-    numbers: Numbers,
-    write: (client: ApiClient, signal: AbortSignal) => Promise<ConfigMap>,
-  ): Promise<ConfigMap | undefined> {
-    const { client } = this.#options;
+  async #tryWrite(name: string, numbers: Numbers, before: ConfigMap | undefined): Promise<ConfigMap | undefined> {
     numbers.asked = numbers.acknowledged + 1;
     const sentMs = this.#options.clock.now();
     try {
-      const written = await write(client, AbortSignal.timeout(REQUEST_TIMEOUT_MS));
+      const written = await this.#send(name, before, before === undefined ? 0 : numbers.asked);
       this.#ackTimesMs.push(this.#options.clock.now());
       this.tookMs.push(this.#options.clock.now() - sentMs);
       this.#acknowledge(name, numbers, written);
@@ -188,15 +203,19 @@ export class NumberedWriter {
   }
 
   async #read(name: string): Promise<ConfigMap | undefined> {
-    const { client, clock, namespace } = this.#options;
+    const { client, clock, namespace, history } = this.#options;
     while (!this.#stop.signal.aborted) {
+      const end = history?.begin('writer', name, { kind: 'read' });
       try {
-        return await client.get(resources.configmaps, name, {
-          namespace,
-          signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
-        });
+        const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
+        const found = await client.get(resources.configmaps, name, { namespace, signal });
+        end?.(versionOf(found));
+        return found;
       } catch (error) {
-        if (isNotFound(error)) return undefined;
+        if (isNotFound(error)) {
+          end?.(ABSENT);
+          return undefined;
+        }
         await clock.sleep(20);
       }
     }
@@ -204,4 +223,4 @@ export class NumberedWriter {
   }
 }
 
-export const numberOf = ({ data }: ConfigMap): number => Number(data?.['number'] ?? Number.NaN);
+const numberOf = ({ data }: ConfigMap): number => Number(data?.['number'] ?? Number.NaN);

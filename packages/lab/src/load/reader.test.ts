@@ -2,43 +2,40 @@ import { notFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { systemClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
+import { ABSENT, History } from './history.ts';
 import { Reader } from './reader.ts';
 
-/** Reads from a server with these responses, a get first, while 3 is acknowledged and 4 is being written. */
-async function read(answers: (number | Error)[], revisions = [10, 11]): Promise<Reader> {
+/** Reads from a server with these responses, a get first. */
+async function read(answers: (number | Error)[], revisions = [10, 11]) {
   const get = async () => {
     const answer = answers.shift() ?? new Error('no more');
     if (answer instanceof Error) throw answer;
-    return { data: { number: String(answer) } };
+    return { metadata: { resourceVersion: `1${answer}` }, data: { number: String(answer) } };
   };
   const list = async () => ({ items: [await get()], metadata: { resourceVersion: String(revisions.shift()) } });
-  const writer = { latest: { name: 'a', numbers: { acknowledged: 3, asked: 4 } }, touches: () => true };
+  const writer = { latest: { name: 'a', numbers: { acknowledged: 3, asked: 4 } } };
+  const history = new History(systemClock);
   const reader = new Reader({
     client: { get, list } as unknown as ApiClient,
     clock: systemClock,
     namespace: 'x',
     writer,
+    history,
+    name: 'reader',
   });
   reader.start();
   await expect.poll(() => answers).toEqual([]);
   await reader.stop();
-  return reader;
+  return { reader, outputs: history.objects?.get('a')?.map(({ output }) => output) };
 }
 
-test.each([
-  ['a write under way, before and after', [3, 3, 4, 4], []],
-  ['no answer', [new Error('timed out'), 3], []],
-  ['a stale cache', [3, 2], ['a read of a found 2, must be 3 to 4']],
-  ['a write that shows, and then does not', [4, 3], ['a read of a found 3, must be 4 to 4']],
-  ['a value that was never written', [5], ['a read of a found 5, must be 3 to 4']],
-  ['a lost object', [notFound(resources.configmaps, 'a')], ['a read of a found nothing, must be 3 to 4']],
-])('a reader that sees %s', async (_, answers, problems) => {
-  const reader = await read(answers);
-  expect([reader.problems(), reader.stepsBack]).toEqual([problems, []]);
+test('a reader records values and absence, and leaves out reads without an answer', async () => {
+  const { reader, outputs } = await read([3, new Error('timed out'), notFound(resources.configmaps, 'a'), 4]);
+  expect(outputs).toEqual([{ number: 3, revision: '13' }, ABSENT, { number: 4, revision: '14' }]);
+  expect([reader.lists, reader.stepsBack]).toEqual([1, []]);
 });
 
-test('a restored store may forget writes, but its revisions must not go back', async () => {
-  const reader = await read([3, 3, 1, 1], [900, 500]);
-  expect(reader.problems({ fromMs: 0, toMs: 1 })).toEqual([]);
+test('the revisions of lists must not go back', async () => {
+  const { reader } = await read([3, 3, 1, 1], [900, 500]);
   expect(reader.stepsBack).toEqual(['a list at 500 came after one at 900']);
 });

@@ -1,7 +1,8 @@
 import { type ConfigMap, isNotFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
-import { type LostWriteWindow, type NumberedWriter, numberOf } from './numbered-writer.ts';
+import { type History, versionOf } from './history.ts';
+import type { NumberedWriter } from './numbered-writer.ts';
 
 const INTERVAL_MS = 40;
 const REQUEST_TIMEOUT_MS = 15_000;
@@ -10,14 +11,15 @@ export interface ReaderOptions {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly namespace: string;
-  readonly writer: Pick<NumberedWriter, 'latest' | 'touches'>;
+  readonly writer: Pick<NumberedWriter, 'latest'>;
+  readonly history: History;
+  /** Its name in the history. */
+  readonly name: string;
+  /** @default 40 */
+  readonly everyMs?: number;
 }
 
-/**
- * Reads the object that the writer is updating, alternating get and list. Each object has one writer and a counter that
- * only grows, so a read is linearizable exactly if it returns at least the value acknowledged or read before it began,
- * and at most the value sent when it ended.
- */
+/** Reads the object that the writer is updating, alternating get and list, and records the answers in the history. */
 export class Reader {
   /** Lists whose resourceVersion was lower than that of an earlier list. */
   readonly stepsBack: string[] = [];
@@ -25,8 +27,6 @@ export class Reader {
   lists = 0;
   readonly #options: ReaderOptions;
   readonly #stop = new AbortController();
-  readonly #found = new Map<string, number>();
-  readonly #problems: { readonly name: string; readonly text: string }[] = [];
   #revision = 0n;
   #done: Promise<void> | undefined;
 
@@ -48,26 +48,14 @@ export class Reader {
     await this.#done;
   }
 
-  /** The reads that violate linearizability. */
-  problems(forgotten?: LostWriteWindow): readonly string[] {
-    return this.#problems
-      .filter(({ name }) => forgotten === undefined || !this.#options.writer.touches(name, forgotten))
-      .map(({ text }) => text);
-  }
-
   async #readAll(): Promise<void> {
-    for (let byList = false; await pause(this.#options.clock, INTERVAL_MS, this.#stop.signal); byList = !byList) {
-      const { latest } = this.#options.writer;
+    const { clock, writer, history, name, everyMs = INTERVAL_MS } = this.#options;
+    for (let byList = false; await pause(clock, everyMs, this.#stop.signal); byList = !byList) {
+      const { latest } = writer;
       if (latest === undefined) continue;
-      const { name, numbers } = latest;
-      const least = Math.max(numbers.acknowledged, this.#found.get(name) ?? -1);
-      const found = await this.#read(name, byList);
-      if (found === 'no answer') continue;
-      const number = found === undefined ? -1 : numberOf(found);
-      this.#found.set(name, number);
-      if (number >= least && number <= numbers.asked) continue;
-      const text = `a read of ${name} found ${found === undefined ? 'nothing' : number}, must be ${least} to ${numbers.asked}`;
-      this.#problems.push({ name, text });
+      const end = history.begin(name, latest.name, { kind: 'read' });
+      const found = await this.#read(latest.name, byList);
+      if (found !== 'no answer') end(versionOf(found));
     }
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Expectation } from '../experiments/experiment.ts';
-import { evaluateRun, type Observations } from './evaluate.ts';
+import { evaluateRun, type Observations, runVerdict } from './evaluate.ts';
 
 const expected: Expectation = {
   what: 'a time',
@@ -40,4 +40,15 @@ test('an expectation fails if one of its steps never completed', () => {
 
 test('a broken invariant fails a run whose times were right', () => {
   expect(judged({}, 'upstream', { invariants: [{ what: 'no loss', problems: ['a loss'] }] }).held).toBe(false);
+});
+
+test.each([
+  [true, [], false, 'passed'],
+  [false, [], false, 'failed'],
+  [true, [], true, 'inconclusive'],
+  [false, [], true, 'inconclusive'],
+  [false, ['a loss'], true, 'failed'],
+])('held: %s, problems: %j, overloaded: %s is %s', (held, problems, overloaded, verdict) => {
+  const invariants = [{ what: 'no loss', problems }];
+  expect(runVerdict({ held, invariants }, { cores: 2, load: 1, overloaded })).toBe(verdict);
 });

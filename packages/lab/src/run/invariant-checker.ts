@@ -9,22 +9,30 @@ import { podProblems } from '../checks/pod-rules.ts';
 import { hashProblems } from '../checks/store-hashes.ts';
 import { WatchHistory } from '../checks/watch-history.ts';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
+import { History } from '../load/history.ts';
 import { type LostWriteWindow, NumberedWriter } from '../load/numbered-writer.ts';
 import { Reader } from '../load/reader.ts';
 import type { TrafficRequest } from '../load/traffic.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { checkHistory } from './check-history.ts';
 import { type Finding, judgeInvariants } from './invariants.ts';
+import { reloadingClient } from './reloading-client.ts';
 import type { InvariantResult } from './result.ts';
 
 /** The namespace of the lab's background writes. */
 export const NAMESPACE = 'wherry-lab';
+const DIRECT_READ_MS = 200;
 const NO_STORE = 'the store is out of reach';
 
 /** Runs a writer, a reader and watchers for a whole run, and checks the invariants against what they observed. */
 export class InvariantChecker {
   readonly writer: NumberedWriter;
   readonly pods: WatchHistory<Pod>;
-  readonly #reader: Reader;
+  readonly #history: History;
+  readonly #client: ApiClient;
+  readonly #readers: Reader[] = [];
+  /** The clients of the readers that bypass the balancer. */
+  readonly #directClients: ApiClient[] = [];
   readonly #containers: ContainerObserver | undefined;
   readonly #cluster: LabCluster;
   readonly #clock: Clock;
@@ -33,22 +41,35 @@ export class InvariantChecker {
   constructor(cluster: LabCluster, client: ApiClient, clock: Clock, forgets: boolean) {
     this.#cluster = cluster;
     this.#clock = clock;
-    this.writer = new NumberedWriter({ client, clock, namespace: NAMESPACE, everyMs: 20 });
-    this.#reader = new Reader({ client, clock, namespace: NAMESPACE, writer: this.writer });
+    this.#client = client;
+    this.#history = new History(clock);
+    this.writer = new NumberedWriter({ client, clock, namespace: NAMESPACE, everyMs: 20, history: this.#history });
     this.pods = new WatchHistory('the watcher of pods', client, resources.pods, clock, forgets);
     const containers = cluster.containers?.();
     this.#containers = containers && new ContainerObserver(containers, clock);
   }
 
   async start(): Promise<void> {
+    const shared = { clock: this.#clock, namespace: NAMESPACE, writer: this.writer, history: this.#history };
+    this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#client }));
+    // A stale read shows only on another API server than the writer's, and the balancer may never choose that one.
+    const servers = (await this.#cluster.members()).filter(({ kind }) => kind === 'apiserver');
+    for (const { name, addresses } of servers.length > 1 ? servers : []) {
+      const direct = { server: `https://${addresses[0]}`, tlsServerName: 'kubernetes' };
+      const connection = async () => ({ ...(await this.#cluster.connection()), ...direct });
+      const client = await reloadingClient({ connection }, this.#clock);
+      this.#directClients.push(client);
+      this.#readers.push(new Reader({ ...shared, name: `reader of ${name}`, client, everyMs: DIRECT_READ_MS }));
+    }
     await this.pods.start();
     this.writer.start();
-    this.#reader.start();
+    for (const reader of this.#readers) reader.start();
     this.#containers?.start();
   }
 
   async stop(): Promise<void> {
-    await Promise.all([this.writer.stop(), this.#reader.stop(), this.pods.stop(), this.#containers?.stop()]);
+    await Promise.all([this.writer, ...this.#readers, this.pods, this.#containers].map((each) => each?.stop()));
+    await Promise.all(this.#directClients.splice(0).map((client) => client.close()));
   }
 
   /**
@@ -61,7 +82,7 @@ export class InvariantChecker {
   ): Promise<readonly InvariantResult[]> {
     const hasStore = (await this.#cluster.logs()).some(({ member }) => member.startsWith('store'));
     const { writer, pods } = this;
-    const reader = this.#reader;
+    const { storedObjects } = this.#cluster;
     const runs = this.#containers?.runs ?? [];
     const changes = pods.events.filter(({ revision }) => revision > pods.firstRevision);
     const isBound = pods.events.some(({ object }) => (object.spec?.nodeName ?? '') !== '');
@@ -69,11 +90,24 @@ export class InvariantChecker {
     const isAnswered = visits.some(({ answer }) => answer !== undefined);
     const hasLeader = events.some((event) => termLed(event) !== undefined);
     return judgeInvariants({
-      'no-lost-write': finding(await writer.problems(forgotten), writer.acknowledged > 0, 'no write was acknowledged'),
+      ...(await checkHistory({
+        history: this.#history,
+        clock: this.#clock,
+        read: async () =>
+          storedObjects?.(`configmaps/${NAMESPACE}`) ??
+          (
+            await this.#client.list(resources.configmaps, { namespace: NAMESPACE })
+          ).items,
+        readsStore: storedObjects !== undefined,
+        isForgotten: (name) => forgotten !== undefined && writer.touches(name, forgotten),
+      })),
       'one-leader-per-term': finding(duplicateLeaders(events), hasLeader, hasStore ? 'no member led' : NO_STORE),
       'same-history': hasStore ? await this.#compareMembers() : { problems: [], unchecked: NO_STORE },
-      linearizable: finding(reader.problems(forgotten), reader.lists > 0, 'no read was answered'),
-      'monotonic-resource-version': finding(reader.stepsBack, reader.lists > 1, 'fewer than two lists were answered'),
+      'monotonic-resource-version': finding(
+        this.#readers.flatMap(({ stepsBack }) => stepsBack),
+        this.#readers.some(({ lists }) => lists > 1),
+        'fewer than two lists were answered',
+      ),
       'ordered-watch': finding(pods.problems, changes.length > 0, 'no pod changed'),
       'one-node-per-pod': finding(podProblems(pods.events), isBound, 'no pod was bound'),
       'one-pod-per-name': finding(overlaps(runs), runs.length > 0, 'no containers to look at'),
@@ -94,7 +128,7 @@ export class InvariantChecker {
       answered = hashes.length;
       return hashes;
     };
-    const problems = await hashProblems(fetchHashes, this.#reader.revision, this.#clock);
+    const problems = await hashProblems(fetchHashes, this.#readers[0]?.revision ?? 0n, this.#clock);
     return finding(problems, answered > 1, 'there is no second member to compare with');
   }
 }

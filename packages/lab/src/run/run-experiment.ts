@@ -335,7 +335,12 @@ class Run {
       const found = await unlessNotFound(this.#client.get(resources.namespaces, NAMESPACE));
       // Left over from a run that has just finished.
       if (found?.metadata?.deletionTimestamp !== undefined) return `namespace ${NAMESPACE} is still terminating`;
-      if (found === undefined) await this.#client.create(resources.namespaces, { metadata: { name: NAMESPACE } });
+      if (found !== undefined) {
+        // Left over from a run that was killed. Its objects have values that this run's history would not explain.
+        await this.#client.delete(resources.namespaces, NAMESPACE);
+        return `namespace ${NAMESPACE} of an earlier run is being deleted`;
+      }
+      await this.#client.create(resources.namespaces, { metadata: { name: NAMESPACE } });
       return true;
     }, READY_MS_MAX);
   }

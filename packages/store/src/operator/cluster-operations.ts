@@ -81,7 +81,7 @@ export async function compact(client: GrpcChannel, wanted: number | undefined): 
 }
 
 /** The status that each endpoint reports. */
-export async function statusOfAll(clients: readonly GrpcChannel[]): Promise<object> {
+export async function statusOfAll(clients: readonly GrpcChannel[]) {
   const members = await callEach(clients, async (client) => {
     const [status, list] = await Promise.all([
       client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse),

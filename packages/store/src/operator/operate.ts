@@ -13,6 +13,7 @@ import {
 } from './cluster-operations.ts';
 import { countKeys } from './member-data.ts';
 import type { Connection, Operation, OperationOf } from './operations.ts';
+import { readPrefix } from './read-prefix.ts';
 import { inspectMember, recoverAlone } from './recover.ts';
 import { restoreMember } from './restore.ts';
 import { saveSnapshot } from './save.ts';
@@ -49,6 +50,8 @@ async function execute(operation: Operation): Promise<object> {
       return withClients(operation.connection, statusOfAll);
     case 'hashKv':
       return withClients(operation.connection, hashOfAll);
+    case 'readPrefix':
+      return withClients(operation.connection, (clients) => readPrefix(clients, operation.prefix));
     case 'snapshotSave':
       return withClients(operation.connection, (clients) => saveSnapshot(clients, operation.file));
     case 'moveLeader':

@@ -15,6 +15,7 @@ export interface RestoredMember {
 /** An administrative operation. The CLI passes it as JSON and reads a JSON result. */
 export type Operation =
   | { readonly kind: 'status' | 'hashKv'; readonly connection: Connection }
+  | { readonly kind: 'readPrefix'; readonly connection: Connection; readonly prefix: string }
   | { readonly kind: 'memberList'; readonly connection: Connection }
   | {
       readonly kind: 'memberAdd';

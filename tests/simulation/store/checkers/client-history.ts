@@ -1,3 +1,4 @@
+import type { Operation as Seen } from '@wherry/lab';
 import type {
   Compare,
   KeySelection,
@@ -5,7 +6,6 @@ import type {
   RequestOp,
   ResponseOp,
 } from '../../../../packages/store/src/schema/messages.ts';
-import type { Operation as Seen } from '../../../linearizability/model.ts';
 import type { Action, Result, StoreInput, StoreOutput } from '../../../linearizability/store-model.ts';
 import type { Operation } from './operations.ts';
 

@@ -27,6 +27,7 @@ import type { ClusterLayout } from '../../state/layout.ts';
 import { withLock } from '../../state/lock.ts';
 import { requireConfig, writeConfig } from '../../state/stored-config.ts';
 import { fetchHashes } from '../../store/hashes.ts';
+import { storedObjects } from '../../store/stored-objects.ts';
 import { injectFault, withdrawFault } from './injection-client.ts';
 
 /** Only the end of a command's output is kept. */
@@ -64,6 +65,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     command: (words) => runWherry(context, words, { WHERRY_CLUSTER: name, KUBECONFIG: layout.kubeconfig }),
     connection: async () => loadConnection(layout.kubeconfig),
     storeHashes: async () => (await fetchHashes(context, { name })).filter((result) => 'hash' in result),
+    storedObjects: (path) => storedObjects(context, layout, path),
     containers: () =>
       nodeNetwork(requireConfig(layout)) && { docker: dockerAt(dockerHost(context)), label: `${clusterLabel}=${name}` },
     logs: async () => listLogs(layout),

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable } from './check.ts';
-import { type Limits, type Model, type Operation, within } from './model.ts';
+import type { Limits, Model, Operation } from './model.ts';
+
+const roomy: Limits = { isOver: () => false, statesMax: 3_000_000 };
 
 type Step = readonly [client: string, what: string, startedMs: number, endedMs: number];
 
@@ -112,7 +114,7 @@ describe('checkLinearizable', () => {
       ],
     ],
   ])('register: %s', (_, kind, steps) => {
-    expect(checkLinearizable(register, history(steps), within(5_000)).kind).toBe(kind);
+    expect(checkLinearizable(register, history(steps), roomy).kind).toBe(kind);
   });
 
   // The histories of figure 1 in Herlihy and Wing, "Linearizability: a correctness condition" (1990).
@@ -156,7 +158,7 @@ describe('checkLinearizable', () => {
       ],
     ],
   ])('queue: %s', (_, kind, steps) => {
-    expect(checkLinearizable(queue, history(steps), within(5_000)).kind).toBe(kind);
+    expect(checkLinearizable(queue, history(steps), roomy).kind).toBe(kind);
   });
 
   it('reports the wrong response and the expected one', () => {
@@ -167,7 +169,7 @@ describe('checkLinearizable', () => {
       ['A', 'write 3', 5, 9],
       ['B', 'read 3', 10, 11],
     ];
-    expect(checkLinearizable(register, history(steps), within(5_000))).toEqual({
+    expect(checkLinearizable(register, history(steps), roomy)).toEqual({
       kind: 'violation',
       why: [
         'This answer fits nowhere:',

@@ -33,10 +33,3 @@ export interface Limits {
   /** The most states to memoize, at about 200 bytes each. */
   readonly statesMax: number;
 }
-
-const STATES_MAX = 3_000_000;
-
-export function within(timeoutMs: number): Limits {
-  const deadlineMs = performance.now() + timeoutMs;
-  return { isOver: () => performance.now() > deadlineMs, statesMax: STATES_MAX };
-}
