@@ -1,4 +1,4 @@
-import type { FlagSpec, FlagValues } from '@wherry/daemon';
+import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
 import { controllerNames, isKnownController } from './controllers.ts';
 import type { Options } from './runtime/options.ts';
@@ -181,6 +181,7 @@ export const flags = {
     default: 5_000,
     help: 'delay before the content of a deleted namespace is deleted',
   },
+  bug: bugFlag,
 } as const satisfies FlagSpec;
 
 export type Flags = FlagValues<typeof flags>;

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { type ApiClient, createClient, LeaderElector, loadKubeconfig, type ServerConnection } from '@wherry/client';
-import { Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
+import { bugParts, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
+import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
 import { type Files, type Flags, flags, parseOptions } from './flags.ts';
 import { startControllers } from './manager.ts';
@@ -17,6 +18,7 @@ runDaemon({ name: NAME, flags, start });
 async function start(values: Flags, host: Host): Promise<void> {
   const { scope, logger, metrics } = host;
   const options = parseOptions(values, readFiles(values));
+  const parts = bugParts(bugs, values.bug, host.faults);
   const connection = loadConnection(values.kubeconfig);
   const client = createClient(
     { ...connection, faults: host.faults, userAgent: NAME, connectionsMax: CONNECTIONS_MAX },
@@ -39,7 +41,7 @@ async function start(values: Flags, host: Host): Promise<void> {
   const controllers = chosenControllers(values.controllers);
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
-    startControllers({ ...host, client, options, controllers, runHostCommand });
+    startControllers({ ...host, ...parts, client, options, controllers, runHostCommand });
   };
   if (!values['leader-elect']) {
     lead();

@@ -1,6 +1,7 @@
 export { type Clock, pause, sleepOn, type Timer } from './clock/clock.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
 export * from './deprecated.ts';
+export { bugFlag, bugParts } from './faults/bugs.ts';
 export { type ActiveFault, type Fault, type FaultKind, parseFault } from './faults/fault.ts';
 export type { FaultInjector } from './faults/fault-injector.ts';
 export { FaultRegistry } from './faults/fault-registry.ts';

@@ -1,7 +1,17 @@
 import { readFile } from 'node:fs/promises';
-import { type FlagSpec, type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
+import {
+  bugFlag,
+  bugParts,
+  type FlagSpec,
+  type FlagValues,
+  Health,
+  type Host,
+  runDaemon,
+  startOpsServer,
+} from '@wherry/daemon';
 import { INITIAL_CLUSTER_TOKEN, parseInitialCluster } from './replica/identity.ts';
 import { replicaDefaults } from './replica/options.ts';
+import { bugs } from './server/bugs.ts';
 import { raisePriority } from './server/priority.ts';
 import { startStoreServer } from './server/store-server.ts';
 import { healthPage } from './service/pages.ts';
@@ -85,6 +95,7 @@ const flags = {
     help: 'entries kept in memory behind a snapshot, for slow followers',
   },
   'listen-metrics-urls': { kind: 'list', default: [], help: 'HTTP URLs that serve /metrics, /health and /readyz' },
+  bug: bugFlag,
 } as const satisfies FlagSpec;
 
 async function start(values: FlagValues<typeof flags>, host: Host): Promise<void> {
@@ -134,6 +145,7 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
       logger: host.logger,
       metrics: host.metrics,
       faults: host.faults,
+      bugs: bugParts(bugs, values.bug, host.faults),
       health,
       onFatal: (error) => {
         host.logger.error({ err: error }, 'cannot go on');

@@ -58,6 +58,7 @@ export interface ApiserverOptions {
   readonly health: Health;
   /** Absent without --enable-fault-injection. */
   readonly faults?: FaultRegistry | undefined;
+  readonly bugs?: Partial<Registry>;
   readonly defer: (fn: () => void) => void;
   readonly tokens: TokenOptions;
   /** Undefined: this server's /openid/v1/jwks. */
@@ -146,7 +147,9 @@ export function assemble(options: ApiserverOptions): Apiserver {
     random,
     logger,
     faults,
+    isStale: (resourceVersion, revision) => resourceVersion !== String(revision),
     watchMetrics: new WatchMetrics(metrics),
+    ...options.bugs,
   };
   const bookmarks = new Bookmarks(watchCache, clock);
   const seats = options.inflight.readOnly + options.inflight.mutating;

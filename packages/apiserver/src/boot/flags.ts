@@ -1,4 +1,4 @@
-import type { FlagSpec, FlagValues } from '@wherry/daemon';
+import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
 
 /** The flags, with upstream's names and defaults. */
 export const flags = {
@@ -205,6 +205,7 @@ export const flags = {
     default: 'http://127.0.0.1:10257/healthz',
     help: 'health URL of the controller manager, for `kubectl get componentstatuses`',
   },
+  bug: bugFlag,
 } as const satisfies FlagSpec;
 
 export type ApiserverFlags = FlagValues<typeof flags>;

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { readYaml } from '@wherry/client';
-import { Health, type Host, pause } from '@wherry/daemon';
+import { bugParts, Health, type Host, pause } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
@@ -21,6 +21,7 @@ import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
 import { bootstrap } from './bootstrap.ts';
 import type { FrontProxy } from './bootstrap-objects.ts';
+import { bugs } from './bugs.ts';
 import { componentProbes } from './component-probes.ts';
 import type { ApiserverFlags } from './flags.ts';
 import { PostStartHooks } from './post-start-hooks.ts';
@@ -190,6 +191,7 @@ function assembleFromFlags(
     logger: host.logger,
     metrics: host.metrics,
     faults: host.faults?.registry,
+    bugs: bugParts(bugs, flags.bug, host.faults),
     health,
     defer: options.defer,
     tokens: {

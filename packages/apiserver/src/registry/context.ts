@@ -27,6 +27,8 @@ export interface Registry {
   readonly random: Random;
   readonly logger: Logger;
   readonly faults: FaultRegistry | undefined;
+  /** Whether an update's resourceVersion is not the stored object's. */
+  readonly isStale: (resourceVersion: string, revision: number) => boolean;
   readonly watchMetrics: WatchMetrics;
 }
 

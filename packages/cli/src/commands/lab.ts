@@ -1,3 +1,4 @@
+import { collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
 import type { RunFlags } from '../lab/run-lab.ts';
@@ -15,6 +16,12 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .description('list the experiments')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async (flags: { readonly output?: 'json' }) => (await actions()).list(context, flags.output));
+  const bugOption = new Option('--bug <name>', 'switch on one of "wherry lab bugs"; may be repeated');
+  group
+    .command('bugs')
+    .description('list the bugs that --bug switches on, and the experiments that show them')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
+    .action(async (flags: { readonly output?: 'json' }) => (await actions()).listBugs(context, flags.output));
   group
     .command('show <experiment>')
     .description('describe an experiment and its steps')
@@ -35,6 +42,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
         'use any Kubernetes cluster; only for experiments that need nothing but the API',
       ).conflicts('cluster'),
     )
+    .addOption(bugOption.argParser(collectArray).conflicts(['cluster', 'kubeconfig']))
     .option('--keep', 'leave the cluster running afterwards')
     .addOption(
       new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']),

@@ -54,6 +54,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
       ).choices(['ipv4', 'dual']),
     )
     .option('--enable-fault-injection', 'let "wherry fault" and the failure lab inject faults into the daemons')
+    .option('--bug <name>', 'switch on one of "wherry lab bugs"; "name-" switches it off', collectArray)
     .option('--vertical-pod-autoscaler', 'run the vertical pod autoscaler')
     .option('--no-vertical-pod-autoscaler', 'do not run it, or stop it (default)')
     .option('--port <port>', 'port of the API server, or of the balancer (default: 6443, or a free one)', parsePort)

@@ -5,6 +5,7 @@ import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { describeStep, experimentSchema } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
+import { bugs } from '../state/bugs.ts';
 import { allExperiments, findExperiment } from './experiments.ts';
 import { allRuns, findRun } from './runs.ts';
 
@@ -13,6 +14,12 @@ export function list(context: Context, output: 'json' | undefined): void {
   const rows = experiments.map(({ name, title }) => [name, title]);
   if (output === 'json') context.terminal.out(JSON.stringify(experiments, undefined, 2));
   else context.terminal.out(table(['NAME', 'WHAT HAPPENS'], rows));
+}
+
+export function listBugs({ terminal }: Context, output: 'json' | undefined): void {
+  const rows = bugs.map(({ name, what, experiment, invariant }) => [name, what, experiment, invariant ?? '-']);
+  if (output === 'json') terminal.out(JSON.stringify(bugs, undefined, 2));
+  else terminal.out(table(['NAME', 'WHAT IS WRONG', 'EXPERIMENT', 'VIOLATES'], rows));
 }
 
 export function show(context: Context, name: string): void {

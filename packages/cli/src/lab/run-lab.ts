@@ -33,6 +33,7 @@ export interface RunFlags {
   readonly cluster?: string;
   readonly kubeconfig?: string;
   readonly keep?: true;
+  readonly bug?: readonly string[];
   readonly output?: 'json';
   /** Set inside a container: the cluster of --cluster was created for this run. */
   readonly ownCluster?: true;
@@ -68,7 +69,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   const own = flags.cluster === undefined;
   const keepCluster = !own || flags.keep !== undefined;
   const layout = clusterLayout(context.home, flags.cluster ?? `lab-${experiment.name}`.slice(0, 30).replace(/-$/, ''));
-  if (own) await start(progress(context, flags), layout, experiment, flags.profile);
+  if (own) await start(progress(context, flags), layout, experiment, flags);
   // Ctrl-C aborts the experiment, but not the cleanup.
   const cleanupContext: Context = { ...progress(context, flags), signal: new AbortController().signal };
   const record = readContainerRecord(layout);
@@ -84,8 +85,9 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   if (!own) checkCluster(layout, experiment);
   const cluster = labCluster(cleanupContext, layout);
   const before = keepCluster ? await cluster.members() : [];
-  const { profile } = requireConfig(layout);
-  const where = own || flags.ownCluster ? `--profile ${profile}` : `--cluster ${flags.cluster}`;
+  const { profile, bugs = [] } = requireConfig(layout);
+  const clusterFlags = [`--profile ${profile}`, ...bugs.map((bug) => `--bug ${bug}`)].join(' ');
+  const where = own || flags.ownCluster ? clusterFlags : `--cluster ${flags.cluster}`;
   try {
     // Checked only now, because starting the cluster may have started the engine.
     if (experiment.steps.some((step) => step.kind === 'fault' && killsEngine(step.request))) requireOwnEngine(context);
@@ -93,6 +95,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
       cluster: labCluster(context, layout),
       faults: experimentFaults(context, layout, experiment),
       profile,
+      bugs,
       where,
     });
   } finally {
@@ -122,14 +125,14 @@ async function start(
   context: Context,
   layout: ClusterLayout,
   { cluster }: Experiment,
-  profile: RunFlags['profile'],
+  { profile, bug = [] }: RunFlags,
 ): Promise<void> {
   // Left by a killed run, so its state is unknown.
   if (existsSync(layout.folder)) await remove(context, layout);
   const { runUp } = await import('../operations/up.ts');
   // Suppress the "Next:" hints of `up`.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
-  await runUp(quiet, layout.name, { ...cluster, profile, enableFaultInjection: true, bindAddress: LOOPBACK });
+  await runUp(quiet, layout.name, { ...cluster, profile, bug, enableFaultInjection: true, bindAddress: LOOPBACK });
 }
 
 async function remove(context: Context, layout: ClusterLayout): Promise<void> {
@@ -160,6 +163,7 @@ interface RunTarget {
   readonly cluster: LabCluster;
   readonly faults: Faults;
   readonly profile: 'upstream' | 'fast';
+  readonly bugs?: readonly string[];
   /** The flags that select this cluster, for the command that repeats the run. */
   readonly where: string;
 }
@@ -168,7 +172,7 @@ async function execute(
   context: Context,
   experiment: Experiment,
   { name, seed, flags }: RunRequest,
-  { where, ...target }: RunTarget,
+  { where, bugs = [], ...target }: RunTarget,
 ): Promise<void> {
   const { terminal } = progress(context, flags);
   terminal.out(`${experiment.title}\n`);
@@ -183,13 +187,13 @@ async function execute(
     signal: context.signal,
     onStep: (step) => terminal.out(stepLine(step)),
   });
-  const { run, page } = await saveRun(context, result);
+  const { run, page } = await saveRun(context, { ...result, bugs });
   printResult(progress(context, flags), result);
   terminal.out(`\nReport: ${page}\nRun:    ${run}`);
   if (flags.output === 'json') {
     // The timeline can have 200,000 events; it is in the run's record.
     const { events: _events, writes: _writes, traffic: _traffic, spans: _spans, lanes: _lanes, ...summary } = result;
-    context.terminal.out(JSON.stringify({ run, report: page, ...summary }, undefined, 2));
+    context.terminal.out(JSON.stringify({ run, report: page, bugs, ...summary }, undefined, 2));
   }
   if (!result.held) process.exitCode = CHECK_FAILED;
 }

@@ -7,6 +7,7 @@ import { networksInUse } from '../nodes/network.ts';
 import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
 import { choosePorts, type PortRequest } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
+import { changeBugs } from '../state/bugs.ts';
 import {
   type ClusterConfig,
   checkFlags,
@@ -55,6 +56,9 @@ export async function configure(
     flags[component] ?? recorded?.[component] ?? 1;
   const etcd = chooseEtcd(flags, recorded, known.held);
   const extraFlags = changeExtraFlags(recorded?.extraFlags, flags);
+  const faultInjection = flags.enableFaultInjection ?? recorded?.faultInjection ?? false;
+  const bugs = changeBugs(recorded?.bugs, flags.bug);
+  if (bugs.length > 0 && !faultInjection) throw new Failure('--bug needs --enable-fault-injection');
   const counts = {
     stores: count('stores'),
     apiservers: count('apiservers'),
@@ -116,7 +120,8 @@ export async function configure(
     ...(recorded?.storeMembers === undefined ? {} : { storeMembers: recorded.storeMembers }),
     ...(reason === undefined ? {} : { hollowReason: reason }),
     profile: flags.profile ?? recorded?.profile ?? 'upstream',
-    ...((flags.enableFaultInjection ?? recorded?.faultInjection) === true ? { faultInjection: true } : {}),
+    ...(faultInjection ? { faultInjection } : {}),
+    ...(bugs.length === 0 ? {} : { bugs }),
     ...(verticalPodAutoscaler ? { verticalPodAutoscaler } : {}),
     ...(extraFlags === undefined ? {} : { extraFlags }),
     ...(bindAddress === ALL_ADDRESSES ? {} : { bindAddress }),

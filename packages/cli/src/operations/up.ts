@@ -33,6 +33,7 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   const seconds = ((clock.monotonicMs() - startedMs) / 1000).toFixed(1);
   terminal.err(`Cluster "${name}" is up (${seconds} s)\n`);
   if (summary.config.hollowReason !== undefined) terminal.err(hollowWarning(summary.config.hollowReason));
+  for (const bug of summary.config.bugs ?? []) terminal.err(`Warning: the bug ${bug} is switched on`);
   showSummary(context, summary, kubeconfig, readContainerRecord(layout)?.container);
 }
 

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { formatHostPort } from '@wherry/formats';
+import { bugs } from '../state/bugs.ts';
 import {
   type ClusterConfig,
   clusterCidrFlag,
@@ -40,7 +41,8 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
   if (config.faultInjection !== true) return specs;
   return specs.map((spec) => {
     const flag = `--enable-fault-injection=${faultSocket(layout, spec.name)}`;
-    return { ...spec, flags: [...spec.flags, flag] };
+    const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && config.bugs?.includes(name));
+    return { ...spec, flags: [...spec.flags, flag, ...own.map(({ name }) => `--bug=${name}`)] };
   });
 }
 

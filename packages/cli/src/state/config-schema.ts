@@ -132,6 +132,7 @@ const schema: JSONSchemaType<
     hollowReason: { type: 'string', nullable: true },
     profile: { type: 'string', enum: ['upstream', 'fast'] },
     faultInjection: { type: 'boolean', nullable: true },
+    bugs: { type: 'array', items: { type: 'string' }, nullable: true },
     verticalPodAutoscaler: { type: 'boolean', nullable: true },
     extraFlags: {
       type: 'object',

@@ -34,6 +34,7 @@ export interface ClusterConfig {
   readonly profile: Profile;
   /** Whether daemons accept injected faults; see docs/lab. */
   readonly faultInjection?: boolean;
+  readonly bugs?: readonly string[];
   /** Whether the vertical pod autoscaler runs; see docs/vertical-pod-autoscaling.md. */
   readonly verticalPodAutoscaler?: boolean;
   /** Daemon flags that override those that `up` generates. */
@@ -137,6 +138,7 @@ export interface UpFlags extends EtcdFlags, ExtraFlagChanges {
   readonly profile?: Profile;
   readonly ipFamily?: IpFamily;
   readonly enableFaultInjection?: boolean;
+  readonly bug?: readonly string[];
   readonly verticalPodAutoscaler?: boolean;
   readonly port?: number;
   readonly bindAddress?: string;

@@ -1,5 +1,5 @@
 import { type ApiObject, groupVersion, type Resource } from '@wherry/api';
-import { type ApiClient, EventRecorder, type QueueMetrics, type Regarding } from '@wherry/client';
+import { type ApiClient, EventRecorder, type OwnWrites, type QueueMetrics, type Regarding } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import type { PlannedEvent } from '../status/events.ts';
 import type { Caches } from './caches.ts';
@@ -20,6 +20,7 @@ export interface ControllerContext {
   /** Closes when this process stops leading. */
   readonly scope: Scope;
   readonly options: Options;
+  readonly OwnWrites?: typeof OwnWrites | undefined;
   readonly runHostCommand: RunHostCommand;
   /** The event recorder for one of upstream's component names, for example `deployment-controller`. */
   recorder(component: string): EventRecorder;

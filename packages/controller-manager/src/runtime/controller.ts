@@ -62,7 +62,7 @@ export class Controller {
     this.#name = name;
     this.logger = context.logger.child({ controller: name });
     this.queue = new WorkQueue(context.clock, backoff);
-    this.ownWrites = new OwnWrites(context.clock, this.logger, (key) => this.queue.add(key));
+    this.ownWrites = new (context.OwnWrites ?? OwnWrites)(context.clock, this.logger, (key) => this.queue.add(key));
   }
 
   /** Queues the keys that `keysOf` returns for each cached object and each later change (controller-runtime's Watches). */

@@ -35,6 +35,8 @@ export interface RunResult {
   /** `inconclusive`: the host was overloaded and no invariant was violated. Absent in old records, like `host`. */
   readonly verdict?: 'passed' | 'failed' | 'inconclusive';
   readonly host?: HostLoad;
+  /** The bugs that were switched on in the cluster. */
+  readonly bugs?: readonly string[];
 }
 
 interface Outcomes {

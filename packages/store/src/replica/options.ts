@@ -1,4 +1,5 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
+import type { Raft } from '../raft/raft.ts';
 import type { NodeId, RaftConfig } from '../raft/types.ts';
 import type { Disk } from '../wal/disk.ts';
 import type { Peers } from './peers.ts';
@@ -29,6 +30,7 @@ export const replicaDefaults = {
 } as const satisfies Partial<ReplicaOptions>;
 
 export interface ReplicaParts {
+  readonly Raft?: typeof Raft | undefined;
   readonly disk: Disk;
   readonly peers: Peers;
   readonly clock: Clock;

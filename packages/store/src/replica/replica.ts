@@ -126,7 +126,7 @@ export class Replica {
       checkQuorum: options.checkQuorum,
       random: () => random.next(),
     };
-    this.#raft = new Raft(config, recovered.persisted);
+    this.#raft = new (parts.Raft ?? Raft)(config, recovered.persisted);
     this.#known = { leader: NO_MEMBER, term: this.#raft.term, leading: false };
     this.#applier = new Applier(
       {

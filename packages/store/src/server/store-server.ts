@@ -21,6 +21,7 @@ import { lockDirectory } from '../wal/data-lock.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
 import type { WalIdentity } from '../wal/wal.ts';
+import type { BugParts } from './bugs.ts';
 import { listenForClients } from './client-listener.ts';
 import type { FramedSession } from './framed-session.ts';
 import { addStoreMetrics, measuredDisk } from './store-metrics.ts';
@@ -54,6 +55,7 @@ export interface StoreServerParts {
   readonly metrics: Metrics;
   readonly health: Health;
   readonly faults?: FaultInjector | undefined;
+  readonly bugs?: BugParts;
   readonly onFatal: (error: unknown) => void;
 }
 
@@ -82,7 +84,7 @@ function bootstrap(
 
 /** Recovers a member, connects it to its peers and serves clients. If a step fails, everything opened is closed. */
 export async function startStoreServer(options: StoreServerOptions, parts: StoreServerParts): Promise<StoreServer> {
-  const { clock, random, logger, metrics, health, faults, onFatal } = parts;
+  const { clock, random, logger, metrics, health, faults, bugs = {}, onFatal } = parts;
   const opened: (() => Promise<void>)[] = [];
   const close = async () => {
     for (const end of opened.splice(0).reverse()) await end();
@@ -91,7 +93,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     opened.push(await lockDirectory(options.dataDir, parts.pid));
     const real = await openRealDisk(join(options.dataDir, 'member'));
     const faulty = faults === undefined ? real : faultyDisk(real, faults.registry, clock);
-    const disk = measuredDisk(faulty, metrics, () => clock.monotonicMs());
+    const disk = measuredDisk(bugs.disk?.(faulty) ?? faulty, metrics, () => clock.monotonicMs());
     const recovered = await recoverMember(disk, (known) => bootstrap(options, known, parts), logger);
     opened.push(() => recovered.wal.close());
     checkDirectory(options, recovered);
@@ -112,9 +114,10 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     };
     const replica = Replica.resume(
       { clusterId: identity.clusterId, memberId, ...limits },
-      { disk, peers, clock, random, logger, onFatal },
-      recovered,
+      { disk, peers, clock, random, logger, onFatal, Raft: bugs.Raft },
+      { ...recovered, persisted: bugs.persisted?.(recovered.persisted) ?? recovered.persisted },
     );
+    if (bugs.read !== undefined) replica.read = bugs.read;
     opened.push(() => replica.close());
     opened.push(publishAttributes(replica, clock, options));
     addStoreMetrics(metrics, replica);

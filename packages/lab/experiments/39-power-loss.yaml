@@ -1,0 +1,30 @@
+title: The store loses power while its disk is behind
+learn: |
+  The store acknowledges a write only after fsync has returned. On a slow disk clients therefore wait, and when the store
+  dies, the writes that had not reached the disk are exactly those without an answer.
+
+  With --bug ack-before-fsync the clients do not wait, and the same crash loses acknowledged writes.
+steps:
+  - wait: [1s, 2s]
+  - fault: slow-disk
+    target: store
+    delay: 200ms
+    for: 60s
+    as: slow
+  - wait: 2s
+  - fault: kill
+    target: store
+    for: 60s
+    as: killed
+  - mend: slow
+  - mend: killed
+    as: restarted
+  - until: { writes: acknowledged }
+    as: written
+expect:
+  - what: from the restart until the next write
+    from: restarted
+    to: written
+    atMost: 15s
+    upstream: a restarted member recovers from its log, and loses no committed write
+    source: https://etcd.io/docs/v3.5/op-guide/failures/

@@ -1,0 +1,40 @@
+title: An API server is cut off together with the store's leader
+learn: |
+  A leader cannot know from its own state that it still leads. Before it answers a read, it asks a quorum (ReadIndex).
+  Cut off, it gets no confirmation, so the API server beside it answers no read while the majority accepts new writes.
+
+  With --bug read-without-read-index that API server keeps answering, with values that have been overwritten.
+cluster: { stores: 3, apiservers: 2 }
+steps:
+  - fault: kill
+    target: apiserver-2
+    for: 60s
+    as: killed
+    note: so that the writers use apiserver-1
+  - wait: 1s
+  - until: { writes: acknowledged }
+  - mend: killed
+  - wait: [2s, 3s]
+  - fault: cut
+    target: [apiserver-2, store-followers]
+    for: 90s
+    as: apart
+  - fault: cut
+    target: [store-leader, store-followers]
+    for: 90s
+    as: cut
+  - until: { leader: store, other: true }
+  - until: { writes: acknowledged }
+    as: written
+  - wait: 4s
+    note: apiserver-1 writes to the new leader, and apiserver-2 reaches only the old one
+  - mend: cut
+  - mend: apart
+  - until: { writes: acknowledged }
+expect:
+  - what: until the majority accepts writes
+    from: cut
+    to: written
+    atMost: 15s
+    upstream: the majority elects a leader and continues; the minority is unavailable
+    source: https://etcd.io/docs/v3.5/op-guide/failures/

@@ -1,0 +1,39 @@
+title: A controller's cache lags behind its own writes
+learn: |
+  The ReplicaSet controller counts pods in its cache, which shows the pods that it has just created only later. So it does
+  not plan again until the cache has caught up with its writes; upstream calls this expectations.
+
+  With --bug ignore-own-writes it counts too few, creates more, and then deletes the surplus. Kubernetes allows surplus
+  pods for a while, so no invariant is violated: the step that watches for them fails.
+steps:
+  - fault: stale-cache
+    target: apiserver
+    delay: 20ms
+    for: 60s
+    as: stale
+  - apply:
+      - apiVersion: apps/v1
+        kind: ReplicaSet
+        metadata: { name: lab-ten }
+        spec:
+          replicas: 10
+          selector: { matchLabels: { app: lab-ten } }
+          template:
+            metadata: { labels: { app: lab-ten } }
+            spec: { containers: [{ name: web, image: "wherry/echo:1" }] }
+    as: applied
+  - until: { event: 'lab-ten: 0 of 10 replicas exist', happened: true }
+    as: created
+  - wait: 3s
+  - mend: stale
+  - holds: { event: 'lab-ten: (1[1-9]|[2-9]\d|\d{3,}) of 10 replicas exist', happened: false }
+    for: 3s
+    note: the controller never finds more than ten pods
+  - delete: replicasets/lab-ten
+expect:
+  - what: until the pods are created
+    from: applied
+    to: created
+    atMost: 30s
+    upstream: a ReplicaSet creates and deletes pods until it has the desired number
+    source: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/
