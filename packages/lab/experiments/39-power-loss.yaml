@@ -1,4 +1,4 @@
-title: The store loses power while its disk is behind
+title: The control plane loses power while the store's disk is slow
 learn: |
   The store acknowledges a write only after fsync has returned. On a slow disk clients therefore wait, and when the store
   dies, the writes that had not reached the disk are exactly those without an answer.
@@ -13,7 +13,7 @@ steps:
     as: slow
   - wait: 2s
   - fault: kill
-    target: store
+    target: store,apiserver
     for: 60s
     as: killed
   - mend: slow
@@ -25,6 +25,6 @@ expect:
   - what: from the restart until the next write
     from: restarted
     to: written
-    atMost: 15s
+    atMost: 30s
     upstream: a restarted member recovers from its log, and loses no committed write
     source: https://etcd.io/docs/v3.5/op-guide/failures/

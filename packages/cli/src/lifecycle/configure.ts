@@ -7,7 +7,7 @@ import { networksInUse } from '../nodes/network.ts';
 import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
 import { choosePorts, type PortRequest } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
-import { changeBugs } from '../state/bugs.ts';
+import { changeBugs, bugs as knownBugs } from '../state/bugs.ts';
 import {
   type ClusterConfig,
   checkFlags,
@@ -59,6 +59,8 @@ export async function configure(
   const faultInjection = flags.enableFaultInjection ?? recorded?.faultInjection ?? false;
   const bugs = changeBugs(recorded?.bugs, flags.bug);
   if (bugs.length > 0 && !faultInjection) throw new Failure('--bug needs --enable-fault-injection');
+  if (etcd !== undefined && knownBugs.some(({ name, daemon }) => daemon === 'store' && bugs.includes(name)))
+    throw new Failure('Cannot switch on a bug of the store: this cluster uses an external etcd');
   const counts = {
     stores: count('stores'),
     apiservers: count('apiservers'),

@@ -281,3 +281,8 @@ test('daemons accept injected faults only if that is enabled', () => {
   expect(injectionFlags({ faultInjection: true })).toContain('--enable-fault-injection=/home/lab/run/store-1.sock');
   expect(injectionFlags({ faultInjection: true })).toHaveLength(specsOf().length);
 });
+
+test('a bug is passed only to the daemons that have it', () => {
+  const specs = specsOf({ faultInjection: true, bugs: ['forget-vote'] });
+  expect(specs.filter(({ flags }) => flags.includes('--bug=forget-vote')).map(({ name }) => name)).toEqual(['store-1']);
+});
