@@ -7,20 +7,7 @@ learn: |
   With --bug forget-vote it votes again, and the term has two leaders.
 cluster: { stores: 3 }
 steps:
-  - fault: kill
-    target: store-leader
-    for: 60s
-    as: first
-    note: the survivor with the lower ID wins, so that the leader will later campaign before the voter
-  - until: { leader: store, other: true }
-  - mend: first
-  - wait: 2s
-  - fault: pause
-    target: apiserver
-    for: 3m
-    as: quiet
-    note: without writes all logs become equal
-  - wait: 2s
+  - wait: [1s, 2s]
   - fault: clock
     target: store
     rate: 0.02
@@ -32,11 +19,22 @@ steps:
     delay: 3s
     for: 3m
     as: delayed
+  - fault: cut
+    target: [store-leader, store-followers]
+    for: 3m
+    as: cut
+  - wait: 1s
+    note: the leader's log grows longer than the others, so that later only it can win
+  - fault: pause
+    target: apiserver
+    for: 3m
+    as: quiet
   - fault: kill
     target: store-leader
     for: 3m
     as: absent
     note: this member misses the election
+  - mend: cut
   - until: { leader: store, other: true }
     within: 60s
   - fault: kill
