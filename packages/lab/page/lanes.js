@@ -119,13 +119,20 @@ function paintCurve(view, run, { lane, curve, bottom }) {
 }
 
 /** The numbers of the story. Those that would cover each other move right, with a line to their time on the line of events. */
-function paintBeats(view, { beats, beatsY: y, dotsY }) {
+function paintStatements(view, { statements, statementsY: y, dotsY }) {
   const { pen, colour, x, left, right } = view;
-  const shown = beats.filter(({ atMs }) => x(atMs) >= left - 1 && x(atMs) <= right + 1).sort((a, b) => a.atMs - b.atMs);
+  const shown = statements
+    .filter(({ atMs }) => x(atMs) >= left - 1 && x(atMs) <= right + 1)
+    .sort((a, b) => a.atMs - b.atMs);
   const isWide = right - left > 600;
-  const places = shown.map((beat) => {
-    const label = isWide ? (beat.label ?? '') : '';
-    return { beat, label, x: x(beat.atMs), width: 20 + (label === '' ? 0 : pen.measureText(label).width + 10) };
+  const places = shown.map((statement) => {
+    const label = isWide ? (statement.label ?? '') : '';
+    return {
+      statement,
+      label,
+      x: x(statement.atMs),
+      width: 20 + (label === '' ? 0 : pen.measureText(label).width + 10),
+    };
   });
   let free = left + 10;
   for (const place of places) {
@@ -137,16 +144,16 @@ function paintBeats(view, { beats, beatsY: y, dotsY }) {
     place.x = Math.min(place.x, free - place.width);
     free = place.x;
   }
-  for (const { beat, x: at } of places) {
-    pen.strokeStyle = colour(`--${beat.phase}`);
+  for (const { statement, x: at } of places) {
+    pen.strokeStyle = colour(`--${statement.phase}`);
     pen.lineWidth = 1.25;
     pen.beginPath();
     pen.moveTo(at, y + 7);
-    pen.lineTo(x(beat.atMs), dotsY);
+    pen.lineTo(x(statement.atMs), dotsY);
     pen.stroke();
   }
-  for (const { beat, label, x: at, width } of places) {
-    pen.fillStyle = colour(`--${beat.phase}`);
+  for (const { statement, label, x: at, width } of places) {
+    pen.fillStyle = colour(`--${statement.phase}`);
     pen.beginPath();
     pen.roundRect(at - 9, y - 9, width - 2, 18, 9);
     pen.fill();
@@ -155,11 +162,11 @@ function paintBeats(view, { beats, beatsY: y, dotsY }) {
     pen.save();
     pen.font = 'bold 11px system-ui, sans-serif';
     pen.textAlign = 'center';
-    pen.fillText(beat.number, at, y + 0.5);
+    pen.fillText(statement.number, at, y + 0.5);
     pen.restore();
   }
-  return places.map(({ beat, x: at }) => ({ x: at, y, beat }));
+  return places.map(({ statement, x: at }) => ({ x: at, y, statement }));
 }
 
 // biome-ignore lint/correctness/noUnusedVariables: timeline.js uses it; the page joins the scripts.
-const paint = { span: paintSpan, band: paintBand, curve: paintCurve, beats: paintBeats };
+const paint = { span: paintSpan, band: paintBand, curve: paintCurve, statements: paintStatements };

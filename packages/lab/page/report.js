@@ -1,11 +1,11 @@
 // The report of one run. Loaded after timeline.js.
 const run = JSON.parse(document.getElementById('run').textContent);
 run.own = ['writes', ...(run.traffic === undefined ? [] : ['traffic']), 'lab'];
-// Beats are numbered through all episodes.
-run.beats = run.story.episodes.flatMap(({ beats, fromMs }) =>
-  beats.map((beat) => Object.assign(beat, { sinceMs: fromMs })),
+// Statements are numbered through all episodes.
+run.statements = run.story.episodes.flatMap(({ statements, fromMs }) =>
+  statements.map((statement) => Object.assign(statement, { sinceMs: fromMs })),
 );
-for (const [index, beat] of run.beats.entries()) beat.number = index + 1;
+for (const [index, statement] of run.statements.entries()) statement.number = index + 1;
 const root = document.getElementById('report');
 const timeline = new Timeline(run);
 const since = (atMs) => timeline.since(atMs);
@@ -40,11 +40,11 @@ function head() {
   ];
 }
 
-function beatItem(beat) {
-  const { number, phase, atMs, sinceMs, lane, text } = beat;
+function statementItem(statement) {
+  const { number, phase, atMs, sinceMs, lane, text } = statement;
   const show = () => {
     timeline.show(0, timeline.lengthMs);
-    timeline.choose({ beat });
+    timeline.choose({ statement });
     timeline.event.scrollIntoView({ behavior: 'smooth', block: 'end' });
   };
   const first = phase === 'fault' ? `at ${time(atMs - run.startedMs)}` : 'throughout';
@@ -52,7 +52,7 @@ function beatItem(beat) {
   const who = { writes: 'API clients', traffic: 'app users' }[lane] ?? lane.replace(/^node /, '');
   return make(
     'button',
-    { type: 'button', class: 'beat', onclick: show },
+    { type: 'button', class: 'statement', onclick: show },
     make('b', {}, String(number)),
     make('span', { class: 'when' }, when),
     make('span', { class: 'who' }, who),
@@ -62,9 +62,9 @@ function beatItem(beat) {
 
 function story() {
   const { episodes, untold } = run.story;
-  const told = episodes.flatMap(({ beats }, index) => {
+  const told = episodes.flatMap(({ statements }, index) => {
     const sections = Object.entries(phases).map(([phase, [title, nothing]]) => {
-      const items = beats.filter((beat) => beat.phase === phase).map(beatItem);
+      const items = statements.filter((statement) => statement.phase === phase).map(statementItem);
       const content = items.length > 0 ? items : [make('p', { class: 'soft small' }, nothing)];
       return make('section', { style: `--phase: var(--${phase})` }, make('h3', {}, title), make('div', {}, ...content));
     });
@@ -170,4 +170,6 @@ function rerunSection() {
 root.append(...head(), ...story(), ...timeline.elements(), ...lesson());
 root.append(...expectations(), ...invariants(), ...steps(), ...rerunSection());
 const first = run.story.episodes.find(({ chainEnd }) => chainEnd !== undefined);
-timeline.choose(first === undefined ? { beat: run.beats[0] } : { index: first.chainEnd, sinceMs: first.fromMs });
+timeline.choose(
+  first === undefined ? { statement: run.statements[0] } : { index: first.chainEnd, sinceMs: first.fromMs },
+);

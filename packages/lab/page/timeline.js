@@ -42,9 +42,9 @@ const CAUSES_MAX = 20;
 /** Drawn on a canvas: each pixel of a lane is painted at most once per kind, so 100,000 events stay responsive. */
 // biome-ignore lint/correctness/noUnusedVariables: live.js and report.js use it; the page joins the scripts.
 class Timeline {
-  /** @param run the times, lanes, events, spans, bands and numbered beats to draw; `add` appends more events */
+  /** @param run the times, lanes, events, spans, bands and numbered statements to draw; `add` appends more events */
   constructor(run) {
-    this.run = { bands: [], beats: [], ...run };
+    this.run = { bands: [], statements: [], ...run };
     const others = [...this.run.bands, ...run.events, ...run.spans].map(({ lane }) => lane);
     this.lanes = [...new Set([...run.own, ...run.lanes, ...others])];
     this.quiet = new Set(run.story === undefined ? [] : this.quietLanes());
@@ -71,12 +71,12 @@ class Timeline {
 
   /** The daemons and pods to which nothing happened. */
   quietLanes() {
-    const { events, spans, bands, beats, own, startedMs, endedMs } = this.run;
+    const { events, spans, bands, statements, own, startedMs, endedMs } = this.run;
     const active = [
       ...events.filter(({ atMs, kind }) => atMs > startedMs && kind !== 'other'),
       ...spans.filter(({ lane, fromMs, toMs }) => lane.startsWith('node ') || fromMs > startedMs || toMs < endedMs),
       ...bands,
-      ...beats,
+      ...statements,
     ];
     const busy = new Set([...own, ...active.map(({ lane }) => lane)]);
     return this.lanes.filter((lane) => !busy.has(lane));
@@ -157,12 +157,12 @@ class Timeline {
     const lanes = this.lanes.filter((lane) => !this.folded || !this.quiet.has(lane));
     const rows = lanes.flatMap((lane) => {
       const of = (all) => all.filter((each) => each.lane === lane);
-      const row = { lane, name: lane, spans: of(run.spans), beats: of(run.beats) };
+      const row = { lane, name: lane, spans: of(run.spans), statements: of(run.statements) };
       row.bands = of(run.bands).sort((a, b) => a.fromMs - b.fromMs);
       if (!run.own.includes(lane) || lane === 'lab') return [row];
       const what = lane === 'writes' ? 'API writes' : 'App requests';
       const rates = { ...row, name: `${what}: ok, failed`, curve: 'rates' };
-      const latency = { ...row, name: `${what}: latency`, curve: 'latency', beats: [] };
+      const latency = { ...row, name: `${what}: latency`, curve: 'latency', statements: [] };
       return run[lane].tookMs === undefined ? [rates] : [rates, latency];
     });
     let y = AXIS;
@@ -176,9 +176,9 @@ class Timeline {
         ends[line] = toMs;
         return line;
       });
-      const below = row.top + ends.length * LINE + (row.beats.length > 0 ? DOTS : 0);
+      const below = row.top + ends.length * LINE + (row.statements.length > 0 ? DOTS : 0);
       const hasDots = !/^(pod|node) /.test(row.lane);
-      row.beatsY = row.top + ends.length * LINE + 12;
+      row.statementsY = row.top + ends.length * LINE + 12;
       row.dotsY = below + (hasDots ? DOTS / 2 : 6);
       row.barY = below + (hasDots ? DOTS - 1 : 4);
       row.bottom = row.curve ? below + CURVE : row.barY + (row.spans.length > 0 ? BAR + 3 : 1);
@@ -228,7 +228,7 @@ class Timeline {
     const dotsY = new Map(this.rows.map((row) => [row.lane, row.dotsY]));
     this.chain(view, dotsY);
     this.dots(view, dotsY);
-    this.numbers = this.rows.flatMap((row) => paint.beats(view, row));
+    this.numbers = this.rows.flatMap((row) => paint.statements(view, row));
     pen.restore();
     for (const row of this.rows) this.name(view, row);
   }
@@ -294,11 +294,11 @@ class Timeline {
   }
 
   /** From the first cause to the event itself. A chain of the story does not reach back before its fault. */
-  causesOf({ index, beat, sinceMs = beat?.sinceMs ?? 0 }) {
+  causesOf({ index, statement, sinceMs = statement?.sinceMs ?? 0 }) {
     const { events } = this.run;
     const chain = [];
     for (
-      let next = events[index ?? beat?.event];
+      let next = events[index ?? statement?.event];
       next !== undefined && next.atMs >= sinceMs && chain.length < CAUSES_MAX && !chain.includes(next);
       next = events[next.cause]
     )
@@ -306,7 +306,7 @@ class Timeline {
     return chain;
   }
 
-  /** Selects an event by `index`, a `beat` of the story, or a `period`. It stays selected when the pointer leaves. */
+  /** Selects an event by `index`, a `statement` of the story, or a `period`. It stays selected when the pointer leaves. */
   choose(target) {
     this.chosen = target;
     this.showDetails(target);
@@ -322,8 +322,8 @@ class Timeline {
     const lines = chain.map(({ atMs, lane, text, details }, at) =>
       line(this.since(atMs), lane, text, at === chain.length - 1 ? details : []),
     );
-    const { beat, period } = target;
-    if (beat && lines.length === 0) lines.push(line(this.since(beat.atMs), beat.lane, beat.text));
+    const { statement, period } = target;
+    if (statement && lines.length === 0) lines.push(line(this.since(statement.atMs), statement.lane, statement.text));
     if (period)
       lines.push(
         line(`${this.since(period.fromMs)} to ${this.since(period.toMs)}`, period.lane, period.label ?? period.what),
@@ -334,7 +334,7 @@ class Timeline {
 
   hover(x, y) {
     const target = this.nearest(x, y);
-    const under = target.index ?? target.beat ?? target.period;
+    const under = target.index ?? target.statement ?? target.period;
     if (under === this.under) return;
     this.under = under;
     this.canvas.style.cursor = under === undefined ? '' : 'pointer';

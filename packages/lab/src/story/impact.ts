@@ -1,11 +1,11 @@
 import type { RunResult } from '../run/result.ts';
-import { type Beat, counted, isWithin, type Period, roughly } from './beat.ts';
+import { counted, isWithin, type Period, roughly, type Statement } from './statement.ts';
 
 /** The lab writes about thirty times a second, so a gap this long is an outage. */
 const PAUSE_MS = 1_000;
 
 /** What the lab's writers saw in this period, and when their trouble ended. */
-export function writeBeats({ writes, endedMs }: RunResult, period: Period): readonly Beat[] {
+export function writeStatements({ writes, endedMs }: RunResult, period: Period): readonly Statement[] {
   const { acknowledgedMs } = writes;
   const failed = writes.failedMs.filter((atMs) => isWithin(period, atMs));
   const times = [
@@ -20,7 +20,7 @@ export function writeBeats({ writes, endedMs }: RunResult, period: Period): read
   const gapMs = gap.toMs - gap.fromMs;
   const isPause = gapMs >= PAUSE_MS;
   const failures = failed.length === 0 ? 'No write failed' : `${counted(failed.length, 'write')} failed`;
-  const impact: Beat = {
+  const impact: Statement = {
     phase: 'impact',
     atMs: isPause ? gap.fromMs : (failed[0] ?? period.fromMs),
     lane: 'writes',
@@ -36,7 +36,7 @@ export function writeBeats({ writes, endedMs }: RunResult, period: Period): read
 }
 
 /** What the application's users saw of the requests that they sent in this period. */
-export function trafficBeats({ traffic }: RunResult, period: Period): readonly Beat[] {
+export function trafficStatements({ traffic }: RunResult, period: Period): readonly Statement[] {
   const within = (times: readonly number[] = []) =>
     times.filter((atMs) => isWithin(period, atMs)).sort((a, b) => a - b);
   const [answered, failed] = [within(traffic?.acknowledgedMs), within(traffic?.failedMs)];

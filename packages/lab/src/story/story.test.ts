@@ -28,7 +28,7 @@ const record = (more) => ({
 });
 const told = (more, ...phases) =>
   tellStory(record(more))
-    .episodes.flatMap(({ beats }) => beats)
+    .episodes.flatMap(({ statements }) => statements)
     .filter(({ phase }) => phases.length === 0 || phases.includes(phase))
     .map(({ phase, atMs, lane, text }) => `${phase} ${atMs} ${lane}: ${text}`);
 
@@ -242,5 +242,5 @@ test.each([
 test('a report carries its story, and text from the cluster cannot end the script element', () => {
   const html = renderReport(record({ events: [logs(2000, 'dns', 'problem', '</script>')] }), { css: '', scripts: [] });
   const { story } = JSON.parse(/id="run">(.*?)<\/script>/s.exec(html)[1]);
-  expect(story.episodes[0].beats[1].text).toContain('</script>');
+  expect(story.episodes[0].statements[1].text).toContain('</script>');
 });

@@ -1,14 +1,14 @@
 import type { TimelineEvent } from '../record/event.ts';
 import type { Outage, RunResult } from '../run/result.ts';
 import { describeOutage, listed } from './bands.ts';
-import { type Beat, causesIn, isWithin, kindOf, type Period, phases, roughly } from './beat.ts';
-import { daemonBeats } from './daemon-beats.ts';
-import { trafficBeats, writeBeats } from './impact.ts';
+import { daemonStatements } from './daemon-statements.ts';
+import { trafficStatements, writeStatements } from './impact.ts';
+import { causesIn, isWithin, kindOf, type Period, phases, roughly, type Statement } from './statement.ts';
 
 /** Faults that overlap, and what followed until the next fault. */
 export interface Episode extends Period {
-  /** By phase, and within a phase by time. A phase of which the record shows nothing has no beat. */
-  readonly beats: readonly Beat[];
+  /** By phase, and within a phase by time. A phase of which the record shows nothing has no statement. */
+  readonly statements: readonly Statement[];
   /** Index of the event at the end of the longest chain of causes within the episode. */
   readonly chainEnd?: number;
 }
@@ -27,8 +27,8 @@ export function tellStory(run: RunResult): Story {
   if (groups.length === 0) return { episodes: stepEpisode(run), untold: 0 };
   const episodes = groups.slice(0, EPISODES_MAX).map((outages, index) => {
     const period = { fromMs: outages[0]?.fromMs ?? 0, toMs: groups[index + 1]?.[0]?.fromMs ?? run.endedMs + 1 };
-    const beats = outages.flatMap((outage) => outageBeats(run, outage, period));
-    return episode(run, period, beats, []);
+    const statements = outages.flatMap((outage) => outageStatements(run, outage, period));
+    return episode(run, period, statements, []);
   });
   return { episodes, untold: groups.length - episodes.length };
 }
@@ -52,7 +52,7 @@ function stepEpisode(run: RunResult): readonly Episode[] {
   const requests = run.events.filter(
     ({ kind, text, atMs }) => kind === 'request' && !text.startsWith('system:') && atMs >= startedMs && atMs <= endedMs,
   );
-  const fault: Beat = {
+  const fault: Statement = {
     phase: 'fault',
     atMs: startedMs,
     lane: 'lab',
@@ -61,12 +61,12 @@ function stepEpisode(run: RunResult): readonly Episode[] {
   return [episode(run, { fromMs: startedMs, toMs: run.endedMs + 1 }, [fault], requests)];
 }
 
-function outageBeats(run: RunResult, outage: Outage, period: Period): readonly Beat[] {
+function outageStatements(run: RunResult, outage: Outage, period: Period): readonly Statement[] {
   const { what, members, fromMs, toMs } = outage;
   const [lane = 'lab'] = members;
-  const beats: Beat[] = [{ phase: 'fault', atMs: fromMs, lane, text: describeOutage(outage) }];
-  if (toMs >= run.endedMs) return beats;
-  beats.push({
+  const statements: Statement[] = [{ phase: 'fault', atMs: fromMs, lane, text: describeOutage(outage) }];
+  if (toMs >= run.endedMs) return statements;
+  statements.push({
     phase: 'recovery',
     atMs: toMs,
     lane,
@@ -84,13 +84,13 @@ function outageBeats(run: RunResult, outage: Outage, period: Period): readonly B
       each.details?.includes('leader: 0') === false,
   );
   const follows = run.events[event];
-  if (follows === undefined) return beats;
+  if (follows === undefined) return statements;
   const text = `Follows the leader of ${follows.text.replace('follower in ', '')}.`;
-  return [...beats, { phase: 'recovery', atMs: follows.atMs, lane: follows.lane, text, event }];
+  return [...statements, { phase: 'recovery', atMs: follows.atMs, lane: follows.lane, text, event }];
 }
 
 /** Nodes that were NotReady and are Ready again, and the pods that the story's reactions created. */
-function readyBeats(run: RunResult, period: Period, reactions: readonly Beat[]): readonly Beat[] {
+function readyStatements(run: RunResult, period: Period, reactions: readonly Statement[]): readonly Statement[] {
   const ready = run.spans.filter(({ good, fromMs }) => good && isWithin(period, fromMs));
   const nodes = ready.filter(
     ({ lane, fromMs }) =>
@@ -102,15 +102,16 @@ function readyBeats(run: RunResult, period: Period, reactions: readonly Beat[]):
   const pod = ready.find(({ lane, what }) => what.startsWith('ready') && created.includes(lane.replace('pod ', '')));
   const [node] = nodes.toSorted((a, b) => a.fromMs - b.fromMs);
   const names = [...new Set(nodes.map(({ lane }) => lane.replace('node ', '')))];
-  const beats: Beat[] = [];
-  if (pod) beats.push({ phase: 'recovery', atMs: pod.fromMs, lane: pod.lane, text: `The new pod is ${pod.what}.` });
+  const statements: Statement[] = [];
+  if (pod)
+    statements.push({ phase: 'recovery', atMs: pod.fromMs, lane: pod.lane, text: `The new pod is ${pod.what}.` });
   if (node)
-    beats.push({ phase: 'recovery', atMs: node.fromMs, lane: node.lane, text: `Ready again: ${listed(names)}.` });
-  return beats;
+    statements.push({ phase: 'recovery', atMs: node.fromMs, lane: node.lane, text: `Ready again: ${listed(names)}.` });
+  return statements;
 }
 
 /** The repairs that only an operator can make. */
-function repairBeats({ steps }: RunResult, period: Period): readonly Beat[] {
+function repairStatements({ steps }: RunResult, period: Period): readonly Statement[] {
   return steps.flatMap(({ what, problem, endedMs }) => {
     const command = /wherry store (recover|snapshot restore)/.exec(what)?.[0];
     if (command === undefined || problem !== undefined || what.endsWith('(is refused)')) return [];
@@ -120,7 +121,7 @@ function repairBeats({ steps }: RunResult, period: Period): readonly Beat[] {
 }
 
 /** The first time that a daemon began to lead while another of its kind had not stepped down. */
-function twoLeaders({ spans }: RunResult, period: Period): readonly Beat[] {
+function twoLeaders({ spans }: RunResult, period: Period): readonly Statement[] {
   const leaders = spans.filter(({ what }) => what.startsWith('leads'));
   for (const { lane, fromMs, toMs } of leaders.filter((span) => isWithin(period, span.fromMs))) {
     const old = leaders.find(
@@ -133,24 +134,29 @@ function twoLeaders({ spans }: RunResult, period: Period): readonly Beat[] {
   return [];
 }
 
-function episode(run: RunResult, period: Period, given: readonly Beat[], roots: readonly TimelineEvent[]): Episode {
-  const daemons = daemonBeats(run, period, roots);
-  const causesOf = ({ event = -1 }: Beat) => {
+function episode(
+  run: RunResult,
+  period: Period,
+  given: readonly Statement[],
+  roots: readonly TimelineEvent[],
+): Episode {
+  const daemons = daemonStatements(run, period, roots);
+  const causesOf = ({ event = -1 }: Statement) => {
     const last = run.events[event];
     return last === undefined ? [] : causesIn(run.events, last, period).slice(1);
   };
   // A plan is logged after its writes, and so sometimes after their effects. No effect is told before its cause.
-  const orderMs = (beat: Beat) => Math.max(beat.atMs, ...causesOf(beat).map(({ atMs }) => atMs));
-  const depth = (a: Beat, b: Beat) => causesOf(a).length - causesOf(b).length;
-  const beats = [
+  const orderMs = (statement: Statement) => Math.max(statement.atMs, ...causesOf(statement).map(({ atMs }) => atMs));
+  const depth = (a: Statement, b: Statement) => causesOf(a).length - causesOf(b).length;
+  const statements = [
     ...given,
     ...daemons,
-    ...repairBeats(run, period),
+    ...repairStatements(run, period),
     ...twoLeaders(run, period),
-    ...writeBeats(run, period),
-    ...trafficBeats(run, period),
-    ...readyBeats(run, period, daemons),
+    ...writeStatements(run, period),
+    ...trafficStatements(run, period),
+    ...readyStatements(run, period, daemons),
   ].sort((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase) || orderMs(a) - orderMs(b) || depth(a, b));
   const chainEnd = daemons.toSorted(depth).at(-1)?.event;
-  return { ...period, beats, ...(chainEnd !== undefined && { chainEnd }) };
+  return { ...period, statements, ...(chainEnd !== undefined && { chainEnd }) };
 }

@@ -3,8 +3,8 @@ import type { TimelineEvent } from '../record/event.ts';
 
 export const phases = ['fault', 'detection', 'reaction', 'impact', 'recovery'] as const;
 
-/** One statement of a story. It says only what the record shows. */
-export interface Beat {
+/** One line of a story. It says only what the record shows. */
+export interface Statement {
   readonly phase: (typeof phases)[number];
   readonly atMs: number;
   /** The lane of the timeline: a daemon, `node a`, `pod a`, `writes`, `traffic` or `lab`. */

@@ -1,10 +1,10 @@
 import type { TimelineEvent } from '../record/event.ts';
 import type { RunResult } from '../run/result.ts';
-import { type Beat, causesIn, counted, isWithin, kindOf, type Period, roughly } from './beat.ts';
+import { causesIn, counted, isWithin, kindOf, type Period, roughly, type Statement } from './statement.ts';
 
-/** Turns the first event whose text matches into a beat, or for a recovery the last. */
+/** Turns the first event whose text matches into a statement, or for a recovery the last. */
 interface Rule {
-  readonly phase: Beat['phase'];
+  readonly phase: Statement['phase'];
   readonly pattern: RegExp;
   readonly label?: string;
   readonly when?: (event: TimelineEvent, run: RunResult, period: Period) => boolean;
@@ -109,29 +109,35 @@ const rules: readonly Rule[] = [
 
 /**
  * What daemons detected and did in this period. A controller's decision counts only if its chain of causes leads to
- * one of those beats or to one of `roots`: to come after a fault is not to come from it.
+ * one of those statements or to one of `roots`: to come after a fault is not to come from it.
  */
-export function daemonBeats(run: RunResult, period: Period, roots: readonly TimelineEvent[]): readonly Beat[] {
+export function daemonStatements(
+  run: RunResult,
+  period: Period,
+  roots: readonly TimelineEvent[],
+): readonly Statement[] {
   // The leaders from before the run are recorded at its first instant.
   const events = run.events.filter(
     ({ atMs, lane }) => lane !== 'lab' && atMs > run.startedMs && isWithin(period, atMs),
   );
-  const beat = (phase: Beat['phase'], event: TimelineEvent, text: string, label?: string): Beat => {
+  const statement = (phase: Statement['phase'], event: TimelineEvent, text: string, label?: string): Statement => {
     const { atMs, lane } = event;
     return { phase, atMs, lane, text, event: run.events.indexOf(event), ...(label !== undefined && { label }) };
   };
   const told = new Set<TimelineEvent>();
-  const beats = rules.flatMap(({ phase, pattern, label, when, say }) => {
+  const statements = rules.flatMap(({ phase, pattern, label, when, say }) => {
     const all = events.filter((event) => pattern.test(event.text) && (when?.(event, run, period) ?? true));
     for (const event of all) told.add(event);
     const one = phase === 'recovery' ? all.at(-1) : all[0];
-    return one === undefined ? [] : [beat(phase, one, say(pattern.exec(one.text) ?? [], one, all), label)];
+    return one === undefined ? [] : [statement(phase, one, say(pattern.exec(one.text) ?? [], one, all), label)];
   });
 
   const warning = events.find(({ kind, text }) => kind === 'problem' && text !== 'fault injection is enabled');
-  if (warning !== undefined && !beats.some(({ phase }) => phase === 'detection')) {
+  if (warning !== undefined && !statements.some(({ phase }) => phase === 'detection')) {
     const detail = warning.details?.[0] === undefined ? '' : ` (${warning.details[0]})`;
-    beats.push(beat('detection', warning, `Logs the first warning after the fault: ${warning.text}${detail}.`));
+    statements.push(
+      statement('detection', warning, `Logs the first warning after the fault: ${warning.text}${detail}.`),
+    );
   }
 
   const plans = events.filter((event) => event.kind === 'plan' && !told.has(event) && mainAction(event) !== undefined);
@@ -144,7 +150,7 @@ export function daemonBeats(run: RunResult, period: Period, roots: readonly Time
       isWithin({ ...period, toMs: elected.atMs }, run.events[cause]?.atMs ?? 0),
   );
   if (firstPlan !== undefined)
-    beats.push(beat('reaction', firstPlan, `Catches up as the new leader. ${describePlan(firstPlan)}`));
+    statements.push(statement('reaction', firstPlan, `Catches up as the new leader. ${describePlan(firstPlan)}`));
 
   const causes = new Set([...told, ...roots]);
   const caused = plans.filter(
@@ -154,8 +160,8 @@ export function daemonBeats(run: RunResult, period: Period, roots: readonly Time
   // It repeats what the EndpointSlice controller does.
   byController.delete('endpoints-controller');
   for (const [first] of [...byController.values()].slice(0, FOLLOWERS_MAX))
-    if (first !== undefined) beats.push(beat('reaction', first, describePlan(first)));
-  return beats;
+    if (first !== undefined) statements.push(statement('reaction', first, describePlan(first)));
+  return statements;
 }
 
 /** A plan's last action other than a status update. The kubelet's earlier ones only prepare for it. */
