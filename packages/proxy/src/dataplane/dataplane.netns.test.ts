@@ -395,7 +395,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
         rule({ kind: 'forward', endpoints: moved }, { protocol: 'udp' }),
         rule(to('pod2'), { protocol: 'udp', serving: moved }),
       ];
-      const script = `const s = require('dgram').createSocket('${family === 'IPv4' ? 'udp4' : 'udp6'}'); s.bind(40000, () => console.log('bound')); s.on('message', (m) => process.stdout.write(String(m) + '\\n')); s.on('error', () => 0);
+      const script = `const s = require('dgram').createSocket('${family === 'IPv4' ? 'udp4' : 'udp6'}'); s.bind(0, () => console.log('bound')); s.on('message', (m) => process.stdout.write(String(m) + '\\n')); s.on('error', () => 0);
       process.stdin.on('data', () => s.send('x', 80, '${clusterIp}'));`;
       await world.call('resync', [step[0] as ServiceRule]);
       const client = world.spawn('pod3', script);
