@@ -223,7 +223,10 @@ export const policies: Record<string, Scenario> = {
   'disruption-lost-owner': {
     async play(p) {
       const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'absent', uid: 'x', controller: true };
-      await p.create(pod('a', 'a', {}, { ownerReferences: [owner], ...held, ...slowStop }));
+      // Running first: with the owner from the start, the garbage collector would race with the scheduler.
+      await p.create(pod('a', 'a', {}, { ...held, ...slowStop }));
+      await p.settle();
+      await p.patch('Pod/a', { metadata: { ownerReferences: [owner] } });
       await p.settle();
       await p.create(budget('lost', 'a', { maxUnavailable: 1 }));
       await p.settle();
