@@ -30,6 +30,11 @@ const accepted: readonly AcceptedDifference[] = [
     reason: 'containerd 1.6 does not report the user; `id` in the container is compared',
   },
   {
+    difference: /^event only official: Warning FailedMount .* not registered/,
+    cases: /^delete-without-volume$/,
+    reason: 'Upstream may retry the mount of a deleted pod after it has stopped watching the ConfigMap',
+  },
+  {
     difference: /OCI runtime (create|exec) failed/,
     reason: "Each runtime puts its own prefix before runc's message",
   },
