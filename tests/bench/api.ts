@@ -1,23 +1,40 @@
 import { parseArgs } from 'node:util';
 import { fanOut } from './api/fan-out.ts';
-import { lists } from './api/lists.ts';
-import { changes, creates, gets } from './api/requests.ts';
+import { idle } from './api/idle.ts';
+import { lists, memory } from './api/lists.ts';
+import { apply, creates, gets, patch } from './api/requests.ts';
 import { starts } from './api/starts.ts';
 import { Comparison, comparisonFlags } from './plane/comparison.ts';
+import type { Make } from './plane/control-plane.ts';
 
-const parts = { creates, changes, gets, lists, 'fan-out': fanOut, starts };
+const parts = { creates, apply, patch, gets, lists, memory, idle, 'fan-out': fanOut, starts };
+/** `lists` includes the rows of `memory`. */
+const USUAL = 'creates,apply,patch,gets,lists';
+
+const options = {
+  ...comparisonFlags,
+  only: { type: 'string', default: USUAL },
+  /** Replaces the numbers of requests at once: `--clients 1,64`. */
+  clients: { type: 'string' },
+  /** The length of one measurement of a rate. */
+  seconds: { type: 'string', default: '1.5' },
+  /** Also measures Wherry's API server on etcd. */
+  'on-etcd': { type: 'boolean', default: false },
+} as const;
 
 /**
- * The API server: `npm run bench -- api [creates changes gets lists fan-out starts] [--profile apiserver]`.
- * Compares Wherry's API server, on its store and on etcd, with the official one on etcd. All use durable writes, TLS
- * and client certificates.
+ * Wherry's API server and store beside kube-apiserver and etcd, with durable writes, TLS and client certificates.
+ * `npm run bench -- api [--only creates,apply] [--clients 1] [--profile apiserver]`
  */
 export async function run(args: readonly string[]): Promise<void> {
-  const { values, positionals } = parseArgs({ args: [...args], options: comparisonFlags, allowPositionals: true });
-  await using comparison = await Comparison.of(['wherry', 'on-etcd'], 'official', values);
-  for (const [name, part] of Object.entries(parts)) {
-    if (positionals.length > 0 && !positionals.includes(name)) continue;
-    for (const plane of comparison.planes) await plane.serveAnew();
-    await part(comparison);
-  }
+  const { values } = parseArgs({ args: [...args], options });
+  const names = values.only.split(',') as (keyof typeof parts)[];
+  const unknown = names.find((name) => !Object.hasOwn(parts, name));
+  if (unknown !== undefined) throw new Error(`There is no part "${unknown}": ${Object.keys(parts).join(', ')}`);
+  const subjects: Make[] = ['wherry'];
+  if (values['on-etcd']) subjects.push('on-etcd');
+  if (names.includes('creates')) subjects.push('bare');
+  await using comparison = await Comparison.of(subjects, 'official', values);
+  const pace = { seconds: Number(values.seconds), clients: values.clients?.split(',').map(Number) };
+  for (const name of names) await parts[name](comparison, pace);
 }

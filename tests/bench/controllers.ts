@@ -21,10 +21,10 @@ export async function run(args: readonly string[]): Promise<void> {
     // The official garbage collector takes a while to begin.
     await round(plane.client);
   }
-  const row = { number: '17b', unit: 'ms', goal: '≤ 0.5 ×' };
+  const row = { unit: 'ms', goal: '≤ 0.5 ×' };
   const figures = {
-    madeMs: { ...row, what: `Deployment of ${REPLICAS} → its pods exist` },
-    goneMs: { ...row, what: 'deleted → they are gone' },
+    madeMs: { ...row, what: `Deployment of ${REPLICAS} → its pods exist`, goal: '≤ 0.33 ×' },
+    goneMs: { ...row, what: 'deleted → they are gone', goal: '≤ 0.2 ×' },
     namespaceMs: { ...row, what: 'namespace with 700 objects deleted → gone' },
   };
   await comparison.measure(figures, (plane) => comparison.observed(plane, () => round(plane.client)));

@@ -1,8 +1,10 @@
+import { peerVersions } from './peers.ts';
+
 /** Repeats of one measurement on one side. */
 export type Series = readonly number[];
 
 export interface Row {
-  readonly number: string;
+  readonly number?: string;
   readonly what: string;
   readonly unit: string;
   readonly ours: Series;
@@ -16,7 +18,7 @@ export function median(values: Series): number {
 }
 
 const show = (values: Series, unit: string): string => {
-  const text = (value: number): string => (Math.abs(value) < 10 ? value.toFixed(2) : value.toFixed(0));
+  const text = (value: number): string => (Math.abs(value) < 10 && unit !== '' ? value.toFixed(2) : value.toFixed(0));
   const middle = `${text(median(values))}${unit.startsWith('/') ? '' : ' '}${unit}`;
   return values.length === 1 ? middle : `${middle} (${text(Math.min(...values))}–${text(Math.max(...values))})`;
 };
@@ -32,7 +34,7 @@ function isMet({ goal, ours, peer }: Row): boolean | undefined {
 /** Prints a Markdown table: median, minimum and maximum for Wherry and the peer, and their ratio. */
 export function printRows(rows: readonly Row[]): void {
   const cells = rows.map((row) => {
-    const { number, what, unit, ours, peer, goal } = row;
+    const { number = '', what, unit, ours, peer, goal } = row;
     const met = isMet(row);
     return [
       number,
@@ -44,7 +46,8 @@ export function printRows(rows: readonly Row[]): void {
       met === undefined ? '' : met ? 'yes' : 'no',
     ];
   });
-  const table = [['row', 'what', 'wherry', 'peer', 'ratio', 'goal', 'met'], ...cells];
+  const head = ['row', 'what', 'wherry', 'peer', 'ratio', 'goal', 'met'];
+  const table = [head, ...cells].map((line) => line.slice(rows.some(({ number }) => number) ? 0 : 1));
   const widths = table[0]?.map((_, column) => Math.max(...table.map((line) => line[column]?.length ?? 0))) ?? [];
   table.splice(
     1,
@@ -54,6 +57,8 @@ export function printRows(rows: readonly Row[]): void {
   for (const line of table) {
     process.stdout.write(`| ${line.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join(' | ')} |\n`);
   }
+  const peers = peerVersions.size === 0 ? '' : `; peers: ${[...peerVersions].join(', ')}`;
+  process.stdout.write(`\nNode.js ${process.versions.node}${peers}\n`);
 }
 
 /** Alternates the two sides, so that background load affects both alike. */

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { type Pod, resources } from '@wherry/api';
-import { PODS, podText } from './api/pods.ts';
-import { memoryOf } from './cluster/processes.ts';
+import { createPods } from './api/pods.ts';
+import { DAEMONS, type Daemon } from './plane/commands.ts';
 import { Comparison, comparisonFlags } from './plane/comparison.ts';
 import type { ControlPlane } from './plane/control-plane.ts';
 import { each } from './plane/each.ts';
+import { countEvents, eventsWritten } from './plane/events.ts';
 import { createNode } from './scheduler/nodes.ts';
 
 const NODES = 1_000;
@@ -18,45 +19,67 @@ const IDLE_SECONDS_MAX = 90;
 export async function run(args: readonly string[]): Promise<void> {
   const { values } = parseArgs({ args: [...args], options: comparisonFlags });
   await using comparison = await Comparison.of(['wherry'], 'official', values);
-  const row = { number: '17d', unit: 'ms', goal: '≤ 0.5 ×' };
+  const cpu = { unit: 'ms', goal: '' };
   const figures = {
-    nodesMs: { ...row, what: `CPU of the controller-manager for its start with ${NODES} new nodes` },
-    rate: { ...row, what: `${POD_COUNT} pods created and scheduled`, unit: '/s', goal: '≥ 5 ×' },
-    podsMs: { ...row, what: 'CPU of the controller-manager meanwhile' },
-    storeMb: { ...row, what: 'RSS of the store afterwards', unit: 'MB', goal: '≤ 1 ×' },
+    rate: { what: `${POD_COUNT} Pods created and scheduled onto ${NODES} nodes`, unit: '/s', goal: '≥ 5 ×' },
+    fullRate: { what: '  until their Events are written too', unit: '/s', goal: '' },
+    events: { what: '  Events', unit: '', goal: `≥ ${POD_COUNT}` },
+    'controller-manager': { ...cpu, what: '  CPU until then: controller-manager', goal: '≤ 0.5 ×' },
+    scheduler: { ...cpu, what: '  scheduler' },
+    apiserver: { ...cpu, what: '  API server' },
+    store: { ...cpu, what: '  store' },
+    generator: { ...cpu, what: '  load generator' },
+    allMs: { ...cpu, what: 'CPU of the controller-manager with its start and the new nodes', goal: '≤ 0.5 ×' },
   };
   await comparison.measure(figures, async (plane) => {
     await plane.serveAnew();
-    await each(NODES, (index) => createNode(plane.client, `node-${index}`, index));
     plane.start('scheduler');
     // The nodes have no kubelets, and the default range has pod CIDRs for 256 of them.
     plane.start('controller-manager', '--node-monitor-grace-period=1h', '--cluster-cidr=10.192.0.0/10');
-    const nodesMs = await cpuWhenIdle(plane);
-    const rate = await comparison.observed(plane, () => createAndSchedule(plane));
-    const podsMs = (await cpuWhenIdle(plane)) - nodesMs;
-    const storeMb = memoryOf([plane.pid('store')]).rssMb;
+    await each(NODES, (index) => createNode(plane.client, `node-${index}`, index));
+    await untilIdle(plane);
+    const taken = await comparison.observed(plane, () => fill(plane));
+    await untilIdle(plane);
+    const allMs = plane.cpuMs('controller-manager');
     await plane.empty();
-    return { nodesMs, rate, podsMs, storeMb };
+    return { ...taken, allMs };
   });
 }
 
-/** Waits until every node has its pod CIDR and the controller-manager is idle. @returns its CPU time so far */
-async function cpuWhenIdle(plane: ControlPlane): Promise<number> {
+async function fill(plane: ControlPlane) {
+  const earlier = await countEvents(plane);
+  const before = new Map(DAEMONS.map((daemon) => [daemon, plane.cpuMs(daemon)]));
+  const ownBefore = process.cpuUsage();
+  const startMs = performance.now();
+  await createAndSchedule(plane);
+  const rate = (POD_COUNT * 1000) / (performance.now() - startMs);
+  const { count, atMs } = await eventsWritten(plane, earlier + POD_COUNT);
+  const { user, system } = process.cpuUsage(ownBefore);
+  const used = Object.fromEntries([...before].map(([daemon, ms]) => [daemon, plane.cpuMs(daemon) - ms]));
+  return {
+    ...(used as Record<Daemon, number>),
+    rate,
+    fullRate: (POD_COUNT * 1000) / (atMs - startMs),
+    events: count - earlier,
+    generator: (user + system) / 1000,
+  };
+}
+
+/** Waits until every node has its pod CIDR and the controller-manager is idle. */
+async function untilIdle(plane: ControlPlane): Promise<void> {
   for (let seconds = 0; seconds < IDLE_SECONDS_MAX; seconds++) {
     const beforeMs = plane.cpuMs('controller-manager');
     await sleep(1_000);
-    const afterMs = plane.cpuMs('controller-manager');
-    if (afterMs - beforeMs >= IDLE_CPU_MS) continue;
-    if ((await plane.client.list(resources.nodes)).items.every(({ spec }) => spec?.podCIDR)) return afterMs;
+    if (plane.cpuMs('controller-manager') - beforeMs >= IDLE_CPU_MS) continue;
+    if ((await plane.client.list(resources.nodes)).items.every(({ spec }) => spec?.podCIDR)) return;
   }
   throw new Error(`The controller-manager of ${plane.make} is not done after ${IDLE_SECONDS_MAX} s`);
 }
 
-/** @returns pods a second */
-async function createAndSchedule(plane: ControlPlane): Promise<number> {
+async function createAndSchedule(plane: ControlPlane): Promise<void> {
   const client = await plane.connect();
   const bound = async (): Promise<void> => {
-    const options = { resourceVersion: '0', signal: AbortSignal.timeout(300_000) };
+    const options = { resourceVersion: '0', fieldSelector: 'spec.nodeName!=', signal: AbortSignal.timeout(300_000) };
     const names = new Set<string>();
     // kube-apiserver ends a watch that falls behind.
     for (;;) {
@@ -66,8 +89,5 @@ async function createAndSchedule(plane: ControlPlane): Promise<number> {
       }
     }
   };
-  const startMs = performance.now();
-  const created = each(POD_COUNT, (index) => client.request('POST', PODS, podText(index)));
-  await Promise.all([bound(), created]).finally(() => client.close());
-  return (POD_COUNT * 1000) / (performance.now() - startMs);
+  await Promise.all([bound(), createPods(client, POD_COUNT)]).finally(() => client.close());
 }

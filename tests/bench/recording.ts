@@ -8,16 +8,7 @@ import { Comparison } from './plane/comparison.ts';
  */
 export async function run(): Promise<void> {
   // Many repeats, so that occasional disk and GC pauses affect both sides alike.
-  await using comparison = await Comparison.of(['recorded'], 'wherry', { repeats: '21', alone: false });
-  for (const plane of comparison.planes) {
-    await plane.serveAnew();
-    plane.start('controller-manager');
-  }
-  await load(comparison, {
-    ...creation,
-    number: '',
-    what: 'create a Pod, with its record',
-    goal: '≥ 0.95 ×',
-    atOnce: 16,
-  });
+  await using comparison = await Comparison.of(['wherry'], 'unaudited', { repeats: '21', alone: false });
+  const recorded = { ...creation, what: 'create a Pod, with its record', goals: { 16: '≥ 0.95 ×' } };
+  await load(comparison, recorded, { seconds: 2 });
 }

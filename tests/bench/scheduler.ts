@@ -5,6 +5,7 @@ import type { ApiClient } from '@wherry/client';
 import { Comparison, comparisonFlags } from './plane/comparison.ts';
 import type { ControlPlane } from './plane/control-plane.ts';
 import { each } from './plane/each.ts';
+import { eventsWritten } from './plane/events.ts';
 import { createNode } from './scheduler/nodes.ts';
 import { podOf, type Shape, shapes } from './scheduler/shapes.ts';
 
@@ -24,11 +25,12 @@ export async function run(args: readonly string[]): Promise<void> {
   for (const shape of shapes) {
     if (positionals.length > 0 && !positionals.includes(shape.name)) continue;
     const count = shape.count(nodes);
-    const cpu = { number: '17', unit: 'µs', goal: '' };
+    const cpu = { unit: 'µs', goal: '' };
     const figures = {
-      rate: { number: '17', what: `${shape.name}: ${count} pods, ${nodes} nodes`, unit: '/s', goal: '≥ 10 ×' },
-      scheduler: { ...cpu, what: 'CPU of the scheduler for each' },
-      apiserver: { ...cpu, what: 'of the API server' },
+      rate: { what: `${shape.name}: ${count} pods, ${nodes} nodes`, unit: '/s', goal: '≥ 10 ×' },
+      events: { what: '  Events', unit: '', goal: `≥ ${count}` },
+      scheduler: { ...cpu, what: '  CPU for each pod until they are written: scheduler' },
+      apiserver: { ...cpu, what: '  API server' },
     };
     await comparison.measure(figures, async (plane) => {
       await arrange(plane, shape, nodes);
@@ -76,8 +78,10 @@ async function schedule(comparison: Comparison, plane: ControlPlane, count: numb
   });
   const rate = (count * 1000) / (performance.now() - before.ms);
   await events.return?.(undefined);
+  // Some shapes have more Events than pods, so this waits until no more come.
+  const written = await eventsWritten(plane, Number.POSITIVE_INFINITY);
   const cost = (daemon: 'scheduler' | 'apiserver') => ((plane.cpuMs(daemon) - before[daemon]) * 1000) / count;
-  return { rate, scheduler: cost('scheduler'), apiserver: cost('apiserver') };
+  return { rate, events: written.count, scheduler: cost('scheduler'), apiserver: cost('apiserver') };
 }
 
 /** Creates and deletes nodes continuously. */

@@ -20,6 +20,8 @@ export interface ClusterOptions {
   readonly flags?: readonly string[];
   /** Messages of errors that the tests make daemons log on purpose. */
   readonly expectedErrors?: readonly string[];
+  /** Ends `up`. */
+  readonly signal?: AbortSignal;
 }
 
 /** A cluster started as a user starts it, by `./wherry up`, and driven through the official kubectl. */
@@ -45,10 +47,13 @@ export class Cluster extends KubectlUser {
   async up(): Promise<string> {
     mkdirSync(this.home, { recursive: true });
     await this.down();
-    const { nodes, port } = this.#options;
+    const { nodes, port, signal } = this.#options;
     const flags = await this.#flags();
     if (nodes > 0 && !flags.includes('hollow')) await ensureBusybox();
-    return this.wherryOk(['up', '--nodes', String(nodes), '--port', String(port), ...flags], { timeoutMs: 300_000 });
+    return this.wherryOk(['up', '--nodes', String(nodes), '--port', String(port), ...flags], {
+      timeoutMs: 300_000,
+      signal,
+    });
   }
 
   /** Stops the cluster and removes its leftovers, including those of an earlier, killed run. */

@@ -11,17 +11,20 @@ export interface RunOptions {
   readonly environment?: Readonly<Record<string, string | undefined>>;
   readonly timeoutMs?: number;
   readonly cwd?: string;
+  /** Kills the program, and the promise is rejected. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Runs a program until it exits, with any exit code; kills it after `timeoutMs`. */
 export function run(program: string, args: readonly string[], options: RunOptions = {}): Promise<Finished> {
-  const { input, environment, timeoutMs = 120_000, cwd } = options;
+  const { input, environment, timeoutMs = 120_000, cwd, signal } = options;
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, {
       stdio: ['pipe', 'pipe', 'pipe'],
       env: { ...process.env, ...environment },
       timeout: timeoutMs,
       killSignal: 'SIGKILL',
+      signal,
       ...(cwd === undefined ? {} : { cwd }),
     });
     let stdout = '';

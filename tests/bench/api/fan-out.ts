@@ -13,14 +13,15 @@ interface Audience {
 
 /** One writer, with one watcher and then with a thousand. */
 export async function fanOut(comparison: Comparison): Promise<void> {
-  const one = { number: '15', unit: 'ms', goal: '≤ 0.4 ×' };
+  for (const plane of comparison.planes) await plane.serveAnew();
+  const one = { unit: 'ms', goal: '≤ 0.4 ×' };
   await comparison.measure(
     { p50Ms: { ...one, what: 'write → event, one watcher, p50' }, p99Ms: { ...one, what: 'the same, p99' } },
     (plane) => watched(comparison, plane, { connections: 1, watchesEach: 1, events: 1_000 }),
   );
   for (const connections of [10, 200]) {
     const watchesEach = 1_000 / connections;
-    const many = { number: '16', unit: 'ms' };
+    const many = { unit: 'ms' };
     await comparison.measure(
       {
         p50Ms: { ...many, what: `event to ${connections} × ${watchesEach} watchers, p50`, goal: '≤ 0.5 ×' },

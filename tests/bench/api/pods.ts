@@ -1,29 +1,30 @@
-import type { Comparison } from '../plane/comparison.ts';
+import type { Http2Client } from '../../harness/http2-client.ts';
 import { each } from '../plane/each.ts';
 import { samplePod } from '../sample-pod.ts';
 
 export const PODS = '/api/v1/namespaces/default/pods';
 
-/** The sample Pod without cluster-specific fields, and with a spec that is the same after either server's admission. */
-function template(): string {
-  const { metadata, spec } = samplePod(0);
-  const { nodeName: _, ...rest } = spec ?? {};
-  const annotations = { ...metadata.annotations, change: '@change' };
-  return JSON.stringify({ metadata: { name: '@name', labels: metadata.labels, annotations }, spec: rest });
+// The sample Pod without cluster-specific fields, and with a spec that is the same after either server's admission.
+const { metadata, spec: { nodeName: _, ...spec } = {} } = samplePod(0);
+const { labels, annotations } = metadata;
+
+const pod = JSON.stringify({ metadata: { name: '@name', labels, annotations }, spec });
+const deployment = JSON.stringify({
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name: '@name', labels },
+  spec: { replicas: 3, selector: { matchLabels: labels }, template: { metadata: { labels, annotations }, spec } },
+});
+
+/** Creates `pod-0` and so on. Its text is cheap to build, since the client shares two cores with the server. */
+export function createPod(client: Http2Client, index: number): Promise<unknown> {
+  return client.request('POST', PODS, pod.replace('@name', `pod-${index}`));
 }
 
-const text = template();
+export const createPods = (client: Http2Client, count: number): Promise<void> =>
+  each(count, (index) => createPod(client, index));
 
-/** A Pod of 3 KiB as JSON. Cheap to build, since the client shares two cores with the server. */
-export function podText(index: number, change = 0): string {
-  return text.replace('@name', `pod-${index}`).replace('@change', String(change));
-}
-
-/** Stores `pod-0` and so on in all control planes. */
-export async function fill({ planes }: Comparison, count: number): Promise<void> {
-  for (const plane of planes) {
-    const client = await plane.connect();
-    await each(count, (index) => client.request('POST', PODS, podText(index)));
-    client.close();
-  }
+/** A Deployment of such Pods as JSON, with this tag of the image. */
+export function deploymentText(name: string, tag: string): string {
+  return deployment.replace('@name', name).replace('web:1.42.0', `web:${tag}`);
 }

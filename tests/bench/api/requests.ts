@@ -1,56 +1,61 @@
 import type { Http2Client } from '../../harness/http2-client.ts';
 import type { Comparison } from '../plane/comparison.ts';
-import { type Load, load } from './load.ts';
-import { fill, PODS, podText } from './pods.ts';
+import { each } from '../plane/each.ts';
+import { type Load, load, type Pace } from './load.ts';
+import { createPod, createPods, deploymentText, PODS } from './pods.ts';
 
-const goal = '≥ 5 ×';
-/** Pods created before the measurement, which also warms the servers up. */
-const THERE = 2_000;
-let serial = THERE;
+const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
+/** More than requests at once, so that no two meet at one object. */
+const OBJECTS = 200;
 
-export const creation: Omit<Load, 'atOnce'> = {
-  number: '12',
+export const creation: Load = {
   what: 'create a Pod',
-  goal,
+  goals: { 1: '≥ 3 ×', 16: '≥ 5 ×', 64: '≥ 5 ×' },
   writes: true,
-  request: (client) => client.request('POST', PODS, podText(serial++)),
+  warmUps: 2_000,
+  request: createPod,
 };
 
-export async function creates(comparison: Comparison): Promise<void> {
-  await fill(comparison, THERE);
-  for (const atOnce of [1, 16, 64]) await load(comparison, { ...creation, atOnce });
+export function creates(comparison: Comparison, pace: Pace): Promise<void> {
+  return load(comparison, creation, pace, comparison.planesWithBare);
 }
 
-export async function changes(comparison: Comparison): Promise<void> {
-  await fill(comparison, THERE);
-  const kinds = [
-    ['PUT', 16, put],
-    ['merge patch', 16, patch('merge-patch+json')],
-    ['strategic merge patch', 8, patch('strategic-merge-patch+json')],
-    ['server-side apply', 8, patch('apply-patch+yaml', '?fieldManager=bench&force=true')],
-  ] as const;
-  for (const [what, atOnce, request] of kinds) {
-    await load(comparison, { number: '12b', what, goal, atOnce, writes: true, request });
-  }
+const change = {
+  goals: { 8: '≥ 5 ×' },
+  writes: true,
+  warmUps: 800,
+  prepare: (client: Http2Client) => each(OBJECTS, (index) => applied(client, index, 'first')),
+};
+
+/** The whole manifest, with a new image each time. */
+export function apply(comparison: Comparison, pace: Pace): Promise<void> {
+  const request = (client: Http2Client, serial: number) => applied(client, serial % OBJECTS, String(serial));
+  return load(comparison, { ...change, what: 'server-side apply of a Deployment', request }, pace);
 }
 
-export async function gets(comparison: Comparison): Promise<void> {
-  await fill(comparison, THERE);
-  const request = (client: Http2Client) => client.request('GET', `${PODS}/pod-${serial++ % THERE}`);
-  for (const atOnce of [1, 64]) {
-    await load(comparison, { number: '13', what: 'get a Pod', goal, atOnce, writes: false, request });
-  }
-}
-
-function put(client: Http2Client): Promise<unknown> {
-  const index = ++serial % THERE;
-  return client.request('PUT', `${PODS}/pod-${index}`, podText(index, serial));
-}
-
-function patch(type: string, query = ''): Load['request'] {
-  return (client) => {
-    const name = `pod-${++serial % THERE}`;
-    const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name, annotations: { change: String(serial) } } };
-    return client.request('PATCH', `${PODS}/${name}${query}`, JSON.stringify(body), `application/${type}`);
+/** As `kubectl set image` sends it. */
+export function patch(comparison: Comparison, pace: Pace): Promise<void> {
+  const request = (client: Http2Client, serial: number) => {
+    const body = `{"spec":{"template":{"spec":{"containers":[{"name":"web","image":"web:${serial}"}]}}}}`;
+    const path = `${DEPLOYMENTS}/web-${serial % OBJECTS}`;
+    return client.request('PATCH', path, body, 'application/strategic-merge-patch+json');
   };
+  return load(comparison, { ...change, what: 'strategic merge patch of a Deployment', request }, pace);
+}
+
+export function gets(comparison: Comparison, pace: Pace): Promise<void> {
+  const reading: Load = {
+    what: 'get a Pod',
+    goals: { 1: '≥ 3 ×', 64: '≥ 8 ×' },
+    writes: false,
+    warmUps: 3_000,
+    prepare: (client) => createPods(client, OBJECTS),
+    request: (client, serial) => client.request('GET', `${PODS}/pod-${serial % OBJECTS}`),
+  };
+  return load(comparison, reading, pace);
+}
+
+function applied(client: Http2Client, index: number, tag: string): Promise<unknown> {
+  const path = `${DEPLOYMENTS}/web-${index}?fieldManager=bench&force=true`;
+  return client.request('PATCH', path, deploymentText(`web-${index}`, tag), 'application/apply-patch+yaml');
 }

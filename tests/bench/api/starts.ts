@@ -1,5 +1,6 @@
 import { resources } from '@wherry/api';
 import { soon } from '../cluster/session.ts';
+import { DAEMONS } from '../plane/commands.ts';
 import type { Comparison } from '../plane/comparison.ts';
 
 /**
@@ -8,10 +9,10 @@ import type { Comparison } from '../plane/comparison.ts';
  */
 export async function starts(comparison: Comparison): Promise<void> {
   for (const plane of comparison.planes) await plane.empty();
-  const tookMs = { number: '17c', unit: 'ms', what: 'empty store → default ServiceAccount', goal: '≤ 1,500' };
+  const tookMs = { unit: 'ms', what: 'empty store → default ServiceAccount', goal: '≤ 1,500' };
   await comparison.measure({ tookMs }, async (plane) => {
     const startMs = performance.now();
-    for (const daemon of ['store', 'apiserver', 'scheduler', 'controller-manager'] as const) plane.start(daemon);
+    for (const daemon of DAEMONS) plane.start(daemon);
     await soon(() => plane.client.get(resources.serviceaccounts, 'default', { namespace: 'default' }));
     const taken = { tookMs: performance.now() - startMs };
     await plane.empty();

@@ -42,3 +42,24 @@ export function cpuSeconds(pids: readonly number[]): number {
   }
   return nanoseconds / 1e9;
 }
+
+export interface Usage {
+  readonly cpuSeconds: number;
+  readonly rssMb: number;
+}
+
+/** The unit of CPU times in `/proc/<pid>/stat` (USER_HZ). */
+const TICKS_PER_SECOND = 100;
+
+/** Cheap enough to sample often: unlike `memoryOf` it walks no page tables. @returns undefined once it has ended */
+export function usageOf(pid: number): Usage | undefined {
+  try {
+    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
+    const rssKb = /^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
+    if (rssKb === undefined) return undefined;
+    return { cpuSeconds: (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND, rssMb: Number(rssKb) / 1024 };
+  } catch (error) {
+    if (['ENOENT', 'ESRCH'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
+    throw error;
+  }
+}

@@ -8,6 +8,7 @@ import { eventually } from '../../harness/eventually.ts';
 import { endEverythingOf, removeControlGroup, unmountBelow } from '../../harness/leftover-processes.ts';
 import { repository } from '../../harness/repository.ts';
 import { run, succeed } from '../../harness/run.ts';
+import { peerVersions } from '../peers.ts';
 
 const folder = join(tmpdir(), 'wherry-bench-swarm');
 const place = { name: 'swarm', namespace: 'wherry-bench-swarm', controlGroup: '/wherry-bench/swarm' };
@@ -35,6 +36,7 @@ export class Swarm {
     await succeed('ip', ['netns', 'add', place.namespace]);
     await succeed('ip', ['-n', place.namespace, 'link', 'set', 'lo', 'up']);
     await this.#startEngine();
+    peerVersions.add(`Docker Swarm ${(await this.docker.version()).Version}`);
   }
 
   /** A command prefix that enters Swarm's network namespace. */

@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type { Cluster } from '../../harness/cluster.ts';
 import { run } from '../../harness/run.ts';
+import { etcdProgram, kubernetesProgram } from '../peers.ts';
 
-export type Daemon = 'store' | 'apiserver' | 'scheduler' | 'controller-manager';
+export const DAEMONS = ['store', 'apiserver', 'scheduler', 'controller-manager'] as const;
+export type Daemon = (typeof DAEMONS)[number];
 
 export interface Command {
   /** For Wherry's daemons, includes the flags of Node.js. */
@@ -35,17 +37,26 @@ export function commandOf(cluster: Cluster, daemon: Daemon): Command {
   const variables = readFileSync(`/proc/${running.pid}/environ`, 'utf8').split('\0').filter(Boolean);
   return {
     program: command.slice(0, -spec.flags.length),
-    // There is one instance of each, and it would wait for its predecessor's lease.
-    flags: spec.flags.map((flag) => flag.replace('--leader-elect=true', '--leader-elect=false')),
+    flags: spec.flags,
     environment: Object.fromEntries(variables.map((text) => text.split(/=(.*)/s, 2))),
   };
 }
 
-/** The command of the official daemon, with those of Wherry's flags that it supports. */
-export async function originalOf(daemon: Daemon, ours: Command, kubeApiserver = ''): Promise<Command> {
-  const program = daemon === 'store' ? 'etcd' : join(dirname(kubeApiserver), `kube-${daemon}`);
+export function withoutAudit(ours: Command): Command {
+  return { ...ours, flags: ours.flags.filter((flag) => !flag.startsWith('--audit-')) };
+}
+
+/** The bare program in the place of a daemon, with the same options of Node.js. */
+export function bareOf(daemon: Daemon, ours: Command): Command {
+  const options = ours.program.filter((word) => word.startsWith('--'));
+  return { ...ours, program: [process.execPath, ...options, join(import.meta.dirname, 'bare.ts'), daemon] };
+}
+
+/** The command of the official daemon, with those of Wherry's flags that it supports. By default it has no audit log. */
+export async function originalOf(daemon: Daemon, ours: Command): Promise<Command> {
+  const program = await (daemon === 'store' ? etcdProgram() : kubernetesProgram(`kube-${daemon}`));
   const { stdout, stderr } = await run(program, ['--help']);
   const known = new Set(`${stdout}${stderr}`.match(/--[\w-]+/g));
-  const flags = ours.flags.filter((flag) => known.has(flag.replace(/=.*/, '')));
+  const flags = withoutAudit(ours).flags.filter((flag) => known.has(flag.replace(/=.*/, '')));
   return { program: [program], flags: [...flags, ...officialOnly[daemon]], environment: process.env };
 }

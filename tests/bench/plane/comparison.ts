@@ -6,7 +6,7 @@ import { profiled } from './profile.ts';
 
 /** Flags of all benchmarks that compare control planes, for `parseArgs`. */
 export const comparisonFlags = {
-  repeats: { type: 'string', default: '5' },
+  repeats: { type: 'string', default: '3' },
   /** Measures only Wherry, to try a change. */
   alone: { type: 'boolean', default: false },
   /** A Wherry daemon to profile in each measurement. Implies `--alone`, since profiling slows it down. */
@@ -26,7 +26,8 @@ export type Figures<K extends string> = Readonly<Record<K, Omit<Row, 'ours' | 'p
  * Measures control planes in interleaved runs, so that background load affects all alike. Prints the table at the end.
  */
 export class Comparison implements AsyncDisposable {
-  readonly planes: ControlPlane[] = [];
+  /** The bare programs can only create. */
+  readonly planesWithBare: ControlPlane[] = [];
   readonly #peer: Make;
   readonly #chosen: Chosen;
   readonly #rows: Row[] = [];
@@ -39,7 +40,7 @@ export class Comparison implements AsyncDisposable {
         process.stderr.write(
           'No official programs here, so no peer: install micromamba, or set WHERRY_KUBE_APISERVER\n',
         );
-      } else comparison.planes.push(await ControlPlane.prepare(make));
+      } else comparison.planesWithBare.push(await ControlPlane.prepare(make));
     }
     return comparison;
   }
@@ -49,17 +50,22 @@ export class Comparison implements AsyncDisposable {
     this.#chosen = chosen;
   }
 
+  get planes(): readonly ControlPlane[] {
+    return this.planesWithBare.filter(({ make }) => make !== 'bare');
+  }
+
   async measure<K extends string>(
     figures: Figures<K>,
     take: (plane: ControlPlane) => Promise<Readonly<Record<NoInfer<K>, number>>>,
+    planes = this.planes,
   ): Promise<void> {
     const names = Object.keys(figures) as K[];
-    const taken = new Map(this.planes.map(({ make }) => [make, [] as Readonly<Record<K, number>>[]]));
+    const taken = new Map(planes.map(({ make }) => [make, [] as Readonly<Record<K, number>>[]]));
     for (let repeat = 0; repeat < Number(this.#chosen.repeats); repeat++) {
-      for (const plane of this.planes) {
+      for (const plane of planes) {
         const values = await take(plane);
         taken.get(plane.make)?.push(values);
-        const told = names.map((name) => `${figures[name].what}: ${values[name].toFixed(2)}`);
+        const told = names.map((name) => `${figures[name].what.trim()}: ${values[name].toFixed(2)}`);
         process.stderr.write(`  ${plane.make}: ${told.join('; ')}\n`);
       }
     }
@@ -67,8 +73,8 @@ export class Comparison implements AsyncDisposable {
       const series = (make: Make) => taken.get(make)?.map((values) => values[name]) ?? [];
       const peer = taken.has(this.#peer) ? { peer: { name: this.#peer, series: series(this.#peer) } } : {};
       for (const make of taken.keys()) {
-        const what = make === 'on-etcd' ? '… on etcd' : figures[name].what;
-        if (make !== this.#peer) this.#rows.push({ ...figures[name], what, ours: series(make), ...peer });
+        const other = make === planes[0]?.make ? {} : { what: `    the same, ${make}`, goal: '' };
+        if (make !== this.#peer) this.#rows.push({ ...figures[name], ...other, ours: series(make), ...peer });
       }
     }
   }
@@ -81,6 +87,6 @@ export class Comparison implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     printRows(this.#rows);
-    for (const plane of this.planes) await plane[Symbol.asyncDispose]();
+    for (const plane of this.planesWithBare) await plane[Symbol.asyncDispose]();
   }
 }

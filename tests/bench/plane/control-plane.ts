@@ -4,22 +4,22 @@ import { closeSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ApiClient, createClient } from '@wherry/client';
 import type { Cluster } from '../../harness/cluster.ts';
-import { ensureProgram } from '../../harness/debian.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { Http2Client } from '../../harness/http2-client.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
 import { freePorts, UNDER_PARENT } from '../../harness/store-processes.ts';
-import { cpuSeconds } from '../cluster/processes.ts';
+import { cpuSeconds, usageOf } from '../cluster/processes.ts';
 import { benchCluster } from '../cluster/session.ts';
-import { type Command, commandOf, type Daemon, originalOf } from './commands.ts';
+import { bareOf, type Command, commandOf, DAEMONS, type Daemon, originalOf, withoutAudit } from './commands.ts';
 
-const DAEMONS: readonly Daemon[] = ['store', 'apiserver', 'scheduler', 'controller-manager'];
-
-/**
- * For each variant, the daemons that are official programs. Only `recorded` keeps an audit log, as `wherry up` does.
- */
-const originals = { wherry: [], recorded: [], 'on-etcd': ['store'], official: DAEMONS } as const;
-export type Make = keyof typeof originals;
+/** For each variant, a daemon's command, given that of `wherry up`. */
+const makes = {
+  wherry: (_, ours) => ours,
+  unaudited: (_, ours) => withoutAudit(ours),
+  'on-etcd': (daemon, ours) => (daemon === 'store' ? originalOf(daemon, ours) : ours),
+  official: originalOf,
+  bare: bareOf,
+} satisfies Record<string, (daemon: Daemon, ours: Command) => Command | Promise<Command>>;
+export type Make = keyof typeof makes;
 
 /**
  * One of each daemon, Wherry's or the official ones, with the certificates and flags of `wherry up`. Only daemons that
@@ -39,7 +39,7 @@ export class ControlPlane implements AsyncDisposable {
     const commands = new Map<Daemon, Command>();
     try {
       await cluster.up();
-      for (const daemon of DAEMONS) commands.set(daemon, await commandFor(make, daemon, commandOf(cluster, daemon)));
+      for (const daemon of DAEMONS) commands.set(daemon, await makes[make](daemon, commandOf(cluster, daemon)));
     } finally {
       await cluster.wherryOk(['down']);
     }
@@ -102,6 +102,10 @@ export class ControlPlane implements AsyncDisposable {
     return cpuSeconds([this.pid(daemon)]) * 1000;
   }
 
+  rssMb(daemon: Daemon): number {
+    return usageOf(this.pid(daemon))?.rssMb ?? Number.NaN;
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await this.client.close();
     await this.empty();
@@ -119,12 +123,4 @@ export class ControlPlane implements AsyncDisposable {
     };
     await eventually(`${method} ${path} of ${this.make}`, attempt, { everyMs: 25 });
   }
-}
-
-async function commandFor(make: Make, daemon: Daemon, ours: Command): Promise<Command> {
-  if (make === 'recorded') return ours;
-  const silent = { ...ours, flags: ours.flags.filter((flag) => !flag.startsWith('--audit-')) };
-  if (!originals[make].some((original) => original === daemon)) return silent;
-  await ensureProgram('etcd', 'etcd-server');
-  return originalOf(daemon, silent, await officialApiServerProgram());
 }

@@ -5,9 +5,9 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
-import { ensureProgram } from '../../harness/debian.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { freePorts } from '../../harness/store-processes.ts';
+import { etcdProgram } from '../peers.ts';
 import { storeProgram } from './program.ts';
 
 /** Ports of one member. */
@@ -38,13 +38,12 @@ export class Members {
 
   /** Makes certificates and finds ports; nothing runs yet. */
   static async make(kind: Members['kind'], count: number): Promise<Members> {
-    if (kind === 'etcd') await ensureProgram('etcd', 'etcd-server');
     const ports = await freePorts(4 * count);
     const places = Array.from({ length: count }, (_, i) => {
       const [client = 0, open = 0, peer = 0, metrics = 0] = ports.slice(4 * i);
       return { name: `m${i}`, client, open: kind === 'etcd' ? client : open, peer, metrics };
     });
-    const program = kind === 'etcd' ? ['etcd'] : await storeProgram('tests/bench/store/member.ts');
+    const program = kind === 'etcd' ? [await etcdProgram()] : await storeProgram('tests/bench/store/member.ts');
     const members = new Members(kind, mkdtempSync(join(tmpdir(), `wherry-bench-${kind}-`)), places, program);
     const names = { ipAddresses: [], dnsNames: [], serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
     await ensureTree(join(members.folder, 'pki'), controlPlaneCertificates(names), Date.now());
