@@ -263,6 +263,16 @@ describe('a replicated control plane', () => {
     expect(balancer?.addresses).toEqual(['127.0.0.1:7443', '172.30.4.1:7443']);
   });
 
+  test.each([
+    ['upstream', 1_000, ['5s']],
+    ['upstream', 2, []],
+    ['fast', 1_000, []],
+  ] as const)('the balancer’s timeout with the profile %s and %i hollow nodes is %j', (profile, hollowNodes, timeout) => {
+    const ports = { ...several.ports, hollowProcess: 2500 };
+    const balancer = specsOf({ ...several, ports, profile, hollowNodes }).find(({ kind }) => kind === 'balancer');
+    expect(flag('health-check-timeout', balancer?.flags ?? [])).toEqual(timeout);
+  });
+
   test('no two daemons share a listening address', () => {
     const addresses = specsOf(several).flatMap((spec) => spec.addresses);
     expect(new Set(addresses).size).toBe(addresses.length);
