@@ -66,7 +66,7 @@ async function listed(plane: ControlPlane, atOnce: number) {
   clearInterval(looking);
   for (const client of clients) client.close();
   const bytes = Math.min(...answers.map((answer) => answer.bytes));
-  if (bytes < POD_COUNT * 3_000) throw new Error('A list lacks pods');
+  if (bytes < POD_COUNT * 6_000) throw new Error('A list lacks pods');
   return {
     tookMs: Math.max(...answers.map(({ tookMs }) => tookMs)),
     cpuMs: plane.cpuMs('apiserver') - cpuBeforeMs,

@@ -5,8 +5,12 @@ import { samplePod } from '../sample-pod.ts';
 export const PODS = '/api/v1/namespaces/default/pods';
 
 // The sample Pod without cluster-specific fields, and with a spec that is the same after either server's admission.
-const { metadata, spec: { nodeName: _, ...spec } = {} } = samplePod(0);
+const { metadata, spec: { nodeName: _, ...sample } = { containers: [] } } = samplePod(0);
 const { labels, annotations } = metadata;
+/** With these a request has 3 KiB, and the stored Pod with its managedFields 7 KB. */
+const settings = Array.from({ length: 30 }, (_, index) => ({ name: `SETTING_${index}`, value: `value-of-${index}` }));
+const containers = sample.containers.map((one) => ({ ...one, env: [...(one.env ?? []), ...settings] }));
+const spec = { ...sample, containers };
 
 const pod = JSON.stringify({ metadata: { name: '@name', labels, annotations }, spec });
 const deployment = JSON.stringify({
