@@ -1,3 +1,4 @@
+export * from './collections/interner.ts';
 export * from './collections/maps.ts';
 export { ScheduleError } from './cron/fields.ts';
 export * from './cron/schedule.ts';
@@ -13,7 +14,7 @@ export * from './json/int64.ts';
 export { applyMergePatch } from './json/merge-patch.ts';
 export * from './json/own-keys.ts';
 export { jsonSyntaxProblem } from './json/syntax.ts';
-export { isList, isObject, type Json, type JsonObject, jsonEqual, pick } from './json/values.ts';
+export { isList, isObject, type Json, type JsonObject, jsonEqual, omit, pick } from './json/values.ts';
 export * from './net/host-port.ts';
 export * from './net/ip.ts';
 export * from './net/ip-numbers.ts';

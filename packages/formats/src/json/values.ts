@@ -23,6 +23,13 @@ export function pick<T extends object, K extends keyof T>(object: T, ...keys: re
   return picked;
 }
 
+/** A copy without these fields. Rest syntax does the same in V8's runtime, several times slower. */
+export function omit<T extends object, K extends keyof T>(object: T, ...keys: readonly K[]): Omit<T, K> {
+  const kept = {} as T;
+  for (const key in object) if (!keys.includes(key as keyof T as K)) kept[key] = object[key];
+  return kept;
+}
+
 /** Deep equality of JSON values. The order of keys does not matter, and a key whose value is undefined counts as absent. */
 export function jsonEqual(left: unknown, right: unknown): boolean {
   if (left === right) return true;

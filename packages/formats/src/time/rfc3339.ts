@@ -1,6 +1,11 @@
+/** The last result of `rfc3339`. Most calls ask for the current second, and formatting takes 1 µs. */
+let last = { second: Number.NaN, text: '' };
+
 /** RFC 3339 with whole seconds: the format of metav1.Time. */
 export function rfc3339(ms: number): string {
-  return `${new Date(ms).toISOString().slice(0, 19)}Z`;
+  const second = Math.floor(Math.trunc(ms) / 1000);
+  if (second !== last.second) last = { second, text: `${new Date(ms).toISOString().slice(0, 19)}Z` };
+  return last.text;
 }
 
 /** RFC 3339 with microseconds: the format of metav1.MicroTime. */
