@@ -17,7 +17,13 @@ export async function readUsage(
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, Usage>> {
   const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods`;
-  const response = await client.raw({ method: 'GET', path, headers: { accept: 'application/json' }, signal });
+  const response = await client.raw({
+    method: 'GET',
+    path,
+    headers: { accept: 'application/json' },
+    whole: true,
+    signal,
+  });
   const { items = [] } = JSON.parse((await readBody(response)).toString()) as PodMetricsList;
   const found = new Map<string, Usage>();
   for (const { metadata, timestamp = '', containers = [] } of items) {

@@ -7,8 +7,9 @@ import {
   StatusError,
   type Stored,
 } from '@wherry/api';
-import { isObject, parseJson } from '@wherry/formats';
+import { isObject, parseJson, withoutUndefined } from '@wherry/formats';
 import { type ApiRequest, type ApiResponse, readBody, type Transport } from '../transport/transport.ts';
+import { readList } from './list-stream.ts';
 import {
   type ApplyOptions,
   type CreateOptions,
@@ -23,7 +24,7 @@ import {
   type WriteOptions,
 } from './options.ts';
 import { collectionPath, objectPath } from './paths.ts';
-import { type WatchEvent, watchEvents } from './watch-stream.ts';
+import { parseObject, type WatchEvent, watchBatches, watchEvents } from './watch-stream.ts';
 
 const PATCH_CONTENT_TYPES: Readonly<Record<PatchType, string>> = {
   json: 'application/json-patch+json',
@@ -50,16 +51,19 @@ export class ApiClient {
   }
 
   list<T extends ApiObject>(resource: Resource<T>, options: ListOptions = {}): Promise<ApiList<Stored<T>>> {
-    const { labelSelector, fieldSelector, limit, resourceVersion, resourceVersionMatch } = options;
-    const query = queryText({
-      labelSelector,
-      fieldSelector,
-      limit,
-      continue: options.continue,
-      resourceVersion,
-      resourceVersionMatch,
-    });
-    return this.#json('GET', collectionPath(resource, options.namespace) + query, options);
+    return this.#json('GET', listPath(resource, options), options);
+  }
+
+  /** As `list`, but passes each item to `onItem` as it arrives. The list is valid only if the call succeeds. */
+  async listEach<T extends ApiObject>(
+    resource: Resource<T>,
+    options: ListOptions & Pick<WatchOptions, 'skipsManagedFields'>,
+    onItem: (item: Stored<T>) => void,
+  ): Promise<ApiList<T>['metadata']> {
+    const { multiplexed, signal, skipsManagedFields } = options;
+    const request = { method: 'GET', path: listPath(resource, options), whole: true, headers: ACCEPT } as const;
+    const { body } = await this.raw({ ...request, ...withoutUndefined({ multiplexed, signal }) });
+    return readList(body, (bytes) => onItem(parseObject(bytes, skipsManagedFields) as Stored<T>));
   }
 
   /** @returns the stored object; for a subresource (binding, eviction, token), that subresource's response */
@@ -133,6 +137,18 @@ export class ApiClient {
     resource: Resource<T>,
     options: WatchOptions = {},
   ): AsyncGenerator<WatchEvent<Stored<T>>> {
+    yield* watchEvents<Stored<T>>(await this.#openWatch(resource, options), options.skipsManagedFields);
+  }
+
+  /** As `watch`, but yields the events that arrived together, so that the caller need not await each. */
+  async *watchBatches<T extends ApiObject>(
+    resource: Resource<T>,
+    options: WatchOptions = {},
+  ): AsyncGenerator<Iterable<WatchEvent<Stored<T>>>> {
+    yield* watchBatches<Stored<T>>(await this.#openWatch(resource, options), options.skipsManagedFields);
+  }
+
+  async #openWatch(resource: Resource, options: WatchOptions): Promise<ApiResponse['body']> {
     const { labelSelector, fieldSelector, resourceVersion, allowWatchBookmarks, timeoutSeconds } = options;
     const query = queryText({
       watch: true,
@@ -149,7 +165,7 @@ export class ApiClient {
       multiplexed: true,
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     });
-    yield* watchEvents<Stored<T>>(response.body, options.skipsManagedFields);
+    return response.body;
   }
 
   /** Sends a request to any path. @throws StatusError unless the status is 2xx */
@@ -166,7 +182,7 @@ export class ApiClient {
   async #json<R>(
     method: ApiRequest['method'],
     path: string,
-    options: { readonly signal?: AbortSignal; readonly multiplexed?: boolean },
+    options: { readonly signal?: AbortSignal; readonly multiplexed?: boolean; readonly skipsManagedFields?: boolean },
     body?: unknown,
     contentType = 'application/json',
   ): Promise<R> {
@@ -174,17 +190,22 @@ export class ApiClient {
       method,
       path,
       whole: true,
-      headers: body === undefined ? ACCEPT : { ...ACCEPT, 'content-type': contentType },
+      headers: body === undefined ? ACCEPT : { accept: ACCEPT.accept, 'content-type': contentType },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       ...(options.multiplexed === true ? { multiplexed: true } : {}),
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     });
-    const bytes = await readBody(response);
-    return parseJson(bytes.toString('utf8')) as R;
+    return parseObject(await readBody(response), options.skipsManagedFields) as R;
   }
 }
 
 const ACCEPT = { accept: 'application/json' } as const;
+
+function listPath(resource: Resource, options: ListOptions): string {
+  const { labelSelector, fieldSelector, limit, continue: token, resourceVersion, resourceVersionMatch } = options;
+  const query = { labelSelector, fieldSelector, limit, continue: token, resourceVersion, resourceVersionMatch };
+  return collectionPath(resource, options.namespace) + queryText(query);
+}
 
 function writeQuery({ dryRun, fieldManager, fieldValidation }: WriteOptions, force?: boolean): string {
   return queryText({ dryRun: dryRun === true ? 'All' : undefined, fieldManager, fieldValidation, force });

@@ -34,6 +34,8 @@ export interface WatchOptions extends ScopedOptions {
 export interface WriteOptions extends ScopedOptions {
   readonly subresource?: string;
   readonly dryRun?: boolean;
+  /** As for a watch, for the object in the response. */
+  readonly skipsManagedFields?: boolean;
   readonly fieldManager?: string;
   /** How the server treats unknown and duplicate fields. @default the server's, 'Warn' */
   readonly fieldValidation?: 'Strict' | 'Warn' | 'Ignore';
@@ -71,7 +73,8 @@ type Query = Readonly<Record<string, string | number | boolean | undefined>>;
 /** `?a=b&c=d`, or nothing when every value is undefined. */
 export function queryText(query: Query): string {
   let text = '';
-  for (const [name, value] of Object.entries(query)) {
+  for (const name in query) {
+    const value = query[name];
     if (value === undefined || value === '') continue;
     text += `${text === '' ? '?' : '&'}${name}=${encodeURIComponent(value)}`;
   }

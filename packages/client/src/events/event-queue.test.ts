@@ -1,5 +1,5 @@
 import { notFound, resources, StatusError } from '@wherry/api';
-import { Scope, silentLogger } from '@wherry/daemon';
+import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it, vi } from 'vitest';
 import { EventQueue } from './event-queue.ts';
 
@@ -17,4 +17,22 @@ it.each([
   queue.add(() => Promise.reject(error));
   await new Promise<void>((resolve) => queue.add(async () => resolve()));
   expect(warn).toHaveBeenCalledTimes(expected);
+});
+
+it('a burst waits while the client is busy, is then written in parallel, and is cut at the limit', async () => {
+  const clock = new VirtualClock();
+  let [isBusy, started] = [true, 0];
+  const limits = { pendingMax: 400, writersMax: 32, isBusy: () => isBusy };
+  const queue = new EventQueue(new Scope('test', silentLogger), silentLogger, limits);
+  const send = () => {
+    started++;
+    return clock.sleep(10);
+  };
+  for (let index = 0; index < 500; index++) queue.add(send);
+  expect(started).toBe(1);
+  isBusy = false;
+  await clock.advance(10);
+  expect(started).toBe(33);
+  await clock.advance(1_000);
+  expect(started).toBe(401);
 });

@@ -71,7 +71,7 @@ export class EventRecorder {
 
   async #create(event: Event, key: string): Promise<void> {
     const { client, scope } = this.#options;
-    const stored = await client.create(resources.events, event, { signal: scope.signal });
+    const stored = await client.create(resources.events, event, { signal: scope.signal, skipsManagedFields: true });
     this.#correlator.stored(key, stored.metadata?.name ?? '');
   }
 

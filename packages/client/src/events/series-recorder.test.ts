@@ -61,3 +61,29 @@ it('turns repetitions into a series, and writes its count when it finishes', asy
   await clock.advance(1);
   expect(sent('POST')).toHaveLength(3);
 });
+
+it('writes every event of a burst, several at once, and a series only after its event', async () => {
+  const stored = new Set();
+  const early = [];
+  let [running, runningMax] = [0, 0];
+  transport = new ScriptedTransport(async ({ method, path, body }) => {
+    if (method === 'PATCH' && !stored.has(path.split('/').at(-1))) early.push(path);
+    runningMax = Math.max(runningMax, ++running);
+    await clock.sleep(10);
+    running--;
+    if (method === 'POST') stored.add(JSON.parse(body).metadata.name);
+    return json({});
+  });
+  recorder = new SeriesRecorder({
+    client: new ApiClient(transport),
+    clock,
+    logger: silentLogger,
+    scope,
+    component: 's',
+  });
+  for (let index = 0; index < 1_100; index++) {
+    for (const _ of [1, 2]) recorder.event({ ...pod, metadata: { name: `p${index}` } }, news);
+  }
+  await clock.advance(60_000);
+  expect([stored.size, sent('PATCH').length, runningMax > 1, early]).toEqual([1_100, 1_100, true, []]);
+});

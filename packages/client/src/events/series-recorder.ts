@@ -3,7 +3,7 @@ import { type Event, isNotFound, resources } from '@wherry/api';
 import { pause } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 import { EventNames } from './event-names.ts';
-import { EventQueue } from './event-queue.ts';
+import { type EventLimits, EventQueue } from './event-queue.ts';
 import type { EventRecorderOptions } from './event-recorder.ts';
 import { type Regarding, referenceTo } from './reference.ts';
 
@@ -12,6 +12,8 @@ const FINISHED_MS = 6 * 60_000;
 const REFRESH_MS = 30 * 60_000;
 /** Beyond this many series, the oldest is finished early. */
 const SERIES_MAX = 4096;
+/** client-go starts a goroutine for each event, without a limit. */
+const LIMITS = { pendingMax: 150_000, writersMax: 32 };
 
 export interface EventDetails {
   readonly type: 'Normal' | 'Warning';
@@ -29,6 +31,8 @@ interface Series {
   lastMs: number;
   writtenCount: number;
   writtenMs: number;
+  /** The latest write that has begun. */
+  writing: Promise<void> | undefined;
 }
 
 /**
@@ -41,10 +45,10 @@ export class SeriesRecorder {
   readonly #queue: EventQueue;
   readonly #series = new Map<string, Series>();
 
-  constructor(options: EventRecorderOptions) {
+  constructor(options: EventRecorderOptions & Pick<EventLimits, 'isBusy'>) {
     this.#options = options;
     this.#names = new EventNames(this.#instance);
-    this.#queue = new EventQueue(options.scope, options.logger);
+    this.#queue = new EventQueue(options.scope, options.logger, { ...LIMITS, isBusy: options.isBusy });
     options.scope.run('finish event series', async (signal) => {
       while (await pause(options.clock, FINISHED_MS, signal)) this.#flush();
     });
@@ -81,8 +85,17 @@ export class SeriesRecorder {
       reportingInstance: this.#instance,
     };
     if (this.#series.size >= SERIES_MAX) this.#finishOldest();
-    this.#series.set(key, { event, count: 1, lastMs: nowMs, writtenCount: 1, writtenMs: nowMs });
-    this.#queue.add(() => this.#create(event));
+    const series = { event, count: 1, lastMs: nowMs, writtenCount: 1, writtenMs: nowMs, writing: undefined };
+    this.#series.set(key, series);
+    this.#enqueue(series, () => this.#create(event));
+  }
+
+  /** The writes of one series stay in order, whichever writers take them. */
+  #enqueue(series: Series, write: () => Promise<void>): void {
+    this.#queue.add(() => {
+      series.writing = series.writing?.then(write, write) ?? write();
+      return series.writing;
+    });
   }
 
   #finishOldest(): void {
@@ -107,7 +120,7 @@ export class SeriesRecorder {
     series.writtenCount = series.count;
     series.writtenMs = this.#options.clock.now();
     const patch = { series: { count: series.count, lastObservedTime: rfc3339Micro(series.lastMs) } };
-    this.#queue.add(async () => {
+    this.#enqueue(series, async () => {
       const { client, scope } = this.#options;
       const { name = '', namespace = '' } = series.event.metadata ?? {};
       try {
@@ -122,6 +135,6 @@ export class SeriesRecorder {
 
   async #create(event: Event): Promise<void> {
     const { client, scope } = this.#options;
-    await client.create(resources.events, event, { signal: scope.signal });
+    await client.create(resources.events, event, { signal: scope.signal, skipsManagedFields: true });
   }
 }

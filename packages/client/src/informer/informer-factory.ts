@@ -1,5 +1,6 @@
 import type { ApiObject, Resource, Stored } from '@wherry/api';
 import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
+import { Interner } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { IndexFunction } from './indexer.ts';
 import { type Informer, InformerCache, withoutManagedFields } from './informer.ts';
@@ -15,6 +16,8 @@ export interface InformerOptions<T extends ApiObject> {
    * dropped.
    */
   readonly project?: (object: Stored<T>) => T;
+  /** Equal parts of the cached objects share their memory. For numerous objects: pods and nodes. @default false */
+  readonly interned?: boolean;
 }
 
 export interface InformerFactoryOptions {
@@ -38,10 +41,12 @@ export class InformerFactory {
 
   informer<T extends ApiObject>(resource: Resource<T>, options: InformerOptions<T> = {}): Informer<Stored<T>> {
     const { client, clock, random, logger, scope } = this.#options;
-    const { indexers = {}, project, ...selection } = options;
+    const { indexers = {}, project, interned, ...selection } = options;
+    const interner = interned === true ? new Interner() : undefined;
     const cache = new InformerCache<Stored<T>>(indexers, (object) => {
       const trimmed = withoutManagedFields(object);
-      return project === undefined ? trimmed : (project(trimmed) as Stored<T>);
+      const projected = project === undefined ? trimmed : (project(trimmed) as Stored<T>);
+      return interner?.intern(projected) ?? projected;
     });
     scope.run(`reflect ${resource.resource}`, (signal) =>
       reflect<T>({ client, resource, cache, clock, random, logger, skipsManagedFields: true, ...selection }, signal),

@@ -1,5 +1,6 @@
 // Upstream: k8s.io/client-go/tools/cache/shared_informer.go, SharedInformer.
 import { type ApiObject, objectKey } from '@wherry/api';
+import { omit } from '@wherry/formats';
 import { Indexer, type IndexFunction } from './indexer.ts';
 
 export interface Change<T> {
@@ -74,7 +75,7 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
   }
 
   list(): T[] {
-    return [...this.#objects.values()];
+    return this.#objects.values();
   }
 
   byIndex(name: string, value: string): T[] {
@@ -110,13 +111,26 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
 
   /** Replaces the contents with a complete list, and reports the differences to the handlers. */
   replace(items: readonly T[], resourceVersion: string): void {
+    this.replaceProjected(
+      items.map((item) => this.project(item)),
+      resourceVersion,
+    );
+  }
+
+  /** The form in which a listed object is cached, which is the cached object if that has the same version. */
+  project(item: T): T {
+    const cached = this.#objects.get(objectKey(item));
+    const isCached = cached !== undefined && cached.metadata?.resourceVersion === item.metadata?.resourceVersion;
+    return isCached ? cached : this.#project(item);
+  }
+
+  /** As `replace`, for results of `project`. A long list is projected as it arrives, and never held whole. */
+  replaceProjected(items: readonly T[], resourceVersion: string): void {
     const listed = new Set<string>();
     for (const item of items) {
       const key = objectKey(item);
       listed.add(key);
-      const cached = this.#objects.get(key);
-      if (cached === undefined || cached.metadata?.resourceVersion !== item.metadata?.resourceVersion)
-        this.upsert(item);
+      if (this.#objects.get(key) !== item) this.#store(key, item);
     }
     for (const key of [...this.#objects.keys()]) if (!listed.has(key)) this.remove(key);
     this.progress(resourceVersion);
@@ -128,9 +142,11 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
 
   upsert(object: T): void {
     const projected = this.#project(object);
-    const key = objectKey(projected);
-    const previous = this.#objects.get(key);
-    this.#objects.set(key, projected);
+    this.#store(objectKey(projected), projected);
+  }
+
+  #store(key: string, projected: T): void {
+    const previous = this.#objects.set(key, projected);
     // The object was recreated under the same name: handlers must see the old one deleted first.
     if (previous !== undefined && previous.metadata?.uid !== projected.metadata?.uid) {
       this.#notify({ kind: 'deleted', key, object: previous, previous });
@@ -163,6 +179,5 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
 /** Drops managedFields, which take much memory and which no component reads. */
 export function withoutManagedFields<T extends ApiObject>(object: T): T {
   if (object.metadata?.managedFields === undefined) return object;
-  const { managedFields: _, ...metadata } = object.metadata;
-  return { ...object, metadata };
+  return { ...object, metadata: omit(object.metadata, 'managedFields') };
 }

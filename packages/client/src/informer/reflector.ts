@@ -90,28 +90,30 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
 }
 
 async function list<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
-  const { client, resource, cache } = options;
+  const { client, resource, skipsManagedFields = false } = options;
+  const cache = options.cache as InformerCache<Stored<T>>;
   const seen = cache.resourceVersion;
   const items: Stored<T>[] = [];
   let resourceVersion: string | undefined;
   let token: string | undefined;
   do {
-    const page = await client.list(resource, {
+    const page = {
       ...selection(options),
       signal,
       limit: PAGE_LIMIT,
       multiplexed: true,
+      skipsManagedFields,
       ...(token === undefined ? {} : { continue: token }),
       // A relist must not go back in time, even if the server's cache lags. The first list asks for the latest state.
       ...(token === undefined && seen > 0n
         ? { resourceVersion: String(seen), resourceVersionMatch: 'NotOlderThan' as const }
         : {}),
-    });
-    items.push(...page.items);
-    resourceVersion ??= page.metadata?.resourceVersion;
-    token = page.metadata?.continue;
+    };
+    const metadata = await client.listEach(resource, page, (item) => items.push(cache.project(item)));
+    resourceVersion ??= metadata?.resourceVersion;
+    token = metadata?.continue;
   } while (token !== undefined && token !== '');
-  cache.replace(items, resourceVersion ?? '');
+  cache.replaceProjected(items, resourceVersion ?? '');
 }
 
 async function watch<T extends ApiObject>(
@@ -120,7 +122,7 @@ async function watch<T extends ApiObject>(
   onEvent: () => void,
 ): Promise<void> {
   const { client, resource, cache, random, skipsManagedFields = false } = options;
-  const events = client.watch(resource, {
+  const batches = client.watchBatches(resource, {
     ...selection(options),
     signal,
     resourceVersion: String(cache.resourceVersion),
@@ -128,20 +130,22 @@ async function watch<T extends ApiObject>(
     skipsManagedFields,
     timeoutSeconds: Math.floor(jitter(random, WATCH_SECONDS_MIN, 1)),
   });
-  for await (const { type, object } of events) {
-    onEvent();
-    switch (type) {
-      case 'ADDED':
-      case 'MODIFIED':
-        cache.upsert(object);
-        break;
-      case 'DELETED':
-        cache.remove(objectKey(object), object);
-        break;
-      case 'BOOKMARK':
-        break;
+  for await (const batch of batches) {
+    for (const { type, object } of batch) {
+      onEvent();
+      switch (type) {
+        case 'ADDED':
+        case 'MODIFIED':
+          cache.upsert(object);
+          break;
+        case 'DELETED':
+          cache.remove(objectKey(object), object);
+          break;
+        case 'BOOKMARK':
+          break;
+      }
+      cache.progress(object.metadata?.resourceVersion);
     }
-    cache.progress(object.metadata?.resourceVersion);
   }
 }
 

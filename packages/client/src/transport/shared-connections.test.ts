@@ -61,6 +61,13 @@ describe('multiplexed requests', () => {
     for (const { body } of responses) expect(await first(body)).toBe('one\n');
   });
 
+  it('leave whole responses to HTTP/1.1, which verifies the server too', async () => {
+    const request = { method: 'GET', path: '/api/v1/pods', whole: true } as const;
+    expect(await text((await transport.request(request)).body)).toBe('http/1.1');
+    const untrusting = undiciTransport({ server: `https://127.0.0.1:${server.address().port}` });
+    await expect(untrusting.request(request)).rejects.toThrow('self-signed certificate');
+  });
+
   it('get another connection when there are many', async () => {
     await Promise.all(Array.from({ length: 250 }, () => transport.request(watch)));
     expect(sessions).toHaveLength(3);

@@ -35,8 +35,22 @@ export function connectionError(code: 'ETIMEDOUT' | 'ECONNRESET', message: strin
 }
 
 /** Limit for a buffered body. The full list of a large cluster fits. */
-const BODY_BYTES_MAX = 1024 * 1024 * 1024;
+export const BODY_BYTES_MAX = 1024 * 1024 * 1024;
+export const BODY_TOO_LARGE = `Response body is larger than ${BODY_BYTES_MAX} bytes`;
+
+/** A body that has arrived completely. */
+export class WholeBody implements AsyncIterable<Uint8Array> {
+  readonly bytes: Buffer;
+
+  constructor(bytes: Buffer) {
+    this.bytes = bytes;
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
+    yield this.bytes;
+  }
+}
 
 export function readBody({ body }: ApiResponse): Promise<Buffer> {
-  return readAtMost(body, BODY_BYTES_MAX, `Response body is larger than ${BODY_BYTES_MAX} bytes`);
+  return body instanceof WholeBody ? Promise.resolve(body.bytes) : readAtMost(body, BODY_BYTES_MAX, BODY_TOO_LARGE);
 }

@@ -58,3 +58,11 @@ test('deletions keep their connection, though they have a body', async () => {
   // undici may take a second one while it makes sure that the first is still open.
   expect(sockets.size).toBeLessThanOrEqual(2);
 });
+
+test('an abort ends a request whose response is incomplete', async () => {
+  const stop = new AbortController();
+  const got = new ApiClient(transport).get(resources.nodes, 'a', { signal: stop.signal });
+  const [, response] = await once(server, 'request');
+  stop.abort(new Error('no longer needed'));
+  await Promise.all([expect(got).rejects.toThrow('no longer needed'), once(response, 'close')]);
+});

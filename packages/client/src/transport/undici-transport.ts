@@ -1,9 +1,10 @@
-import { connect, createSecureContext } from 'node:tls';
+import { createSecureContext } from 'node:tls';
 import type { FaultInjector } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
-import { Agent, type buildConnector } from 'undici';
+import type { Agent } from 'undici';
+import { RequestPool } from './request-pool.ts';
 import { SharedConnections, type TlsOptions } from './shared-connections.ts';
-import { connectionError, type Transport } from './transport.ts';
+import type { Transport } from './transport.ts';
 
 export interface ServerConnection {
   /** For example `https://127.0.0.1:6443`. */
@@ -34,24 +35,24 @@ const HEADERS_TIMEOUT_MS = 65_000;
 const KEEP_ALIVE_MS = 30_000;
 
 /**
- * Sends requests over HTTP/1.1 with keep-alive, which costs less CPU in undici than HTTP/2. Watches and informers'
- * lists share an HTTP/2 connection if the server supports it.
+ * Sends requests over HTTP/1.1 with keep-alive. Watches and informers' lists share an HTTP/2 connection if the server
+ * supports it. undici carries the other streams, and is loaded with the first: most daemons have none.
  */
 export function undiciTransport(connection: ServerConnection, responseTimeoutMs = HEADERS_TIMEOUT_MS): Transport {
   const { faults } = connection;
   const tls = tlsOptions(connection);
-  const agent = new Agent({
-    connections: connection.connectionsMax ?? CONNECTIONS_MAX,
-    allowH2: false,
-    pipelining: 1,
-    headersTimeout: responseTimeoutMs,
-    bodyTimeout: 0,
-    keepAliveTimeout: KEEP_ALIVE_MS,
-    connect:
-      faults === undefined
-        ? { ...tls, timeout: CONNECT_TIMEOUT_MS, keepAlive: true, keepAliveInitialDelay: 15_000 }
-        : faultInjectingConnector(tls, faults),
-  });
+  const options = {
+    server: connection.server,
+    tls,
+    faults,
+    connectionsMax: connection.connectionsMax ?? CONNECTIONS_MAX,
+    connectTimeoutMs: CONNECT_TIMEOUT_MS,
+    responseTimeoutMs,
+    keepAliveMs: KEEP_ALIVE_MS,
+  };
+  let pool: RequestPool | undefined;
+  let agent: Promise<Agent> | undefined;
+  let isClosed = false;
   const shared = new SharedConnections({
     server: connection.server,
     tls,
@@ -68,46 +69,36 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
   return {
     async request(request) {
       const { method, path, body, signal } = request;
-      const headers = { ...defaultHeaders, ...request.headers };
+      const headers = Object.assign({}, defaultHeaders, request.headers);
       if (isTls && request.multiplexed === true) {
         const response = await shared.get({ ...request, headers });
         if (response !== undefined) return response;
       }
-      const response = await agent.request({
-        origin: connection.server,
+      if (isClosed) throw new Error('The client is closed');
+      if (request.whole === true) {
+        pool ??= new RequestPool(options);
+        return pool.request(request, headers);
+      }
+      agent ??= import('./stream-agent.ts').then(({ streamAgent }) => streamAgent(options));
+      const origin = connection.server;
+      const response = await (await agent).request({
+        origin,
         method,
         path,
         headers,
-        // By default undici closes the connection after a DELETE with a body, which costs a TLS handshake per deletion.
-        ...(method === 'DELETE' ? { reset: false } : {}),
-        ...(body === undefined ? {} : { body }),
-        ...(request.whole === true ? { bodyTimeout: responseTimeoutMs } : {}),
-        ...(signal === undefined ? {} : { signal }),
+        body: body ?? null,
+        signal: signal ?? null,
+        // By default undici closes the connection after a DELETE with a body, which costs a TLS handshake.
+        reset: false,
       });
       return { status: response.statusCode, headers: response.headers, body: response.body };
     },
     async close() {
+      isClosed = true;
       shared.close();
-      await agent.destroy();
+      pool?.close();
+      await (await agent)?.destroy();
     },
-  };
-}
-
-/** Replaces undici's connector with one whose sockets are subject to injected link faults. */
-function faultInjectingConnector(tls: TlsOptions, faults: FaultInjector): buildConnector.connector {
-  return ({ hostname, port }, done) => {
-    const target = { host: hostname, port: Number(port || 443) };
-    const socket = connect({ ...tls, ...target, socket: faults.connect(target), ALPNProtocols: ['http/1.1'] });
-    socket.setTimeout(CONNECT_TIMEOUT_MS, () =>
-      socket.destroy(connectionError('ETIMEDOUT', `No connection in ${CONNECT_TIMEOUT_MS} ms`)),
-    );
-    const failed = (error: Error) => done(error, null);
-    socket.once('error', failed);
-    socket.once('secureConnect', () => {
-      socket.off('error', failed);
-      socket.setTimeout(0);
-      done(null, socket);
-    });
   };
 }
 
