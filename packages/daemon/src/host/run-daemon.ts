@@ -18,7 +18,7 @@ import { createLogger } from './pino-logger.ts';
 import { addProcessMetrics } from './process-metrics.ts';
 import { systemClock } from './system-clock.ts';
 import { systemRandom } from './system-random.ts';
-import { collectGarbage, leaveWebAssemblyUnoptimized } from './v8-flags.ts';
+import { collectGarbage, leaveWebAssemblyUnoptimized, limitHeapGrowth } from './v8-flags.ts';
 
 /** Deadline for a graceful shutdown. */
 const SHUTDOWN_MS_MAX = 10_000;
@@ -47,6 +47,8 @@ export interface Daemon<S extends FlagSpec> extends Configurable {
   readonly flags: S;
   /** The fault kinds that it supports in addition to `link` and `clock`. */
   readonly faultKinds?: readonly FaultKind[];
+  /** It keeps every pod of the cluster in memory, so its heap may get large. */
+  readonly cachesPods?: boolean;
   /** Checks what the flags' kinds cannot, also for `--check-flags`. @returns warnings @throws Error */
   check?(flags: FlagValues<S>, disabledGates: ReadonlySet<string> | undefined): readonly string[];
   start(flags: FlagValues<S>, host: Host): Promise<void>;
@@ -137,6 +139,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, read: () => Configured<S & t
   runningHost = host;
   leaveWebAssemblyUnoptimized();
   collectWhenIdle(collectGarbage);
+  if (daemon.cachesPods === true) limitHeapGrowth();
   // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
   daemon.start(flags, host).catch((error: unknown) => {

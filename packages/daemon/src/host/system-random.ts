@@ -6,7 +6,7 @@ const RANDOM_INT_MAX = 2 ** 48 - 1;
 
 /** Cryptographically secure randomness. */
 export const systemRandom: Random = {
-  next: () => randomBytes(4).readUInt32BE() / 0x1_0000_0000,
+  next: () => randomInt(0x1_0000_0000) / 0x1_0000_0000,
   integer: (maxExclusive) => {
     if (maxExclusive <= 1) return 0;
     if (maxExclusive <= RANDOM_INT_MAX) return randomInt(maxExclusive);

@@ -11,6 +11,19 @@ export function leaveWebAssemblyUnoptimized(): void {
   setFlags('--no-wasm-tier-up --no-wasm-dynamic-tiering');
 }
 
+/** Smaller heaps are left to V8: a small cluster gains nothing from more frequent collections. */
+const LARGE_HEAP_BYTES = 48 << 20;
+const HEAP_CHECK_MS = 3_000;
+
+/** V8 lets a heap grow to four times its live objects between full collections. This allows a large one 1.5 times. */
+export function limitHeapGrowth(): void {
+  const timer = setInterval(() => {
+    if (process.memoryUsage().heapUsed < LARGE_HEAP_BYTES) return;
+    clearInterval(timer);
+    setFlags('--heap-growing-percent=50');
+  }, HEAP_CHECK_MS).unref();
+}
+
 /** Runs a full garbage collection that also returns free pages to the system. */
 export function collectGarbage(): void {
   // Only contexts that are created under this flag have the function.
