@@ -13,7 +13,7 @@ const NAME = 'kube-controller-manager';
 /** More concurrent requests cost the API server memory without completing sooner. */
 const CONNECTIONS_MAX = 32;
 
-runDaemon({ name: NAME, flags, featureGates: ['DynamicResourceAllocation'], start });
+runDaemon({ name: NAME, flags, featureGates: ['DynamicResourceAllocation'], cachesPods: true, start });
 
 async function start(values: Flags, host: Host): Promise<void> {
   const { scope, logger, metrics } = host;

@@ -56,6 +56,26 @@ describe('Deployment and ReplicaSet', () => {
     expect(reasons).toContain('ScalingReplicaSet Scaled up replica set RS from 0 to 3');
   });
 
+  it('collects the updates of many pods for one status, but replaces a deleted pod at once', async () => {
+    start();
+    world.kubeletsRun = false;
+    const web = deployment('v1');
+    await world.client.create(resources.deployments, { ...web, spec: { ...web.spec, replicas: 100 } });
+    await world.run(1_000);
+    const before = world.api.writes.length;
+    const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
+    for (const { metadata } of pods()) {
+      await world.client.patch(resources.pods, metadata.name, { status }, { namespace: 'ns', subresource: 'status' });
+      await world.clock.advance(1);
+    }
+    await world.clock.advance(100);
+    expect(stored().status.readyReplicas).toBe(100);
+    expect(world.api.writes.slice(before).filter((write) => write.includes('replicasets')).length).toBeLessThan(5);
+    await world.client.delete(resources.pods, pods()[0].metadata.name, { namespace: 'ns' });
+    await world.clock.advance(0);
+    expect(pods().filter(({ metadata }) => metadata.deletionTimestamp === undefined)).toHaveLength(100);
+  });
+
   it('replaces a pod that is deleted, exactly once', async () => {
     start();
     await world.client.create(resources.deployments, deployment('v1'));

@@ -1,9 +1,10 @@
 // Upstream: pkg/controller/controller_ref_manager.go.
 import {
   type ApiObject,
+  compileLabelSelector,
   controllerOf,
   type LabelSelector,
-  labelSelectorMatches,
+  labelsMatch,
   type OwnerReference,
 } from '@wherry/api';
 
@@ -36,11 +37,12 @@ export interface Claim<T extends ApiObject> {
 /** Sorts candidates into owned, to be adopted and to be released; objects of other controllers are ignored. */
 export function claim<T extends ApiObject>(owner: Owner, selector: LabelSelector, candidates: Iterable<T>): Claim<T> {
   const result = { owned: [] as T[], adopt: [] as T[], release: [] as T[] };
+  const filter = compileLabelSelector(selector);
   for (const object of candidates) {
     const meta = object.metadata;
     if (meta === undefined || (meta.namespace ?? '') !== owner.namespace) continue;
     const controller = controllerOf(meta);
-    const matches = labelSelectorMatches(selector, meta.labels ?? {});
+    const matches = labelsMatch(filter, meta.labels);
     if (controller !== undefined) {
       if (controller.uid !== owner.uid) continue;
       if (matches) result.owned.push(object);

@@ -1,5 +1,15 @@
-import type { Affinity, Container, ContainerStatus, Pod, PodAffinity, PodSpec, PodStatus, Volume } from '@wherry/api';
-import { pick } from '@wherry/formats';
+import type {
+  Affinity,
+  Container,
+  ContainerStatus,
+  ObjectMeta,
+  Pod,
+  PodAffinity,
+  PodSpec,
+  PodStatus,
+  Volume,
+} from '@wherry/api';
+import { omit, pick, withoutUndefined } from '@wherry/formats';
 
 /** The annotations that controllers read. Others can be large and are dropped. */
 const KEPT_ANNOTATIONS: readonly string[] = [
@@ -10,34 +20,39 @@ const KEPT_ANNOTATIONS: readonly string[] = [
 ];
 
 /** Keeps only the pod fields that controllers read, to save cache memory. */
-export function projectPod(pod: Pod): Pod {
-  return {
-    ...(pod.metadata !== undefined && { metadata: projectMetadata(pod.metadata) }),
-    ...(pod.spec !== undefined && { spec: projectSpec(pod.spec) }),
-    ...(pod.status !== undefined && { status: projectStatus(pod.status) }),
-  };
+export function projectPod({ metadata, spec, status }: Pod): Pod {
+  return withoutUndefined({
+    metadata: metadata && projectMetadata(metadata),
+    spec: spec && projectSpec(spec),
+    status: status && projectStatus(status),
+  });
 }
 
-function projectMetadata(metadata: NonNullable<Pod['metadata']>): NonNullable<Pod['metadata']> {
-  const { annotations, generateName: _, ...rest } = metadata;
-  if (annotations === undefined) return rest;
-  const kept = KEPT_ANNOTATIONS.filter((key) => annotations[key] !== undefined);
-  if (kept.length === 0) return rest;
-  return { ...rest, annotations: Object.fromEntries(kept.map((key) => [key, annotations[key] ?? ''])) };
+function projectMetadata(metadata: ObjectMeta): ObjectMeta {
+  const annotations = pick(metadata.annotations ?? {}, ...KEPT_ANNOTATIONS);
+  const kept = omit(metadata, 'annotations', 'generateName');
+  return Object.keys(annotations).length === 0 ? kept : Object.assign(kept, { annotations });
 }
 
 function projectSpec(spec: PodSpec): PodSpec {
-  const { initContainers, volumes } = spec;
-  return {
+  return withoutUndefined({
     containers: spec.containers.map(projectContainer),
-    ...(initContainers !== undefined && { initContainers: initContainers.map(projectContainer) }),
-    ...pick(spec, 'nodeName', 'restartPolicy', 'tolerations', 'hostname', 'subdomain', 'resourceClaims'),
-    ...(spec.hostNetwork === true && { hostNetwork: true }),
-    ...(spec.affinity !== undefined && { affinity: projectAffinity(spec.affinity) }),
-    ...(volumes !== undefined && { volumes: volumes.flatMap(projectVolume) }),
+    nodeName: spec.nodeName,
+    restartPolicy: spec.restartPolicy,
+    tolerations: spec.tolerations,
+    volumes: spec.volumes?.flatMap(projectVolume),
+    initContainers: spec.initContainers?.map(projectContainer),
+    hostname: spec.hostname,
+    subdomain: spec.subdomain,
+    resourceClaims: spec.resourceClaims,
+    hostNetwork: spec.hostNetwork || undefined,
+    affinity: spec.affinity && projectAffinity(spec.affinity),
     // Quota evaluation reads these.
-    ...pick(spec, 'resources', 'overhead', 'activeDeadlineSeconds', 'priorityClassName'),
-  };
+    resources: spec.resources,
+    overhead: spec.overhead,
+    activeDeadlineSeconds: spec.activeDeadlineSeconds,
+    priorityClassName: spec.priorityClassName,
+  });
 }
 
 function projectVolume({ name, persistentVolumeClaim, ephemeral }: Volume): readonly Volume[] {
@@ -63,34 +78,28 @@ function projectPodAffinity(affinity: PodAffinity): PodAffinity {
 }
 
 function projectContainer({ name, ports, restartPolicy, resources }: Container): Container {
-  return {
-    name,
-    ...(ports !== undefined && { ports }),
-    ...(restartPolicy !== undefined && { restartPolicy }),
-    ...(resources?.requests !== undefined || resources?.limits !== undefined ? { resources } : {}),
-  };
+  const hasResources = resources?.requests !== undefined || resources?.limits !== undefined;
+  return withoutUndefined({ name, ports, restartPolicy, resources: hasResources ? resources : undefined });
 }
 
 function projectStatus(status: PodStatus): PodStatus {
-  const { containerStatuses, initContainerStatuses } = status;
-  return {
-    ...pick(status, 'qosClass', 'phase', 'reason', 'conditions', 'podIP', 'podIPs', 'hostIP', 'startTime'),
-    ...pick(status, 'resourceClaimStatuses'),
-    ...(containerStatuses !== undefined && { containerStatuses: containerStatuses.map(projectContainerStatus) }),
-    ...(initContainerStatuses !== undefined && {
-      initContainerStatuses: initContainerStatuses.map(projectContainerStatus),
-    }),
-  };
+  const { qosClass, phase, reason, conditions, podIP, podIPs, hostIP, startTime, resourceClaimStatuses } = status;
+  return withoutUndefined({
+    qosClass,
+    phase,
+    reason,
+    conditions,
+    podIP,
+    podIPs,
+    hostIP,
+    startTime,
+    resourceClaimStatuses,
+    containerStatuses: status.containerStatuses?.map(projectContainerStatus),
+    initContainerStatuses: status.initContainerStatuses?.map(projectContainerStatus),
+  });
 }
 
-function projectContainerStatus(status: ContainerStatus): ContainerStatus {
-  const terminated = status.state?.terminated;
-  return {
-    name: status.name,
-    ready: status.ready,
-    restartCount: status.restartCount,
-    image: '',
-    imageID: '',
-    ...(terminated !== undefined && { state: { terminated } }),
-  };
+function projectContainerStatus({ name, ready, restartCount, state }: ContainerStatus): ContainerStatus {
+  const kept = { name, ready, restartCount, image: '', imageID: '' };
+  return state?.terminated === undefined ? kept : { ...kept, state: { terminated: state.terminated } };
 }

@@ -10,6 +10,19 @@ export interface BatchResult {
   readonly failed: boolean;
 }
 
+/** Fewer objects are reconciled at once. */
+const BATCHED_OBJECTS_MIN = 50;
+const BATCH_MS_PER_OBJECT = 0.5;
+const BATCH_MS_MAX = 500;
+
+/**
+ * How long updates are collected for a reconcile that reads this many objects, such as the pods of a ReplicaSet. A
+ * reconcile for each update would cost the square of their number, and a status write each time.
+ */
+export function batchMs(objects: number): number {
+  return objects < BATCHED_OBJECTS_MIN ? 0 : Math.min(BATCH_MS_MAX, objects * BATCH_MS_PER_OBJECT);
+}
+
 /**
  * Calls `act` for 0 … count-1 in batches of 1, 2, 4, … and stops after a batch with a failure (upstream's
  * slowStartBatch). An exceeded quota or an invalid template then costs one request instead of hundreds.

@@ -11,6 +11,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import { type Informer, type InformerFactory, type InformerOptions, withoutManagedFields } from '@wherry/client';
+import { omit } from '@wherry/formats';
 import { claimsOf } from '../pods/claims.ts';
 import { projectPod } from '../pods/projection.ts';
 
@@ -72,6 +73,7 @@ export class Caches {
 const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.pods, {
     project: projectPod,
+    interned: true,
     indexers: {
       ...owned,
       [BY_NAMESPACE]: byNamespace,
@@ -85,7 +87,7 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
       [BY_TRACKING_JOB]: trackingJob,
     },
   }),
-  ...cached(resources.nodes, { project: projectNode }),
+  ...cached(resources.nodes, { project: projectNode, interned: true }),
   ...cached(resources.namespaces, {}),
   ...cached(resources.services, { indexers: { [BY_NAMESPACE]: byNamespace } }),
   ...cached(resources.endpoints, {}),
@@ -147,8 +149,7 @@ export function metadataOnly<T extends ApiObject>({ metadata }: T): T {
 
 function projectNode(node: Node): Node {
   if (node.status?.images === undefined) return node;
-  const { images: _, ...status } = node.status;
-  return { ...node, status };
+  return { ...node, status: omit(node.status, 'images') };
 }
 
 function byService({ metadata }: Stored<EndpointSlice>): readonly string[] {

@@ -67,10 +67,19 @@ export class Controller {
     );
   }
 
-  /** Queues the keys that `keysOf` returns for each cached object and each later change (controller-runtime's Watches). */
-  watch<T extends ApiObject>(informer: Informer<T>, keysOf: (change: Change<T>) => Iterable<string | undefined>): void {
+  /**
+   * Queues the keys that `keysOf` returns for each cached object and each later change (controller-runtime's Watches).
+   * @param delayMsOf how long a key waits for further changes
+   */
+  watch<T extends ApiObject>(
+    informer: Informer<T>,
+    keysOf: (change: Change<T>) => Iterable<string | undefined>,
+    delayMsOf?: (key: string, change: Change<T>) => number,
+  ): void {
     const stop = informer.onChange((change) => {
-      for (const key of keysOf(change)) if (key !== undefined) this.enqueue(key, change.object);
+      for (const key of keysOf(change)) {
+        if (key !== undefined) this.enqueue(key, change.object, delayMsOf?.(key, change));
+      }
     });
     this.#context.scope.onClose(stop);
   }
@@ -81,11 +90,11 @@ export class Controller {
   }
 
   /** Queues a key, and remembers the changed object as the cause for the plan log. */
-  enqueue(key: string, changed: ApiObject | undefined): void {
+  enqueue(key: string, changed: ApiObject | undefined, delayMs = 0): void {
     const version = changed?.metadata?.resourceVersion;
     const causes = this.#queuedCauses.get(key) ?? [];
     if (version !== undefined && causes.length < LOGGED_CAUSES_MAX) this.#queuedCauses.set(key, [...causes, version]);
-    this.queue.add(key);
+    this.queue.addAfter(key, delayMs);
   }
 
   /** Starts the workers once `informers` have synced: a plan made from a partial cache would undo what it cannot see. */

@@ -68,7 +68,7 @@ export async function getJson<T>(
   signal: AbortSignal,
   accept = 'application/json',
 ): Promise<T> {
-  const response = await client.raw({ method: 'GET', path, headers: { accept }, signal });
+  const response = await client.raw({ method: 'GET', path, headers: { accept }, whole: true, signal });
   return JSON.parse((await readBody(response)).toString('utf8')) as T;
 }
 

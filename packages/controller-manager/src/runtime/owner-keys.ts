@@ -28,7 +28,7 @@ function orphanOwners<T extends ApiObject>(
   selectorOf: (object: T) => LabelSelector | undefined,
 ): readonly string[] {
   const labels = object.metadata?.labels;
-  if (labels === undefined) return [];
+  if (labels === undefined || cache.size === 0) return [];
   const keys: string[] = [];
   for (const candidate of cache.list()) {
     if (candidate.metadata?.namespace !== object.metadata?.namespace) continue;

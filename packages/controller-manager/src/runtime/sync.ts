@@ -33,7 +33,8 @@ export class Sync {
   }
 
   async create<T extends ApiObject>(resource: Resource<T>, object: T): Promise<Stored<T>> {
-    return this.wrote(resource, 'create', await this.context.client.create(resource, object, { signal: this.signal }));
+    const options = { signal: this.signal, skipsManagedFields: true };
+    return this.wrote(resource, 'create', await this.context.client.create(resource, object, options));
   }
 
   /** @param verb the name of the write in the plan log */
@@ -65,6 +66,7 @@ export class Sync {
       ...options,
       namespace,
       signal: this.signal,
+      skipsManagedFields: true,
     });
     return this.wrote(resource, verb, written);
   }

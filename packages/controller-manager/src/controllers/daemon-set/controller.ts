@@ -3,6 +3,7 @@
 import {
   type DaemonSet,
   type DaemonSetStatus,
+  isPodActive,
   type Node,
   objectKey,
   type Pod,
@@ -14,7 +15,7 @@ import { PodControl } from '../../clients/pod-control.ts';
 import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
+import { batchMs, forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
@@ -38,10 +39,25 @@ export function startDaemonSets(context: ControllerContext): void {
   const controller = new Controller(context, 'daemonset-controller');
   const recorder = context.recorder('daemonset-controller');
   const backoffs: Backoffs = new Map();
-  controller.watchPrimary(sets);
-  controller.watch(caches.pods, (change) => ownerKeys(change, 'DaemonSet', sets, (set) => set.spec?.selector));
-  controller.watch(nodes, ({ kind, object, previous }) =>
-    kind === 'updated' && placementKey(object) === placementKey(previous) ? [] : sets.list().map(objectKey),
+  // Each reconcile reads all nodes. Pods that must be replaced, and changes of the spec, do not wait.
+  controller.watch(
+    sets,
+    ({ key }) => [key],
+    (_, { object, previous }) =>
+      object.metadata.generation === previous?.metadata.generation ? batchMs(nodes.size) : 0,
+  );
+  controller.watch(
+    caches.pods,
+    (change) => ownerKeys(change, 'DaemonSet', sets, (set) => set.spec?.selector),
+    (_, { kind, object }) => (kind === 'updated' && isPodActive(object) ? batchMs(nodes.size) : 0),
+  );
+  controller.watch(
+    nodes,
+    ({ kind, object, previous }) =>
+      sets.size === 0 || (kind === 'updated' && placementKey(object) === placementKey(previous))
+        ? []
+        : sets.list().map(objectKey),
+    () => batchMs(nodes.size),
   );
   const reconciler = workloadReconciler(resources.daemonsets, recorder, (workload) => reconcile(workload, backoffs));
   controller.run(options.concurrent.daemonSet, [sets, caches.pods, nodes, revisions], reconciler);

@@ -34,7 +34,9 @@ export function startDisruption(context: ControllerContext): void {
       .filter((budget) => protectedPods(budget, [pod]).length > 0)
       .map(objectKey);
   controller.watchPrimary(budgets);
-  controller.watch(caches.pods, ({ object, previous }) => [object, previous ?? []].flat().flatMap(budgetKeys));
+  controller.watch(caches.pods, ({ object, previous }) =>
+    budgets.size === 0 ? [] : [object, previous ?? []].flat().flatMap(budgetKeys),
+  );
   const workloads: readonly Informer<Stored>[] = [
     caches.of(resources.replicasets),
     caches.of(resources.deployments),

@@ -1,5 +1,5 @@
 import { isPodReady, isPodTerminal, type Pod, type Service } from '@wherry/api';
-import { canonicalJson } from '../../pods/template-hash.ts';
+import { jsonEqual } from '@wherry/formats';
 import { podAddresses } from './desired.ts';
 
 /** An empty selector counts as none: the user manages the endpoints. */
@@ -14,17 +14,18 @@ export function isSelecting(service: Service): boolean {
 
 /** An empty selector matches nothing here. */
 export function selects(service: Service, labels: Readonly<Record<string, string>> | undefined): boolean {
-  const selector = Object.entries(service.spec?.selector ?? {});
-  return selector.length > 0 && selector.every(([key, value]) => labels?.[key] === value);
+  const selector = service.spec?.selector;
+  for (const key in selector) if (labels?.[key] !== selector[key]) return false;
+  return hasSelector(service);
 }
 
 /** Whether a pod update can change endpoints; most status updates cannot. */
 export function affectsEndpoints(pod: Pod, previous: Pod | undefined): boolean {
-  return previous === undefined || endpointFields(pod) !== endpointFields(previous);
+  return previous === undefined || !jsonEqual(endpointFields(pod), endpointFields(previous));
 }
 
-function endpointFields(pod: Pod): string {
-  return canonicalJson([
+function endpointFields(pod: Pod): readonly unknown[] {
+  return [
     isPodReady(pod),
     isPodTerminal(pod),
     pod.metadata?.deletionTimestamp !== undefined,
@@ -33,5 +34,5 @@ function endpointFields(pod: Pod): string {
     pod.metadata?.labels ?? {},
     pod.spec?.hostname ?? '',
     pod.spec?.subdomain ?? '',
-  ]);
+  ];
 }

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/garbagecollector/graph.go and graph_builder.go.
 import type { ApiObject, OwnerReference, Resource } from '@wherry/api';
+import { jsonEqual } from '@wherry/formats';
 
 export const FOREGROUND_FINALIZER = 'foregroundDeletion';
 export const ORPHAN_FINALIZER = 'orphan';
@@ -23,7 +24,7 @@ export interface GraphNode {
   resourceVersion: string | undefined;
   beingDeleted: boolean;
   observed: boolean;
-  readonly dependents: Set<GraphNode>;
+  dependents: ReadonlySet<GraphNode>;
 }
 
 /** The uids to queue after a change of the graph. */
@@ -33,6 +34,11 @@ export interface Affected {
   /** Owners whose dependents are to be orphaned. */
   readonly toOrphan: ReadonlySet<string>;
 }
+
+const UNAFFECTED: Affected = { toDelete: new Set(), toOrphan: new Set() };
+/** Most objects share these: an empty Set of their own would take 160 bytes. */
+const NO_DEPENDENTS: ReadonlySet<GraphNode> = new Set();
+const NONE: readonly never[] = [];
 
 export function waitsForDependents(node: GraphNode): boolean {
   return node.beingDeleted && node.finalizers.includes(FOREGROUND_FINALIZER);
@@ -56,10 +62,14 @@ export class OwnerGraph {
 
   /** Adds or updates an observed object. */
   upsert(resource: Resource, object: ApiObject): Affected {
-    const { uid = '', name = '', namespace = '', ownerReferences = [], finalizers = [] } = object.metadata ?? {};
+    const { uid = '', name = '', namespace = '', ownerReferences = NONE, finalizers = NONE } = object.metadata ?? {};
+    const known = this.#nodes.get(uid);
+    if (known?.resource === resource && this.#isUnchanged(known, object)) {
+      known.resourceVersion = object.metadata?.resourceVersion;
+      return UNAFFECTED;
+    }
     const toDelete = new Set<string>();
     const toOrphan = new Set<string>();
-    const known = this.#nodes.get(uid);
     const before =
       known?.observed === true ? { waits: waitsForDependents(known), orphans: orphansDependents(known) } : undefined;
     const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
@@ -86,6 +96,16 @@ export class OwnerGraph {
     return { toDelete, toOrphan };
   }
 
+  /** Most updates change nothing that the graph holds, and need no link to be restored. */
+  #isUnchanged(node: GraphNode, { metadata }: ApiObject): boolean {
+    return (
+      node.beingDeleted === (metadata?.deletionTimestamp !== undefined) &&
+      jsonEqual(node.finalizers, metadata?.finalizers ?? NONE) &&
+      jsonEqual(node.owners, metadata?.ownerReferences ?? NONE) &&
+      node.owners.every(({ uid }) => this.#nodes.get(uid)?.dependents.has(node))
+    );
+  }
+
   /** Removes a deleted object, or a virtual node that proved absent. */
   remove(uid: string): Affected {
     const toDelete = new Set<string>();
@@ -102,7 +122,7 @@ export class OwnerGraph {
   /** Leaves a virtual node, so that the dependents can still be found by the owner's uid. */
   #keepVirtualNode(node: GraphNode): void {
     const virtual = virtualNode(node.identity);
-    for (const dependent of node.dependents) virtual.dependents.add(dependent);
+    for (const dependent of node.dependents) dependentsOf(virtual).add(dependent);
     this.#nodes.set(node.uid, virtual);
   }
 
@@ -121,13 +141,13 @@ export class OwnerGraph {
       const owner = this.#nodes.get(reference.uid);
       if (owner === undefined) {
         const virtual = virtualNode(ownerIdentity(reference, node));
-        virtual.dependents.add(node);
+        dependentsOf(virtual).add(node);
         this.#nodes.set(reference.uid, virtual);
         toDelete.add(reference.uid);
         continue;
       }
       const isNew = !owner.dependents.has(node);
-      owner.dependents.add(node);
+      dependentsOf(owner).add(node);
       if (!owner.observed && isNew) toDelete.add(reference.uid);
       if (owner.observed && (waitsForDependents(owner) || !pointsAt(reference, node, owner.identity))) {
         if (isNew) toDelete.add(node.uid);
@@ -141,7 +161,7 @@ export class OwnerGraph {
   #unlink(node: GraphNode, reference: OwnerReference, toDelete: Set<string>): void {
     const owner = this.#nodes.get(reference.uid);
     if (owner === undefined) return;
-    owner.dependents.delete(node);
+    dependentsOf(owner).delete(node);
     if (waitsForDependents(owner)) toDelete.add(owner.uid);
     if (!owner.observed && owner.dependents.size === 0) this.#nodes.delete(owner.uid);
   }
@@ -152,13 +172,19 @@ function virtualNode(identity: ObjectIdentity): GraphNode {
     uid: identity.uid,
     identity,
     resource: undefined,
-    owners: [],
-    finalizers: [],
+    owners: NONE,
+    finalizers: NONE,
     resourceVersion: undefined,
     beingDeleted: false,
     observed: false,
-    dependents: new Set(),
+    dependents: NO_DEPENDENTS,
   };
+}
+
+/** The node's own set of dependents, to change it. */
+function dependentsOf(node: GraphNode): Set<GraphNode> {
+  if (node.dependents === NO_DEPENDENTS) node.dependents = new Set();
+  return node.dependents as Set<GraphNode>;
 }
 
 /** The owner that a reference names. A namespaced owner is always in its dependent's namespace. */

@@ -1,7 +1,7 @@
 // Upstream: pkg/controller/nodeipam/ipam/range_allocator.go.
 
 import { isConflict, isNotFound, type Node, resources, type Stored } from '@wherry/api';
-import { forEachConcurrently } from '../../runtime/batches.ts';
+import { batchMs, forEachConcurrently } from '../../runtime/batches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { parseClusterRanges, planAllocations } from './plan.ts';
@@ -19,11 +19,15 @@ export function startNodeIpam(context: ControllerContext): void {
   const nodes = caches.of(resources.nodes);
   const controller = new Controller(context, 'node-ipam-controller');
   const recorder = context.recorder('cidrAllocator');
-  controller.watch(nodes, ({ object, kind }) => (kind !== 'deleted' && !hasRange(object) ? [ALL_NODES] : []));
+  controller.watch(
+    nodes,
+    ({ object, kind }) => (kind !== 'deleted' && !hasRange(object) ? [ALL_NODES] : []),
+    () => batchMs(nodes.size),
+  );
   controller.run(1, [nodes], async (key, sync) => {
     let isExhausted = false;
     await forEachConcurrently(planAllocations(nodes.list(), ranges, reserved), async ({ node, podCIDRs }) => {
-      const { name, resourceVersion } = node.metadata;
+      const { name, uid } = node.metadata;
       if (podCIDRs === undefined) {
         isExhausted = true;
         const reason = 'CIDRNotAvailable';
@@ -31,6 +35,10 @@ export function startNodeIpam(context: ControllerContext): void {
         return;
       }
       try {
+        // Other controllers write to a new node too, so its version may have changed while earlier nodes were patched.
+        const latest = nodes.get(name);
+        if (latest?.metadata.uid !== uid || hasRange(latest)) return;
+        const { resourceVersion } = latest.metadata;
         // The resourceVersion makes the patch conflict if another writer has assigned a CIDR.
         const patch = { metadata: { resourceVersion }, spec: { podCIDR: podCIDRs[0], podCIDRs } };
         await sync.patch(resources.nodes, node, 'allocate', patch);

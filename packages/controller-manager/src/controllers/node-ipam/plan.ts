@@ -55,11 +55,12 @@ export function planAllocations(
   ranges: readonly ClusterRange[],
   reserved: readonly string[] = [],
 ): readonly Allocation[] {
-  const taken = [...reserved, ...nodes.flatMap(({ spec }) => podCidrs(spec))];
-  const used = ranges.map((range) => new Set(taken.flatMap((cidr) => indexesIn(range, cidr))));
   const unassigned = nodes.filter(
     (node) => podCidrs(node.spec).length === 0 && node.metadata.deletionTimestamp === undefined,
   );
+  if (unassigned.length === 0) return [];
+  const taken = [...reserved, ...nodes.flatMap(({ spec }) => podCidrs(spec))];
+  const used = ranges.map((range) => new Set(taken.flatMap((cidr) => indexesIn(range, cidr))));
   const next = ranges.map(() => 0n);
   return unassigned.map((node) => {
     const podCIDRs: string[] = [];
@@ -67,8 +68,8 @@ export function planAllocations(
       const occupied = used[at] ?? new Set<bigint>();
       let index = next[at] ?? 0n;
       while (index < range.count && occupied.has(index)) index++;
-      if (index >= range.count) return { node, podCIDRs: undefined };
       next[at] = index + 1n;
+      if (index >= range.count) return { node, podCIDRs: undefined };
       podCIDRs.push(formatRange(range, index));
     }
     return { node, podCIDRs };

@@ -1,6 +1,7 @@
 // Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go.
 
 import {
+  isConditionTrue,
   isConflict,
   isNotFound,
   isPodReady,
@@ -12,9 +13,8 @@ import {
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { pause } from '@wherry/daemon';
-import { rfc3339 } from '@wherry/formats';
+import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
-import { canonicalJson } from '../../pods/template-hash.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
@@ -27,11 +27,15 @@ import { assessZones, type TokenBucket, takeToken, type Zones, zoneOf } from './
 const WORKERS = 8;
 const LEASE_NAMESPACE = 'kube-node-lease';
 
+function hasTaintsAndLabels(node: Stored<Node>, taints: readonly Taint[]): boolean {
+  return Object.keys(betaLabels(node)).length === 0 && jsonEqual(taints, node.spec?.taints ?? []);
+}
+
 export function startNodeLifecycle(context: ControllerContext): void {
   new NodeLifecycle(context).start();
 }
 
-/** Keys are node names. Each node is queued once in every monitor period, and whenever it changes. */
+/** Keys are node names. Each node is checked once in every monitor period, and queued whenever it changes. */
 class NodeLifecycle {
   readonly #context: ControllerContext;
   readonly #nodes: Informer<Stored<Node>>;
@@ -41,6 +45,8 @@ class NodeLifecycle {
   readonly #pods = new PodControl();
   readonly #health = new Map<string, Health>();
   readonly #buckets = new Map<string, TokenBucket>();
+  /** Versions of nodes that are Ready and need no write. Only missed heartbeats can change their plan. */
+  readonly #settled = new WeakSet<Stored<Node>>();
   #zones: Zones = { states: new Map(), rates: new Map(), allDown: false };
 
   constructor(context: ControllerContext) {
@@ -75,7 +81,7 @@ class NodeLifecycle {
     this.#recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, text);
   }
 
-  /** Queues all nodes, and updates the zone states that set the eviction rates. */
+  /** Queues the nodes that may need a write, and updates the zone states that set the eviction rates. */
   #monitor(): void {
     const { clock, options } = this.#context;
     const nodes = this.#nodes.list();
@@ -85,7 +91,21 @@ class NodeLifecycle {
       // The control plane was probably partitioned from the nodes: give each of them a full grace period.
       for (const [name, health] of this.#health) this.#health.set(name, { ...health, probedMs: clock.monotonicMs() });
     }
-    for (const node of nodes) this.#controller.queue.add(node.metadata.name);
+    const monotonicMs = clock.monotonicMs();
+    for (const node of nodes) {
+      const isHealthy =
+        this.#settled.has(node) &&
+        monotonicMs - this.#observe(node, monotonicMs).probedMs <= options.nodeMonitorGracePeriodMs;
+      if (!isHealthy) this.#controller.queue.add(node.metadata.name);
+    }
+  }
+
+  #observe(node: Stored<Node>, monotonicMs: number): Health {
+    const { name } = node.metadata;
+    const lease = this.#leases.get(`${LEASE_NAMESPACE}/${name}`);
+    const health = observe(this.#health.get(name), { node, lease, nowMs: this.#context.clock.now(), monotonicMs });
+    this.#health.set(name, health);
+    return health;
   }
 
   async #reconcile(name: string, sync: Sync): Promise<Outcome | undefined> {
@@ -93,18 +113,20 @@ class NodeLifecycle {
     if (node === undefined) return undefined;
     const { clock, options } = this.#context;
     const monotonicMs = clock.monotonicMs();
-    const lease = this.#leases.get(`${LEASE_NAMESPACE}/${name}`);
-    const health = observe(this.#health.get(name), { node, lease, nowMs: clock.now(), monotonicMs });
-    this.#health.set(name, health);
     const plan = planNode({
       node,
-      health,
+      health: this.#observe(node, monotonicMs),
       monotonicMs,
       now: rfc3339(clock.now()),
       gracePeriodMs: options.nodeMonitorGracePeriodMs,
       startupGracePeriodMs: options.nodeStartupGracePeriodMs,
       allDown: this.#zones.allDown,
     });
+    const isReady = plan.conditions.length === 0 && isConditionTrue(node.status?.conditions, 'Ready');
+    if (isReady && hasTaintsAndLabels(node, plan.taints)) {
+      this.#settled.add(node);
+      return undefined;
+    }
     const version = await this.#writeConditions(sync, node, plan);
     if (plan.podsNotReady) await this.#markPods(sync);
     await this.#writeTaintsAndLabels(sync, node, version, this.#rateLimitedTaints(node, plan, monotonicMs));
@@ -144,9 +166,9 @@ class NodeLifecycle {
     resourceVersion: string,
     taints: readonly Taint[],
   ): Promise<void> {
+    if (hasTaintsAndLabels(node, taints)) return;
     const labels = betaLabels(node);
     const isLabelled = Object.keys(labels).length === 0;
-    if (isLabelled && canonicalJson(taints) === canonicalJson(node.spec?.taints ?? [])) return;
     try {
       const patch = { metadata: { resourceVersion, ...(!isLabelled && { labels }) }, spec: { taints } };
       await sync.patch(resources.nodes, node, 'taint', patch);

@@ -4,6 +4,7 @@ import { familyOf, type IpFamily } from '@wherry/formats';
 import { changeRoutes, presentRoutes } from '../../clients/kernel-routes.ts';
 import { routeCommands } from '../../routes/host-routes.ts';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
+import { batchMs } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { planNodeRoutes } from './plan.ts';
@@ -28,13 +29,17 @@ export function startNodeRoutes(context: ControllerContext): void {
   const former = new Set<string>();
   /** Only the families of pod CIDRs are queried: the host may not support the other. */
   const families = new Set<IpFamily>();
-  controller.watch(nodes, ({ kind, object, previous }) => {
-    if (kind !== 'deleted' && routingKey(object) === routingKey(previous)) return [];
-    for (const node of [object, previous]) {
-      for (const { address } of node?.status?.addresses ?? []) former.add(address);
-    }
-    return [ALL_ROUTES];
-  });
+  controller.watch(
+    nodes,
+    ({ kind, object, previous }) => {
+      if (kind !== 'deleted' && routingKey(object) === routingKey(previous)) return [];
+      for (const node of [object, previous]) {
+        for (const { address } of node?.status?.addresses ?? []) former.add(address);
+      }
+      return [ALL_ROUTES];
+    },
+    () => batchMs(nodes.size),
+  );
   controller.queue.add(ALL_ROUTES);
   controller.run(1, [nodes], async () => {
     const ranges = nodes.list().flatMap(({ spec }) => podCidrs(spec));

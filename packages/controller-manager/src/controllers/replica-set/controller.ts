@@ -5,6 +5,7 @@ import {
   ignoreErrors,
   isNamespaceTerminating,
   isNotFound,
+  isPodActive,
   type LabelSelector,
   type ReplicaSet,
   type ReplicaSetSpec,
@@ -13,12 +14,12 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
-import type { Outcome } from '@wherry/client';
+import type { Change, Outcome } from '@wherry/client';
 import { messageOf, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
 import { type Workload, type WorkloadObject, workloadReconciler } from '../../clients/workload.ts';
 import { podFromTemplate } from '../../pods/template.ts';
-import { forEachConcurrently, slowStart } from '../../runtime/batches.ts';
+import { batchMs, forEachConcurrently, slowStart } from '../../runtime/batches.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -69,9 +70,25 @@ export function startReplicaController<T extends Replicated>(context: Controller
   const { pods } = context.caches;
   const controller = new Controller(context, kind.name);
   const reconciler = workloadReconciler(resource, context.recorder(kind.component), (set) => reconcile(set, kind));
-  controller.watchPrimary(sets);
-  controller.watch(pods, (change) => ownerKeys(change, resource.kind, sets, kind.selector));
+  const batchMsOf = (key: string) => batchMs(sets.get(key)?.status?.replicas ?? 0);
+  controller.watch(
+    sets,
+    ({ key }) => [key],
+    (key, change) => (isStatusUpdate(change) ? batchMsOf(key) : 0),
+  );
+  controller.watch(
+    pods,
+    (change) => ownerKeys(change, resource.kind, sets, kind.selector),
+    // A pod that must be replaced does not wait.
+    (key, { kind, object }) => (kind === 'updated' && isPodActive(object) ? batchMsOf(key) : 0),
+  );
   controller.run(kind.workers, [sets, pods], reconciler);
+}
+
+/** Whether only the status of a complete set changed. A set that lacks pods or has too many goes on at once. */
+function isStatusUpdate({ kind, object, previous }: Change<Stored<Replicated>>): boolean {
+  const isComplete = object.status?.replicas === object.spec?.replicas;
+  return kind === 'updated' && isComplete && object.metadata.generation === previous?.metadata.generation;
 }
 
 async function reconcile<T extends Replicated>(workload: Workload<T>, kind: ReplicaKind<T>): Promise<Outcome> {

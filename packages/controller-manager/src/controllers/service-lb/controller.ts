@@ -12,6 +12,7 @@ import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { familyOf, type IpBlock, type IpFamily, messageOf, pick } from '@wherry/formats';
 import { changeRoutes, presentRoutes } from '../../clients/kernel-routes.ts';
 import { routeCommands } from '../../routes/host-routes.ts';
+import { batchMs } from '../../runtime/batches.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -84,8 +85,10 @@ class ServiceLbReconciler {
       const service = this.#services.get(`${object.metadata.namespace ?? ''}/${name ?? ''}`);
       return service !== undefined && isLocal(service) ? [ALL_ROUTES] : [];
     });
-    this.#routes.watch(this.#nodes, ({ object, previous }) =>
-      previous !== undefined && sameForBalancers(object, previous) ? [] : [ALL_ROUTES],
+    this.#routes.watch(
+      this.#nodes,
+      ({ object, previous }) => (previous !== undefined && sameForBalancers(object, previous) ? [] : [ALL_ROUTES]),
+      () => batchMs(this.#nodes.size),
     );
     this.#routes.queue.add(ALL_ROUTES);
     const caches = [this.#services, this.#slices, this.#nodes];

@@ -1,8 +1,7 @@
 // Upstream: pkg/controller/tainteviction/taint_eviction.go.
 import { isNotFound, objectKey, type Pod, resources, type Stored } from '@wherry/api';
-import { rfc3339 } from '@wherry/formats';
+import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
-import { canonicalJson } from '../../pods/template-hash.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -21,7 +20,7 @@ export function startTaintEviction(context: ControllerContext): void {
   /** Pods scheduled for eviction, with the time at which their taint was first seen. */
   const marked = new Map<string, number>();
   controller.watch(nodes, ({ object, previous }) => {
-    if (canonicalJson(noExecuteTaints(object)) === canonicalJson(noExecuteTaints(previous))) return [];
+    if (jsonEqual(noExecuteTaints(object), noExecuteTaints(previous))) return [];
     return pods.byIndex(BY_NODE, object.metadata.name).map(objectKey);
   });
   controller.watch(pods, ({ key, object, kind }) => {
