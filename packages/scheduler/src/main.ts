@@ -72,7 +72,7 @@ const NAME = 'kube-scheduler';
 /** More concurrent requests cost the API server memory without completing sooner. */
 const CONNECTIONS_MAX = 32;
 
-runDaemon({ name: NAME, flags, featureGates: ['DynamicResourceAllocation'], start });
+runDaemon({ name: NAME, flags, featureGates: ['DynamicResourceAllocation'], cachesPods: true, start });
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
@@ -84,10 +84,11 @@ async function start(flags: Flags, host: Host): Promise<void> {
   );
   scope.onClose(() => client.close());
   const informers = new InformerFactory({ client, clock, random, logger, scope });
+  const isBusy = (): boolean => scheduling.isBinding();
   const events = new Map(
     settings.profiles.map(({ schedulerName: component }) => [
       component,
-      new SeriesRecorder({ client, clock, logger, scope, component, host: hostname() }),
+      new SeriesRecorder({ client, clock, logger, scope, component, host: hostname(), isBusy }),
     ]),
   );
   const attempts = new AttemptLog();

@@ -47,6 +47,7 @@ export interface SchedulingOptions {
 
 export interface Scheduling {
   hasSynced(): boolean;
+  isBinding(): boolean;
   /** Starts scheduling once the caches have synced. */
   lead(): void;
 }
@@ -64,8 +65,9 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   const pods = informers.informer(resources.pods, {
     fieldSelector: UNFINISHED,
     project: hasExtenders ? withEffectiveRequests : projectPod,
+    interned: true,
   });
-  const nodes = informers.informer(resources.nodes, hasExtenders ? {} : { project: projectNode });
+  const nodes = informers.informer(resources.nodes, hasExtenders ? {} : { project: projectNode, interned: true });
   const namespaces = informers.informer(resources.namespaces);
   const workloads = {
     services: informers.informer(resources.services, { project: projectService, indexers: namespaced }),
@@ -138,6 +140,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
 
   return {
     hasSynced: () => all.every((informer) => informer.hasSynced),
+    isBinding: () => scheduler.isBinding,
     lead() {
       metrics.leading(true);
       scope.run('schedule', async (signal) => {

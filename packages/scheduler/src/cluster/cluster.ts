@@ -3,6 +3,7 @@ import type { Stored } from '@wherry/api';
 import { isPodTerminal, type LabelFilter, type Labels, type Node, objectKey, type Pod } from '@wherry/api';
 import type { Change } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
+import { jsonEqual, omit } from '@wherry/formats';
 import type { PodClaimsCache } from '../devices/pod-claims.ts';
 import { NodeTable } from '../framework/node-table.ts';
 import { Nominations } from '../framework/nominations.ts';
@@ -91,7 +92,7 @@ export class Cluster implements ClusterView {
       this.table.removeNode(object.metadata.name);
       return;
     }
-    if (previous !== undefined && nodeFingerprint(previous) === nodeFingerprint(object)) return;
+    if (previous !== undefined && isSameNode(previous, object)) return;
     this.table.setNode(object);
     this.onEvent(
       previous === undefined ? { kind: 'node-added', node: object } : { kind: 'node-changed', node: object, previous },
@@ -123,13 +124,9 @@ export class Cluster implements ClusterView {
 
   #onPlacedPod(pod: Stored<Pod>, nodeName: string, placed: Placed | undefined): void {
     const { queue, logger } = this.#options;
-    if (
-      placed !== undefined &&
-      placed.nodeName === nodeName &&
-      podFingerprint(placed.info.pod) === podFingerprint(pod)
-    ) {
+    if (placed !== undefined && placed.nodeName === nodeName && isSamePod(placed.info.pod, pod)) {
       if (!placed.assumed) return;
-      this.#placed.set(placed.info.key, { ...placed, assumed: false });
+      this.#placed.set(placed.info.key, { info: placed.info, nodeName, assumed: false });
       queue.remove(placed.info.key);
       this.onEvent({ kind: 'pod-placed', pod: placed.info });
       return;
@@ -157,11 +154,7 @@ export class Cluster implements ClusterView {
     // The pod is assumed, so this update predates its binding. A new pod with the same name is handled normally.
     if (placed !== undefined && placed.info.uid === pod.metadata.uid) return;
     // Ignore updates that do not affect scheduling, such as the scheduler's own PodScheduled condition.
-    if (
-      previous !== undefined &&
-      podFingerprint(previous) === podFingerprint(pod) &&
-      this.#isResponsibleFor(previous)
-    ) {
+    if (previous !== undefined && isSamePod(previous, pod) && this.#isResponsibleFor(previous)) {
       if (previous.status?.nominatedNodeName === pod.status?.nominatedNodeName) return;
     }
     const info = newPodInfo(pod);
@@ -199,14 +192,25 @@ export class Cluster implements ClusterView {
   }
 }
 
-/** The node fields that affect scheduling; heartbeats do not change them. */
-function nodeFingerprint({ metadata, spec, status }: Stored<Node>): string {
-  return JSON.stringify([metadata.labels, spec, status?.allocatable, status?.images]);
+/** Compares the node fields that affect scheduling; heartbeats do not change them. */
+function isSameNode(left: Stored<Node>, right: Stored<Node>): boolean {
+  const fields = ({ metadata, spec, status }: Stored<Node>) => [
+    metadata.labels,
+    spec,
+    status?.allocatable,
+    status?.images,
+  ];
+  return jsonEqual(fields(left), fields(right));
 }
 
-/** The pod fields that affect its own or other pods' placement. */
-function podFingerprint({ metadata, spec, status }: Stored<Pod>): string {
-  const { nodeName: _, ...rest } = spec ?? {};
-  const isDeleted = metadata.deletionTimestamp !== undefined;
-  return JSON.stringify([metadata.uid, metadata.labels, isDeleted, rest, status?.resourceClaimStatuses]);
+/** Compares the pod fields that affect its own or other pods' placement. */
+function isSamePod(left: Stored<Pod>, right: Stored<Pod>): boolean {
+  const fields = ({ metadata, spec, status }: Stored<Pod>) => [
+    metadata.uid,
+    metadata.labels,
+    metadata.deletionTimestamp !== undefined,
+    spec && omit(spec, 'nodeName'),
+    status?.resourceClaimStatuses,
+  ];
+  return jsonEqual(fields(left), fields(right));
 }

@@ -1,39 +1,42 @@
 import type { ApiObject, Container, LabelSelector, Node, Pod, PodSpec, Service, Volume } from '@wherry/api';
-import { pick } from '@wherry/formats';
+import { omit, pick, withoutUndefined } from '@wherry/formats';
 import { withEffectiveRequests } from './effective-requests.ts';
 
 /** Keeps only the fields that scheduling reads: pods take most of this process's memory. */
 export function projectPod(pod: Pod): Pod {
   const { metadata, spec, status } = withEffectiveRequests(pod);
-  const { annotations: _annotations, ...keptMetadata } = metadata ?? {};
+  const keptMetadata = omit(metadata ?? {}, 'annotations', 'generateName');
   if (spec === undefined) return { ...pod, metadata: keptMetadata };
-  const {
-    volumes,
-    imagePullSecrets: _secrets,
-    containers,
-    initContainers,
-    ephemeralContainers: _debug,
-    ...keptSpec
-  } = spec;
   return {
     metadata: keptMetadata,
-    spec: {
-      ...keptSpec,
-      containers: containers.map(projectContainer),
-      ...(initContainers === undefined ? {} : { initContainers: initContainers.map(projectContainer) }),
-      ...projectVolumes(volumes),
-    },
+    spec: withoutUndefined({
+      containers: spec.containers.map(projectContainer),
+      nodeName: spec.nodeName,
+      schedulerName: spec.schedulerName,
+      tolerations: spec.tolerations,
+      priority: spec.priority,
+      preemptionPolicy: spec.preemptionPolicy,
+      initContainers: spec.initContainers?.map(projectContainer),
+      volumes: projectVolumes(spec.volumes),
+      nodeSelector: spec.nodeSelector,
+      affinity: spec.affinity,
+      topologySpreadConstraints: spec.topologySpreadConstraints,
+      schedulingGates: spec.schedulingGates,
+      resources: spec.resources,
+      overhead: spec.overhead,
+      resourceClaims: spec.resourceClaims,
+    }),
     status: pick(status ?? {}, 'phase', 'conditions', 'nominatedNodeName', 'startTime', 'resourceClaimStatuses'),
   };
 }
 
 /** Only volumes with a claim affect scheduling. */
-function projectVolumes(volumes: readonly Volume[] = []): Pick<PodSpec, 'volumes'> {
+function projectVolumes(volumes: readonly Volume[] = []): PodSpec['volumes'] {
   const claimed = volumes.flatMap(({ name, persistentVolumeClaim, ephemeral }): Volume[] => {
     if (persistentVolumeClaim !== undefined) return [{ name, persistentVolumeClaim }];
     return ephemeral === undefined ? [] : [{ name, ephemeral: {} }];
   });
-  return claimed.length === 0 ? {} : { volumes: claimed };
+  return claimed.length === 0 ? undefined : claimed;
 }
 
 function projectContainer(container: Container): Container {
@@ -41,7 +44,7 @@ function projectContainer(container: Container): Container {
 }
 
 export function projectNode(node: Node): Node {
-  const { annotations: _annotations, ...metadata } = node.metadata ?? {};
+  const metadata = omit(node.metadata ?? {}, 'annotations');
   return { metadata, ...pick(node, 'spec'), status: pick(node.status ?? {}, 'allocatable', 'images') };
 }
 

@@ -67,7 +67,11 @@ export interface PodInfo {
   readonly controllerUid: string | undefined;
 }
 
+/** What selectors and affinity terms can see of a pod. */
+export type PodTraits = Pick<PodInfo, 'namespace' | 'labels' | 'terminating'>;
+
 const NO_AFFINITY: PodAffinities = { required: [], preferred: [] };
+const NO_EXTENDED: PodInfo['extended'] = [];
 const NO_PORTS: readonly HostPort[] = [];
 const NO_TOLERATIONS: readonly Toleration[] = [];
 
@@ -92,7 +96,7 @@ export function newPodInfo(pod: Stored<Pod>): PodInfo {
     cpu: requests['cpu'] ?? 0,
     memory: requests['memory'] ?? 0,
     ephemeralStorage: requests['ephemeral-storage'] ?? 0,
-    extended,
+    extended: extended.length === 0 ? NO_EXTENDED : extended,
     nonZeroCpu: nonZero['cpu'] ?? 0,
     nonZeroMemory: nonZero['memory'] ?? 0,
     hostPorts: hostPortsOf(pod),
@@ -157,7 +161,7 @@ export function filterKey(filter: LabelFilter): string {
 /** Whether the term's namespaces and selector match the pod, regardless of topology. */
 export function termMatches(
   term: AffinityTerm,
-  pod: PodInfo,
+  pod: PodTraits,
   namespaceLabels: (namespace: string) => Labels | undefined,
 ): boolean {
   const inScope =

@@ -15,7 +15,7 @@ import {
   type ScorePlugin,
   SKIP,
 } from '../framework/plugin.ts';
-import { type AffinityTerm, type PodInfo, termMatches } from '../framework/pod-info.ts';
+import { type AffinityTerm, type PodInfo, type PodTraits, termMatches } from '../framework/pod-info.ts';
 import type { PluginArguments } from './arguments.ts';
 
 const NAME = 'InterPodAffinity';
@@ -60,7 +60,7 @@ function affinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
   const terms = pod.affinity.required;
   if (terms.length === 0) return undefined;
   const labelsOf = (namespace: string): Labels | undefined => view.namespaceLabels(namespace);
-  const matchesAll = (other: PodInfo): boolean => terms.every((term) => termMatches(term, other, labelsOf));
+  const matchesAll = (other: PodTraits): boolean => terms.every((term) => termMatches(term, other, labelsOf));
   const counts = view.table.counts.of(
     `all ${terms.map(({ selectionKey }) => selectionKey).join(';')}`,
     matchesAll,
@@ -171,7 +171,8 @@ function normalize(scores: Float64Array): void {
 }
 
 function countsOf(term: AffinityTerm, view: ClusterView): Int32Array {
-  const matches = (other: PodInfo): boolean => termMatches(term, other, (namespace) => view.namespaceLabels(namespace));
+  const matches = (other: PodTraits): boolean =>
+    termMatches(term, other, (namespace) => view.namespaceLabels(namespace));
   return view.table.counts.of(`term ${term.selectionKey}`, matches, usesNamespaceLabels(term));
 }
 

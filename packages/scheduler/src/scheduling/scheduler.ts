@@ -59,6 +59,10 @@ export class Scheduler {
     this.#options = options;
   }
 
+  get isBinding(): boolean {
+    return this.#bindings > 0;
+  }
+
   /** Wakes the loop, because a pod may have become ready. */
   wake(): void {
     this.#wake();
