@@ -20,7 +20,7 @@ import { Kubelets } from './scrape/kubelets.ts';
 import { Scraper } from './scrape/scraper.ts';
 import { Readings } from './usage/readings.ts';
 
-runDaemon({ name: 'metrics-server', flags, start });
+runDaemon({ name: 'metrics-server', flags, cachesPods: true, start });
 
 const retryMs = 500;
 /** How often the CAs are read again. */
@@ -35,10 +35,11 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'metrics-server' });
   scope.onClose(() => client.close());
   const informers = new InformerFactory({ client, clock, random, logger, scope });
-  const nodes = informers.informer(resources.nodes, { project: nodeProjection });
+  const nodes = informers.informer(resources.nodes, { project: nodeProjection, interned: true });
   const pods = informers.informer(resources.pods, {
     fieldSelector: 'status.phase=Running',
     project: podProjection,
+    interned: true,
     indexers: { namespace: ({ metadata }) => [metadata.namespace ?? ''] },
   });
   const resolutionMs = flags['metric-resolution'];

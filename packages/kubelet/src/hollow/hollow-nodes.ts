@@ -56,8 +56,8 @@ export interface HollowNodes {
 /** Concurrent writes of Node objects, limited to leave capacity for the API server's other clients. */
 const nodeWritesMax = 16;
 /**
- * Concurrent requests for leases, events and informers. A busy API server takes half a second per request. With a lower
- * limit, leases would queue here until their nodes are marked as lost, which adds more load.
+ * Concurrent requests for leases and events. A busy API server takes half a second per request. With a lower limit,
+ * leases would queue here until their nodes are marked as lost, which adds more load.
  */
 const otherRequestsMax = (nodes: number): number => Math.max(16, Math.ceil(nodes / 32));
 
@@ -77,13 +77,14 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const clientOf = (name: string): ApiClient => clients.get(name) ?? own;
   const statusClientOf = (name: string): ApiClient => impersonateNode(statusTransport, name);
   const isOurs = (name: string): boolean => clients.has(name);
-  const factory = new InformerFactory({ client: own, clock, random, logger, scope });
+  const factory = new InformerFactory({ client: new ApiClient(adapters.transport), clock, random, logger, scope });
   const pods = factory.informer(boundPods, {
     fieldSelector: 'spec.nodeName!=',
     indexers: podIndexers,
     project: podProjection(isOurs),
+    interned: true,
   });
-  const nodes = factory.informer(resources.nodes, { project: nodeProjection(isOurs) });
+  const nodes = factory.informer(resources.nodes, { project: nodeProjection(isOurs), interned: true });
   const recorder = new EventRecorder({ client: own, clock, logger, scope, component: 'kubelet' });
   const writers = config.statusWriters;
   const status = new StatusManager({ client: statusClientOf, pods, clock, logger, scope, writers });

@@ -5,7 +5,7 @@ import { ApiClient, type Transport } from '@wherry/client';
 export function impersonateNode(transport: Transport, nodeName: string): ApiClient {
   const names = { 'impersonate-user': `system:node:${nodeName}`, 'impersonate-group': 'system:nodes' };
   return new ApiClient({
-    request: (request) => transport.request({ ...request, headers: { ...request.headers, ...names } }),
+    request: (request) => transport.request({ ...request, headers: Object.assign({}, request.headers, names) }),
     close: () => Promise.resolve(),
   });
 }

@@ -17,7 +17,7 @@ import { certificatesByAddress } from './serving-certificates.ts';
 
 type Flags = FlagValues<typeof hollowFlags>;
 
-runDaemon({ name: 'hollow-nodes', flags: hollowFlags, start });
+runDaemon({ name: 'hollow-nodes', flags: hollowFlags, cachesPods: true, start });
 
 function configOf(flags: Flags): HollowNodesConfig {
   return {

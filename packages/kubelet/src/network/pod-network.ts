@@ -143,7 +143,9 @@ export class PodNetwork {
     if (ranges.length === 0) throw new NetworkError(this.problem ?? 'no pod CIDR');
     const own = this.#addresses.get(podUid);
     if (own !== undefined) return own;
-    const ips = nextAddresses(ranges, new Set([...this.#addresses.values()].flat()), this.#lastAllocated);
+    const taken = new Set<string>();
+    for (const addresses of this.#addresses.values()) for (const address of addresses) taken.add(address);
+    const ips = nextAddresses(ranges, taken, this.#lastAllocated);
     if (ips === undefined) {
       throw new NetworkError(`no addresses available in pod CIDR ${ranges.map(({ cidr }) => cidr).join()}`);
     }

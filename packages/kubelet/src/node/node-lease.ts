@@ -58,7 +58,9 @@ async function acquire(options: NodeLeaseOptions): Promise<Lease> {
 async function renew(options: NodeLeaseOptions, held: Lease | undefined): Promise<Lease | undefined> {
   if (held === undefined) return withoutManagedFields(await acquire(options));
   try {
-    return withoutManagedFields(await options.client.update(resources.leases, { ...held, spec: spec(options) }));
+    return withoutManagedFields(
+      await options.client.update(resources.leases, { ...held, spec: spec(options) }, { skipsManagedFields: true }),
+    );
   } catch (error) {
     // Another client changed or deleted the lease. The next attempt acquires it again.
     if (isConflict(error) || isNotFound(error)) return undefined;

@@ -89,7 +89,7 @@ export interface PodState {
   readonly startFailures: Map<string, StartFailure>;
   /** Termination messages by container ID, so that files and logs are read once. */
   readonly messages: Map<string, string>;
-  /** Cancels a running sync when the pod must terminate. */
+  /** Cancels a running sync when the pod must terminate, or the kubelet stops. */
   readonly cancelSync: AbortController;
   /** Aborts hooks and waits when the grace period is shortened. */
   graceShortened: AbortController;

@@ -57,6 +57,10 @@ export class PodWorkers {
       wake: (uid) => this.wake(uid),
       evict: (uid, termination) => this.evict(uid, termination, Number.POSITIVE_INFINITY),
     });
+    // One listener for all pods: `AbortSignal.any` for each sync is slow, and its memory is freed late.
+    options.scope.signal.addEventListener('abort', () => {
+      for (const { cancelSync } of this.#states.values()) cancelSync.abort(options.scope.signal.reason);
+    });
     const { clock, logger } = environment;
     this.#queue = new SyncQueue({
       clock,
@@ -261,7 +265,8 @@ export class PodWorkers {
     if (this.#hasPredecessor(state)) return predecessorCheckMs;
     const admitted = await this.#allocations.admit(state, pod);
     if (admitted !== 'admitted') return admitted === 'rejected' ? 'rejected' : preemptionCheckMs;
-    const signal = AbortSignal.any([stop, state.cancelSync.signal]);
+    stop.throwIfAborted();
+    const { signal } = state.cancelSync;
     try {
       const outcome = await syncPod(state, this.#allocations.allocated(state, pod), this.#environment, signal);
       return outcome.kind === 'terminated' ? undefined : outcome.afterMs;

@@ -147,7 +147,12 @@ export class StatusManager {
         const apiUid = this.#options.uidInApi?.(`${namespace}/${name}`) ?? uid;
         const body = { metadata: { uid: apiUid }, status: patch };
         const written = apiStateOf(
-          await client.patch(resources.pods, name, body, { namespace, subresource: 'status', type: 'strategic' }),
+          await client.patch(resources.pods, name, body, {
+            namespace,
+            subresource: 'status',
+            type: 'strategic',
+            skipsManagedFields: true,
+          }),
         );
         // The informer may already be ahead of this response.
         const seen = this.#current(uid);

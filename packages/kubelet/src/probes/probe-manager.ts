@@ -69,6 +69,9 @@ export class ProbeManager implements ProbeStatuses {
   constructor(options: ProbeManagerOptions) {
     this.#options = options;
     this.#bornAtMs = options.clock.now();
+    options.scope.signal.addEventListener('abort', () => {
+      for (const { controller } of this.#workers.values()) controller?.abort(options.scope.signal.reason);
+    });
   }
 
   startup(containerId: string): ProbeStatus | undefined {
@@ -169,8 +172,8 @@ export class ProbeManager implements ProbeStatuses {
   #run(worker: Worker, firstDelayMs: number): void {
     const controller = new AbortController();
     worker.controller = controller;
-    this.#options.scope.run('probe', async (outer) => {
-      await this.#loop(worker, firstDelayMs, AbortSignal.any([outer, controller.signal]));
+    this.#options.scope.run('probe', async () => {
+      await this.#loop(worker, firstDelayMs, controller.signal);
       worker.controller = undefined;
     });
   }

@@ -33,8 +33,9 @@ function escaped(value: string): string {
 }
 
 function formatSample(name: string, { labels, value, atMs }: Sample): string {
-  const pairs = Object.entries(labels).map(([label, text]) => `${label}="${escaped(text)}"`);
-  const set = pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
+  let pairs = '';
+  for (const label in labels) pairs += `${pairs === '' ? '' : ','}${label}="${escaped(labels[label] ?? '')}"`;
+  const set = pairs === '' ? '' : `{${pairs}}`;
   return `${name}${set} ${value}${atMs === undefined ? '' : ` ${Math.round(atMs)}`}\n`;
 }
 

@@ -1,4 +1,5 @@
 // Parses the Prometheus text of a kubelet's /metrics/resource.
+import { getOrInsert } from '@wherry/formats';
 
 /** One reading of a node's or container's CPU counter and memory gauge. */
 export interface Point {
@@ -25,7 +26,7 @@ interface Draft {
   memoryBytes?: number;
 }
 
-const line = /^([a-z_]+)(?:\{(.*)\})? (\S+)(?: (\d+))?$/;
+const line = /^(node|container)_([a-z_]+)(?:\{(.*)\})? (\S+)(?: (\d+))?$/gm;
 const label = /([a-z_]+)="((?:[^"\\]|\\.)*)"/g;
 
 function pointOf({ atMs, cpuSeconds, memoryBytes, startedAtMs }: Draft): readonly Point[] {
@@ -43,30 +44,24 @@ function take(draft: Draft, series: string, value: number, atMs: number): void {
 /** @param nowMs the time of samples that have no timestamp */
 export function parsePoints(text: string, nowMs: number): NodePoints {
   const node: Draft = {};
+  /** By the text of their labels, which a container's series have in common. */
+  const drafts = new Map<string, Draft>();
   const pods = new Map<string, Map<string, Draft>>();
-  for (const row of text.split('\n')) {
-    const found = row.startsWith('#') ? null : line.exec(row);
-    if (found === null) continue;
-    const [, name = '', labels = '', value = '', time] = found;
-    const atMs = time === undefined ? nowMs : Number(time);
-    if (name.startsWith('node_')) take(node, name.slice('node_'.length), Number(value), atMs);
-    if (!name.startsWith('container_')) continue;
-    const named = Object.fromEntries([...labels.matchAll(label)].map(([, key = '', text = '']) => [key, text]));
-    const { container = '', namespace = '', pod = '' } = named;
-    const key = `${namespace}/${pod}`;
-    const containers = pods.get(key) ?? new Map<string, Draft>();
-    pods.set(key, containers);
-    const draft = containers.get(container) ?? {};
-    containers.set(container, draft);
-    take(draft, name.slice('container_'.length), Number(value), atMs);
-  }
-  return {
-    node: pointOf(node)[0],
-    pods: new Map(
-      [...pods].map(([key, containers]) => [
-        key,
-        new Map([...containers].flatMap(([name, draft]) => pointOf(draft).map((point) => [name, point] as const))),
-      ]),
-    ),
+  const draftOf = (labels: string): Draft => {
+    const named = new Map([...labels.matchAll(label)].map(([, key = '', value = '']) => [key, value]));
+    const containers = getOrInsert(pods, `${named.get('namespace') ?? ''}/${named.get('pod') ?? ''}`, () => new Map());
+    // A copy, because V8 keeps the whole text alive for a substring of it.
+    return getOrInsert(containers, JSON.parse(JSON.stringify(named.get('container') ?? '')) as string, () => ({}));
   };
+  for (const [, owner, series = '', labels = '', value, time] of text.matchAll(line)) {
+    const draft = owner === 'node' ? node : getOrInsert(drafts, labels, () => draftOf(labels));
+    take(draft, series, Number(value), time === undefined ? nowMs : Number(time));
+  }
+  const points = new Map<string, PodPoints>();
+  for (const [key, containers] of pods) {
+    const complete = new Map<string, Point>();
+    for (const [name, draft] of containers) for (const point of pointOf(draft)) complete.set(name, point);
+    points.set(key, complete);
+  }
+  return { node: pointOf(node)[0], pods: points };
 }

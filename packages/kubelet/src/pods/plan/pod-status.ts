@@ -150,15 +150,14 @@ const transientConditions: readonly string[] = ['PodResizePending', 'PodResizeIn
 /** The fields of `next` that differ from what the API has; undefined when there is nothing to write. */
 export function statusPatch(current: PodStatus | undefined, next: PodStatus): Partial<PodStatus> | undefined {
   const changed: Record<string, unknown> = {};
-  const known = new Map<string, unknown>(Object.entries(current ?? {}));
-  for (const [key, value] of Object.entries(next)) {
-    if (key === 'conditions') continue;
-    if (jsonEqual(known.get(key), value)) continue;
+  for (const key of Object.keys(next) as (keyof PodStatus)[]) {
+    const value = next[key];
+    if (key === 'conditions' || jsonEqual(current?.[key], value)) continue;
     changed[key] = key === 'podIPs' || key === 'hostIPs' ? replaceAddresses(current?.[key], next[key]) : value;
   }
   const conditions = (next.conditions ?? []).filter((condition) => {
     const old = getCondition(current?.conditions, condition.type);
-    return !jsonEqual(dropNulls(old), dropNulls(condition));
+    return old === undefined || !jsonEqual(dropNulls(old), dropNulls(condition));
   });
   const gone = (current?.conditions ?? []).filter(
     ({ type }) => transientConditions.includes(type) && getCondition(next.conditions, type) === undefined,
@@ -182,9 +181,9 @@ function replaceAddresses(
   return [...gone.map(({ ip }) => ({ ip, $patch: 'delete' })), ...next];
 }
 
-function dropNulls(value: object | undefined): object | undefined {
-  if (value === undefined) return undefined;
-  return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== null && field !== undefined));
+function dropNulls(value: object): object {
+  if (!Object.values(value).includes(null)) return value;
+  return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== null));
 }
 
 function removedFields(current: PodStatus | undefined, type: string, condition: object): Record<string, null> {
