@@ -100,7 +100,8 @@ export class ByteWriter {
   #reserve(count: number): void {
     const needed = this.#length + count;
     if (needed <= this.#buffer.length) return;
-    const grown = Buffer.allocUnsafe(Math.max(needed, this.#buffer.length * 2));
+    // A large value is often followed by a few small fields, which should not double the buffer again.
+    const grown = Buffer.allocUnsafe(Math.max(needed + CAPACITY_BYTES_INITIAL, this.#buffer.length * 2));
     this.#buffer.copy(grown, 0, 0, this.#length);
     this.#buffer = grown;
   }

@@ -11,14 +11,23 @@ import {
   watchRequest,
   wireError,
 } from '../schema/lease-watch-codecs.ts';
-import { RESPONSE_BYTES_MAX } from '../schema/limits.ts';
+import { RESPONSE_BYTES_MAX, WATCH_WINDOW_BATCHES } from '../schema/limits.ts';
 import type { MemberId, StatusResponse, WatchRequest } from '../schema/messages.ts';
 import type { StoreConnection, WatchEvents } from '../transport/connection.ts';
 import type { Method } from '../transport/methods.ts';
+import { Pending } from '../transport/pending.ts';
 import { checkRequestSize } from '../transport/request-size.ts';
 
 /** A response may be a little larger than its values. */
 const FRAME_BYTES_MAX = RESPONSE_BYTES_MAX * 2;
+/** Acknowledged together. One at a time, every event cost both sides a system call and the store a wake-up. */
+const ACKNOWLEDGED_BATCHES = WATCH_WINDOW_BATCHES / 4;
+
+interface OpenWatch {
+  readonly events: WatchEvents;
+  /** Batches that the reader has taken and that are not acknowledged yet. */
+  taken: number;
+}
 
 interface PendingCall {
   resolve(payload: Buffer): void;
@@ -40,8 +49,8 @@ export class FramedConnection implements StoreConnection {
   /** Each attempt is a long poll, so a few failed ones mean that there is no leader. */
   readonly followerFromAttempt = 3;
   readonly #stream: Duplex;
-  readonly #calls = new Map<number, PendingCall>();
-  readonly #watches = new Map<number, WatchEvents>();
+  readonly #calls = new Pending<PendingCall>();
+  readonly #watches = new Map<number, OpenWatch>();
   readonly #onClose: () => void;
   #writer: ByteWriter | undefined;
   #lastId = 0;
@@ -96,7 +105,7 @@ export class FramedConnection implements StoreConnection {
         checkRequestSize(writer.length - start);
       });
       const abort = () => {
-        this.#calls.delete(id);
+        this.#calls.take(id);
         reject(signal.reason);
       };
       const done = () => signal.removeEventListener('abort', abort);
@@ -125,13 +134,15 @@ export class FramedConnection implements StoreConnection {
       events.ended(this.#failure);
       return id;
     }
-    this.#watches.set(id, events);
+    this.#watches.set(id, { events, taken: 0 });
     this.#send(requests.watch, id, (writer) => writer.bytes(encode(watchRequest, request)));
     return id;
   }
 
   watchTaken(id: number): void {
-    if (this.#watches.has(id)) this.#send(requests.watchTaken, id);
+    const watch = this.#watches.get(id);
+    if (watch === undefined || ++watch.taken < ACKNOWLEDGED_BATCHES) return;
+    for (; watch.taken > 0; watch.taken--) this.#send(requests.watchTaken, id);
   }
 
   watchProgress(id: number): void {
@@ -148,12 +159,11 @@ export class FramedConnection implements StoreConnection {
     if (this.#failure !== undefined) return;
     this.#failure = new StoreError('connectionLost', { cause, detail: this.endpoint });
     this.#stream.destroy();
-    const calls = [...this.#calls.values()];
+    const calls = this.#calls.takeAll();
     const watches = [...this.#watches.values()];
-    this.#calls.clear();
     this.#watches.clear();
     for (const call of calls) call.reject(this.#failure);
-    for (const watch of watches) watch.ended(this.#failure);
+    for (const watch of watches) watch.events.ended(this.#failure);
     this.#onClose();
   }
 
@@ -163,7 +173,7 @@ export class FramedConnection implements StoreConnection {
     const moved = new StoreError('connectionLost', { detail: `${this.endpoint} does not lead any more` });
     for (const [id, watch] of [...this.#watches]) {
       this.watchCancel(id);
-      watch.ended(moved);
+      watch.events.ended(moved);
     }
     this.#closeIfIdle();
   }
@@ -200,16 +210,13 @@ export class FramedConnection implements StoreConnection {
   }
 
   #frame(kind: number, id: number, payload: Buffer): void {
-    const call = this.#calls.get(id);
-    const watch = this.#watches.get(id);
+    const watch = this.#watches.get(id)?.events;
     if (kind === responses.ok) {
-      this.#calls.delete(id);
-      call?.resolve(payload);
+      this.#calls.take(id)?.resolve(payload);
     } else if (kind === responses.error) {
       const error = readError(payload);
-      this.#calls.delete(id);
       this.#watches.delete(id);
-      call?.reject(error);
+      this.#calls.take(id)?.reject(error);
       watch?.ended(error);
     } else if (kind === responses.watchCreated || kind === responses.watchBatch) {
       const batch = watchBatch.read(new ByteReader(payload));

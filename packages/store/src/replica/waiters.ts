@@ -1,6 +1,7 @@
 import type { Clock } from '@wherry/daemon';
 import type { Refusal } from '../mvcc/refusal.ts';
 import type { StoreErrorKind } from '../schema/errors.ts';
+import { Pending } from '../transport/pending.ts';
 
 /** A callback that is called exactly once, with the result or a refusal. */
 export type Answer<T> = (outcome: T | Refusal) => void;
@@ -15,7 +16,7 @@ interface Waiter<T, C> {
 export class Waiters<T, C> {
   readonly #clock: Clock;
   readonly #timeoutMs: number;
-  readonly #byNumber = new Map<number, Waiter<T, C>>();
+  readonly #byNumber = new Pending<Waiter<T, C>>();
   #last: number;
 
   /** @param first the number after which sequence numbers start */
@@ -41,23 +42,18 @@ export class Waiters<T, C> {
 
   /** Does nothing if the request is no longer pending. */
   answer(number: number, outcome: T | Refusal): void {
-    const waiter = this.#byNumber.get(number);
-    if (waiter === undefined) return;
-    this.#byNumber.delete(number);
-    waiter.answer(outcome);
+    this.#byNumber.take(number)?.answer(outcome);
   }
 
   refuseAll(kind: StoreErrorKind): void {
-    const waiters = [...this.#byNumber.values()];
-    this.#byNumber.clear();
-    for (const { answer } of waiters) answer({ refused: kind });
+    for (const { answer } of this.#byNumber.takeAll()) answer({ refused: kind });
   }
 
   /** Deadlines are in insertion order, so the scan stops at the first one in the future. */
   refuseOverdue(): void {
     const now = this.#clock.monotonicMs();
-    for (const [number, { deadlineMs }] of this.#byNumber) {
-      if (deadlineMs > now) return;
+    for (const number of this.#byNumber.numbers()) {
+      if ((this.#byNumber.get(number)?.deadlineMs ?? 0) > now) return;
       this.answer(number, { refused: 'timeout' });
     }
   }
