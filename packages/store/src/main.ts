@@ -93,7 +93,7 @@ const flags = {
     kind: 'integer',
     default: replicaDefaults.keptEntries,
     min: 0,
-    help: 'entries kept in memory behind a snapshot, for slow followers',
+    help: 'entries kept behind a snapshot, for slow followers',
   },
   'listen-metrics-urls': {
     kind: 'list',

@@ -2,11 +2,12 @@ import { type DaemonKind, type ProgramKind, programOf } from '../state/daemon-sp
 
 /**
  * V8's semi-space size in MB. By default it grows under load and never shrinks: after 20,000 requests an API client
- * held 140 MB of heap for 25 MB of objects. With 4 MB it held 30 MB, for a tenth more CPU per request. The store and
- * the API server get more, because frequent collections would cost them throughput.
+ * held 140 MB of heap for 25 MB of objects. With 4 MB it held 30 MB, for a tenth more CPU per request. The API server
+ * gets more, because frequent collections would cost it throughput. The store's garbage is mostly Buffers, which wait for
+ * a collection: with 16 MB it took 50 MB more and no less CPU.
  */
 const semiSpaceMegabytes: Readonly<Record<ProgramKind, number>> = {
-  store: 16,
+  store: 4,
   apiserver: 16,
   scheduler: 8,
   'controller-manager': 8,

@@ -1,6 +1,6 @@
 import type { ByteString } from '../schema/keys.ts';
+import { Slabs } from '../slabs/slabs.ts';
 import { NONE, Rows } from './rows.ts';
-import { Slabs } from './slabs.ts';
 import type { VersionRow } from './version-table.ts';
 
 declare const brand: unique symbol;

@@ -172,7 +172,7 @@ describe('compaction', () => {
     const mvcc = new Mvcc();
     const value = Buffer.alloc(10_000, 1);
     for (let i = 0; i < 500; i++) put(mvcc, { key: i === 100 ? 'kept' : 'a', value });
-    const place = () => mvcc.versions.bytes(mvcc.keys.head(mvcc.index.find('kept')));
+    const place = () => mvcc.versions.slab(mvcc.keys.head(mvcc.index.find('kept')));
     const before = place();
     mvcc.compact(mvcc.revision);
     while (!mvcc.prune(1000));

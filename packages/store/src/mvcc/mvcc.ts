@@ -1,12 +1,13 @@
 import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId, Revision } from '../schema/messages.ts';
+import type { SlabFiles } from '../slabs/slab.ts';
+import type { SlabRef } from '../slabs/slabs.ts';
 import { History } from './history.ts';
 import { KeyIndex } from './key-index.ts';
 import { type KeyRow, KeyTable, keyColumns } from './key-table.ts';
 import { LeaseTable } from './lease-table.ts';
 import type { Refusal } from './refusal.ts';
 import { RowReclaimer } from './row-reclaimer.ts';
-import type { SlabRef } from './slabs.ts';
 import { VERSION_OVERHEAD_BYTES, Version } from './version.ts';
 import { NO_VERSION, type VersionMeta, type VersionRow, VersionTable } from './version-table.ts';
 import { WatchHub } from './watch-hub.ts';
@@ -24,12 +25,12 @@ const MOVED_BYTES_MAX = 1 << 20;
  */
 export class Mvcc {
   readonly keys = new KeyTable();
-  readonly versions = new VersionTable();
-  readonly index = new KeyIndex(this.keys, this.versions);
+  readonly versions: VersionTable;
+  readonly index: KeyIndex;
   readonly leases = new LeaseTable(this.keys);
-  readonly history = new History(this.versions);
+  readonly history: History;
   readonly watches: WatchHub = new WatchHub(this);
-  readonly #reclaimer = new RowReclaimer(this.keys, this.versions);
+  readonly #reclaimer: RowReclaimer;
   #revision: Revision = FIRST_REVISION;
   #compactRevision = 0;
   #sizeBytes = 0;
@@ -40,6 +41,14 @@ export class Mvcc {
   #holds = 0;
   /** The key at which `defragment` resumes. */
   #cursor: ByteString = '';
+
+  /** @param files where values go once there are many; without it they all stay in memory */
+  constructor(files?: SlabFiles) {
+    this.versions = new VersionTable(files);
+    this.index = new KeyIndex(this.keys, this.versions);
+    this.history = new History(this.versions);
+    this.#reclaimer = new RowReclaimer(this.keys, this.versions);
+  }
 
   /** Revision of the newest change set. */
   get revision(): Revision {
@@ -162,6 +171,11 @@ export class Mvcc {
   /** Keeps all current rows valid, even if compacted meanwhile, until the returned function is called. */
   pinRows(): () => void {
     return this.#reclaimer.pin(this.#revision);
+  }
+
+  /** Removes the files of a state that is no longer used, once no reader pins its rows. */
+  discard(): void {
+    this.#reclaimer.discard();
   }
 
   /**

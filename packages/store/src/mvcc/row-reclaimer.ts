@@ -10,6 +10,7 @@ export class RowReclaimer {
   readonly #readers = new Set<{ readonly revision: number }>();
   /** Compacted rows that readers still pin. */
   readonly #pinned = new RowList<VersionRow>();
+  #discarded = false;
 
   constructor(keys: KeyTable, versions: VersionTable) {
     this.#keys = keys;
@@ -20,7 +21,16 @@ export class RowReclaimer {
   pin(revision: number): () => void {
     const reader = { revision };
     this.#readers.add(reader);
-    return () => void this.#readers.delete(reader);
+    return () => {
+      this.#readers.delete(reader);
+      if (this.#discarded) this.discard();
+    };
+  }
+
+  /** Frees all values: at once, or when the last reader is done. */
+  discard(): void {
+    this.#discarded = true;
+    if (this.#readers.size === 0) this.#versions.values.discard();
   }
 
   release(version: VersionRow): void {

@@ -1,6 +1,7 @@
 import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId, Revision } from '../schema/messages.ts';
+import type { SlabFiles } from '../slabs/slab.ts';
 import type { KeyRow } from './key-table.ts';
 import type { Lease } from './lease-table.ts';
 import { Mvcc } from './mvcc.ts';
@@ -121,7 +122,7 @@ export class SnapshotSource {
       writer.varint(versions.version(version));
       writer.varint(versions.lease(version));
       writer.varint(versions.length(version));
-      writer.copy(versions.bytes(version), versions.offset(version), versions.length(version));
+      writer.bytes(versions.peek(version));
     }
   }
 }
@@ -131,25 +132,23 @@ export class SnapshotSource {
  * @throws MalformedBytes
  */
 export class SnapshotSink {
-  readonly mvcc = new Mvcc();
+  readonly mvcc: Mvcc;
   /** Uncompacted changes, bucketed by revision. Chunks are in key order, but history must be in revision order. */
   readonly #runs = new Map<number, VersionRow[]>();
   #order: number[] | undefined;
   #revision = 0 as Revision;
   #compactRevision = 0;
 
-  /** Retains the chunk: values are not copied out of it. */
+  constructor(files?: SlabFiles) {
+    this.mvcc = new Mvcc(files);
+  }
+
   add(chunk: Buffer): void {
     const reader = new ByteReader(chunk);
     const type = reader.u8();
     if (type === HEAD) this.#addHead(reader);
-    else if (type === KEYS) {
-      const { values } = this.mvcc.versions;
-      const slab = values.adopt(chunk);
-      let otherBytes = chunk.length;
-      while (!reader.done) otherBytes -= this.#addKey(reader, slab);
-      values.release(slab, otherBytes);
-    } else throw new MalformedBytes(`unknown snapshot chunk ${type}`);
+    else if (type === KEYS) while (!reader.done) this.#addKey(reader);
+    else throw new MalformedBytes(`unknown snapshot chunk ${type}`);
   }
 
   /** Sorts one bucket into history. @returns true when the state is complete */
@@ -175,13 +174,11 @@ export class SnapshotSink {
     while (!reader.done) this.mvcc.leases.grant(reader.wide() as LeaseId, reader.varint());
   }
 
-  /** @returns the total size of the key's values */
-  #addKey(reader: ByteReader, slab: number): number {
+  #addKey(reader: ByteReader): void {
     const { index, keys, leases, versions } = this.mvcc;
     const key = index.ensure(reader.sizedLatin1());
     // The key may continue from the previous chunk.
     const known = keys.head(key);
-    let valueBytes = 0;
     let count = reader.size();
     if (count === 0) throw new MalformedBytes('key without versions');
     for (; count > 0; count--) {
@@ -192,15 +189,11 @@ export class SnapshotSink {
         version: reader.varint(),
         lease: reader.wide() as LeaseId,
       };
-      const length = reader.size();
-      const version = this.mvcc.restoreVersion(key, meta, versions.values.placeIn(slab, reader.at, length));
-      reader.advance(length, reader.end);
-      valueBytes += length;
+      const version = this.mvcc.restoreVersion(key, meta, versions.values.add(reader.sizedBytes()));
       if (meta.modRevision >= this.#compactRevision) this.#remember(meta.modRevision, version);
     }
     const newest = keys.head(key);
     leases.move(key, known === NO_VERSION ? NO_LEASE : versions.lease(known), versions.lease(newest));
-    return valueBytes;
   }
 
   #remember(revision: number, version: VersionRow): void {

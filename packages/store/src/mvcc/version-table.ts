@@ -1,7 +1,8 @@
 import type { LeaseId, Revision } from '../schema/messages.ts';
+import type { Slab, SlabFiles } from '../slabs/slab.ts';
+import { type SlabRef, Slabs } from '../slabs/slabs.ts';
 import type { KeyRow } from './key-table.ts';
 import { NONE, Rows } from './rows.ts';
-import { type SlabRef, Slabs } from './slabs.ts';
 
 declare const brand: unique symbol;
 
@@ -43,7 +44,11 @@ const WORD = 2 ** 32;
  */
 export class VersionTable {
   readonly #rows = new Rows(WIDTH);
-  readonly values = new Slabs();
+  readonly values: Slabs;
+
+  constructor(files?: SlabFiles) {
+    this.values = new Slabs(files);
+  }
 
   add(key: KeyRow, meta: VersionMeta, value: SlabRef, previous: VersionRow): VersionRow {
     const rows = this.#rows;
@@ -106,8 +111,8 @@ export class VersionTable {
   }
 
   /** The slab that holds the value, at `offset` for `length` bytes. */
-  bytes(row: VersionRow): Buffer {
-    return this.values.bytes(this.#rows.word(row, narrow.slab));
+  slab(row: VersionRow): Slab {
+    return this.values.at(this.#rows.word(row, narrow.slab));
   }
 
   offset(row: VersionRow): number {
@@ -118,12 +123,16 @@ export class VersionTable {
     return this.#rows.word(row, narrow.length);
   }
 
+  /** The value, for use at once: see `Slab.peek`. */
+  peek(row: VersionRow): Buffer {
+    return this.slab(row).peek(this.offset(row), this.length(row));
+  }
+
   /** Moves the value out of a sparse slab. @returns the bytes moved */
   defragment(row: VersionRow): number {
     const slab = this.#rows.word(row, narrow.slab);
     if (!this.values.isSparse(slab)) return 0;
-    const offset = this.offset(row);
-    const place = this.values.add(this.bytes(row).subarray(offset, offset + this.length(row)));
+    const place = this.values.add(this.peek(row));
     this.values.release(slab, place.length);
     this.#place(row, place);
     return place.length;

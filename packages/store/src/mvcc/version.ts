@@ -1,4 +1,5 @@
 import type { KeyValue, LeaseId, Revision } from '../schema/messages.ts';
+import type { Slab } from '../slabs/slab.ts';
 import type { KeyTable } from './key-table.ts';
 import type { VersionRow, VersionTable } from './version-table.ts';
 
@@ -6,8 +7,8 @@ import type { VersionRow, VersionTable } from './version-table.ts';
 export const VERSION_OVERHEAD_BYTES = 128;
 
 /**
- * An immutable copy of a version's row that stays valid after compaction. Key and value are lazy views into their
- * slabs.
+ * An immutable copy of a version's row. Key and value are read from their slabs on demand. To keep a version beyond the
+ * next step of compaction or defragmentation, call `detach`.
  */
 export class Version implements KeyValue {
   readonly modRevision: Revision;
@@ -21,8 +22,9 @@ export class Version implements KeyValue {
   readonly keyLength: number;
   readonly #keyBytes: Buffer;
   readonly #keyOffset: number;
-  readonly #bytes: Buffer;
+  readonly #slab: Slab;
   readonly #offset: number;
+  #value: Buffer | undefined;
 
   constructor(keys: KeyTable, versions: VersionTable, row: VersionRow) {
     const key = versions.key(row);
@@ -35,7 +37,7 @@ export class Version implements KeyValue {
     this.keyLength = keys.length(key);
     this.#keyBytes = keys.bytes(key);
     this.#keyOffset = keys.offset(key);
-    this.#bytes = versions.bytes(row);
+    this.#slab = versions.slab(row);
     this.#offset = versions.offset(row);
   }
 
@@ -48,6 +50,13 @@ export class Version implements KeyValue {
   }
 
   get value(): Buffer {
-    return this.#bytes.subarray(this.#offset, this.#offset + this.length);
+    this.#value ??= this.#slab.read(this.#offset, this.length);
+    return this.#value;
+  }
+
+  /** Reads the value now if its slab may become unreadable. */
+  detach(): this {
+    if (!this.#slab.isResident) this.#value = this.value;
+    return this;
   }
 }

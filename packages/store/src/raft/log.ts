@@ -1,13 +1,23 @@
-import { EntryBytes } from './entry-bytes.ts';
+import type { SlabFiles } from '../slabs/slab.ts';
+import { type SlabRef, Slabs } from '../slabs/slabs.ts';
 import type { Entry, HardState, LogIndex, Persisted, SnapshotMeta, Term } from './types.ts';
 
 /**
- * The in-memory log, from shortly before the last snapshot. Always `applied ≤ min(committed, persisted)`. Upstream:
+ * An applied entry, which only a slow follower still needs. Its data is copied into a slab; as it arrived, it would pin
+ * a whole socket chunk or WAL segment until the next snapshot.
+ */
+interface AppliedEntry extends Omit<Entry, 'data'> {
+  readonly data: SlabRef;
+}
+
+/**
+ * The log, from shortly before the last snapshot. Always `applied ≤ min(committed, persisted)`. Upstream:
  * etcd-io/raft, log.go.
  */
 export class RaftLog {
-  #entries: Entry[] = [];
-  readonly #bytes = new EntryBytes();
+  /** `AppliedEntry` up to `applied`, then `Entry`. */
+  readonly #entries: (AppliedEntry | Entry)[] = [];
+  readonly #slabs: Slabs;
   /** Indexes of the configuration entries, ascending. There are few. */
   #configurations: LogIndex[] = [];
   /** Index and term of the entry before the first one kept. */
@@ -20,8 +30,9 @@ export class RaftLog {
   /** First entry not handed out for persisting yet. */
   unstableFrom: LogIndex;
 
-  constructor(persisted: Persisted) {
+  constructor(persisted: Persisted, files?: SlabFiles) {
     const { snapshot, hardState } = persisted;
+    this.#slabs = new Slabs(files);
     this.snapshot = snapshot;
     this.#baseIndex = snapshot.index;
     this.#baseTerm = snapshot.term;
@@ -55,6 +66,11 @@ export class RaftLog {
     return this.#entries[index - this.#baseIndex - 1]?.term;
   }
 
+  /** Bytes of an entry's data; undefined as for `termAt`. */
+  sizeAt(index: number): number | undefined {
+    return this.#entries[index - this.#baseIndex - 1]?.data.length;
+  }
+
   matches(index: LogIndex, term: Term): boolean {
     return this.termAt(index) === term;
   }
@@ -73,7 +89,7 @@ export class RaftLog {
       if (entry === undefined) break;
       sizeBytes += entry.data.length;
       if (result.length > 0 && sizeBytes > bytesMax) break;
-      result.push(entry);
+      result.push(isApplied(entry) ? { ...entry, data: this.#read(entry.data) } : entry);
     }
     return result;
   }
@@ -133,6 +149,9 @@ export class RaftLog {
     const to = this.applicableTo(durableCommit);
     if (to <= this.applied) return [];
     const entries = this.slice(next(this.applied), to, bytesMax);
+    for (const entry of entries) {
+      this.#entries[entry.index - this.#baseIndex - 1] = { ...entry, data: this.#slabs.add(entry.data) };
+    }
     this.applied = (this.applied + entries.length) as LogIndex;
     return entries;
   }
@@ -160,7 +179,7 @@ export class RaftLog {
 
   /** Replaces the log with a leader's snapshot. */
   reset(snapshot: SnapshotMeta): void {
-    this.#entries = [];
+    this.#dropFirst(this.#entries.length);
     this.#configurations = [];
     this.#baseIndex = snapshot.index;
     this.#baseTerm = snapshot.term;
@@ -180,7 +199,7 @@ export class RaftLog {
     const newBase = Math.min(keepFrom - 1, this.snapshot.index);
     if (newBase <= this.#baseIndex) return;
     this.#baseTerm = this.termAt(newBase) as Term;
-    this.#entries = this.#entries.slice(newBase - this.#baseIndex);
+    this.#dropFirst(newBase - this.#baseIndex);
     this.#baseIndex = newBase as LogIndex;
     this.#configurations = this.#configurations.filter((index) => index > newBase);
   }
@@ -189,8 +208,18 @@ export class RaftLog {
     return { term, vote, commit: this.committed };
   }
 
+  #read({ slab, offset, length }: SlabRef): Buffer {
+    return this.#slabs.at(slab).read(offset, length);
+  }
+
+  #dropFirst(count: number): void {
+    for (const entry of this.#entries.splice(0, count)) {
+      if (isApplied(entry)) this.#slabs.release(entry.data.slab, entry.data.length);
+    }
+  }
+
   #push(entry: Entry): void {
-    this.#entries.push({ ...entry, data: this.#bytes.keep(entry.data) });
+    this.#entries.push(entry);
     if (entry.kind === 'configuration') this.#configurations.push(entry.index);
   }
 
@@ -201,6 +230,10 @@ export class RaftLog {
     this.persisted = Math.min(this.persisted, from - 1) as LogIndex;
     this.unstableFrom = Math.min(this.unstableFrom, from) as LogIndex;
   }
+}
+
+function isApplied(entry: AppliedEntry | Entry): entry is AppliedEntry {
+  return !Buffer.isBuffer(entry.data);
 }
 
 export function next(index: LogIndex): LogIndex {

@@ -70,7 +70,7 @@ export class Raft {
     this.#lastHardState = hardState;
     this.#state = {
       config,
-      log: new RaftLog(persisted),
+      log: new RaftLog(persisted, config.files),
       configuration: snapshot.configuration,
       term: hardState.term,
       vote: hardState.vote,

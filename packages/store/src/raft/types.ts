@@ -1,3 +1,5 @@
+import type { SlabFiles } from '../slabs/slab.ts';
+
 declare const brand: unique symbol;
 
 /** Member ID, 1 … 2^53-1; 0 means none. */
@@ -141,6 +143,8 @@ export interface RaftConfig {
   readonly readsMax: number;
   /** Uniform in [0, 1): spreads election timeouts. Injected, so that a seed repeats a run. */
   readonly random: () => number;
+  /** Where the data of applied entries goes once there is much of it. Without it, all stays in memory. */
+  readonly files?: SlabFiles | undefined;
 }
 
 export const raftDefaults = {

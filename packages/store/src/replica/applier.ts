@@ -62,6 +62,7 @@ export class Applier {
   /** Replaces the state with a leader's snapshot. */
   install(meta: SnapshotMeta, { mvcc, cluster }: ReceivedState): void {
     this.#state.mvcc.watches.moveTo(mvcc.watches);
+    this.#state.mvcc.discard();
     this.#state = { mvcc, cluster: cluster ?? this.#state.cluster };
     this.#index = meta.index;
     this.#term = meta.term;

@@ -1,5 +1,6 @@
 import type { Entry, HardState, Message, Output } from '../raft/types.ts';
 import type { Wal, WalBatch } from '../wal/wal.ts';
+import type { BlockingWrites } from './blocking-writes.ts';
 
 export interface LogWriterEvents {
   /** Everything up to the output with this sequence is durable. */
@@ -16,11 +17,13 @@ export interface LogWriterEvents {
 export class LogWriter {
   readonly #wal: Wal;
   readonly #events: LogWriterEvents;
+  readonly #blocking: BlockingWrites | undefined;
   #waiting: Output[] = [];
   #running: Promise<void> | undefined;
   #stopped = false;
 
-  constructor(wal: Wal, events: LogWriterEvents) {
+  constructor(wal: Wal, events: LogWriterEvents, blocking?: BlockingWrites) {
+    this.#blocking = blocking;
     this.#wal = wal;
     this.#events = events;
   }
@@ -47,8 +50,11 @@ export class LogWriter {
   async #run(): Promise<void> {
     try {
       while (this.#waiting.length > 0) {
+        const mayBlock = this.#blocking?.allowed === true;
+        if (mayBlock) await this.#blocking?.gather();
         const outputs = this.#takeBatch();
-        if (outputs.some(needsDisk)) await this.#wal.append(mergeOutputs(outputs));
+        const write = () => this.#wal.append(mergeOutputs(outputs), mayBlock);
+        if (outputs.some(needsDisk)) await (this.#blocking?.measure(write) ?? write());
         if (this.#stopped) return;
         for (const output of outputs) for (const message of output.sendAfterPersist) this.#events.send(message);
         this.#events.durable((outputs.at(-1) as Output).sequence);

@@ -1,6 +1,7 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import type { Raft } from '../raft/raft.ts';
 import type { NodeId, RaftConfig } from '../raft/types.ts';
+import type { SlabFiles } from '../slabs/slab.ts';
 import type { Disk } from '../wal/disk.ts';
 import type { Peers } from './peers.ts';
 
@@ -32,6 +33,10 @@ export const replicaDefaults = {
 export interface ReplicaParts {
   readonly Raft?: typeof Raft | undefined;
   readonly disk: Disk;
+  /** Without them, all values and log entries stay in memory. */
+  readonly files?: SlabFiles | undefined;
+  /** Whether the disk can write without the thread pool; see `BlockingWrites`. */
+  readonly mayBlock?: boolean;
   readonly peers: Peers;
   readonly clock: Clock;
   readonly random: Random;

@@ -5,6 +5,7 @@ import { SnapshotSource } from '../mvcc/snapshot.ts';
 import { put } from '../mvcc/txn.ts';
 import { type LogIndex, type NodeId, type Term, votersOnly } from '../raft/types.ts';
 import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedSlabFiles } from '../testing/simulated-slab-files.ts';
 import { startReplica } from '../testing/start-replica.ts';
 import { replicaDefaults } from './options.ts';
 import { noPeers, type PeerEvents } from './peers.ts';
@@ -16,6 +17,7 @@ const snapshot = { index: 50 as LogIndex, term: 3 as Term, configuration: voters
 const message = { kind: 'installSnapshot', from: 2 as NodeId, to: memberId, term: 3 as Term, snapshot } as const;
 
 let disk: SimulatedDisk;
+let files: SimulatedSlabFiles;
 let broken: NodeJS.ErrnoException | undefined;
 let events: PeerEvents | undefined;
 let failures: unknown[];
@@ -28,6 +30,7 @@ beforeEach(async () => {
     if (broken !== undefined) throw broken;
   };
   disk = new SimulatedDisk({ random: () => 0, delay });
+  files = new SimulatedSlabFiles();
   const start = (given: PeerEvents) => {
     events = given;
   };
@@ -35,7 +38,7 @@ beforeEach(async () => {
   const onFatal = (error: unknown) => failures.push(error);
   replica = await startReplica(
     { ...replicaDefaults, clusterId: 1, memberId, voters },
-    { disk, clock: systemClock, peers, random: seededRandom(1), logger: silentLogger, onFatal },
+    { disk, files, clock: systemClock, peers, random: seededRandom(1), logger: silentLogger, onFatal },
   );
 });
 
@@ -78,9 +81,19 @@ it('an interrupted snapshot leaves nothing behind, and the next one is accepted'
   };
   await expect(events?.snapshot(message, half())).rejects.toThrow('connection lost');
   expect(await temporary()).toEqual([]);
+  expect(files.contents.size).toBe(0);
   expect(failures).toEqual([]);
   await events?.snapshot(message, chunks());
   expect(replica.mvcc.revision).toBe(21);
+});
+
+it('only the state in use keeps its files', async () => {
+  await events?.snapshot(message, chunks());
+  const { size } = files.contents;
+  expect(size).toBeGreaterThan(0);
+  // The first is obsolete, and the second replaces the state.
+  for (const index of [50, 60]) await events?.snapshot({ ...message, snapshot: { ...snapshot, index } }, chunks());
+  expect(files.contents.size).toBe(size);
 });
 
 it('a disk failure while a snapshot arrives stops the member', async () => {

@@ -1,6 +1,7 @@
 import type { Logger } from '@wherry/daemon';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import { type Entry, type LogIndex, type Persisted, type SnapshotMeta, type Term, votersOnly } from '../raft/types.ts';
+import type { SlabFiles } from '../slabs/slab.ts';
 import { CorruptFile, type Disk } from '../wal/disk.ts';
 import { type Recovered, recover } from '../wal/recovery.ts';
 import { removeTemporaryFiles } from '../wal/snapshot-file.ts';
@@ -27,17 +28,19 @@ export interface Bootstrap {
  * Loads a member's directory: the newest snapshot, then the WAL after it.
  * @param bootstrap called for an empty directory, or with the owner of a directory from an earlier version that stores
  * no cluster state
+ * @param files where values go once there are many
  * @throws CorruptFile @throws ForeignData
  */
 export async function recoverMember(
   disk: Disk,
   bootstrap: (known: WalIdentity | undefined) => Bootstrap | Promise<Bootstrap>,
   logger: Logger,
+  files?: SlabFiles,
 ): Promise<RecoveredMember> {
   await removeTemporaryFiles(disk);
   const recovered = await recover(disk);
   if (recovered.torn !== undefined) logger.warn(recovered.torn, 'cut off the torn end of the last write');
-  const stored = await readSnapshot(disk, recovered.identity);
+  const stored = await readSnapshot(disk, recovered.identity, files);
   if (stored !== undefined && recovered.identity === undefined) {
     throw new CorruptFile(disk.path, 0, 'the log is missing, with what this member has voted');
   }
@@ -63,14 +66,14 @@ export async function recoverMember(
   // The next entries follow the snapshot, not the old log. Record that, or the next recovery would join the two.
   if (entries === undefined) await wal.append({ install: snapshot, entries: [], hardState: undefined });
   const persisted = { hardState: recovered.hardState, snapshot, entries: entries ?? [] };
-  return { identity, wal, cluster, mvcc: stored?.mvcc ?? new Mvcc(), persisted };
+  return { identity, wal, cluster, mvcc: stored?.mvcc ?? new Mvcc(files), persisted };
 }
 
-async function readSnapshot(disk: Disk, identity: WalIdentity | undefined) {
+async function readSnapshot(disk: Disk, identity: WalIdentity | undefined, files: SlabFiles | undefined) {
   const newest = await SnapshotReader.openNewest(disk, identity);
   if (newest === undefined) return undefined;
   try {
-    const sink = new StateSink();
+    const sink = new StateSink(files);
     for await (const chunk of newest) sink.add(chunk);
     while (!sink.settle());
     return { meta: newest.meta, mvcc: sink.mvcc, cluster: sink.cluster };

@@ -13,8 +13,10 @@ import {
   type Term,
 } from '../raft/types.ts';
 import type { StoreErrorKind } from '../schema/errors.ts';
+import type { Wal } from '../wal/wal.ts';
 import { Admission } from './admission.ts';
 import { Applier } from './applier.ts';
+import { BlockingWrites } from './blocking-writes.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { type Command, type CommandResponse, encodeCommand, readProposalId } from './command.ts';
 import { ConsistentReads } from './consistent-reads.ts';
@@ -32,7 +34,7 @@ import { TaskQueue } from './task-queue.ts';
 import { Ticker } from './ticker.ts';
 import { type Answer, Waiters } from './waiters.ts';
 
-/** Size limit of the entries kept in memory before a snapshot. */
+/** Size limit of the entries kept before a snapshot. */
 const KEPT_BYTES_MAX = 64 << 20;
 const refusals: Readonly<Record<RefusalReason, Refusal>> = {
   noLeader: { refused: 'noLeader' },
@@ -63,7 +65,7 @@ export class Replica {
   readonly #raft: Raft;
   readonly #writer: LogWriter;
   readonly #snapshots: Snapshots;
-  readonly #recovered: RecoveredMember;
+  readonly #wal: Wal;
   readonly #stop = new AbortController();
   /** Local proposals, completed when applied. The context is the command, which saves decoding it. */
   readonly #proposals: Waiters<CommandResponse, Command | undefined>;
@@ -99,11 +101,11 @@ export class Replica {
 
   private constructor(options: ReplicaOptions, parts: ReplicaParts, recovered: RecoveredMember) {
     const { clusterId, memberId, heartbeatMs, electionMs } = options;
-    const { clock, random, disk, logger } = parts;
+    const { clock, random, disk, files, logger } = parts;
     const { snapshot } = recovered.persisted;
     this.options = options;
     this.#parts = parts;
-    this.#recovered = recovered;
+    this.#wal = recovered.wal;
     this.leases = new LeaseTimer(clock);
     this.tasks = new TaskQueue(clock);
     this.#leaderWaiters = new LeaderWaiters(clock);
@@ -125,6 +127,7 @@ export class Replica {
       preVote: options.preVote,
       checkQuorum: options.checkQuorum,
       random: () => random.next(),
+      files,
     };
     this.#raft = new (parts.Raft ?? Raft)(config, recovered.persisted);
     this.#known = { leader: NO_MEMBER, term: this.#raft.term, leading: false };
@@ -140,13 +143,23 @@ export class Replica {
       },
       recovered,
     );
-    this.#writer = new LogWriter(recovered.wal, {
-      durable: (sequence) => this.#guard(() => this.#step({ kind: 'persisted', sequence })),
-      send: (message) => this.#send(message),
-      failed: (error) => this.#fatal(error),
-    });
+    const isSoleMember = () => this.isLeader && this.#raft.inspect.progress.size === 0;
+    const blocking = parts.mayBlock === true ? new BlockingWrites(clock, isSoleMember) : undefined;
+    this.#writer = new LogWriter(
+      recovered.wal,
+      {
+        durable: (sequence) => this.#guard(() => this.#step({ kind: 'persisted', sequence })),
+        send: (message) => this.#send(message),
+        failed: (error) => this.#fatal(error),
+      },
+      blocking,
+    );
     const identity = { clusterId, memberId };
-    this.#snapshots = new Snapshots({ disk, wal: recovered.wal, identity, clock, logger }, options, snapshot.index);
+    this.#snapshots = new Snapshots(
+      { disk, files, wal: recovered.wal, identity, clock, logger },
+      options,
+      snapshot.index,
+    );
     this.#snapshotTransfers = new SnapshotTransfers({
       snapshots: this.#snapshots,
       peers: parts.peers,
@@ -277,7 +290,7 @@ export class Replica {
     this.#refuseAll('stopped');
     await this.#writer.stop();
     await this.#snapshotTransfers.close();
-    await this.#recovered.wal.close();
+    await this.#wal.close();
   }
 
   #scheduleFlush(): void {
@@ -392,16 +405,16 @@ export class Replica {
     this.#snapshotTransfers.take(this.#applier.state, meta, this.#keepFrom());
   }
 
-  /** The first entry to keep in memory for slightly slow followers. */
+  /** The first entry to keep for slightly slow followers. */
   #keepFrom(): LogIndex {
     const { log } = this.#raft.inspect;
     const first = Math.max(log.firstIndex, this.applied - this.options.keptEntries + 1) as LogIndex;
     let keepFrom = (this.applied + 1) as LogIndex;
     let sizeBytes = 0;
-    for (const { index, data } of log.slice(first, this.applied, Number.POSITIVE_INFINITY).reverse()) {
-      sizeBytes += data.length;
+    while (keepFrom > first) {
+      sizeBytes += log.sizeAt(keepFrom - 1) ?? 0;
       if (sizeBytes > KEPT_BYTES_MAX) break;
-      keepFrom = index;
+      keepFrom--;
     }
     return keepFrom;
   }

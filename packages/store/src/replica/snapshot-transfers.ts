@@ -69,6 +69,8 @@ export class SnapshotTransfers {
     });
     this.#received = { meta: message.snapshot, state };
     step({ kind: 'message', message });
+    // Still here if the core did not install it.
+    this.#received?.state.mvcc.discard();
     this.#received = undefined;
   }
 
@@ -76,6 +78,7 @@ export class SnapshotTransfers {
   claim(meta: SnapshotMeta): ReceivedState {
     const received = this.#received;
     if (received?.meta.index !== meta.index) throw new Error(`Snapshot ${meta.index} is to be installed but not here`);
+    this.#received = undefined;
     this.#parts.snapshots.installed(meta).catch((error: unknown) => this.#parts.fatal(error));
     return received.state;
   }

@@ -3,6 +3,7 @@ import { ByteWriter } from '@wherry/formats';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
 import type { LogIndex, SnapshotMeta } from '../raft/types.ts';
+import type { SlabFiles } from '../slabs/slab.ts';
 import { type Disk, isDiskFull } from '../wal/disk.ts';
 import { removeOldSnapshots, SnapshotWriter } from '../wal/snapshot-file.ts';
 import { SnapshotReader } from '../wal/snapshot-reader.ts';
@@ -12,8 +13,8 @@ import { clusterChunk, StateSink } from './state-chunks.ts';
 
 /** Bytes serialized per event loop iteration: less than a millisecond of work. */
 const CHUNK_BYTES = 256 << 10;
-/** WAL size that triggers a snapshot regardless of the entry count. It bounds the replay at a restart. */
-const LOG_BYTES_MAX = 128 << 20;
+/** WAL size that counts like `snapshotCount` entries. */
+const LOG_BYTES_DUE = 128 << 20;
 /** A snapshot's cost grows with the state, so it waits until the WAL reaches 1/STATE_FRACTION of the state's size. */
 const STATE_FRACTION = 4;
 /** On a full disk, a snapshot is retried when the state has shrunk to this fraction, or after a delay. */
@@ -42,6 +43,7 @@ export interface ReceivedState {
 /** Writes, opens and receives snapshot files, at most one of each at a time. */
 export class Snapshots {
   readonly #disk: Disk;
+  readonly #files: SlabFiles | undefined;
   readonly #wal: Wal;
   readonly #identity: WalIdentity;
   readonly #policy: SnapshotPolicy;
@@ -54,11 +56,12 @@ export class Snapshots {
   #diskFullRetry: { readonly stateBytes: number; readonly retryAtMs: number } | undefined;
 
   constructor(
-    parts: { disk: Disk; wal: Wal; identity: WalIdentity; clock: Clock; logger: Logger },
+    parts: { disk: Disk; files?: SlabFiles | undefined; wal: Wal; identity: WalIdentity; clock: Clock; logger: Logger },
     policy: SnapshotPolicy,
     last: LogIndex,
   ) {
     this.#disk = parts.disk;
+    this.#files = parts.files;
     this.#wal = parts.wal;
     this.#identity = parts.identity;
     this.#clock = parts.clock;
@@ -81,8 +84,8 @@ export class Snapshots {
     // A snapshot frees space, because the WAL segments before it can be deleted.
     if (this.#wal.full) return true;
     const logBytes = this.#wal.bytesSinceSnapshot;
-    if (logBytes >= LOG_BYTES_MAX) return true;
-    return applied - this.#last >= this.#policy.snapshotCount && logBytes >= stateBytes / STATE_FRACTION;
+    const isLong = applied - this.#last >= this.#policy.snapshotCount || logBytes >= LOG_BYTES_DUE;
+    return isLong && logBytes >= stateBytes / STATE_FRACTION;
   }
 
   /**
@@ -93,6 +96,8 @@ export class Snapshots {
     this.#taking = true;
     const startedMs = this.#clock.monotonicMs();
     const source = new SnapshotSource(state.mvcc);
+    // A leader's snapshot may replace this state meanwhile.
+    const unpin = state.mvcc.pinRows();
     // Encode the cluster state now, before it can change.
     const cluster = clusterChunk(state.cluster);
     const writer = new SnapshotWriter(this.#disk, this.#identity, meta);
@@ -120,6 +125,7 @@ export class Snapshots {
       return false;
     } finally {
       this.#taking = false;
+      unpin();
     }
     this.#diskFullRetry = this.#wal.full ? this.#planRetry(state, startedMs) : undefined;
     await this.#wal.snapshotTaken(meta.index);
@@ -145,8 +151,8 @@ export class Snapshots {
     if (this.#receiving) throw new Error(`Cannot receive snapshot ${meta.index}: another one is arriving`);
     this.#receiving = true;
     const writer = new SnapshotWriter(this.#disk, this.#identity, meta, 'received.tmp');
+    const sink = new StateSink(this.#files);
     try {
-      const sink = new StateSink();
       for await (const chunk of chunks) {
         sink.add(chunk);
         await writer.write(chunk);
@@ -155,6 +161,7 @@ export class Snapshots {
       await writer.finish();
       return { mvcc: sink.mvcc, cluster: sink.cluster };
     } catch (error) {
+      sink.mvcc.discard();
       await writer.abandon();
       throw error;
     } finally {

@@ -1,5 +1,6 @@
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSink } from '../mvcc/snapshot.ts';
+import type { SlabFiles } from '../slabs/slab.ts';
 import { ClusterState } from './cluster-state.ts';
 
 /** Type byte of the cluster state's chunk. Types 1 and 2 belong to `mvcc/snapshot.ts`. */
@@ -12,8 +13,12 @@ export function clusterChunk(cluster: ClusterState): Buffer {
 
 /** Builds the key-value and cluster state from a snapshot's chunks. */
 export class StateSink {
-  readonly #keys = new SnapshotSink();
+  readonly #keys: SnapshotSink;
   #cluster: ClusterState | undefined;
+
+  constructor(files?: SlabFiles) {
+    this.#keys = new SnapshotSink(files);
+  }
 
   /** @throws MalformedBytes */
   add(chunk: Buffer): void {

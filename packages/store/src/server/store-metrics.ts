@@ -64,9 +64,9 @@ export function measuredDisk(disk: Disk, metrics: Metrics, nowMs: () => number):
   );
   const measured = (file: DiskFile): DiskFile => ({
     ...file,
-    async writeDurably(bytes, position) {
+    async writeDurably(bytes, position, mayBlock) {
       const startedMs = nowMs();
-      await file.writeDurably(bytes, position);
+      await file.writeDurably(bytes, position, mayBlock);
       fsync.observe((nowMs() - startedMs) / 1000);
     },
   });

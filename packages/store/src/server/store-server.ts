@@ -20,6 +20,7 @@ import type { Listener, TlsFiles } from '../transport/listen.ts';
 import { lockDirectory } from '../wal/data-lock.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
+import { RealSlabFiles } from '../wal/slab-files.ts';
 import type { WalIdentity } from '../wal/wal.ts';
 import type { BugParts } from './bugs.ts';
 import { listenForClients } from './client-listener.ts';
@@ -94,8 +95,12 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const real = await openRealDisk(join(options.dataDir, 'member'));
     const faulty = faults === undefined ? real : faultyDisk(real, faults.registry, clock);
     const disk = measuredDisk(bugs.disk?.(faulty) ?? faulty, metrics, () => clock.monotonicMs());
-    const recovered = await recoverMember(disk, (known) => bootstrap(options, known, parts), logger);
-    opened.push(() => recovered.wal.close());
+    const files = new RealSlabFiles(join(options.dataDir, 'slabs'), logger, onFatal);
+    opened.push(() => files.close());
+    const recovered = await recoverMember(disk, (known) => bootstrap(options, known, parts), logger, files);
+    // No closure may refer to `recovered`: its entries would keep the whole WAL in memory.
+    const { wal } = recovered;
+    opened.push(() => wal.close());
     checkDirectory(options, recovered);
     const { identity } = recovered;
     const peers = await openPeers(options, recovered, parts);
@@ -114,7 +119,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     };
     const replica = Replica.resume(
       { clusterId: identity.clusterId, memberId, ...limits },
-      { disk, peers, clock, random, logger, onFatal, Raft: bugs.Raft },
+      { disk, files, mayBlock: true, peers, clock, random, logger, onFatal, Raft: bugs.Raft },
       { ...recovered, persisted: bugs.persisted?.(recovered.persisted) ?? recovered.persisted },
     );
     if (bugs.read !== undefined) replica.read = bugs.read;

@@ -29,7 +29,7 @@ import type {
   TxnResponse,
 } from '../schema/messages.ts';
 import type { LeaseForwarding } from './lease-forwarding.ts';
-import { limitedRange, limitedTxn } from './response-size.ts';
+import { detached, limitedRange, limitedTxn } from './response-size.ts';
 
 /** This program's version, in `status`. */
 export const STORE_VERSION = '0.1.0';
@@ -55,7 +55,7 @@ export class Requests {
     else if (command.kind === 'txn' && isReadOnly(command.request)) this.#readTxn(command.request, answer);
     else if (command.kind === 'txn') {
       this.#replica.propose(command, encoded, (outcome) => answer(limitedTxn(outcome as TxnResponse | Refusal, false)));
-    } else this.#replica.propose(command, encoded, answer);
+    } else this.#replica.propose(command, encoded, (outcome) => answer(detached(outcome)));
   }
 
   /** A read-only transaction needs only ReadIndex, not a log entry. */

@@ -4,6 +4,7 @@ import type { ReplicaOptions, ReplicaParts } from '../replica/options.ts';
 import { recoverMember } from '../replica/recovery.ts';
 import { Replica } from '../replica/replica.ts';
 import { ForeignData } from '../wal/recovery.ts';
+import { SimulatedSlabFiles } from './simulated-slab-files.ts';
 
 /**
  * Starts a member with a given identity. A real server derives its identity from flags.
@@ -17,10 +18,11 @@ export async function startReplica(
   const { clusterId, memberId, voters } = options;
   const named = voters.map((id) => ({ id, name: `member-${id}`, peerUrls: [], clientUrls: [] }));
   const bootstrap = { identity: { clusterId, memberId }, cluster: new ClusterState('', named) };
-  const recovered = await recoverMember(parts.disk, () => bootstrap, parts.logger);
+  const files = parts.files ?? new SimulatedSlabFiles();
+  const recovered = await recoverMember(parts.disk, () => bootstrap, parts.logger, files);
   const { identity } = recovered;
   if (identity.clusterId !== clusterId || identity.memberId !== memberId) {
     throw new ForeignData(`Cannot use ${parts.disk.path}: it belongs to member ${identity.memberId}`);
   }
-  return Replica.resume(options, parts, recovered);
+  return Replica.resume(options, { ...parts, files }, recovered);
 }

@@ -1,4 +1,4 @@
-import { constants, fstatSync, readSync, write } from 'node:fs';
+import { constants, fstatSync, readSync, write, writeSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 
 /** O_DIRECT needs whole blocks, written from block-aligned memory. */
@@ -18,8 +18,8 @@ const { WebAssembly } = globalThis as unknown as {
 };
 
 /**
- * Durable appends to a preallocated file with O_DIRECT and O_DSYNC. One system call on the thread pool does the work; a
- * write plus fdatasync takes about a third longer.
+ * Durable appends to a preallocated file with O_DIRECT and O_DSYNC. One system call does the work; a write
+ * plus fdatasync takes about a third longer.
  */
 export class DirectWriter {
   /** A descriptor of the same file that uses the page cache. */
@@ -64,7 +64,7 @@ export class DirectWriter {
    * Writes durably, padding the last block with zeros. Calls must not overlap.
    * @returns undefined, having done nothing, if the write is too large or would extend the file
    */
-  write(bytes: Buffer, position: number): Promise<void> | undefined {
+  write(bytes: Buffer, position: number, mayBlock: boolean): Promise<void> | undefined {
     const start = position - (position % BLOCK_BYTES);
     const end = position + bytes.length;
     if (position !== this.#end) this.#loadBlockPrefix(start, position);
@@ -75,7 +75,7 @@ export class DirectWriter {
     }
     bytes.copy(this.#blocks, position - start);
     this.#blocks.fill(0, end - start, length);
-    return this.#writeBlocks(length, start).then(() => {
+    return this.#writeBlocks(length, start, mayBlock).then(() => {
       const lastBlock = end - (end % BLOCK_BYTES) - start;
       if (lastBlock > 0) this.#blocks.copyWithin(0, lastBlock, end - start);
       this.#end = end;
@@ -97,7 +97,7 @@ export class DirectWriter {
     readSync(this.#cached, this.#blocks, 0, position - start, start);
   }
 
-  #writeBlocks(length: number, position: number): Promise<void> {
+  #writeBlocks(length: number, position: number, mayBlock: boolean): Promise<void> {
     return new Promise((resolve, reject) => {
       const writeFrom = (done: number): void => {
         write(this.#direct.fd, this.#blocks, done, length - done, position + done, (error, written) => {
@@ -106,7 +106,9 @@ export class DirectWriter {
           else resolve();
         });
       };
-      writeFrom(0);
+      const done = mayBlock ? writeSync(this.#direct.fd, this.#blocks, 0, length, position) : 0;
+      if (done < length) writeFrom(done);
+      else resolve();
     });
   }
 }

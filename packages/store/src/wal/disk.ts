@@ -23,8 +23,11 @@ export interface DiskFile {
   /** Returns fewer than `sizeBytes` only at the end of the file. */
   read(position: number, sizeBytes: number): Promise<Buffer>;
   size(): Promise<number>;
-  /** The data is durable when this resolves. A failure is fatal, because the state on disk is then unknown. */
-  writeDurably(bytes: Buffer, position: number): Promise<void>;
+  /**
+   * The data is durable when this resolves. A failure is fatal, because the state on disk is then unknown.
+   * @param mayBlock allows waiting for the disk on the calling thread
+   */
+  writeDurably(bytes: Buffer, position: number, mayBlock?: boolean): Promise<void>;
   /** Writes at a position; durable only after `sync`. */
   write(bytes: Buffer, position: number): Promise<void>;
   sync(): Promise<void>;

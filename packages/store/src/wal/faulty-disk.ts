@@ -22,13 +22,13 @@ export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): D
   };
   const wrapFile = (file: DiskFile): DiskFile => ({
     ...file,
-    async writeDurably(bytes, position) {
+    async writeDurably(bytes, position, mayBlock) {
       if (effect() === 'torn') {
         await file.writeDurably(bytes.subarray(0, bytes.length >> 1), position);
         throw failure('EIO', 'the power went off in the middle of a write');
       }
       await beforeSync();
-      await file.writeDurably(bytes, position);
+      await file.writeDurably(bytes, position, mayBlock);
       last = { file, position, bytes };
     },
     async sync() {

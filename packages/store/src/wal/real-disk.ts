@@ -39,9 +39,7 @@ async function openFile(path: string): Promise<DiskFile> {
   };
   return {
     async read(position, sizeBytes) {
-      // V8 does not count shared memory as external. Ordinary Buffers would trigger a full collection every 64 MiB,
-      // which makes loading a GiB four times slower.
-      const bytes = Buffer.from(new SharedArrayBuffer(sizeBytes));
+      const bytes = Buffer.allocUnsafeSlow(sizeBytes);
       let done = 0;
       while (done < sizeBytes) {
         const { bytesRead } = await handle.read(bytes, done, sizeBytes - done, position + done);
@@ -51,9 +49,9 @@ async function openFile(path: string): Promise<DiskFile> {
       return bytes.subarray(0, done);
     },
     size: async () => (await handle.stat()).size,
-    async writeDurably(bytes, position) {
+    async writeDurably(bytes, position, mayBlock = false) {
       direct ??= DirectWriter.open(path, handle.fd);
-      const written = (await direct)?.write(bytes, position);
+      const written = (await direct)?.write(bytes, position, mayBlock);
       if (written !== undefined) {
         await written;
         return;

@@ -100,14 +100,17 @@ export class Wal {
     if (this.#full && !this.#closed) this.#spare ??= this.#prepareSpare();
   }
 
-  /** Resolves once everything in the batch is durable. A failure is final: the log must not be used again. */
-  async append(batch: WalBatch): Promise<void> {
+  /**
+   * Resolves once everything in the batch is durable. A failure is final: the log must not be used again.
+   * @param mayBlock see `DiskFile.writeDurably`
+   */
+  async append(batch: WalBatch, mayBlock = false): Promise<void> {
     const { hardState, entries, install } = batch;
     const records: WalRecord[] = [];
     if (install !== undefined) records.push({ kind: 'install', index: install.index, term: install.term });
     for (const entry of entries) records.push({ kind: 'entry', entry });
     if (hardState !== undefined) records.push({ kind: 'hardState', hardState });
-    await this.#append(records);
+    await this.#append(records, mayBlock);
     if (hardState !== undefined) this.#hardState = hardState;
     if (this.#position >= PREPARE_AT_BYTES && !this.#full) this.#spare ??= this.#prepareSpare();
   }
@@ -132,7 +135,7 @@ export class Wal {
   }
 
   /** A batch may be split across segments. That is safe, because a crash may also leave just a prefix of a batch. */
-  async #append(records: readonly WalRecord[]): Promise<void> {
+  async #append(records: readonly WalRecord[], mayBlock = false): Promise<void> {
     for (let done = 0; done < records.length; ) {
       const { count, sizeBytes } = this.#fitting(records, done);
       if (count === 0) {
@@ -140,7 +143,7 @@ export class Wal {
         continue;
       }
       const part = count === records.length ? records : records.slice(done, done + count);
-      await this.#write(part, sizeBytes);
+      await this.#write(part, sizeBytes, mayBlock);
       done += count;
     }
   }
@@ -160,9 +163,9 @@ export class Wal {
     return { count, sizeBytes };
   }
 
-  async #write(records: readonly WalRecord[], sizeBytes: number): Promise<void> {
+  async #write(records: readonly WalRecord[], sizeBytes: number, mayBlock: boolean): Promise<void> {
     const bytes = this.#encode(records, sizeBytes);
-    await this.#file.writeDurably(bytes, this.#position);
+    await this.#file.writeDurably(bytes, this.#position, mayBlock);
     this.#position += bytes.length;
     this.#bytesSinceSnapshot += bytes.length;
     const segment = this.#segments.at(-1) as SegmentInfo;
