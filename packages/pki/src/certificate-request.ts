@@ -19,7 +19,7 @@ const pemBlock = /-----BEGIN (?:NEW )?CERTIFICATE REQUEST-----([A-Za-z0-9+/=\s]+
 export async function parseCertificateRequest(pem: string): Promise<ParsedRequest> {
   const body = pemBlock.exec(pem)?.[1];
   if (body === undefined) throw new Error('PEM block type must be CERTIFICATE REQUEST');
-  const { decodeRequest } = await import('./issue.ts');
+  const { decodeRequest } = await import('./decode-request.ts');
   const request = decodeRequest(Buffer.from(body, 'base64'));
   const { subjectName } = request;
   return { request, commonName: subjectName.getField('CN').at(-1) ?? '', organizations: subjectName.getField('O') };

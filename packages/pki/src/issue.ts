@@ -1,9 +1,19 @@
-// @peculiar/x509 needs reflection metadata, which must be installed before it loads.
-import 'reflect-metadata';
-import { webcrypto } from 'node:crypto';
-import * as x509 from '@peculiar/x509';
+// Certificates are encoded here (RFC 5280, section 4.1). With @peculiar/x509, those of a new cluster took 400 ms.
+import {
+  createHash,
+  createPrivateKey,
+  generateKeyPair,
+  generateKeyPairSync,
+  type KeyObject,
+  randomBytes,
+  sign,
+  X509Certificate,
+} from 'node:crypto';
+import { promisify } from 'node:util';
+import { parseIp } from '@wherry/formats';
 import type { CertificateSpec } from './certificate-specs.ts';
 import type { Pair } from './check-certificate.ts';
+import { children, directoryString, encode, objectIdentifier, sequence, Tag, time } from './der.ts';
 
 export const AUTHORITY_DAYS = 3650;
 export const CERTIFICATE_DAYS = 365;
@@ -11,99 +21,132 @@ export const CERTIFICATE_DAYS = 365;
 const CLOCK_SKEW_MS = 5 * 60_000;
 const DAY_MS = 24 * 3_600_000;
 const SERIAL_BYTES = 16;
+const CURVE = 'prime256v1';
+/** A P-256 public key ends with its point: the byte 4 and both coordinates. */
+const POINT_BYTES = 65;
 
-const curve = { name: 'ECDSA', namedCurve: 'P-256' } as const;
-const signature = { name: 'ECDSA', hash: 'SHA-256' } as const;
-const tokenKey = {
-  name: 'RSASSA-PKCS1-v1_5',
-  modulusLength: 2048,
-  publicExponent: new Uint8Array([1, 0, 1]),
-  hash: 'SHA-256',
+const identifiers = {
+  ecdsaWithSha256: '1.2.840.10045.4.3.2',
+  commonName: '2.5.4.3',
+  organization: '2.5.4.10',
+  subjectKeyIdentifier: '2.5.29.14',
+  keyUsage: '2.5.29.15',
+  subjectAltName: '2.5.29.17',
+  basicConstraints: '2.5.29.19',
+  authorityKeyIdentifier: '2.5.29.35',
+  extendedKeyUsage: '2.5.29.37',
+  server: '1.3.6.1.5.5.7.3.1',
+  client: '1.3.6.1.5.5.7.3.2',
+} as const;
+type Identifier = keyof typeof identifiers;
+const identifier = (name: Identifier): Buffer => objectIdentifier(identifiers[name]);
+
+/** Bit strings: the number of unused bits, then the bits. */
+const keyUsages = {
+  /** digitalSignature, keyCertSign and cRLSign. */
+  authority: [1, 0b1000_0110],
+  /** digitalSignature and keyEncipherment. */
+  leaf: [5, 0b1010_0000],
 } as const;
 
-/** A CA certificate and its private key. */
+/** A CA: its subject and public key in DER, and its private key. */
 export interface Issuer {
-  readonly certificate: x509.X509Certificate;
-  readonly key: webcrypto.CryptoKey;
+  readonly subject: Buffer;
+  readonly publicKey: Buffer;
+  readonly key: KeyObject;
 }
 
-export async function loadIssuer(pair: Pair): Promise<Issuer> {
-  const [der] = x509.PemConverter.decode(pair.key);
-  if (der === undefined) throw new Error('Cannot read an authority: its key file holds no PEM block');
-  return {
-    certificate: new x509.X509Certificate(pair.cert),
-    key: await webcrypto.subtle.importKey('pkcs8', der, curve, false, ['sign']),
-  };
+/** @throws Error unless the pair is readable and has a P-256 key */
+export function loadIssuer(pair: Pair): Issuer {
+  const key = createPrivateKey(pair.key);
+  if (key.asymmetricKeyDetails?.namedCurve !== CURVE)
+    throw new Error('Cannot sign with an authority whose key is not ECDSA P-256');
+  const [signed] = children(new X509Certificate(pair.cert).raw);
+  // After the optional version: serial number, algorithm, issuer, validity, subject and public key.
+  const [, , , , subject, publicKey] = signed ? children(signed).filter(([tag]) => tag !== Tag.explicit) : [];
+  if (subject === undefined || publicKey === undefined) throw new Error('Cannot read the certificate of an authority');
+  return { subject, publicKey, key };
 }
 
 /** Generates a key and issues a certificate for it. Without `issuer` the result is a self-signed CA. */
-export async function issue(
+export function issue(
   spec: CertificateSpec,
   issuer: Issuer | undefined,
   nowMs: number,
   validityMs = (issuer === undefined ? AUTHORITY_DAYS : CERTIFICATE_DAYS) * DAY_MS,
-): Promise<Pair> {
-  const keys = await newKeys();
-  const isAuthority = issuer === undefined;
-  const extensions: x509.Extension[] = [
-    new x509.BasicConstraintsExtension(isAuthority, undefined, true),
-    new x509.KeyUsagesExtension(
-      isAuthority
-        ? x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.cRLSign | x509.KeyUsageFlags.digitalSignature
-        : x509.KeyUsageFlags.digitalSignature | x509.KeyUsageFlags.keyEncipherment,
-      true,
-    ),
-    await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
-    await x509.AuthorityKeyIdentifierExtension.create(issuer?.certificate.publicKey ?? keys.publicKey),
-  ];
-  if (spec.usages.length > 0) {
-    const purposes = { server: x509.ExtendedKeyUsage.serverAuth, client: x509.ExtendedKeyUsage.clientAuth };
-    extensions.push(new x509.ExtendedKeyUsageExtension(spec.usages.map((usage) => purposes[usage])));
-  }
+): Pair {
+  const keys = generateKeyPairSync('ec', { namedCurve: CURVE });
+  const publicKey = keys.publicKey.export({ type: 'spki', format: 'der' });
+  const subject = subjectOf(spec);
+  const signer = issuer ?? { subject, publicKey, key: keys.privateKey };
+  const algorithm = sequence(identifier('ecdsaWithSha256'));
+  const signed = sequence(
+    // Version 3.
+    encode(Tag.explicit, encode(Tag.integer, [2])),
+    encode(Tag.integer, newSerialNumber()),
+    algorithm,
+    signer.subject,
+    sequence(time(nowMs - CLOCK_SKEW_MS), time(nowMs + validityMs)),
+    subject,
+    publicKey,
+    encode(Tag.explicit + 3, sequence(...extensions(spec, issuer === undefined, publicKey, signer.publicKey))),
+  );
+  const certificate = sequence(signed, algorithm, encode(Tag.bitString, [0], sign('sha256', signed, signer.key)));
+  const lines = certificate.toString('base64').replace(/.{1,64}/g, '$&\n');
+  return {
+    cert: `-----BEGIN CERTIFICATE-----\n${lines}-----END CERTIFICATE-----\n`,
+    key: keys.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+  };
+}
+
+function subjectOf({ organizations, commonName }: CertificateSpec): Buffer {
+  const attribute = (name: Identifier, text: string): Buffer =>
+    encode(Tag.set, sequence(identifier(name), directoryString(text)));
+  return sequence(...organizations.map((name) => attribute('organization', name)), attribute('commonName', commonName));
+}
+
+function extensions(spec: CertificateSpec, isAuthority: boolean, key: Buffer, signerKey: Buffer): readonly Buffer[] {
+  const yes = encode(Tag.boolean, [0xff]);
+  const critical = (name: Identifier, value: Buffer) => sequence(identifier(name), yes, encode(Tag.octetString, value));
+  const optional = (name: Identifier, value: Buffer) => sequence(identifier(name), encode(Tag.octetString, value));
   const names = [
-    ...spec.dnsNames.map((value) => ({ type: 'dns' as const, value })),
-    ...spec.ipAddresses.map((value) => ({ type: 'ip' as const, value })),
+    ...spec.dnsNames.map((name) => encode(Tag.implicit + 2, Buffer.from(name))),
+    ...spec.ipAddresses.map((address) => encode(Tag.implicit + 7, addressBytes(address))),
   ];
-  if (names.length > 0) extensions.push(new x509.SubjectAlternativeNameExtension(names));
-  const certificate = await x509.X509CertificateGenerator.create({
-    serialNumber: newSerialNumber(),
-    subject: [...spec.organizations.map((name) => ({ O: [name] })), { CN: [spec.commonName] }],
-    issuer: issuer?.certificate.subjectName.toJSON() ?? [{ CN: [spec.commonName] }],
-    notBefore: new Date(nowMs - CLOCK_SKEW_MS),
-    notAfter: new Date(nowMs + validityMs),
-    publicKey: keys.publicKey,
-    signingKey: issuer?.key ?? keys.privateKey,
-    signingAlgorithm: signature,
-    extensions,
-  });
-  return { cert: `${certificate.toString('pem')}\n`, key: await privatePem(keys.privateKey) };
+  return [
+    critical('basicConstraints', isAuthority ? sequence(yes) : sequence()),
+    critical('keyUsage', encode(Tag.bitString, isAuthority ? keyUsages.authority : keyUsages.leaf)),
+    optional('subjectKeyIdentifier', encode(Tag.octetString, keyIdentifier(key))),
+    optional('authorityKeyIdentifier', sequence(encode(Tag.implicit, keyIdentifier(signerKey)))),
+    ...(spec.usages.length > 0 ? [optional('extendedKeyUsage', sequence(...spec.usages.map(identifier)))] : []),
+    ...(names.length > 0 ? [optional('subjectAltName', sequence(...names))] : []),
+  ];
+}
+
+function addressBytes(address: string): readonly number[] {
+  const bytes = parseIp(address);
+  if (bytes === undefined) throw new Error(`Cannot put "${address}" into a certificate: it is not an IP address`);
+  return bytes;
+}
+
+/** RFC 5280, section 4.2.1.2, method 1. */
+function keyIdentifier(publicKey: Buffer): Buffer {
+  return createHash('sha1').update(publicKey.subarray(-POINT_BYTES)).digest();
+}
+
+/** A positive, unpredictable serial number (RFC 5280, section 4.1.2.2). */
+function newSerialNumber(): Buffer {
+  const bytes = randomBytes(SERIAL_BYTES);
+  bytes[0] = ((bytes[0] ?? 0) & 0x7f) | 0x40;
+  return bytes;
 }
 
 /** A key pair for signing service account tokens: RSA, because RS256 is all that every OpenID Connect client accepts. */
 export async function newSigningKeys(): Promise<{ readonly key: string; readonly pub: string }> {
-  const keys = await webcrypto.subtle.generateKey(tokenKey, true, ['sign', 'verify']);
-  const pub = x509.PemConverter.encode(await webcrypto.subtle.exportKey('spki', keys.publicKey), 'PUBLIC KEY');
-  return { key: await privatePem(keys.privateKey), pub: `${pub}\n` };
-}
-
-function newKeys(): Promise<webcrypto.CryptoKeyPair> {
-  return webcrypto.subtle.generateKey(curve, true, ['sign', 'verify']);
-}
-
-async function privatePem(key: webcrypto.CryptoKey): Promise<string> {
-  return `${x509.PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', key), 'PRIVATE KEY')}\n`;
-}
-
-/** A positive, unpredictable serial number (RFC 5280, section 4.1.2.2). */
-function newSerialNumber(): string {
-  const bytes = webcrypto.getRandomValues(new Uint8Array(SERIAL_BYTES));
-  bytes[0] = ((bytes[0] ?? 0) & 0x7f) | 0x40;
-  return Buffer.from(bytes).toString('hex');
-}
-
-/** Decodes a DER PKCS#10 request. It is here because this module, and with it the library, is loaded lazily. */
-export function decodeRequest(der: Uint8Array): x509.Pkcs10CertificateRequest {
-  // The library would take bytes that do not start with a SEQUENCE for PEM, hex or base64 text, and decode them again.
-  if (der[0] !== 0x30) throw new Error("asn1: structure error: tags don't match");
-  return new x509.Pkcs10CertificateRequest(new Uint8Array(der));
+  const { privateKey, publicKey } = await promisify(generateKeyPair)('rsa', {
+    modulusLength: 2048,
+    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
+    publicKeyEncoding: { type: 'spki', format: 'pem' },
+  });
+  return { key: privateKey, pub: publicKey };
 }

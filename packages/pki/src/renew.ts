@@ -3,6 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
 import { readPair, writePair } from './files.ts';
+import { issue, loadIssuer } from './issue.ts';
 
 export interface CertificateInfo {
   /** Path below `pki/`, without `.crt`. */
@@ -43,9 +44,8 @@ export async function renew(folder: string, name: string, validityMs: number, no
       `Cannot renew ${join(folder, name)}.crt: it is an authority, or its authority is not in this folder`,
     );
   }
-  const { issue, loadIssuer } = await import('./issue.ts');
   const spec = specFromCertificate(name, certificate, signedBy);
-  await writePair(folder, name, await issue(spec, await loadIssuer(signer), nowMs, validityMs));
+  await writePair(folder, name, issue(spec, loadIssuer(signer), nowMs, validityMs));
 }
 
 async function readAuthorities(folder: string): Promise<ReadonlyMap<AuthorityName, X509Certificate>> {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { CertificateSpec } from './certificate-specs.ts';
 import { endsAtMs, type Pair } from './check-certificate.ts';
 import { readIfExists, readPair, writeDurably } from './files.ts';
+import { issue } from './issue.ts';
 
 /** The phases of Kubernetes' "Manual Rotation of CA Certificates". Daemons in adjacent phases trust each other. */
 export const rotationPhases = ['trust', 'reissue', 'drop'] as const;
@@ -33,12 +34,11 @@ export async function beginRotation(
 ): Promise<RotationPhase> {
   const existing = await readRotation(folder);
   if (existing !== undefined) return existing.phase;
-  const { issue } = await import('./issue.ts');
   const successions = await Promise.all(
     specs.map(async (spec) => {
       const old = await readPair(folder, spec.name);
       if (old === undefined) throw new Error(`Cannot replace ${join(folder, spec.name)}.crt: it is missing`);
-      return { name: spec.name, old, next: await issue(spec, undefined, nowMs) };
+      return { name: spec.name, old, next: issue(spec, undefined, nowMs) };
     }),
   );
   // An expired CA has no working connections to preserve, so the trust phase is skipped.

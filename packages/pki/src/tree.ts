@@ -2,11 +2,8 @@ import { join } from 'node:path';
 import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
 import { checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS } from './check-certificate.ts';
 import { readIfExists, readPair, writeAtomically, writePair } from './files.ts';
-import type { Issuer } from './issue.ts';
+import { type Issuer, issue, loadIssuer, newSigningKeys } from './issue.ts';
 import { applyRotationPhase } from './rotation.ts';
-
-/** Loaded lazily: `@peculiar/x509` is slow to load, and most starts issue nothing. */
-const signer = () => import('./issue.ts');
 
 export interface IssuedCertificate {
   readonly name: string;
@@ -27,7 +24,7 @@ export async function ensureTree(
   // A CA that is being rotated may be used until it expires.
   const marginMs = (await applyRotationPhase(folder)) ? 0 : RENEW_BEFORE_EXPIRY_MS;
   const issued: IssuedCertificate[] = [];
-  // The RSA key takes as long as all certificates, and is generated on another thread.
+  // The RSA key takes longer than all certificates, and is generated on another thread.
   await Promise.all([ensureCertificates(folder, specs, nowMs, marginMs, issued), ensureSigningKeys(folder, issued)]);
   return issued;
 }
@@ -47,14 +44,14 @@ async function ensureCertificates(
       const check = checkCertificate(spec, found, undefined, nowMs, marginMs);
       if (!check.fits && found !== undefined)
         throw new Error(`Cannot use ${join(folder, name)}.crt: ${check.reason} (see docs/certificates.md)`);
-      const pair = found ?? (await (await signer()).issue(spec, undefined, nowMs));
+      const pair = found ?? issue(spec, undefined, nowMs);
       issuers.set(name, pair);
       if (check.fits) return;
       await writePair(folder, name, pair);
       issued.push({ name, reason: check.reason });
     }),
   );
-  const loaded = new Map<Pair, Promise<Issuer>>();
+  const loaded = new Map<Pair, Issuer>();
   await Promise.all(
     specs.map(async (spec) => {
       const issuer = spec.signedBy === 'itself' ? undefined : issuers.get(spec.signedBy);
@@ -62,10 +59,9 @@ async function ensureCertificates(
         throw new Error(`Cannot make certificate ${spec.name}: authority ${spec.signedBy} is unknown`);
       const check = checkCertificate(spec, await readPair(folder, spec.name), issuer.cert, nowMs);
       if (check.fits) return;
-      const { issue, loadIssuer } = await signer();
-      const loading = loaded.get(issuer) ?? loadIssuer(issuer);
-      loaded.set(issuer, loading);
-      await writePair(folder, spec.name, await issue(spec, await loading, nowMs));
+      const signer = loaded.get(issuer) ?? loadIssuer(issuer);
+      loaded.set(issuer, signer);
+      await writePair(folder, spec.name, issue(spec, signer, nowMs));
       issued.push({ name: spec.name, reason: check.reason });
     }),
   );
@@ -76,7 +72,7 @@ async function ensureSigningKeys(folder: string, issued: IssuedCertificate[]): P
   if (key !== undefined && pub !== undefined) return;
   if (key !== undefined || pub !== undefined)
     throw new Error(`Cannot use ${join(folder, 'sa.key')}: only one of sa.key and sa.pub is there`);
-  const keys = await (await signer()).newSigningKeys();
+  const keys = await newSigningKeys();
   await writeAtomically(join(folder, 'sa.key'), keys.key, 0o600);
   await writeAtomically(join(folder, 'sa.pub'), keys.pub, 0o644);
   issued.push({ name: 'sa', reason: 'missing' });
