@@ -3,11 +3,11 @@ import { rmSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { daemonFile } from '../../tests/harness/daemon-file.ts';
+import { programFile } from '../../packages/cli/src/bundles/programs.ts';
 import { canInstall, install, missingPackages } from '../../tests/harness/debian.ts';
 import { findKubectl, NO_KUBECTL } from '../../tests/harness/official-kubectl.ts';
 import { repository } from '../../tests/harness/repository.ts';
-import { run, succeed } from '../../tests/harness/run.ts';
+import { succeed } from '../../tests/harness/run.ts';
 import { testFolder } from '../../tests/harness/test-folder.ts';
 import type { Machine } from './schedule.ts';
 import type { Suite } from './suite.ts';
@@ -42,14 +42,11 @@ export async function provideFor(suites: readonly Suite[]): Promise<ReadonlyMap<
   return obstacles;
 }
 
-/**
- * Tests start these daemons many times and end them with SIGKILL, but Node writes its compile cache only at a normal
- * exit.
- */
-export async function fillCompileCache(): Promise<void> {
-  const daemons = ['store', 'apiserver'] as const;
+/** Otherwise each of the suites that start together would build them. */
+export async function buildCommonBundles(): Promise<void> {
+  const programs = ['cli', 'store', 'apiserver', 'controller-manager', 'scheduler'] as const;
   // Sources that do not compile are for the suites to report.
-  await Promise.allSettled(daemons.map(async (daemon) => run(process.execPath, [await daemonFile(daemon), '--help'])));
+  await Promise.allSettled(programs.map((program) => programFile(repository, program)));
 }
 
 /** Runs `work` with a Docker engine if a suite needs one. An engine that was running before is left running. */

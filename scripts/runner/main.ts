@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isCi } from '../../tests/harness/left-out.ts';
 import { type Choice, choose, namesIn } from './choose.ts';
-import { fillCompileCache, provideFor, thisMachine, withEngine } from './machine.ts';
+import { buildCommonBundles, provideFor, thisMachine, withEngine } from './machine.ts';
 import { type Outcome, summaryOf } from './outcome.ts';
 import { resultsFolder, runSuite } from './run-suite.ts';
 import { runAll } from './schedule.ts';
@@ -38,7 +38,7 @@ async function run({ suites: chosen, isSerial }: Run): Promise<readonly Outcome[
   const outcomes = new Map<Suite, Outcome>();
   const notRun = { seconds: 0, passed: 0, failures: [], leftOut: [] };
   const obstacles = await provideFor(chosen);
-  await fillCompileCache();
+  await buildCommonBundles();
   for (const [suite, why] of obstacles)
     outcomes.set(suite, { ...notRun, name: suite.name, [isCi ? 'failures' : 'leftOut']: [why] });
 

@@ -6,7 +6,7 @@ import { get } from 'node:https';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { ControlPlane } from '../harness/control-plane.ts';
-import { repository } from '../harness/repository.ts';
+import { daemonFile } from '../harness/daemon-file.ts';
 import { UNDER_PARENT } from '../harness/store-processes.ts';
 import { ApiClient } from '../oracle/api-client.ts';
 import { type Item, kinds, pathOf, scenarioOf } from './objects.ts';
@@ -67,7 +67,7 @@ export class Side {
     for (const [daemon, flags] of Object.entries({ 'controller-manager': managerFlags, scheduler: [] })) {
       const program =
         official === undefined
-          ? [process.execPath, join(repository, 'packages', daemon, 'src/main.ts')]
+          ? [process.execPath, await daemonFile(daemon)]
           : [join(official, `kube-${daemon}`), ...officialFlags];
       side.#spawn([...program, ...common, '--bind-address=127.0.0.1', ...flags], `${logs}-${daemon}.log`);
     }

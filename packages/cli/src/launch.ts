@@ -1,7 +1,8 @@
 // The entry point of `./wherry` in a checkout: rebuilds the CLI's bundle if its sources changed, then runs it.
-import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { type Bundle, ensureBundle } from './bundles/bundles.ts';
+
+const { resolve } = process.getBuiltinModule('node:path');
+const { pathToFileURL } = process.getBuiltinModule('node:url');
 
 const root = resolve(import.meta.dirname, '../../..');
 const bundle = await build();

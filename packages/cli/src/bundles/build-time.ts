@@ -1,4 +1,4 @@
-import { pathToFileURL } from 'node:url';
+import { createRequire } from 'node:module';
 import type { Plugin } from 'esbuild';
 
 /**
@@ -8,8 +8,8 @@ import type { Plugin } from 'esbuild';
 export const buildTimeModules: Plugin = {
   name: 'build-time',
   setup(build) {
-    build.onLoad({ filter: /\.build-time\.ts$/ }, async ({ path }) => {
-      const { text, library } = await import(pathToFileURL(path).href);
+    build.onLoad({ filter: /\.build-time\.ts$/ }, ({ path }) => {
+      const { text, library } = createRequire(path)(path);
       return { contents: `import ${JSON.stringify(library)};\nexport const text = ${JSON.stringify(text)};` };
     });
   },

@@ -1,13 +1,15 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
-import { dirname, join, relative } from 'node:path';
-import type { BuildResult } from 'esbuild';
+import { basename, dirname, join } from 'node:path';
+import type { BuildOptions } from 'esbuild';
 import { buildTimeModules } from './build-time.ts';
 import { BUNDLER_VERSION, type Bundle, type BundleManifest } from './bundles.ts';
 import { bundleCache } from './cache-folders.ts';
+import { chunkAsFunction } from './chunks.ts';
 import { loadEsbuild } from './compiler.ts';
-import { inAscii, leanPlugin, requiredBuiltins } from './lean.ts';
+import { inAscii, leanPlugin } from './lean.ts';
+import { narrowedIndexes } from './package-imports.ts';
 
 /** Older bundles are kept, because a running daemon may still load one of their chunks. */
 const BUNDLES_KEPT_MAX = 5;
@@ -18,35 +20,43 @@ const BUNDLES_KEPT_MAX = 5;
  * @throws the compiler's errors when the sources do not compile
  */
 export async function buildBundle(root: string, name: string, entry: string): Promise<Bundle> {
-  const result = await compile(root, entry);
-  const hash = createHash('sha256');
-  const outFolder = join(root, 'out');
-  const files = result.outputFiles
-    .map((file) => ({ path: relative(outFolder, file.path), contents: inAscii(file.contents) }))
-    .sort((a, b) => (a.path < b.path ? -1 : 1));
-  for (const file of files) hash.update(file.path).update(file.contents);
+  const { files, inputs } = await (entry.endsWith('.tsx') ? forBrowsers(root, entry) : forNode(root, name, entry));
   const cache = bundleCache(root);
-  const folder = `${name}-${hash.digest('hex').slice(0, 16)}`;
+  const folder = `${name}-${digestOf(files)}`;
   if (!existsSync(join(cache, folder))) await writeBundle(cache, folder, files);
   const manifest: BundleManifest = {
     bundler: BUNDLER_VERSION,
     file: join(folder, 'main.mjs'),
-    libraries: bundledLibraries(result.metafile.inputs),
-    inputs: await statInputs(root, result.metafile.inputs),
+    libraries: bundledLibraries(inputs),
+    inputs: await statInputs(root, inputs),
   };
   await writeAtomically(join(cache, `${name}.json`), JSON.stringify(manifest));
   await pruneOldBundles(cache, name, folder);
   return { name, file: join(cache, manifest.file), libraries: manifest.libraries };
 }
 
-type Compiled = BuildResult<{ write: false; metafile: true }>;
+interface BundleFile {
+  readonly path: string;
+  /** ASCII. */
+  readonly text: string;
+}
 
-async function compile(root: string, entry: string): Promise<Compiled> {
-  return loadEsbuild(root).build({
+interface Compiled {
+  readonly files: readonly BundleFile[];
+  readonly inputs: Readonly<Record<string, unknown>>;
+}
+
+function digestOf(files: readonly BundleFile[]): string {
+  const hash = createHash('sha256');
+  for (const { path, text } of files.toSorted((a, b) => (a.path < b.path ? -1 : 1))) hash.update(path).update(text);
+  return hash.digest('hex').slice(0, 16);
+}
+
+async function compile(root: string, options: BuildOptions): Promise<Compiled> {
+  const { outputFiles, metafile } = await loadEsbuild(root).build({
+    ...options,
     absWorkingDir: root,
-    entryPoints: { main: entry },
     outdir: 'out',
-    outExtension: { '.js': '.mjs' },
     bundle: true,
     splitting: true,
     write: false,
@@ -55,35 +65,35 @@ async function compile(root: string, entry: string): Promise<Compiled> {
     keepNames: false,
     legalComments: 'none',
     logLevel: 'silent',
-    ...(entry.endsWith('.tsx') ? forBrowsers : forNode(root)),
   });
+  const files = outputFiles.map(({ path, text }) => ({ path: basename(path), text: inAscii(text) }));
+  return { files, inputs: metafile.inputs };
 }
 
-const forBrowsers = { platform: 'browser', target: 'es2022' } as const;
+const asMain = (entry: string): BuildOptions => ({ entryPoints: { main: entry }, outExtension: { '.js': '.mjs' } });
 
-const forNode = (root: string) => ({
-  platform: 'node' as const,
-  target: 'node24',
-  plugins: [leanPlugin(root), requiredBuiltins, buildTimeModules],
-  banner: { js: moduleBanner },
-  define: { __dirname: 'wherryFolder', __filename: 'wherryFile' },
-});
+function forBrowsers(root: string, entry: string): Promise<Compiled> {
+  return compile(root, { ...asMain(entry), platform: 'browser', target: 'es2022' });
+}
 
-/** CommonJS libraries need `require`, `__dirname` and `__filename`, which ES modules lack. */
-const moduleBanner = [
-  "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);",
-  'const wherryFolder = import.meta.dirname;',
-  'const wherryFile = import.meta.filename;',
-].join('\n');
+async function forNode(root: string, name: string, entry: string): Promise<Compiled> {
+  const node = { platform: 'node', target: 'node24' } as const;
+  const program = await compile(root, {
+    ...node,
+    entryPoints: { program: entry },
+    plugins: [leanPlugin(root), narrowedIndexes, buildTimeModules],
+    define: { 'import.meta.filename': '__filename', 'import.meta.dirname': '__dirname' },
+  });
+  const chunks = program.files.map(({ path, text }) => ({ path, text: chunkAsFunction(path, text) }));
+  const define = { PROGRAM: JSON.stringify({ name, digest: digestOf(chunks) }) };
+  const loader = await compile(root, { ...node, ...asMain('packages/cli/src/bundles/loader.ts'), define });
+  return { files: [...loader.files, ...chunks], inputs: { ...program.inputs, ...loader.inputs } };
+}
 
-async function writeBundle(
-  cache: string,
-  folder: string,
-  files: readonly { readonly path: string; readonly contents: Uint8Array }[],
-): Promise<void> {
+async function writeBundle(cache: string, folder: string, files: readonly BundleFile[]): Promise<void> {
   const temporary = join(cache, `draft-${randomUUID()}`);
   await mkdir(temporary, { recursive: true });
-  await Promise.all(files.map((file) => writeFile(join(temporary, file.path), file.contents)));
+  await Promise.all(files.map((file) => writeFile(join(temporary, file.path), file.text)));
   try {
     await rename(temporary, join(cache, folder));
   } catch (error) {
@@ -99,11 +109,11 @@ function bundledLibraries(inputs: Readonly<Record<string, unknown>>): readonly s
 }
 
 async function statInputs(root: string, inputs: Readonly<Record<string, unknown>>): Promise<BundleManifest['inputs']> {
-  const paths = Object.keys(inputs).filter(
-    (path) => !path.includes('node_modules/') && !/^(<|unused:|lean:|builtin:)/.test(path),
-  );
+  const paths = Object.keys(inputs)
+    .filter((path) => !path.includes('node_modules/') && !/^(<|unused:|lean:)/.test(path))
+    .map((path) => path.replace(/\?.*/, ''));
   return Promise.all(
-    [...paths, 'package-lock.json'].map(async (path) => {
+    [...new Set(paths), 'package-lock.json'].map(async (path) => {
       const found = await stat(join(root, path));
       return [path, found.mtimeMs, found.size] as const;
     }),

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, utimes, writeFile } from 'node:fs/promises';
+import { globSync, statSync } from 'node:fs';
+import { mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, truncate, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -11,7 +12,7 @@ let root: string;
 
 beforeEach(async () => {
   root = await mkdtemp(join(tmpdir(), 'wherry-bundles-'));
-  await symlink(join(repository, 'node_modules'), join(root, 'node_modules'));
+  for (const folder of ['node_modules', 'packages']) await symlink(join(repository, folder), join(root, folder));
   await mkdir(join(root, 'src'));
   await writeFile(join(root, 'package-lock.json'), '{}');
   await writeFile(
@@ -73,11 +74,53 @@ test('importing a Node.js built-in does not load its lazy exports', async () => 
 test('a bundle holds only the part of undici that the client uses', async () => {
   await writeFile(
     join(root, 'src/main.ts'),
-    "import { Agent } from 'undici';\nconsole.log(typeof new Agent().request);\n",
+    "const { Agent } = (await import('undici')).default;\nconsole.log(typeof new Agent().request);\n",
   );
   const { file } = await ensureBundle(root, 'x', 'src/main.ts');
   expect(output(file)).toBe('function');
-  expect((await stat(file)).size).toBeLessThan(450_000);
+  const sizes = globSync(join(file, '../*')).map((path) => statSync(path).size);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(450_000);
+});
+
+test('compiled code is saved by the first runs, and is replaced if it is cut off or of another bundle', async () => {
+  const folder = join(root, 'compiled');
+  const env = { NODE_COMPILE_CACHE: folder };
+  const run = async () => {
+    const { file } = await ensureBundle(root, 'x', 'src/main.ts');
+    const printed = execFileSync(process.execPath, [file, 'get'], { env, encoding: 'utf8' }).trim();
+    const [path] = globSync(join(folder, '*/x.get.code'));
+    return { printed, path, runs: /"runs":(\d+)/.exec(await readFile(path, 'latin1'))[1] };
+  };
+  const main = "import { leaveWebAssemblyUnoptimized } from '../packages/daemon/src/host/v8-flags.ts';";
+  const rest = "leaveWebAssemblyUnoptimized();\nconsole.log((await import('./word.ts')).word);";
+  await writeFile(join(root, 'src/main.ts'), `${main}\n${rest}`);
+  // A fourth would be counted if V8 rejected the code, as it does after a change of flags.
+  for (const runs of '1233') expect(await run()).toMatchObject({ printed: 'one', runs });
+  await writeFile(join(root, 'src/word.ts'), "export const word: string = 'two'; \n");
+  const { path, ...changed } = await run();
+  expect(changed).toEqual({ printed: 'two', runs: '1' });
+  await truncate(path, (await stat(path)).size - 1);
+  expect(await run()).toMatchObject({ printed: 'two', runs: '1' });
+});
+
+test('a variable that one chunk assigns and another reads is refused, since the other would have a copy', async () => {
+  await writeFile(join(root, 'src/word.ts'), 'export let word = 1;\nexport function next() {\n  word += 1;\n}\n');
+  await writeFile(join(root, 'src/main.ts'), "console.log(await import('./word.ts'));\n");
+  await expect(ensureBundle(root, 'x', 'src/main.ts')).rejects.toThrow('exports the variable word');
+});
+
+test('a chunk loads only those files of a package that it uses', async () => {
+  const lazy = "import { undiciTransport } from '@wherry/client';\nconsole.log(typeof undiciTransport);\n";
+  await writeFile(join(root, 'src/word.ts'), lazy);
+  const program = [
+    "import { collectionPath } from '@wherry/client';",
+    "const hasTls = () => process.moduleLoadList.includes('NativeModule tls');",
+    'console.log(typeof collectionPath, hasTls());',
+    "await import('./word.ts');",
+    'console.log(hasTls());',
+  ];
+  await writeFile(join(root, 'src/main.ts'), program.join('\n'));
+  expect(output((await ensureBundle(root, 'x', 'src/main.ts')).file)).toBe('function false\nfunction\ntrue');
 });
 
 test('concurrent builds give the same bundle and leave no temporary files', async () => {

@@ -1,8 +1,8 @@
-import { join } from 'node:path';
 import { bundleCache } from './cache-folders.ts';
 
 // launch.ts runs this file unbundled on every start. An import would evaluate every export of node:fs, streams too.
 const { readFileSync, statSync } = process.getBuiltinModule('node:fs');
+const { join } = process.getBuiltinModule('node:path');
 
 /**
  * A bundled program. Programs always run bundled, because a bundle loads over twenty times faster than its sources. A
@@ -17,9 +17,9 @@ export interface Bundle {
 }
 
 /**
- * Increment when build.ts or lean.ts change their output for the same sources, so that existing bundles are rebuilt.
+ * Increment when build.ts, chunks.ts or lean.ts change their output for the same sources, so that existing bundles are rebuilt.
  */
-export const BUNDLER_VERSION = 4;
+export const BUNDLER_VERSION = 5;
 
 /** The contents of `<name>.json`. Paths are relative to the repository root. */
 export interface BundleManifest {
@@ -37,7 +37,7 @@ export function freshBundle(root: string, name: string): Bundle | undefined {
   const manifest = readManifest(join(cache, `${name}.json`));
   if (manifest?.bundler !== BUNDLER_VERSION) return undefined;
   for (const [path, modifiedMs, sizeBytes] of manifest.inputs) {
-    const found = statSync(join(root, path), { throwIfNoEntry: false });
+    const found = statSync(`${root}/${path}`, { throwIfNoEntry: false });
     if (found === undefined || found.mtimeMs !== modifiedMs || found.size !== sizeBytes) return undefined;
   }
   const file = join(cache, manifest.file);

@@ -1,7 +1,6 @@
-import { dirname, join } from 'node:path';
-
 // Not imported, for the reason in bundles.ts.
 const { accessSync, constants, existsSync } = process.getBuiltinModule('node:fs');
+const { dirname, join } = process.getBuiltinModule('node:path');
 
 export const bundleFolder = join('.cache', 'bundles');
 

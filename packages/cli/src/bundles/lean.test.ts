@@ -1,11 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { inAscii } from './lean.ts';
 
-const ascii = (text: string): string => Buffer.from(inAscii(Buffer.from(text))).toString('latin1');
-
 describe('inAscii', () => {
   test('returns ASCII input unchanged', () => {
-    const program = Buffer.from('const a = "\\\\";\n');
+    const program = 'const a = "\\\\";\n';
     expect(inAscii(program)).toBe(program);
   });
 
@@ -17,11 +15,11 @@ describe('inAscii', () => {
     ['/\\µ/', '/\\u00b5/'],
     ['/\\\\µ/', '/\\\\\\u00b5/'],
     ['/\\\\\\µ/', '/\\\\\\u00b5/'],
-  ])('%s', (program, expected) => expect(ascii(program)).toBe(expected));
+  ])('%s', (program, expected) => expect(inAscii(program)).toBe(expected));
 
   test('preserves the meaning of the program', () => {
     const program = "[/^(us|µs|\\\\é)$/.test('µs'), /^[😀]$/u.test('😀'), `é😀`.length]";
     // biome-ignore lint/security/noGlobalEval: what is compared is what the engine makes of both
-    expect(eval(ascii(program))).toEqual(eval(program));
+    expect(eval(inAscii(program))).toEqual(eval(program));
   });
 });

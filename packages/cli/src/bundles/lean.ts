@@ -1,4 +1,4 @@
-import { isBuiltin } from 'node:module';
+import { isAscii } from 'node:buffer';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 
@@ -46,33 +46,12 @@ export function leanPlugin(root: string): Plugin {
 }
 
 /**
- * Loads Node's built-in modules with `require` instead of `import`. An import evaluates every export, and for
- * `node:http` that loads fetch and WebSocket, which are unused and cost 30 ms of CPU and 10 MB per process.
- */
-export const requiredBuiltins: Plugin = {
-  name: 'required-builtins',
-  setup(build) {
-    build.onResolve({ filter: /^[a-z0-9_:/]+$/ }, ({ path, kind, namespace }) => {
-      if (!isBuiltin(path)) return undefined;
-      // A `require` (from a library, or from the shim below) or a dynamic import stays as it is.
-      if (namespace === 'builtin' || kind !== 'import-statement') return { path, external: true };
-      return { path: path.replace(/^(node:)?/, 'node:'), namespace: 'builtin' };
-    });
-    build.onLoad({ filter: /.*/, namespace: 'builtin' }, ({ path }) => ({
-      contents: `module.exports = require('${path}');`,
-    }));
-  },
-};
-
-/**
  * Escapes all non-ASCII characters. V8 keeps a program's source in memory, and a single character beyond Latin-1
  * doubles its size, by 2 to 6 MB per process. esbuild escapes strings, but not comments or regular expressions.
  */
-export function inAscii(program: Uint8Array): Uint8Array {
-  if (program.every((byte) => byte < 0x80)) return program;
-  const text = Buffer.from(program).toString('utf8');
+export function inAscii(program: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the range of ASCII begins with them
-  return Buffer.from(text.replace(/(\\*)([^\x00-\x7f])/g, escapeCodeUnit), 'latin1');
+  return isAscii(Buffer.from(program)) ? program : program.replace(/(\\*)([^\x00-\x7f])/g, escapeCodeUnit);
 }
 
 /**
