@@ -14,7 +14,11 @@ export function createProgram(context: Context, words: readonly string[] = []): 
     .helpOption('-h, --help', 'show help')
     .showHelpAfterError('(add --help for help)')
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, 'wherry: ')) });
-  for (const define of commands) define(program, context);
+  for (const define of commands) {
+    define(program, context);
+    // Defining all takes 15 ms, and only "completion" reads the other commands.
+    if (words[0] !== 'completion' && program.commands.some((command) => command.name() === words[0])) break;
+  }
   program.hook('preAction', (_, action) => rejectUnknownFormat(context, action));
   program.hook('preAction', (_, action) => warnAboutHollowNodes(context, action));
   program.hook('preAction', (_, action) => runInsideIfNeeded(context, action, words));

@@ -23,7 +23,6 @@ import {
 import { parseDuration } from '@wherry/formats';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
-import { connectExtender } from './extenders/connect.ts';
 import { QUEUE_LIMITS } from './queue/scheduling-queue.ts';
 import { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 import { type SchedulingSettings, startScheduling } from './start-scheduling.ts';
@@ -144,7 +143,9 @@ async function readSettings(flags: Flags, { scope, disabledGates }: Host): Promi
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   const kubeconfig = clientConnection?.kubeconfig || flags.kubeconfig;
   if (kubeconfig === undefined) throw new Error('--kubeconfig is required, or clientConnection.kubeconfig in --config');
-  const connected = extenders.map(connectExtender);
+  // Loaded only if needed, since it brings undici.
+  const connected =
+    extenders.length === 0 ? [] : extenders.map((await import('./extenders/connect.ts')).connectExtender);
   for (const { close } of connected) scope.onClose(close);
   const duration = (text: string | undefined, given: number): number => parseDuration(text ?? '') ?? given;
   return {

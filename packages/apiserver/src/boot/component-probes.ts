@@ -1,10 +1,12 @@
-import { Agent } from 'undici';
+import type { Agent } from 'undici';
 import type { ComponentProbe, ComponentProbes } from '../registry/virtual/component-status.ts';
 import type { Storage } from '../storage/storage.ts';
 
 const TIMEOUT_MS = 5_000;
 /** As upstream, health probes skip certificate verification: they send no credentials. */
-const agent = new Agent({ connect: { rejectUnauthorized: false }, keepAliveTimeout: 1_000 });
+const agentOptions = { connect: { rejectUnauthorized: false }, keepAliveTimeout: 1_000 };
+/** Made for the first probe, because undici takes 20 ms to load. */
+let agent: Promise<Agent> | undefined;
 
 /** The components that `kubectl get componentstatuses` lists. */
 export function componentProbes(storage: Storage, schedulerUrl: string, controllerManagerUrl: string): ComponentProbes {
@@ -18,8 +20,9 @@ export function componentProbes(storage: Storage, schedulerUrl: string, controll
 async function probeHttp(url: string): ReturnType<ComponentProbe> {
   try {
     const { origin, pathname: path } = new URL(url);
+    agent ??= import('undici').then(({ default: undici }) => new undici.Agent(agentOptions));
     const signal = AbortSignal.timeout(TIMEOUT_MS);
-    const { statusCode, body } = await agent.request({ origin, path, method: 'GET', signal });
+    const { statusCode, body } = await (await agent).request({ origin, path, method: 'GET', signal });
     const text = (await body.text()).trim();
     return { healthy: statusCode === 200, message: statusCode === 200 ? text : `${statusCode}: ${text}` };
   } catch (error) {

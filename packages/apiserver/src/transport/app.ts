@@ -28,6 +28,10 @@ const ROUTES = [
   '/openid/v1/jwks',
 ];
 
+function noSchemas(): never {
+  throw new Error('The routes of the API server can have no schemas');
+}
+
 /**
  * The fastify app that receives all HTTP/1.1 requests. Its routes pass the same handler chain as any other request, so
  * they are authenticated, authorized, audited and counted alike.
@@ -41,6 +45,8 @@ export function createApp({ handle, sender, logger, serverFactory }: AppOptions)
   const app = fastify({
     ...(serverFactory && { serverFactory }),
     exposeHeadRoutes: false,
+    // Without compilers of its own, fastify loads ajv and fast-json-stringify, which takes 25 ms.
+    schemaController: { compilersFactory: { buildValidator: noSchemas, buildSerializer: noSchemas } },
     frameworkErrors: (_error, request, reply) => bypass(request, reply),
   });
   app.addHook('onRequest', (request, reply, next) => (request.is404 ? bypass(request, reply) : next()));

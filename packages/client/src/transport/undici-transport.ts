@@ -3,7 +3,7 @@ import type { FaultInjector } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import type { Agent } from 'undici';
 import { RequestPool } from './request-pool.ts';
-import { SharedConnections, type TlsOptions } from './shared-connections.ts';
+import type { SharedConnections, TlsOptions } from './shared-connections.ts';
 import type { Transport } from './transport.ts';
 
 export interface ServerConnection {
@@ -53,13 +53,14 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
   let pool: RequestPool | undefined;
   let agent: Promise<Agent> | undefined;
   let isClosed = false;
-  const shared = new SharedConnections({
+  let shared: Promise<SharedConnections> | undefined;
+  const sharedOptions = {
     server: connection.server,
     tls,
     faults,
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
     headersTimeoutMs: responseTimeoutMs,
-  });
+  };
   const defaultHeaders: Record<string, string | string[]> = {
     'user-agent': connection.userAgent ?? 'wherry',
     ...connection.headers,
@@ -70,8 +71,10 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     async request(request) {
       const { method, path, body, signal } = request;
       const headers = Object.assign({}, defaultHeaders, request.headers);
-      if (isTls && request.multiplexed === true) {
-        const response = await shared.get({ ...request, headers });
+      if (isTls && request.multiplexed === true && !isClosed) {
+        // Most commands need no HTTP/2, which takes 15 ms to load.
+        shared ??= import('./shared-connections.ts').then((loaded) => new loaded.SharedConnections(sharedOptions));
+        const response = await (await shared).get({ ...request, headers });
         if (response !== undefined) return response;
       }
       if (isClosed) throw new Error('The client is closed');
@@ -95,8 +98,8 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     },
     async close() {
       isClosed = true;
-      shared.close();
       pool?.close();
+      (await shared)?.close();
       await (await agent)?.destroy();
     },
   };
