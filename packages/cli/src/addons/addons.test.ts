@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { notFound } from '@wherry/api';
+import { alreadyExists, notFound } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { dnsIp } from '../state/config.ts';
 import { ensureAddons } from './addons.ts';
@@ -19,6 +19,8 @@ function fakeApi() {
       return objects.get(`${resource.resource}/${name}`);
     },
     async create(resource, object) {
+      if (objects.has(`${resource.resource}/${object.metadata.name}`))
+        throw alreadyExists(resource, object.metadata.name);
       writes.push(`create ${resource.resource}/${object.metadata.name}`);
       objects.set(`${resource.resource}/${object.metadata.name}`, object);
       return object;
@@ -26,6 +28,7 @@ function fakeApi() {
     async patch(resource, name, patch) {
       Object.assign(await client.get(resource, name), patch);
       writes.push(`patch ${resource.resource}/${name}`);
+      return client.get(resource, name);
     },
   };
   return { client, objects, writes };
@@ -44,6 +47,13 @@ it('leaves existing objects alone, except for cluster-info', async () => {
   await ensureAddons(context, client, info);
   await ensureAddons(context, client, { ...info, authority: 'rotated' });
   expect(writes).toEqual(['patch configmaps/cluster-info']);
+});
+
+it('creates the same objects in a new cluster, and can be repeated there', async () => {
+  const [known, fresh] = [fakeApi(), fakeApi()];
+  await ensureAddons(context, known.client, info);
+  for (const _ of [1, 2]) await ensureAddons({ ...context, isNewCluster: true }, fresh.client, info);
+  expect(fresh.writes.sort()).toEqual(known.writes.sort());
 });
 
 it("reads the autoscaler's mode Off as a string, not as a YAML 1.1 boolean", async () => {

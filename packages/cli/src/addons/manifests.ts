@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ApiObject, groupVersion, type Resource, resources } from '@wherry/api';
+import { type ApiObject, groupVersion, isAlreadyExists, type Resource, resources } from '@wherry/api';
 import { type ApiClient, readDocuments, unlessNotFound } from '@wherry/client';
 import type { Context } from '../context/context.ts';
 
-export type AddonContext = Pick<Context, 'root' | 'signal'>;
+export interface AddonContext extends Pick<Context, 'root' | 'signal'> {
+  /** The objects are probably missing, so they are created without a GET first. */
+  readonly isNewCluster?: boolean;
+}
 
 /** The objects in deploy/addons/<name>.yaml. */
 export function readAddon(root: string, name: string): readonly ApiObject[] {
@@ -12,8 +15,20 @@ export function readAddon(root: string, name: string): readonly ApiObject[] {
 }
 
 /** Creates the objects of an add-on that do not exist yet. Existing objects are not changed. */
-export async function ensureAddon({ root, signal }: AddonContext, client: ApiClient, name: string): Promise<void> {
-  await Promise.all(readAddon(root, name).map((object) => getOrCreate(client, findResource(object), object, signal)));
+export async function ensureAddon(context: AddonContext, client: ApiClient, name: string): Promise<void> {
+  const { root, signal, isNewCluster } = context;
+  const ensure = async (object: ApiObject): Promise<unknown> => {
+    const resource = findResource(object);
+    if (!isNewCluster || object.kind === 'Service') return getOrCreate(client, resource, object, signal);
+    return client.create(resource, object, scopeOf(object, signal)).catch((error: unknown) => {
+      if (!isAlreadyExists(error)) throw error;
+    });
+  };
+  await Promise.all(readAddon(root, name).map(ensure));
+}
+
+function scopeOf({ metadata }: ApiObject, signal: AbortSignal): { namespace?: string; signal: AbortSignal } {
+  return metadata?.namespace === undefined ? { signal } : { namespace: metadata.namespace, signal };
 }
 
 /** Gets first, because creating a Service that exists fails on its allocated cluster IP, not with AlreadyExists. */
@@ -23,8 +38,8 @@ export async function getOrCreate<T extends ApiObject>(
   object: T,
   signal: AbortSignal,
 ): Promise<T> {
-  const { namespace, name = '' } = object.metadata ?? {};
-  const scope = namespace === undefined ? { signal } : { namespace, signal };
+  const { name = '' } = object.metadata ?? {};
+  const scope = scopeOf(object, signal);
   return (await unlessNotFound(client.get(resource, name, scope))) ?? client.create(resource, object, scope);
 }
 

@@ -129,7 +129,7 @@ class Startup {
       this.#undo.add("the daemons' flags", () => this.#startAsRecorded());
     await this.#record(config, recorded);
     if (flags.cni !== undefined) await setCniSample(this.#layout, config, flags.cni);
-    const actions = await this.#start(config);
+    const actions = await this.#start(config, recorded === undefined && config.etcd === undefined);
     const names = nodeNames(config);
     const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
     await this.#hollowNodes(config);
@@ -182,9 +182,9 @@ class Startup {
 
   /**
    * The store and the API server start while the nodes' network is being created. All other daemons start once the API
-   * is ready, because an earlier start would only send them into back-off.
+   * is ready and they have their permissions, because an earlier start would only send them into back-off.
    */
-  async #start(config: ClusterConfig): Promise<readonly DaemonAction[]> {
+  async #start(config: ClusterConfig, isNewCluster: boolean): Promise<readonly DaemonAction[]> {
     const [context, layout, undo] = [this.#context, this.#layout, this.#undo];
     const host = await this.#engineHost(config);
     const specs = daemonSpecs(config, layout, readHostInfo(context));
@@ -200,16 +200,28 @@ class Startup {
     const prepared = allSettledOrThrow([identities, config.bindAddress === undefined ? Promise.resolve() : anchors]);
     const servers = prepared.then(() => startDaemons(context, layout, specs.filter(isServer), new Map(), undo));
     const api = servers.then(() => this.#waitForApi(config));
+    const addons = api.then(() =>
+      withAdminClient(layout, (client) =>
+        retryUntilDone(context, layout, 'the add-ons', () => this.#addons(client, config, isNewCluster)),
+      ),
+    );
     // Build the remaining bundles while the servers start.
     const programs = servers.then(() => allSettledOrThrow(specs.map((spec) => specProgram(context, spec))));
     const runtimes = anchors.then((pids) => this.#startContainerd(config, specs, pids));
     const others = specs.filter((spec) => !isServer(spec) && spec.kind !== 'containerd');
-    const clients = allSettledOrThrow([anchors, api, programs, runtimes]).then(([pids]) =>
-      startDaemons(context, layout, others, pids, undo),
+    // The bootstrap of our API server gives these two their permissions. A balancer may still close connections.
+    const isPlain = isNewCluster && config.official === undefined && !specs.some(({ name }) => name === 'balancer');
+    const isEarly = ({ kind }: DaemonSpec) => isPlain && (kind === 'scheduler' || kind === 'controller-manager');
+    const early = allSettledOrThrow([api, programs]).then(() =>
+      startDaemons(context, layout, others.filter(isEarly), new Map(), undo),
+    );
+    const late = others.filter((spec) => !isEarly(spec));
+    const clients = allSettledOrThrow([anchors, addons, programs, runtimes]).then(([pids]) =>
+      startDaemons(context, layout, late, pids, undo),
     );
     const firewall = allSettledOrThrow([anchors, api]).then(([pids]) => this.#checkFirewall(config, pids));
-    const [first, second] = await allSettledOrThrow([servers, clients, firewall]);
-    return [...stopped, ...first, ...(await runtimes), ...second];
+    const [first, second, third] = await allSettledOrThrow([servers, early, clients, firewall]);
+    return [...stopped, ...first, ...(await runtimes), ...second, ...third];
   }
 
   async #startContainerd(
@@ -272,21 +284,18 @@ class Startup {
 
   #waitForApi(config: ClusterConfig): Promise<void> {
     const addresses = apiAddresses(config).map((address) => `${address}:${config.ports.apiserver}`);
-    return withAdminClient(this.#layout, async (client) => {
-      await this.#progress.step(
-        'waiting for the API server',
-        () => waitForApi(this.#context, this.#layout, client),
-        () => `API server listens on ${addresses.join(', ')}`,
-      );
-      await retryUntilDone(this.#context, this.#layout, 'the add-ons', () => this.#addons(client, config));
-    });
+    return this.#progress.step(
+      'waiting for the API server',
+      () => withAdminClient(this.#layout, (client) => waitForApi(this.#context, this.#layout, client)),
+      () => `API server listens on ${addresses.join(', ')}`,
+    );
   }
 
-  async #addons(client: ApiClient, config: ClusterConfig): Promise<void> {
+  async #addons(client: ApiClient, config: ClusterConfig, isNewCluster: boolean): Promise<void> {
     const info = await this.#clusterInfo(config);
-    await ensureAddons(this.#context, client, info);
+    await ensureAddons({ ...this.#context, isNewCluster }, client, info);
     if (config.official?.apiserver !== undefined) await ensureAddon(this.#context, client, 'official-apiserver');
-    else
+    else if (!isNewCluster)
       await deleteIfExists(
         client,
         resources.clusterrolebindings,
@@ -297,10 +306,12 @@ class Startup {
       ({ kind }) => kind === 'metrics-server',
     );
     const local = metrics?.probe.host === LOOPBACK ? { loopbackPort: metrics.probe.port } : {};
-    await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, this.#context.signal);
+    // A new cluster has nothing to remove.
+    if (metrics !== undefined || !isNewCluster)
+      await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, this.#context.signal);
     if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(this.#context, client);
     else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, this.#context.signal);
-    await ensureHollowRbac(this.#context, client, config);
+    if (config.hollowNodes !== undefined || !isNewCluster) await ensureHollowRbac(this.#context, client, config);
   }
 
   /** The contents of the cluster-info ConfigMap. On a machine without a network the address is loopback. */

@@ -35,7 +35,7 @@ export async function waitForApi(context: Context, layout: ClusterLayout, client
   const pace = isOfficial ? { msMax: OFFICIAL_MS_MAX, everyMs: 250 } : { msMax: API_MS_MAX };
   const wait: Wait = { context, layout, needed: isServer, ...pace, what: 'the API server' };
   await waitUntil(wait, async () => {
-    const response = await client.raw({ method: 'GET', path: '/readyz', signal: context.signal });
+    const response = await client.raw({ method: 'GET', path: '/readyz', whole: true, signal: context.signal });
     return { done: response.status === 200, detail: '' };
   });
 }
@@ -79,13 +79,12 @@ export async function waitForNodes(
   let nodes: readonly Node[] = [];
   const wait: Wait = { context, layout, needed: () => true, msMax: NODES_MS_MAX, what: `nodes ${names.join(', ')}` };
   await waitUntil(wait, async () => {
-    const [found, leases] = await Promise.all([
-      client.list(resources.nodes, { signal }),
-      client.list(resources.leases, { namespace: 'kube-node-lease', signal }),
-    ]);
+    const found = await client.list(resources.nodes, { signal });
     nodes = found.items.filter(({ metadata }) => names.includes(metadata.name));
     const ready = new Set(nodes.filter(isReady).map(({ metadata }) => metadata?.name));
-    const alive = new Set(leases.items.filter((lease) => isFresh(layout, lease)).map(({ metadata }) => metadata.name));
+    const scope = { namespace: 'kube-node-lease', signal };
+    const leases = ready.size === 0 ? [] : (await client.list(resources.leases, scope)).items;
+    const alive = new Set(leases.filter((lease) => isFresh(layout, lease)).map(({ metadata }) => metadata.name));
     const waiting = names.filter((name) => !ready.has(name) || !alive.has(name));
     report(`${names.length - waiting.length} of ${names.length} nodes are Ready`);
     const reason = nodes.map(notReadyReason).find((text) => text !== undefined);
