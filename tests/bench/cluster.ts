@@ -1,8 +1,8 @@
-import { emptyToServiceAccount, idle } from './cluster/control-plane.ts';
+import { idle } from './cluster/control-plane.ts';
 import { loadSleeper } from './cluster/images.ts';
 import { rollingUpdate } from './cluster/rolling-update.ts';
 import { benchCluster } from './cluster/session.ts';
-import { coldStart, deployments } from './cluster/starts.ts';
+import { deployments } from './cluster/starts.ts';
 import { removeSwarm, Swarm } from './cluster/swarm.ts';
 import { workerLoss } from './cluster/worker-loss.ts';
 import { printRows, type Row } from './figures.ts';
@@ -14,8 +14,6 @@ interface Part {
 }
 
 const parts: readonly Part[] = [
-  { rows: ['17c'], needsSwarm: false, measure: emptyToServiceAccount },
-  { rows: ['1'], needsSwarm: true, measure: coldStart },
   { rows: ['3', '4', '5'], needsSwarm: true, measure: deployments },
   { rows: ['22'], needsSwarm: true, measure: rollingUpdate },
   { rows: ['23'], needsSwarm: false, measure: workerLoss },

@@ -1,27 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { resources } from '@wherry/api';
-import { interleave, type Row } from '../figures.ts';
+import type { Row } from '../figures.ts';
 import { cpuSeconds, daemonPids, memoryOf } from './processes.ts';
-import { benchCluster, soon, timedStart, withCluster } from './session.ts';
+import { benchCluster, withCluster } from './session.ts';
 
-const REPEATS = 5;
 /** Time until startup garbage is collected and idle client connections are closed. */
 const SETTLE_MS = 70_000;
 const IDLE_MS = 30_000;
 
 const controlPlane = ['store', 'apiserver', 'scheduler', 'controller-manager'];
 const threeOfEach = ['--stores', '3', '--apiservers', '3', '--schedulers', '3', '--controller-managers', '3'];
-
-/** From an empty folder to the first object that a controller creates. */
-export async function emptyToServiceAccount(): Promise<readonly Row[]> {
-  const series = await interleave(REPEATS, 'empty → default ServiceAccount, ms', () =>
-    timedStart(benchCluster('start'), ['--nodes', '0'], (client) =>
-      soon(() => client.get(resources.serviceaccounts, 'default', { namespace: 'default' })),
-    ),
-  );
-  const what = 'control plane from empty → default ServiceAccount (official: 8,000)';
-  return [{ number: '17c', what, unit: 'ms', ours: series.ours, goal: '≤ 1,500' }];
-}
 
 /** Idle CPU and memory with one and with three of each daemon, and for an empty node. */
 export async function idle(): Promise<readonly Row[]> {

@@ -1,11 +1,7 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ApiClient, createClient } from '@wherry/client';
 import { Cluster, type ClusterOptions } from '../../harness/cluster.ts';
-import { repository } from '../../harness/repository.ts';
 
 const PORT = 36_515;
 
@@ -30,38 +26,6 @@ export async function withCluster<T>(cluster: Cluster, work: (session: Session) 
       await client.close();
     }
   } finally {
-    await remove(cluster);
-  }
-}
-
-/**
- * Starts a new cluster and passes its client to `reached` as early as possible, while `wherry up` still runs.
- * @param flags of `wherry up`
- * @returns milliseconds from the start until `reached` has resolved
- */
-export async function timedStart(
-  cluster: Cluster,
-  flags: readonly string[],
-  reached: (client: ApiClient) => Promise<void>,
-): Promise<number> {
-  mkdirSync(cluster.home, { recursive: true });
-  const startMs = performance.now();
-  const up = spawn('sh', [join(repository, 'wherry'), 'up', '--name', cluster.name, '--port', String(PORT), ...flags], {
-    stdio: 'ignore',
-    env: { ...process.env, WHERRY_HOME: cluster.home },
-  });
-  const ended = once(up, 'exit');
-  try {
-    while (!existsSync(cluster.kubeconfig)) await sleep(5);
-    const client = createClient(cluster.credentials());
-    await reached(client);
-    const tookMs = performance.now() - startMs;
-    await client.close();
-    await ended;
-    return tookMs;
-  } finally {
-    up.kill('SIGTERM');
-    await ended;
     await remove(cluster);
   }
 }

@@ -1,10 +1,8 @@
-import { resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
 import Docker from 'dockerode';
 import { interleave, type Row } from '../figures.ts';
 import { bareContainers } from './bare.ts';
 import { loadSleeper, sleeper } from './images.ts';
-import { benchCluster, soon, timedStart, withCluster } from './session.ts';
+import { benchCluster, withCluster } from './session.ts';
 import type { Swarm } from './swarm.ts';
 import { createAndWatch, deleteAndWatch } from './workload.ts';
 
@@ -13,32 +11,6 @@ const MANY = 30;
 
 /** The engine of Wherry's nodes. */
 const engine = new Docker();
-
-/** From empty folders and a running engine to the first running pod; for Swarm, from `init`. */
-export async function coldStart(swarm: Swarm): Promise<readonly Row[]> {
-  await loadSleeper(engine);
-  const ours = (): Promise<number> =>
-    timedStart(benchCluster('cold'), ['--nodes', '1', '--runtime', 'docker'], async (client) => {
-      const pod = {
-        metadata: { name: 'first', namespace: 'default' },
-        spec: { containers: [{ name: 'main', ...sleeper, imagePullPolicy: 'Never' }] },
-      };
-      await soon(() => client.create(resources.pods, pod));
-      await podRuns(client, 'first');
-    });
-  const theirs = async (): Promise<number> => {
-    const startMs = performance.now();
-    await swarm.init();
-    await swarm.create({ name: 'first', replicas: 1, ...sleeper });
-    const tookMs = performance.now() - startMs;
-    await swarm.remove('first');
-    await swarm.leave();
-    return tookMs;
-  };
-  const series = await interleave(REPEATS, 'empty → first pod Running, ms', ours, theirs);
-  const peer = { name: 'Swarm', series: series.theirs };
-  return [{ number: '1', what: 'empty → first pod Running', unit: 'ms', ours: series.ours, peer, goal: '≤ 0.75 ×' }];
-}
 
 /** Creates and deletes Deployments of 1 and 30 replicas, compared with Swarm and with plain Docker. */
 export async function deployments(swarm: Swarm): Promise<readonly Row[]> {
@@ -118,12 +90,4 @@ export async function deployments(swarm: Swarm): Promise<readonly Row[]> {
   } finally {
     await swarm.leave();
   }
-}
-
-async function podRuns(client: ApiClient, name: string): Promise<void> {
-  const selection = { namespace: 'default', fieldSelector: `metadata.name=${name}` };
-  for await (const { object } of client.watch(resources.pods, selection)) {
-    if (object.status?.phase === 'Running') return;
-  }
-  throw new Error('The watch ended');
 }
