@@ -86,7 +86,7 @@ async function forNode(root: string, name: string, entry: string): Promise<Compi
   });
   const chunks = program.files.map(({ path, text }) => ({ path, text: chunkAsFunction(path, text) }));
   const define = { PROGRAM: JSON.stringify({ name, digest: digestOf(chunks) }) };
-  const loader = await compile(root, { ...node, ...asMain('packages/cli/src/bundles/loader.ts'), define });
+  const loader = await compile(root, { ...node, ...asMain('packages/cli/src/bundles/loader/main.ts'), define });
   return { files: [...loader.files, ...chunks], inputs: { ...program.inputs, ...loader.inputs } };
 }
 

@@ -1,7 +1,7 @@
 import { Script } from 'node:vm';
 
 /**
- * Turns a chunk of esbuild, an ES module, into the function that loader.ts calls. Node.js can save the compiled code of
+ * Turns a chunk of esbuild, an ES module, into the function that the loader calls. Node.js can save the compiled code of
  * a script that has run, but not that of a module; and esbuild splits only modules. Imports become constants, so calls
  * between chunks stay direct. Only the program's entry may use `await` outside of functions.
  * @throws if the chunk has a form that this does not know
