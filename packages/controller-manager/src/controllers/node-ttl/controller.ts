@@ -1,5 +1,5 @@
 // Upstream: pkg/controller/ttl/ttl_controller.go.
-import { ignoreErrors, isNotFound, objectKey, resources } from '@wherry/api';
+import { ignoreErrors, isNotFound, resources } from '@wherry/api';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { TTL_ANNOTATION, ttlOf, ttlStep } from './plan.ts';
@@ -14,9 +14,9 @@ export function startNodeTtl(context: ControllerContext): void {
   controller.watch(nodes, ({ kind, key }) => {
     if (kind === 'added') count++;
     if (kind === 'deleted') count--;
-    const before = step;
     step = ttlStep(count, step);
-    return step === before ? [key] : nodes.list().map(objectKey);
+    // As upstream, the other nodes follow with their next status report.
+    return [key];
   });
   controller.run(WORKERS, [nodes], async (name, sync) => {
     const node = nodes.get(name);
