@@ -57,6 +57,7 @@ export class Indexer<T> {
     for (const index of this.#indexes.values()) {
       const before = previous === undefined ? NONE : index.valuesOf(previous);
       const after = index.valuesOf(object);
+      if (after === before) continue;
       for (const value of before) if (!after.includes(value)) removeFrom(index, value, entry);
       for (const value of after) {
         if (!before.includes(value)) getOrInsert(index.entries, value, () => new Set()).add(entry);

@@ -5,6 +5,7 @@ import {
   controllerOf,
   type EndpointSlice,
   type Node,
+  type ObjectMeta,
   type Pod,
   type Resource,
   resources,
@@ -21,6 +22,8 @@ export const BY_NAMESPACE = 'namespace';
 /** Objects without a controller, by namespace. */
 export const ORPHANS = 'orphans';
 export const BY_NODE = 'node';
+/** Pods by the `labelKey` of each of their labels. */
+export const BY_LABEL = 'label';
 export const BY_SERVICE = 'service';
 /** Pods by the keys of the claims that they use. */
 export const BY_CLAIM = 'claim';
@@ -77,6 +80,7 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
     indexers: {
       ...owned,
       [BY_NAMESPACE]: byNamespace,
+      [BY_LABEL]: byLabel,
       [BY_NODE]: (pod) => (pod.spec?.nodeName ? [pod.spec.nodeName] : []),
       [BY_CLAIM]: (pod) => claimsOf(pod).map((claim) => `${pod.metadata.namespace ?? ''}/${claim}`),
       [BY_RESOURCE_CLAIM]: (pod) => claimReferences(pod).flatMap(({ key }) => key ?? []),
@@ -150,6 +154,21 @@ export function metadataOnly<T extends ApiObject>({ metadata }: T): T {
 function projectNode(node: Node): Node {
   if (node.status?.images === undefined) return node;
   return { ...node, status: omit(node.status, 'images') };
+}
+
+export function labelKey(namespace: string | undefined, [key, value]: readonly [string, string]): string {
+  return `${namespace}/${key}=${value}`;
+}
+
+/** The versions of a pod and the pods of a template share their labels, so most calls repeat the last one. */
+let lastLabelled: { readonly metadata: ObjectMeta; readonly keys: readonly string[] } = { metadata: {}, keys: [] };
+
+function byLabel({ metadata }: Stored<Pod>): readonly string[] {
+  const { labels, namespace } = metadata;
+  if (labels !== lastLabelled.metadata.labels || namespace !== lastLabelled.metadata.namespace) {
+    lastLabelled = { metadata, keys: Object.entries(labels ?? {}).map((label) => labelKey(namespace, label)) };
+  }
+  return lastLabelled.keys;
 }
 
 function byService({ metadata }: Stored<EndpointSlice>): readonly string[] {

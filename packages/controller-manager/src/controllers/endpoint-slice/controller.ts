@@ -12,7 +12,7 @@ import {
 } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
 import { writeSlices } from '../../clients/slice-control.ts';
-import { BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches } from '../../runtime/caches.ts';
+import { BY_LABEL, BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches, labelKey } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices } from './plan.ts';
@@ -77,8 +77,10 @@ export function watchSelectedPods(controller: Controller, caches: Caches): void 
 }
 
 export function selectedPods(caches: Caches, service: Stored<Service>): readonly Stored<Pod>[] {
-  const neighbours = caches.pods.byIndex(BY_NAMESPACE, service.metadata.namespace ?? '');
-  return neighbours.filter((pod) => selects(service, pod.metadata.labels));
+  const [fewest = []] = Object.entries(service.spec?.selector ?? {})
+    .map((label) => caches.pods.byIndex(BY_LABEL, labelKey(service.metadata.namespace, label)))
+    .sort((left, right) => left.length - right.length);
+  return fewest.filter((pod) => selects(service, pod.metadata.labels));
 }
 
 function serviceKeys(caches: Caches, pods: readonly Stored<Pod>[]): Set<string> {
