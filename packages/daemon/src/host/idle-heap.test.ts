@@ -44,3 +44,17 @@ it('leaves large heaps to the engine', () => {
   vi.advanceTimersByTime(120_000);
   expect(collect).not.toHaveBeenCalled();
 });
+
+it("collects a patient daemon's large heap when a quarter of it is new", () => {
+  const collect = vi.fn();
+  usedBytes = 100 << 20;
+  utilization = 0;
+  collectWhenIdle(collect, true);
+  vi.advanceTimersByTime(5_000);
+  usedBytes = 120 << 20;
+  vi.advanceTimersByTime(20_000);
+  expect(collect).toHaveBeenCalledTimes(1);
+  usedBytes = 140 << 20;
+  vi.advanceTimersByTime(10_000);
+  expect(collect).toHaveBeenCalledTimes(2);
+});

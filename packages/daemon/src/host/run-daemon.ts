@@ -138,7 +138,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, read: () => Configured<S & t
   const host: Host = { clock, random: systemRandom, logger, metrics, faults, disabledGates, scope, exit, restart };
   runningHost = host;
   leaveWebAssemblyUnoptimized();
-  collectWhenIdle(collectGarbage);
+  collectWhenIdle(collectGarbage, daemon.cachesPods);
   if (daemon.cachesPods === true) limitHeapGrowth();
   // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
