@@ -20,7 +20,7 @@ export function chunkAsFunction(name: string, chunk: string): string {
       rejectReassigned(name, chunk, names);
       return `return {${names.replace(/([\w$]+) as ([\w$]+)/g, '$2: $1')}};\n`;
     });
-  const head = `${name === 'program.js' ? 'async ' : ''}function (loadChunk, require, __dirname, __filename)`;
+  const head = `${name === 'program.js' ? 'async ' : ''}function (__loadChunk, require, __dirname, __filename)`;
   const text = `(${head} { "use strict";\n${body}})\n`;
   // Throws for an import, export or await that is left.
   new Script(text, { filename: name });
@@ -32,7 +32,7 @@ export function chunkAsFunction(name: string, chunk: string): string {
  * which are unused and cost 30 ms of CPU and 10 MB per process.
  */
 const loading = (from: string): string =>
-  from.startsWith('./') ? `loadChunk("${from.slice(2)}")` : `require("${from}")`;
+  from.startsWith('./') ? `__loadChunk("${from.slice(2)}")` : `require("${from}")`;
 
 /** @param clause such as `a`, `* as a` or `a, { b as c }`. Only Node's modules have their default imported. */
 function declarations(clause: string | undefined, module: string): string {
