@@ -40,6 +40,7 @@ export { Health, type HealthCheck } from './ops/health.ts';
 export { closerOf, listenHost, listenOn, parseBindAddress } from './ops/listen.ts';
 export { createMetrics, type Metrics } from './ops/metrics.ts';
 export { type OpsServer, type OpsServerOptions, startOpsServer } from './ops/ops-server.ts';
+export { type Count, QuickCounter } from './ops/quick-counter.ts';
 export { type Observer, QuickHistogram } from './ops/quick-histogram.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
 export { type OnFailure, Scope, ScopeClosed } from './scope/scope.ts';

@@ -4,11 +4,28 @@ import type { Operation } from './chain.ts';
 
 export type AdmissionStep = 'admit' | 'validate';
 
-/** Records the time since `sinceMs` and whether the request was rejected. Returns the current time. */
-export type Stopwatch = (operation: Operation, sinceMs: number, rejected: boolean) => number;
-
 const BUCKETS = [0.005, 0.025, 0.1, 0.5, 1, 2.5];
-const operations: readonly Operation[] = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'];
+
+/** The series of one plugin or step. */
+export class Stopwatch {
+  readonly #histogram: QuickHistogram;
+  readonly #labels: Readonly<Record<string, string>>;
+  readonly #passed: Partial<Record<Operation, Observer>> = {};
+
+  constructor(histogram: QuickHistogram, labels: Readonly<Record<string, string>>) {
+    this.#histogram = histogram;
+    this.#labels = labels;
+  }
+
+  passed(operation: Operation, ms: number): void {
+    this.#passed[operation] ??= this.#histogram.labels({ ...this.#labels, operation, rejected: 'false' });
+    this.#passed[operation].observe(ms / 1000);
+  }
+
+  rejected(operation: Operation, ms: number): void {
+    this.#histogram.labels({ ...this.#labels, operation, rejected: 'true' }).observe(ms / 1000);
+  }
+}
 
 /** Latency of each admission plugin, and of the mutating and validating steps as a whole. */
 export class AdmissionMetrics {
@@ -37,26 +54,11 @@ export class AdmissionMetrics {
     return this.#clock.monotonicMs();
   }
 
-  /** Call once per plugin. */
   ofPlugin(name: string, type: AdmissionStep): Stopwatch {
-    return this.#stopwatch(this.#plugins, { name, type });
+    return new Stopwatch(this.#plugins, { name, type });
   }
 
   ofStep(type: AdmissionStep): Stopwatch {
-    return this.#stopwatch(this.#steps, { type });
-  }
-
-  #stopwatch(histogram: QuickHistogram, labels: Readonly<Record<string, string>>): Stopwatch {
-    const observers = new Map<Operation, readonly [Observer, Observer]>(
-      operations.map((operation) => {
-        const observer = (rejected: string) => histogram.labels({ ...labels, operation, rejected });
-        return [operation, [observer('false'), observer('true')]];
-      }),
-    );
-    return (operation, sinceMs, rejected) => {
-      const nowMs = this.#clock.monotonicMs();
-      observers.get(operation)?.[rejected ? 1 : 0].observe((nowMs - sinceMs) / 1000);
-      return nowMs;
-    };
+    return new Stopwatch(this.#steps, { type });
   }
 }

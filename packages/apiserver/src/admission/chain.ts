@@ -69,7 +69,7 @@ const stepOf: Readonly<Record<Phase, AdmissionStep>> = {
 /** A plugin with its latency metric for one phase. */
 interface TimedPlugin {
   readonly plugin: AdmissionPlugin;
-  readonly observe: Stopwatch;
+  readonly stopwatch: Stopwatch;
 }
 
 type Phases = Readonly<Record<Phase, readonly TimedPlugin[]>>;
@@ -86,7 +86,7 @@ export class AdmissionChain {
     const pluginsOf = (phase: Phase): readonly TimedPlugin[] =>
       plugins
         .filter((plugin) => plugin[phase] !== undefined)
-        .map((plugin) => ({ plugin, observe: metrics.ofPlugin(plugin.name, stepOf[phase]) }));
+        .map((plugin) => ({ plugin, stopwatch: metrics.ofPlugin(plugin.name, stepOf[phase]) }));
     this.#phases = {
       admit: pluginsOf('admit'),
       admitDeletion: pluginsOf('admitDeletion'),
@@ -159,22 +159,24 @@ export class AdmissionChain {
     call: (plugin: AdmissionPlugin) => void | Promise<void>,
   ): Promise<void> {
     const startedMs = this.#metrics.now();
-    const observeStep = this.#steps[stepOf[phase]];
+    const step = this.#steps[stepOf[phase]];
     let sinceMs = startedMs;
-    for (const { plugin, observe } of phases[phase]) {
+    for (const { plugin, stopwatch } of phases[phase]) {
       try {
         const result = call(plugin);
         if (result instanceof Promise) {
           await result;
         }
       } catch (error) {
-        observe(operation, sinceMs, true);
-        observeStep(operation, startedMs, true);
+        stopwatch.rejected(operation, this.#metrics.now() - sinceMs);
+        step.rejected(operation, this.#metrics.now() - startedMs);
         throw error;
       }
-      sinceMs = observe(operation, sinceMs, false);
+      const nowMs = this.#metrics.now();
+      stopwatch.passed(operation, nowMs - sinceMs);
+      sinceMs = nowMs;
     }
-    observeStep(operation, startedMs, false);
+    step.passed(operation, sinceMs - startedMs);
   }
 
   #phasesFor(storedKind: StoredKind): Phases {

@@ -1,4 +1,4 @@
-import { type Metrics, QuickHistogram } from '@wherry/daemon';
+import { type Metrics, QuickCounter, QuickHistogram } from '@wherry/daemon';
 import type { Peer } from '../request/exchange.ts';
 import type { Decision } from './authorizer.ts';
 
@@ -35,19 +35,23 @@ export class AuthMetrics {
       'Distribution of the remaining lifetime on the certificate used to authenticate a request.',
       EXPIRATION_BUCKETS,
     ).labels({});
-    const attempts = metrics.counter('authentication_attempts', 'Counter of authenticated attempts.', ['result']);
-    this.#successes = attempts.labels('success');
-    this.#failures = attempts.labels('failure');
-    const decisions = metrics.counter(
+    const attempts = new QuickCounter(
+      metrics.registry,
+      'authentication_attempts',
+      'Counter of authenticated attempts.',
+    );
+    this.#successes = attempts.labels({ result: 'success' });
+    this.#failures = attempts.labels({ result: 'failure' });
+    const decisions = new QuickCounter(
+      metrics.registry,
       'authorization_attempts_total',
       "Counter of authorization attempts broken down by result. It can be either 'allowed', 'denied', 'no-opinion' or 'error'.",
-      ['result'],
     );
     this.#decisions = {
-      allow: decisions.labels('allowed'),
-      deny: decisions.labels('denied'),
-      noOpinion: decisions.labels('no-opinion'),
-      error: decisions.labels('error'),
+      allow: decisions.labels({ result: 'allowed' }),
+      deny: decisions.labels({ result: 'denied' }),
+      noOpinion: decisions.labels({ result: 'no-opinion' }),
+      error: decisions.labels({ result: 'error' }),
     };
   }
 

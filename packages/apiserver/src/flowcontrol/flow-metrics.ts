@@ -1,5 +1,5 @@
 import type { FlowSchema } from '@wherry/api';
-import { type Metrics, QuickHistogram } from '@wherry/daemon';
+import { type Metrics, QuickCounter, QuickHistogram } from '@wherry/daemon';
 import type { Level, Levels, LevelTotals } from './fairness/levels.ts';
 
 export type RejectionReason = 'queue-full' | 'concurrency-limit' | 'time-out' | 'cancelled';
@@ -40,10 +40,10 @@ export class FlowMetrics {
 
   constructor(metrics: Metrics, levels: () => Levels) {
     const name = (rest: string) => `apiserver_flowcontrol_${rest}`;
-    this.#dispatched = metrics.counter(
+    this.#dispatched = new QuickCounter(
+      metrics.registry,
       name('dispatched_requests_total'),
       'Number of requests executed by API Priority and Fairness subsystem',
-      labels,
     );
     this.#rejected = metrics.counter(
       name('rejected_requests_total'),
@@ -55,15 +55,17 @@ export class FlowMetrics {
       'Number of requests currently pending in queues of the API Priority and Fairness subsystem',
       labels,
     );
-    this.#executing = metrics.gauge(
+    this.#executing = new QuickCounter(
+      metrics.registry,
       name('current_executing_requests'),
       'Number of requests in initial (for a WATCH) or any (for a non-WATCH) execution stage in the API Priority and Fairness subsystem',
-      labels,
+      'gauge',
     );
-    this.#seats = metrics.gauge(
+    this.#seats = new QuickCounter(
+      metrics.registry,
       name('current_executing_seats'),
       'Concurrency (number of seats) occupied by the currently executing (initial stage for a WATCH, any stage otherwise) requests in the API Priority and Fairness subsystem',
-      labels,
+      'gauge',
     );
     this.#execution = new QuickHistogram(
       metrics.registry,
@@ -71,11 +73,11 @@ export class FlowMetrics {
       'Duration of initial stage (for a WATCH) or any (for a non-WATCH) stage of request execution in the API Priority and Fairness subsystem',
       WAIT_BUCKETS,
     );
-    this.#waited = metrics.histogram(
+    this.#waited = new QuickHistogram(
+      metrics.registry,
       name('request_wait_duration_seconds'),
       'Length of time a request spent waiting in its queue',
       WAIT_BUCKETS,
-      [...labels, 'execute'],
     );
     for (const [rest, help, value] of levelGauges) {
       const gauge = metrics.gauge(name(rest), help, ['priority_level']);
@@ -97,16 +99,16 @@ export class FlowMetrics {
   }
 
   #count(level: string, schema: string, totals: LevelTotals): FlowCounts {
-    const dispatched = this.#dispatched.labels(level, schema);
-    const executing = this.#executing.labels(level, schema);
-    const seatsInUse = this.#seats.labels(level, schema);
-    const executionOf = (type: Work['type']) =>
-      this.#execution.labels({ priority_level: level, flow_schema: schema, type });
+    const own = { priority_level: level, flow_schema: schema };
+    const dispatched = this.#dispatched.labels(own);
+    const executing = this.#executing.labels(own);
+    const seatsInUse = this.#seats.labels(own);
+    const executionOf = (type: Work['type']) => this.#execution.labels({ ...own, type });
     const execution = { regular: executionOf('regular'), watch: executionOf('watch') };
     const inQueue = this.#inQueue.labels(level, schema);
     const waitedFor = {
-      true: this.#waited.labels(level, schema, 'true'),
-      false: this.#waited.labels(level, schema, 'false'),
+      true: this.#waited.labels({ ...own, execute: 'true' }),
+      false: this.#waited.labels({ ...own, execute: 'false' }),
     };
     return {
       waits: (change) => inQueue.inc(change),
@@ -119,8 +121,8 @@ export class FlowMetrics {
       },
       ended: ({ seats, type }, seconds) => {
         totals.ended++;
-        executing.dec();
-        seatsInUse.dec(seats);
+        executing.inc(-1);
+        seatsInUse.inc(-seats);
         execution[type].observe(seconds);
       },
       rejected: (reason, waited) => {

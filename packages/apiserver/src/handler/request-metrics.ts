@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go.
 
-import { type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
+import { type Count, type Metrics, type Observer, QuickCounter, QuickHistogram } from '@wherry/daemon';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
 import { removedRelease } from '../resources/deprecation.ts';
@@ -39,7 +39,7 @@ interface Series {
 interface DryRunSeries {
   readonly duration: Observer;
   /** By status code. */
-  readonly total: Map<number, { inc(): void }>;
+  readonly total: Map<number, Count>;
 }
 
 /** The apiserver_request_* metrics. */
@@ -56,10 +56,10 @@ export class RequestMetrics {
 
   constructor(metrics: Metrics) {
     const { registry } = metrics;
-    this.#total = metrics.counter(
+    this.#total = new QuickCounter(
+      registry,
       'apiserver_request_total',
       'Counter of apiserver requests broken out for each verb, dry run value, group, version, resource, scope, component, and HTTP response code.',
-      [...labelNames, 'dry_run', 'code'],
     );
     this.#duration = new QuickHistogram(
       registry,

@@ -1,4 +1,4 @@
-import type { Clock, Metrics } from '@wherry/daemon';
+import { type Clock, type Metrics, QuickCounter, QuickHistogram } from '@wherry/daemon';
 import { resourceAt } from './resource-paths.ts';
 import type {
   CompactionState,
@@ -39,13 +39,13 @@ export class MeteredStorage implements Storage {
     this.#clock = clock;
     const labels = ['operation', 'group', 'resource'];
     const helpSuffix = 'for each operation and object type.';
-    this.#duration = metrics.histogram(
+    this.#duration = new QuickHistogram(
+      metrics.registry,
       'etcd_request_duration_seconds',
       `Etcd request latency in seconds ${helpSuffix}`,
       DURATION_BUCKETS,
-      labels,
     );
-    this.#total = metrics.counter('etcd_requests_total', `Etcd request counts ${helpSuffix}`, labels);
+    this.#total = new QuickCounter(metrics.registry, 'etcd_requests_total', `Etcd request counts ${helpSuffix}`);
     this.#errors = metrics.counter('etcd_request_errors_total', `Etcd failed request counts ${helpSuffix}`, labels);
     const size = metrics.gauge(
       'apiserver_storage_size_bytes',

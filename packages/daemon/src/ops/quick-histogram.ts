@@ -1,3 +1,4 @@
+import { getOrInsert } from '@wherry/formats';
 import type { Registry } from 'prom-client';
 
 type Labels = Readonly<Record<string, string>>;
@@ -7,13 +8,35 @@ export interface Observer {
   observe(seconds: number): void;
 }
 
+class Series implements Observer {
+  readonly labels: Labels;
+  readonly bounds: readonly number[];
+  /** For each bucket, not cumulative. */
+  readonly counts: number[];
+  sum = 0;
+
+  constructor(labels: Labels, bounds: readonly number[]) {
+    this.labels = labels;
+    this.bounds = bounds;
+    this.counts = Array.from({ length: bounds.length + 1 }, () => 0);
+  }
+
+  observe(seconds: number): void {
+    const { bounds, counts } = this;
+    let bucket = 0;
+    while (bucket < bounds.length && seconds > (bounds[bucket] ?? 0)) bucket += 1;
+    counts[bucket] = (counts[bucket] ?? 0) + 1;
+    this.sum += seconds;
+  }
+}
+
 /**
  * A histogram for hot paths. prom-client's looks up the labels on every observation, which costs ten times as much as
  * the addition.
  */
 export class QuickHistogram {
   readonly #bounds: readonly number[];
-  readonly #series: { readonly labels: Labels; readonly counts: Float64Array; sum: number }[] = [];
+  readonly #series = new Map<string, Series>();
 
   constructor(registry: Registry, name: string, help: string, boundsSeconds: readonly number[]) {
     this.#bounds = boundsSeconds;
@@ -21,26 +44,15 @@ export class QuickHistogram {
     registry.registerMetric({ name, get } as never);
   }
 
-  /** Creates a series. Keep the result: calling again with the same labels creates a duplicate. */
+  /** The series with these labels. Keep the result, since looking it up is the slow part. */
   labels(labels: Labels): Observer {
-    const bounds = this.#bounds;
-    const series = { labels, counts: new Float64Array(bounds.length + 1), sum: 0 };
-    this.#series.push(series);
-    const { counts } = series;
-    return {
-      observe: (seconds) => {
-        let bucket = 0;
-        while (bucket < bounds.length && seconds > (bounds[bucket] ?? 0)) bucket += 1;
-        counts[bucket] = (counts[bucket] ?? 0) + 1;
-        series.sum += seconds;
-      },
-    };
+    return getOrInsert(this.#series, JSON.stringify(labels), () => new Series(labels, this.#bounds));
   }
 
   #values(name: string): readonly { metricName: string; labels: Labels; value: number }[] {
-    return this.#series.flatMap(({ labels, counts, sum }) => {
+    return [...this.#series.values()].flatMap(({ labels, counts, sum }) => {
       let total = 0;
-      const buckets = [...counts].map((count, index) => {
+      const buckets = counts.map((count, index) => {
         total += count;
         const le = boundText(this.#bounds[index]);
         return { metricName: `${name}_bucket`, labels: { ...labels, le }, value: total };

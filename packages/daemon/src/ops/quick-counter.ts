@@ -1,0 +1,32 @@
+import { getOrInsert } from '@wherry/formats';
+import type { Registry } from 'prom-client';
+
+type Labels = Readonly<Record<string, string>>;
+
+/** One set of labels of a {@link QuickCounter}. */
+export class Count {
+  /** Undefined until the first change, and not shown until then. */
+  value: number | undefined;
+
+  inc(amount = 1): void {
+    this.value = (this.value ?? 0) + amount;
+  }
+}
+
+/** A counter, or a gauge that is counted up and down, for hot paths. prom-client's hash the labels on every change. */
+export class QuickCounter {
+  readonly #series = new Map<string, { readonly labels: Labels; readonly count: Count }>();
+
+  constructor(registry: Registry, name: string, help: string, type: 'counter' | 'gauge' = 'counter') {
+    const get = async () => {
+      const all = [...this.#series.values()].map(({ labels, count }) => ({ labels, value: count.value }));
+      return { name, help, type, values: all.filter(({ value }) => value !== undefined), aggregator: 'sum' };
+    };
+    registry.registerMetric({ name, get } as never);
+  }
+
+  /** The series with these labels. Keep the result, since looking it up is the slow part. */
+  labels(labels: Labels): Count {
+    return getOrInsert(this.#series, JSON.stringify(labels), () => ({ labels, count: new Count() })).count;
+  }
+}
