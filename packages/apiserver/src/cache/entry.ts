@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { parseJson } from '@wherry/formats';
+import { parseWithEntries } from '../managedfields/entries-json.ts';
 import type { CachedMessage } from './protobuf-messages.ts';
 
 /** The labels and fields that selectors match, extracted once per revision. */
@@ -23,13 +23,13 @@ export class Entry {
   readonly isOutdated: boolean;
   /** The cached protobuf encoding; only ProtobufMessages writes it. */
   protobuf: CachedMessage | undefined;
-  #object: WeakRef<ApiObject>;
+  #object: WeakRef<ApiObject> | undefined;
 
   constructor(
     identity: { readonly key: string; readonly namespace: string; readonly name: string },
     revision: number,
     bytes: Buffer,
-    object: ApiObject,
+    object: ApiObject | undefined,
     attributes: Attributes,
     isOutdated = false,
   ) {
@@ -41,16 +41,24 @@ export class Entry {
     this.attributes = attributes;
     this.isOutdated = isOutdated;
     this.protobuf = undefined;
-    this.#object = new WeakRef(object);
+    this.#object = object && new WeakRef(object);
   }
 
   /** The decoded object, which is shared and must not be mutated. It is held weakly and decoded again when needed. */
   object(): ApiObject {
-    let object = this.#object.deref();
+    let object = this.#object?.deref();
     if (object === undefined) {
-      object = parseJson(this.bytes.toString()) as ApiObject;
+      object = parseWithEntries(this.bytes.toString());
       this.#object = new WeakRef(object);
     }
     return object;
+  }
+
+  /**
+   * Lets the decoded object die young. Only a full collection clears a WeakRef, so otherwise every written object is
+   * copied to the old generation: 14 KB for each Pod.
+   */
+  forgetObject(): void {
+    this.#object = undefined;
   }
 }

@@ -24,6 +24,27 @@ describe('History', () => {
     expect(history.positionAfter(999)).toBe(history.end);
   });
 
+  it('returns old events whole after it has compressed them and dropped older ones', () => {
+    const history = new History(0);
+    const entry = (revision: number) => {
+      const identity = { key: `/k/n/${revision}`, namespace: 'n', name: `${revision}` };
+      const bytes = Buffer.from(JSON.stringify({ data: `é${revision}`.repeat(2_000) }));
+      const attributes = { labels: { a: `${revision}` }, fields: { b: 'c' } };
+      return new Entry(identity, revision, bytes, undefined, attributes, revision % 5 === 0);
+    };
+    const events = Array.from({ length: 900 }, (_, at) => {
+      return new ChangeEvent(at + 1, at % 3 === 2 ? undefined : entry(at + 1), at % 3 === 0 ? undefined : entry(at));
+    });
+    const seen = ({ revision, current, previous }: ChangeEvent) =>
+      [current, previous].map((one) => one && { ...one, at: revision, bytes: one.bytes.toString() });
+    for (const event of events.slice(0, 400)) history.append(event, 0);
+    history.sweep(HISTORY_KEPT_MS + 1);
+    for (const event of events.slice(400)) history.append(event, HISTORY_KEPT_MS + 1);
+    const kept = events.slice(300).map((_, at) => history.at(300 + at) as ChangeEvent);
+    expect(kept.map(seen)).toEqual(events.slice(300).map(seen));
+    expect([kept[0] === events[300], kept.at(-1) === events.at(-1), history.at(299)]).toEqual([false, true, undefined]);
+  });
+
   it('has no position before its start', () => {
     expect(new History(10).positionAfter(9)).toBeUndefined();
   });

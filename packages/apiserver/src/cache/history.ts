@@ -1,4 +1,5 @@
-import type { ChangeEvent } from './event.ts';
+import { ChangeEvent } from './event.ts';
+import { PackedEvents } from './packed-events.ts';
 
 interface Capacity {
   readonly events: number;
@@ -19,17 +20,32 @@ export const HISTORY_MAX: Capacity = { events: 102_400, bytes: 256 << 20 };
 const FRAMES_KEPT = 256;
 /** Old events are dropped in batches, because each drop copies the array. */
 const TRIM_STEP = 512;
+/** When more than this is not compressed, the oldest `PACK_BYTES` of it are, which takes about a millisecond. */
+const UNPACKED_BYTES_MAX = 2 << 20;
+const PACK_BYTES = 512 << 10;
+
+/** What remains of an event in `pack`. */
+interface PackedEvent {
+  readonly revision: number;
+  readonly sizeBytes: number;
+  readonly pack: PackedEvents;
+  readonly index: number;
+}
 
 /**
  * A resource's recent events. A position counts all events ever appended, so it stays valid while old events are
  * dropped.
  */
 export class History {
-  #events: ChangeEvent[] = [];
+  #events: (ChangeEvent | PackedEvent)[] = [];
   /** The arrival time of each event. */
   #timesMs: number[] = [];
   #base = 0;
+  /** The size of all events, uncompressed. */
   #bytes = 0;
+  /** The index of the first event that is not compressed, and the size of the events from there. */
+  #unpackedFrom = 0;
+  #unpackedBytes = 0;
   /** Events at or below this revision are not in the history. */
   #droppedRevision: number;
 
@@ -45,7 +61,10 @@ export class History {
     this.#events.push(event);
     this.#timesMs.push(nowMs);
     this.#bytes += event.sizeBytes;
-    this.#events[this.#events.length - 1 - FRAMES_KEPT]?.dropFrames();
+    this.#unpackedBytes += event.sizeBytes;
+    const older = this.#events[this.#events.length - 1 - FRAMES_KEPT];
+    if (older instanceof ChangeEvent) older.dropFrames();
+    if (this.#unpackedBytes - event.sizeBytes > UNPACKED_BYTES_MAX) this.#pack();
     const capacity = this.#capacityFor(Math.min(TRIM_STEP, this.#events.length >> 1), nowMs, pinnedAfter);
     if (this.#events.length > capacity.events + TRIM_STEP || this.#bytes > capacity.bytes)
       this.#trim(nowMs, pinnedAfter);
@@ -54,7 +73,20 @@ export class History {
   /** Drops old events and all cached frames. The parameters are those of `append`. */
   sweep(nowMs: number, pinnedAfter = Number.POSITIVE_INFINITY): void {
     this.#trim(nowMs, pinnedAfter);
-    for (const event of this.#events) event.dropFrames();
+    for (const event of this.#events.slice(this.#unpackedFrom)) (event as ChangeEvent).dropFrames();
+  }
+
+  #pack(): void {
+    const events: ChangeEvent[] = [];
+    for (const leftBytes = this.#unpackedBytes - PACK_BYTES; this.#unpackedBytes > leftBytes; ) {
+      const event = this.#events[this.#unpackedFrom + events.length] as ChangeEvent;
+      events.push(event);
+      this.#unpackedBytes -= event.sizeBytes;
+    }
+    const pack = new PackedEvents(events);
+    for (const [index, { revision, sizeBytes }] of events.entries()) {
+      this.#events[this.#unpackedFrom++] = { revision, sizeBytes, pack, index };
+    }
   }
 
   /** The limit that applies to the event at `index` and all later ones, by its age. */
@@ -78,6 +110,8 @@ export class History {
     this.#timesMs = this.#timesMs.slice(drop);
     this.#base += drop;
     this.#bytes = bytes;
+    this.#unpackedFrom = Math.max(0, this.#unpackedFrom - drop);
+    this.#unpackedBytes = Math.min(this.#unpackedBytes, bytes);
   }
 
   /** Position just after the newest event. */
@@ -91,7 +125,8 @@ export class History {
 
   /** Undefined when the event has been dropped. */
   at(position: number): ChangeEvent | undefined {
-    return this.#events[position - this.#base];
+    const event = this.#events[position - this.#base];
+    return event instanceof ChangeEvent ? event : event?.pack.unpacked()[event.index];
   }
 
   /** The position of the first event after `revision`; undefined when some of those events have been dropped. */

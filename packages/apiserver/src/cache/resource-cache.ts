@@ -36,6 +36,9 @@ export interface PendingWrite {
 /** The revision of a dry-run create, which has no resourceVersion. */
 export const UNSTORED = 0;
 
+/** So many of the newest entries keep their decoded object, for watchers and for a further write that follows at once. */
+const DECODED_MAX = 16;
+
 /** A watcher, as the cache sees it: `advance` is called when the history has new events. */
 export interface CacheWatcher {
   advance(): void;
@@ -56,6 +59,7 @@ export class ResourceCache {
   /** Why a stored object cannot be decrypted, by key. It has no entry. */
   readonly #unreadable = new Map<string, string>();
   readonly #listeners: ((event: ChangeEvent) => void)[] = [];
+  readonly #newest: Entry[] = [];
   #namespaceOrder: readonly string[] | undefined;
   #count = 0;
   #sizeBytes = 0;
@@ -262,24 +266,20 @@ export class ResourceCache {
 
   #build(key: string, stored: Buffer, revision: number, object: ApiObject, isOutdated: boolean): Entry {
     const encoding = this.encodingOf(object);
-    const revised = revision === UNSTORED ? {} : { resourceVersion: String(revision) };
-    const served: ApiObject = {
-      kind: encoding.kind,
-      apiVersion: encoding.apiVersion,
-      ...object,
-      metadata: { ...object.metadata, ...revised },
-    };
+    const metadata =
+      revision === UNSTORED ? { ...object.metadata } : { ...object.metadata, resourceVersion: `${revision}` };
+    const served: ApiObject = { kind: encoding.kind, apiVersion: encoding.apiVersion, ...object, metadata };
     const bytes = revision === UNSTORED ? stored : withRevision(encoding, stored, revision);
     const attributes = this.resource.attributesOf(served);
-    return new Entry({ key, ...this.#split(key) }, revision, bytes, served, attributes, isOutdated);
+    return new Entry(this.#split(key), revision, bytes, served, attributes, isOutdated);
   }
 
-  #split(key: string): { namespace: string; name: string } {
+  #split(key: string): { key: string; namespace: string; name: string } {
     const rest = key.slice(this.resource.prefix.length);
     const slash = rest.indexOf('/');
     return slash === -1
-      ? { namespace: '', name: rest }
-      : { namespace: rest.slice(0, slash), name: rest.slice(slash + 1) };
+      ? { key, namespace: '', name: rest }
+      : { key, namespace: rest.slice(0, slash), name: rest.slice(slash + 1) };
   }
 
   #store(entry: Entry): Entry | undefined {
@@ -290,6 +290,7 @@ export class ResourceCache {
       this.#namespaceOrder = undefined;
     }
     const previous = entries.set(entry);
+    if (this.#newest.push(entry) > DECODED_MAX) this.#newest.shift()?.forgetObject();
     this.#count += previous === undefined ? 1 : 0;
     this.#sizeBytes += entry.bytes.length;
     return this.#replaced(previous);
@@ -318,5 +319,6 @@ export class ResourceCache {
     for (const listener of this.#listeners) {
       listener(event);
     }
+    if (event.current !== undefined) event.previous?.forgetObject();
   }
 }

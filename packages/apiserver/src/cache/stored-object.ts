@@ -1,7 +1,8 @@
 import type { ApiObject } from '@wherry/api';
-import { goEscaped, parseJson } from '@wherry/formats';
+import { goEscaped } from '@wherry/formats';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { MAGIC } from '../codecs/protobuf/encode.ts';
+import { parseWithEntries } from '../managedfields/entries-json.ts';
 
 export interface StoredObject {
   readonly json: Buffer;
@@ -16,7 +17,7 @@ export interface StoredObject {
 export function readStored(key: string, value: Buffer): StoredObject {
   try {
     if (value.compare(MAGIC, 0, MAGIC.length, 0, MAGIC.length) !== 0) {
-      return { json: value, object: parseJson(value.toString()) as ApiObject };
+      return { json: value, object: parseWithEntries(value.toString()) };
     }
     const object = decodeProtobuf(value) as ApiObject;
     return { json: Buffer.from(goEscaped(JSON.stringify(object))), object };

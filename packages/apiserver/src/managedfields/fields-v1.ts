@@ -39,7 +39,8 @@ function parsed(text: string): FieldSet {
   if (set === undefined) {
     set = JSON.parse(text) as FieldSet;
     if (sets.size >= SETS_MAX) sets.clear();
-    sets.set(text, set);
+    // Not `text`, which may be a slice that keeps a whole object's JSON alive.
+    sets.set(JSON.stringify(set), set);
   }
   return set;
 }
