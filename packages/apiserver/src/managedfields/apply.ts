@@ -5,8 +5,9 @@ import { jsonEqual } from '@wherry/formats';
 import { ApplyConflicts, type Conflict, conflictsOf } from './conflicts.ts';
 import { fieldSetOf } from './extract.ts';
 import { difference, type FieldSet, has, intersection, isEmpty, setOf } from './field-set.ts';
+import { FieldsV1 } from './fields-v1.ts';
 import { lastAppliedOf, updatedLastApplied } from './last-applied.ts';
-import { entriesOf, type Manager, managersOf, sameManager } from './managers.ts';
+import { entriesOf, type Manager, managersOf, newEntry, sameFields, sameManager } from './managers.ts';
 import { mergeObjects } from './merge.ts';
 import { afterChange, ObjectChange, takenFields } from './ownership.ts';
 import { fieldElement } from './path-element.ts';
@@ -78,18 +79,26 @@ function applyOnce({ kind, live, managers, config, writer, force }: Prepared): A
   const appliedFields = writer.filter.apply(fieldSetOf(kind.shape, config));
   const merged = mergeObjects(kind.shape, before, config);
   const applier: Manager = { ...identity, fields: appliedFields, time: last?.time };
-  const after = last === undefined || isEmpty(last.fields) ? merged : pruned(kind, merged, last, [...others, applier]);
+  const fieldsV1 = FieldsV1.of(appliedFields);
+  const givesUpFields = last !== undefined && !appliesAgain(last, kind, fieldsV1) && !isEmpty(last.fields);
+  const after = givesUpFields ? pruned(kind, merged, last, [...others, applier]) : merged;
   const change = new ObjectChange(kind, before, after, writer.filter);
   const taken = takenFields(others, change);
   if (!force && taken.length > 0) throw new ApplyConflicts(conflictsOf(taken));
   // A no-op apply keeps the manager's timestamp.
   const unchanged = jsonEqual(before, after);
   const remaining = afterChange(others, change);
-  const owner: Manager = unchanged ? applier : { ...applier, time: writer.now };
+  const time = unchanged ? last?.time : writer.now;
+  const owner: Manager = { ...applier, time, entry: newEntry(identity, fieldsV1, time) };
   return {
     object: unchanged ? before : after,
     managed: entriesOf(isEmpty(appliedFields) ? remaining : [...remaining, owner]),
   };
+}
+
+/** Whether the manager applies the same fields as last time, as it nearly always does. Then nothing is pruned. */
+function appliesAgain({ apiVersion, entry }: Manager, kind: TrackedKind, applied: FieldsV1): boolean {
+  return apiVersion === kind.apiVersion && sameFields(entry?.fieldsV1, applied);
 }
 
 /** Removes the fields that the manager applied last time, unless any manager owns them now. */

@@ -80,6 +80,7 @@ function asNode(children: readonly (readonly [string, FieldSet])[] | undefined):
 
 /** Compares two values that are both present. */
 function compareValues(shape: Shape, before: unknown, after: unknown): Change | undefined {
+  if (before === after) return undefined;
   switch (shape.kind) {
     case 'struct':
       if (hasNoFields(before) && hasNoFields(after)) return compareWhole(before, after);

@@ -211,7 +211,8 @@ function sameEntry(
   );
 }
 
-function sameFields(left: unknown, right: unknown): boolean {
+/** Compares two values of `fieldsV1`, each a FieldsV1 or a plain set. */
+export function sameFields(left: unknown, right: unknown): boolean {
   if (left instanceof FieldsV1 && right instanceof FieldsV1) return left.text === right.text;
   return jsonEqual(left instanceof FieldsV1 ? left.set : left, right instanceof FieldsV1 ? right.set : right);
 }

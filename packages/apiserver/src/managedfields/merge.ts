@@ -1,12 +1,15 @@
 // Merges an applied configuration into the live object.
 // Upstream: sigs.k8s.io/structured-merge-diff/typed/merge.go.
 
-import { ownValue, setOwn } from '@wherry/formats';
+import { jsonEqual, ownValue, setOwn } from '@wherry/formats';
 import { itemElement } from './list-items.ts';
 import { any, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
-/** The configuration wins where both have a value. Nothing is removed, and explicit nulls are kept. */
+/**
+ * The configuration wins where both have a value. Nothing is removed, and explicit nulls are kept. Parts that do not
+ * change are those of `live`, so that comparing them is quick.
+ */
 export function mergeObjects(shape: StructShape, live: Fields, config: Fields): Fields {
   return mergeValues(shape, live, config) as Fields;
 }
@@ -32,21 +35,22 @@ function mergeValues(shape: Shape, live: unknown, config: unknown): unknown {
     case 'scalar':
     case 'atomic':
     case 'array':
-      return config;
+      return jsonEqual(live, config) ? live : config;
   }
 }
 
 function mergeFields(shapeOf: (name: string) => Shape, live: unknown, config: unknown): Fields {
   const fromLive: Fields = isFields(live) ? live : {};
   const fromConfig: Fields = isFields(config) ? config : {};
-  const merged: Record<string, unknown> = {};
-  for (const name of Object.keys(fromLive)) {
-    const configured = ownValue(fromConfig, name);
-    setOwn(merged, name, mergeValues(shapeOf(name), fromLive[name], configured));
+  let merged: Record<string, unknown> | undefined;
+  for (const name in fromConfig) {
+    const old = ownValue(fromLive, name);
+    const value = old === fromConfig[name] ? old : mergeValues(shapeOf(name), old, fromConfig[name]);
+    if (value === old) continue;
+    merged ??= { ...fromLive };
+    setOwn(merged, name, value);
   }
-  for (const name of Object.keys(fromConfig))
-    if (!Object.hasOwn(fromLive, name)) setOwn(merged, name, fromConfig[name]);
-  return merged;
+  return merged ?? fromLive;
 }
 
 interface Item {
@@ -99,7 +103,9 @@ function mergeLists(shape: ListShape | SetShape, live: unknown, config: unknown)
       if (shared[nextShared] === configItem.element) nextShared += 1;
     }
   }
-  return merged;
+  return Array.isArray(live) && live.length === merged.length && live.every((item, at) => item === merged[at])
+    ? live
+    : merged;
 }
 
 function itemsOf(shape: ListShape | SetShape, list: unknown): readonly Item[] {

@@ -1,11 +1,20 @@
 // Reads the body of a server-side apply.
-import { type ApiObject, badRequest, groupVersion, jsonKind, parseGroupVersion, StatusError } from '@wherry/api';
+import {
+  type ApiObject,
+  badRequest,
+  groupVersion,
+  jsonKind,
+  parseGroupVersion,
+  StatusError,
+  strictJsonProblems,
+} from '@wherry/api';
 import { readYaml, yamlProblem } from '@wherry/client';
 import { isObject, type Json } from '@wherry/formats';
 import { BODY_BYTES_MAX, checkNesting } from '../../codecs/body.ts';
 import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
 import { problemsOf } from '../../managedfields/validate.ts';
 import type { Fields } from '../../managedfields/values.ts';
+import { isNestedTooDeeply } from '../../patch/nesting.ts';
 import { type ExpectedKind, warningsOf } from '../../resources/decode.ts';
 import type { RequestContext } from '../context.ts';
 import type { WriteOptions } from '../options.ts';
@@ -49,6 +58,8 @@ export async function readConfig(
 
 /** @throws StatusError BadRequest */
 function readPatchText(bytes: Buffer): { readonly value: Json; readonly duplicates: string | undefined } {
+  const json = plainJson(bytes.toString());
+  if (json !== undefined) return { value: json, duplicates: undefined };
   try {
     const { repeatedKeys, value: parsed } = readYaml(bytes);
     const value = parsed as Json;
@@ -61,6 +72,25 @@ function readPatchText(bytes: Buffer): { readonly value: Json; readonly duplicat
     throw cause instanceof StatusError
       ? cause
       : badRequest(`error decoding YAML: error converting YAML to JSON: ${yamlProblem(cause)}`, { cause });
+  }
+}
+
+/** JSON that YAML may read differently: other characters than ASCII, surrogates, a key apart from its colon, odd numbers. */
+const unlikeYaml = /[^\n -~]|\\u[dD]|"\s+:|(?:":|[,[])\s*(?:-0|-?\d+[.eE]|-?\d{16})/;
+const PLAIN_DEPTH_MAX = 100;
+
+/**
+ * Clients nearly always send JSON, which the YAML parser reads ten times slower than `JSON.parse`.
+ * @returns undefined unless both give the same value and no warning
+ */
+export function plainJson(text: string): Json | undefined {
+  if (text[0] !== '{' || unlikeYaml.test(text)) return undefined;
+  try {
+    const value: Json = JSON.parse(text);
+    return isNestedTooDeeply(value, PLAIN_DEPTH_MAX) || strictJsonProblems(text).length > 0 ? undefined : value;
+  } catch {
+    // YAML's flow style, or an error that the YAML parser has to word.
+    return undefined;
   }
 }
 
