@@ -12,6 +12,7 @@ export function orderList(
   serverOrder: readonly Json[],
   mergeKey: string | undefined,
 ): readonly Json[] {
+  if (merged.length < 2) return merged;
   const inPatch = new Positions(patchOrder, mergeKey);
   const onServer = new Positions(serverOrder, mergeKey);
   const { patch = [], server = [] } = Object.groupBy(merged, (item) => (inPatch.of(item) < 0 ? 'server' : 'patch'));
@@ -38,11 +39,11 @@ function interleave(left: readonly Json[], right: readonly Json[], onServer: Pos
 /** Indexes the first position of each item by merge key, or else by value, to avoid quadratic searches. */
 export class Positions {
   readonly #mergeKey: string | undefined;
-  readonly #first = new Map<string, number>();
+  readonly #first = new Map<unknown, number>();
 
   constructor(list: readonly Json[], mergeKey: string | undefined) {
     this.#mergeKey = mergeKey;
-    for (const [index, item] of list.entries()) this.add(item, index);
+    for (let index = 0; index < list.length; index++) this.add(list[index] as Json, index);
   }
 
   add(item: Json, index: number): void {
@@ -55,9 +56,11 @@ export class Positions {
     return this.#first.get(this.#identityOf(item)) ?? -1;
   }
 
-  #identityOf(item: Json): string {
-    const mergeKey = this.#mergeKey;
-    return mergeKey !== undefined && isObject(item) ? `key ${JSON.stringify(item[mergeKey])}` : JSON.stringify(item);
+  /** A scalar key stands for itself. Anything else is JSON after a character that no name or port begins with. */
+  #identityOf(item: Json): unknown {
+    if (this.#mergeKey === undefined || !isObject(item)) return `\0${JSON.stringify(item)}`;
+    const key = item[this.#mergeKey];
+    return typeof key === 'object' ? `\0key ${JSON.stringify(key)}` : key;
   }
 }
 

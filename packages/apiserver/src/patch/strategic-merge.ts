@@ -49,6 +49,20 @@ function mergeMap(original: JsonObject, patch: JsonObject, meta: PatchMeta | und
     throw new PatchError('malformed', `unknown patch type found: ${String(directive)}`);
   }
   const result: Record<string, Json> = { ...retained(original, patch) };
+  const keys = Object.keys(patch);
+  const handled = keys.some((key) => key[0] === '$') ? applyListDirectives(result, patch, meta) : undefined;
+  for (const key of keys) {
+    if (!handled?.has(key)) mergeField(result, key, patch[key] ?? null, meta?.field(key));
+  }
+  return result;
+}
+
+/** @returns the keys of the patch that need no further merging */
+function applyListDirectives(
+  result: Record<string, Json>,
+  patch: JsonObject,
+  meta: PatchMeta | undefined,
+): Set<string> {
   const handled = new Set<string>([PATCH, RETAIN]);
   for (const key of Object.keys(patch)) {
     if (key.startsWith(DELETE_PRIMITIVES)) {
@@ -63,12 +77,7 @@ function mergeMap(original: JsonObject, patch: JsonObject, meta: PatchMeta | und
       handled.add(key).add(name);
     }
   }
-  for (const key of Object.keys(patch)) {
-    if (!handled.has(key)) {
-      mergeField(result, key, patch[key] ?? null, meta?.field(key));
-    }
-  }
-  return result;
+  return handled;
 }
 
 function retained(original: JsonObject, patch: JsonObject): JsonObject {

@@ -5,11 +5,11 @@ import { strategyObject } from './custom-conversion.ts';
 import type { ServedKind } from './served-kind.ts';
 
 /**
- * A mutable copy of the object in the served version, since decoding and defaulting work in place. managedFields stay
+ * A mutable copy of an object, since decoding and defaulting work in place. managedFields stay
  * shared: nothing mutates them, and they keep their cached text.
  */
-export function mutableObject(kind: ServedKind, entry: Entry): ApiObject {
-  const { metadata: { managedFields, ...metadata } = {}, ...rest } = servedObject(kind, entry);
+export function mutableObject(object: ApiObject): ApiObject {
+  const { metadata: { managedFields, ...metadata } = {}, ...rest } = object;
   const copy = privateCopy({ ...rest, metadata } as unknown as Json) as unknown as ApiObject;
   return managedFields === undefined ? copy : { ...copy, metadata: { ...copy.metadata, managedFields } };
 }

@@ -15,7 +15,7 @@ import type { ApiResponse, BytesResponse } from '../../request/exchange.ts';
 import { awaitConversion, strategyObject } from '../../resources/custom-conversion.ts';
 import { builtInKind, type ExpectedKind, readObject } from '../../resources/decode.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
-import { mutableObject } from '../../resources/served-object.ts';
+import { mutableObject, servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
 import { fieldManagerOf } from '../field-tracking.ts';
 import { checkName } from '../name-checks.ts';
@@ -124,7 +124,7 @@ async function write(
     const managed = {
       entries: isTracked ? parentEntries(live, entries, kind.apiVersion, view.replicasPath) : undefined,
     };
-    return { object: view.withReplicas(mutableObject(kind, current), replicas), managed };
+    return { object: view.withReplicas(mutableObject(servedObject(kind, current)), replicas), managed };
   });
   await awaitConversion(kind, [result.entry]);
   return { ...respond(context, result.entry), written: writtenBy(result.entry) };

@@ -1,5 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/patch.go.
 import {
+  type ApiObject,
   badRequest,
   type FieldValidation,
   facts,
@@ -28,7 +29,8 @@ import { applyStrategicMerge } from '../../patch/strategic-merge.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { unknownBodyType, unprocessable } from '../../request/router-errors.ts';
 import { type DecodedBody, decodeValue, type ExpectedKind, expectedOf } from '../../resources/decode.ts';
-import { mutableJson, mutableObject } from '../../resources/served-object.ts';
+import type { ServedKind } from '../../resources/served-kind.ts';
+import { mutableJson, mutableObject, servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
 import { fieldManagerOf } from '../field-tracking.ts';
 import { checkName } from '../name-checks.ts';
@@ -65,17 +67,29 @@ export async function patch(context: StoredContext): Promise<ApiResponse> {
   const options = parseWriteOptions(context.query, 'PatchOptions');
   const parsed = await readPatch(context);
   const managed = fieldManagerOf(context, options.fieldManager);
-  const expected = expectedOf(kind);
   const next = (current: Entry): DesiredObject => {
-    const copyCurrent = (): Json =>
-      parsed.touchesManagedFields ? mutableJson(kind, current) : (mutableObject(kind, current) as unknown as Json);
-    const decoded = patchedObject(copyCurrent, parsed, expected, options.fieldValidation);
+    const decoded = patchedEntry(kind, current, parsed, options.fieldValidation);
     context.warnings.push(...decoded.warnings);
     return { object: withoutRepeatedOwners(checkName(context, decoded.object), context.warnings), managed };
   };
   const result = await writeUpdate(context, options.dryRun, next);
   return entryResponse(context, 200, result.entry);
 }
+
+function patchedEntry(kind: ServedKind, current: Entry, parsed: ParsedPatch, validation: FieldValidation): DecodedBody {
+  const patched = (copy: () => unknown) => patchedObject(copy as () => Json, parsed, expectedOf(kind), validation);
+  if (parsed.touchesManagedFields) return patched(() => mutableJson(kind, current));
+  const object = servedObject(kind, current) as ApiObject & { readonly spec?: unknown };
+  const { spec, ...rest } = object;
+  // Most patches are of the status. The spec is then neither copied, decoded nor compared, since it stays the same object.
+  const keepsSpec = parsed.type === 'strategic' && Object.keys(parsed.value as JsonObject).every(isBesideSpec);
+  if (!keepsSpec || spec === undefined) return patched(() => mutableObject(object));
+  const decoded = patched(() => mutableObject(rest));
+  const { status, ...head } = decoded.object as ApiObject & { readonly status?: object };
+  return { object: { ...head, spec, ...(status && { status }) } as ApiObject, warnings: decoded.warnings };
+}
+
+const isBesideSpec = (field: string): boolean => field === 'metadata' || field === 'status';
 
 /** @throws StatusError UnsupportedMediaType, BadRequest */
 export async function readPatch(context: StoredContext): Promise<ParsedPatch> {
