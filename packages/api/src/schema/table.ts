@@ -83,7 +83,7 @@ function definitionAt(number: number): DefinitionFacts {
     throw new Error(`No definition on line ${number} of the facts`);
   const [text, short = '', mark, scalar, mapType] = head;
   const name = `${goPackage.package}.${short}`;
-  const node = scalar === undefined ? objectNode(name, line.slice(text.length), mapType) : nodeOf(scalar);
+  const node = scalar === undefined ? new LazyObjectNode(name, line.slice(text.length), mapType) : nodeOf(scalar);
   const facts: DefinitionFacts = {
     name,
     node,
@@ -94,22 +94,30 @@ function definitionAt(number: number): DefinitionFacts {
   return facts;
 }
 
-function objectNode(definition: string, fieldsText: string, mapType: string | undefined): ObjectNode {
-  let fields: ReadonlyMap<string, Field> | undefined;
-  let alwaysWritten: readonly Field[] | undefined;
-  return {
-    type: 'object',
-    definition,
-    ...(mapType === undefined ? {} : { mapType: mapType === 'atomic' ? 'atomic' : 'granular' }),
-    get fields() {
-      fields ??= new Map(fieldsText.split('|').slice(1).map(parseField));
-      return fields;
-    },
-    get alwaysWritten() {
-      alwaysWritten ??= [...this.fields.values()].filter(isAlwaysWritten);
-      return alwaysWritten;
-    },
-  };
+/** A class, because V8 keeps the properties of a literal with getters in a slow dictionary. */
+class LazyObjectNode implements ObjectNode {
+  readonly type = 'object';
+  readonly definition: string;
+  declare readonly mapType?: 'atomic' | 'granular';
+  readonly #fieldsText: string;
+  #fields: ReadonlyMap<string, Field> | undefined;
+  #alwaysWritten: readonly Field[] | undefined;
+
+  constructor(definition: string, fieldsText: string, mapType: string | undefined) {
+    this.definition = definition;
+    this.#fieldsText = fieldsText;
+    if (mapType !== undefined) this.mapType = mapType === 'atomic' ? 'atomic' : 'granular';
+  }
+
+  get fields(): ReadonlyMap<string, Field> {
+    this.#fields ??= new Map(this.#fieldsText.split('|').slice(1).map(parseField));
+    return this.#fields;
+  }
+
+  get alwaysWritten(): readonly Field[] {
+    this.#alwaysWritten ??= [...this.fields.values()].filter(isAlwaysWritten);
+    return this.#alwaysWritten;
+  }
 }
 
 /**

@@ -89,13 +89,24 @@ export function forResource(
   verb: string,
   target: Partial<Pick<AuthorizationAttributes, ResourceNames>>,
 ): AuthorizationAttributes {
-  return { ...forPath(user, verb, ''), version: '*', ...target, isResourceRequest: true };
+  return { ...forPath(user, verb, ''), version: '*', isResourceRequest: true, ...target };
 }
 
 /** Attributes for a check on a non-resource path. */
 export function forPath(user: UserInfo, verb: string, path: string): AuthorizationAttributes {
-  const noResource = { group: '', version: '', resource: '', subresource: '', namespace: '', name: '', fields: [] };
-  return { user, verb, isResourceRequest: false, ...noResource, path };
+  return {
+    user,
+    verb,
+    isResourceRequest: false,
+    group: '',
+    version: '',
+    resource: '',
+    subresource: '',
+    namespace: '',
+    name: '',
+    path,
+    fields: [],
+  };
 }
 
 /** Upstream's message for a 403. */

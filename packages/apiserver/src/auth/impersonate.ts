@@ -9,6 +9,7 @@ const GROUP = 'authentication.k8s.io';
 
 /** The user named by the Impersonate-* headers, or the caller if there are none. @throws StatusError Forbidden */
 export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: Authorizer): UserInfo {
+  if (!hasHeader(request, 'impersonate-')) return caller;
   const name = request.header('impersonate-user') ?? '';
   const requestedGroups = request.headers('impersonate-group');
   const uid = request.header('impersonate-uid') ?? '';
@@ -46,6 +47,11 @@ export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: 
   const userGroups =
     requestedGroups.length === 0 && account !== undefined ? serviceAccountGroups(account.namespace) : requestedGroups;
   return { name, uid, groups: withAuthenticationGroup(name, userGroups), extra };
+}
+
+function hasHeader(request: ApiRequest, prefix: string): boolean {
+  for (const name of request.headerNames()) if (name.startsWith(prefix)) return true;
+  return false;
 }
 
 /** A user's extra attributes, from the headers that begin with one of these prefixes in lower case. */

@@ -24,15 +24,21 @@ function resourceMatches(allowed: readonly string[] | undefined, resource: strin
   if (allowed === undefined) {
     return false;
   }
-  const combined = subresource === '' ? resource : `${resource}/${subresource}`;
-  return allowed.some(
-    (item) => item === '*' || item === combined || (subresource !== '' && item === `*/${subresource}`),
-  );
+  if (subresource === '') return matches(allowed, resource);
+  return matches(allowed, `${resource}/${subresource}`) || allowed.includes(`*/${subresource}`);
 }
 
 function nameMatches(allowed: readonly string[] | undefined, name: string): boolean {
-  return allowed === undefined || allowed.length === 0 || allowed.includes(name);
+  if (allowed === undefined || allowed.length === 0) return true;
+  if (allowed.length <= NAMES_SCANNED_MAX) return allowed.includes(name);
+  const names = nameSets.get(allowed) ?? new Set(allowed);
+  nameSets.set(allowed, names);
+  return names.has(name);
 }
+
+/** Longer lists are indexed: the role of the hollow nodes names thousands of users. */
+const NAMES_SCANNED_MAX = 32;
+const nameSets = new WeakMap<readonly string[], ReadonlySet<string>>();
 
 function pathMatches(rule: PolicyRule, path: string): boolean {
   return (rule.nonResourceURLs ?? []).some(

@@ -28,7 +28,8 @@ interface Grant {
   readonly reason: string;
 }
 
-type GrantsBySubject = Map<string, Grant[]>;
+/** Service accounts are among the users. */
+type GrantsBySubject = Readonly<Record<'users' | 'groups', Map<string, Grant[]>>>;
 
 /**
  * RBAC over the watch cache. Bindings are indexed by subject, and the index is rebuilt after a change, which is rare.
@@ -109,16 +110,13 @@ export class RbacAuthorizer implements Authorizer {
     return [...reached.values()].flatMap(({ rules }) => rules ?? []);
   }
 
-  *#grants(user: UserInfo, namespace: string): Generator<Grant> {
+  #grants(user: UserInfo, namespace: string): readonly Grant[] {
     this.#cluster ??= indexBySubject(this.#reader.all(resources.clusterrolebindings));
-    yield* grantsOf(this.#cluster, user);
-    if (namespace !== '') {
-      this.#namespaced ??= indexByNamespace(this.#reader.all(resources.rolebindings));
-      const inNamespace = this.#namespaced.get(namespace);
-      if (inNamespace !== undefined) {
-        yield* grantsOf(inNamespace, user);
-      }
-    }
+    const grants = grantsOf(this.#cluster, user);
+    if (namespace === '') return grants;
+    this.#namespaced ??= indexByNamespace(this.#reader.all(resources.rolebindings));
+    const inNamespace = this.#namespaced.get(namespace);
+    return inNamespace === undefined ? grants : grants.concat(grantsOf(inNamespace, user));
   }
 }
 
@@ -129,23 +127,23 @@ function indexByNamespace(bindings: Iterable<Stored<RoleBinding>>): Map<string, 
 
 /** @param namespace '' for ClusterRoleBindings */
 function indexBySubject(bindings: Iterable<Stored<RoleBinding>>, namespace = ''): GrantsBySubject {
-  const index: GrantsBySubject = new Map();
+  const index: GrantsBySubject = { users: new Map(), groups: new Map() };
   for (const { metadata, roleRef, subjects } of bindings) {
     const binding =
       namespace === '' ? `ClusterRoleBinding "${metadata.name}"` : `RoleBinding "${metadata.name}/${namespace}"`;
     for (const subject of subjects ?? []) {
       const reason = `RBAC: allowed by ${binding} of ${roleRef.kind} "${roleRef.name}" to ${subjectText(subject, namespace)}`;
-      getOrInsert(index, subjectKey(subject, namespace), () => []).push({ roleRef, namespace, reason });
+      const byName = subject.kind === 'Group' ? index.groups : index.users;
+      getOrInsert(byName, subjectName(subject, namespace), () => []).push({ roleRef, namespace, reason });
     }
   }
   return index;
 }
 
-function subjectKey(subject: Subject, namespace: string): string {
-  if (subject.kind === 'ServiceAccount') {
-    return `u:${serviceAccountUser(subject.namespace ?? namespace, subject.name)}`;
-  }
-  return `${subject.kind === 'Group' ? 'g' : 'u'}:${subject.name}`;
+function subjectName(subject: Subject, namespace: string): string {
+  return subject.kind === 'ServiceAccount'
+    ? serviceAccountUser(subject.namespace ?? namespace, subject.name)
+    : subject.name;
 }
 
 function subjectText(subject: Subject, namespace: string): string {
@@ -154,11 +152,13 @@ function subjectText(subject: Subject, namespace: string): string {
     : `${subject.kind} "${subject.name}"`;
 }
 
-function* grantsOf(index: GrantsBySubject, user: UserInfo): Generator<Grant> {
-  yield* index.get(`u:${user.name}`) ?? [];
+function grantsOf({ users, groups }: GrantsBySubject, user: UserInfo): readonly Grant[] {
+  let grants: readonly Grant[] = users.get(user.name) ?? [];
   for (const group of user.groups) {
-    yield* index.get(`g:${group}`) ?? [];
+    const more = groups.get(group);
+    if (more !== undefined) grants = grants.concat(more);
   }
+  return grants;
 }
 
 function missingText(grant: Grant): string {

@@ -11,7 +11,7 @@ const level = constants.Z_BEST_SPEED;
 const gzipAsync = promisify(gzip);
 
 /** Compresses large lists and objects for clients that accept gzip. Streams are never compressed. */
-export async function compress(request: ApiRequest, response: ApiResponse): Promise<ApiResponse> {
+export function compress(request: ApiRequest, response: ApiResponse): ApiResponse | Promise<ApiResponse> {
   if (response.kind === 'stream' || response.kind === 'upgrade' || response.headers['content-encoding'] !== undefined) {
     return response;
   }
@@ -19,8 +19,8 @@ export async function compress(request: ApiRequest, response: ApiResponse): Prom
     if (response.body.length < COMPRESS_BYTES_MIN || !acceptsGzip(request)) {
       return response;
     }
-    const body = await gzipAsync(response.body, { level });
-    return { ...response, headers: { ...response.headers, 'content-encoding': 'gzip' }, body };
+    const headers = { ...response.headers, 'content-encoding': 'gzip' };
+    return gzipAsync(response.body, { level }).then((body) => ({ ...response, headers, body }));
   }
   if (!response.compressible || !acceptsGzip(request)) {
     return response;

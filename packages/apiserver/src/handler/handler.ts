@@ -108,13 +108,16 @@ export function createHandler(options: HandlerOptions): Handle {
     if (warnings.length > 0) {
       response.headers['warning'] = warningHeaders(warnings);
     }
+    const known = forMetrics(info, options.kinds);
     const observed = {
-      ...forMetrics(info, options.kinds),
+      info: known.info,
+      deprecation: known.deprecation,
       request,
       elapsedMs: () => clock.monotonicMs() - startedMs,
       delayedMs: () => latency.totalMs,
     };
-    return metrics.observe(observed, compresses ? await compress(request, response) : response, signal);
+    const encoded = compresses ? compress(request, response) : response;
+    return metrics.observe(observed, encoded instanceof Promise ? await encoded : encoded, signal);
   };
 }
 
@@ -126,7 +129,7 @@ function forMetrics(info: RequestInfo, kinds: KindTable): Pick<ObservedRequest, 
     const nothing = { isResourceRequest: false, group: '', version: '', resource: '', subresource: '' };
     return { info: { ...info, ...nothing }, deprecation: undefined };
   }
-  const isKnown = kind.resource.subresources.some(({ name }) => name === subresource);
+  const isKnown = subresource === '' || kind.resource.subresources.some(({ name }) => name === subresource);
   return { info: isKnown ? info : { ...info, subresource: '' }, deprecation: deprecationOf(kind) };
 }
 

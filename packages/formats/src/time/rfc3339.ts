@@ -1,16 +1,24 @@
-/** The last result of `rfc3339`. Most calls ask for the current second, and formatting takes 1 µs. */
-let last = { second: Number.NaN, text: '' };
-
 /** RFC 3339 with whole seconds: the format of metav1.Time. */
 export function rfc3339(ms: number): string {
-  const second = Math.floor(Math.trunc(ms) / 1000);
-  if (second !== last.second) last = { second, text: `${new Date(ms).toISOString().slice(0, 19)}Z` };
-  return last.text;
+  return `${secondText(ms)}Z`;
 }
 
 /** RFC 3339 with microseconds: the format of metav1.MicroTime. */
 export function rfc3339Micro(ms: number): string {
-  return `${new Date(ms).toISOString().slice(0, 23)}000Z`;
+  const fraction = Math.trunc(ms) - Math.floor(Math.trunc(ms) / 1000) * 1000;
+  return `${secondText(ms)}.${String(fraction).padStart(3, '0')}000Z`;
+}
+
+/** Nearly every call is for the current second, and formatting dates took 1.3 % of the API server's time. */
+const latest = { second: 0, text: '1970-01-01T00:00:00' };
+
+function secondText(ms: number): string {
+  const second = Math.floor(Math.trunc(ms) / 1000);
+  if (second !== latest.second) {
+    latest.text = new Date(ms).toISOString().slice(0, 19);
+    latest.second = second;
+  }
+  return latest.text;
 }
 
 /** The milliseconds of a timestamp in an API object; undefined when it is absent or malformed. */
