@@ -108,13 +108,13 @@ function hasBetween(numbers: readonly number[], wanted: number, start: number, e
   return false;
 }
 
-/** @returns -1 for a key with escapes, which has more than one spelling */
+/** @returns -1 for a key with other escapes than of quotes, which has more than one spelling */
 function hashOfKey(text: string, from: number): number {
   let hash = 0;
   for (let at = from; at < text.length; at += 1) {
     const code = text.charCodeAt(at);
     if (code === quoteCode) break;
-    if (code === backslashCode) return -1;
+    if (code === backslashCode && text.charCodeAt(++at) !== quoteCode) return -1;
     hash = (Math.imul(hash, 31) + code) & 0x3fff_ffff;
   }
   return hash;

@@ -23,8 +23,6 @@ export interface AtomicShape {
 export interface StructShape {
   readonly kind: 'struct';
   readonly fields: ReadonlyMap<string, StructField>;
-  /** Sorted as in a field set. */
-  readonly sorted: readonly StructField[];
   /** Unknown fields are preserved. */
   readonly isOpen: boolean;
 }
@@ -33,11 +31,22 @@ export function fieldOf(shape: StructShape, name: string): StructField | undefin
   return shape.fields.get(name) ?? (shape.isOpen ? openField(name) : undefined);
 }
 
-/** The fields that a value can have, sorted as in a field set. */
+/** The fields that a value has, sorted as in a field set. They are few, so each is inserted in its place. */
 export function fieldsIn(shape: StructShape, value: Fields): readonly StructField[] {
-  if (!shape.isOpen) return shape.sorted;
-  const others = Object.keys(value).filter((name) => !shape.fields.has(name));
-  return others.length === 0 ? shape.sorted : [...shape.sorted, ...others.map(openField)].sort(byName);
+  const found: StructField[] = [];
+  for (const name in value) {
+    const field = fieldOf(shape, name);
+    if (field === undefined) continue;
+    if (shape.isOpen) {
+      found.push(field);
+      continue;
+    }
+    let at = found.length;
+    for (; at > 0 && byName(found[at - 1] as StructField, field) > 0; at--) found[at] = found[at - 1] as StructField;
+    found[at] = field;
+  }
+  // An open struct may have any number.
+  return shape.isOpen ? found.sort(byName) : found;
 }
 
 function openField(name: string): StructField {
@@ -125,11 +134,11 @@ const structs = new WeakMap<ObjectNode, StructShape>();
 /** The shape of a kind, with its identity and system metadata untracked. */
 export function shapeOfKind(node: ObjectNode): StructShape {
   return getOrInsert(roots, node, () =>
-    struct(node, (field) => {
+    new LazyStruct(node, (field) => {
       if (field.name === 'apiVersion' || field.name === 'kind') return { untracked: true };
       const { node: inner } = field;
       return field.name === 'metadata' && inner.type === 'object' && inner.definition === objectMeta
-        ? { shape: struct(inner, ({ name }) => ({ untracked: untrackedMetadata.has(name) })) }
+        ? { shape: new LazyStruct(inner, ({ name }) => ({ untracked: untrackedMetadata.has(name) })) }
         : {};
     }),
   );
@@ -138,28 +147,30 @@ export function shapeOfKind(node: ObjectNode): StructShape {
 type FieldOverride = { readonly untracked?: boolean; readonly shape?: Shape };
 
 /** Fields are resolved lazily, because schemas can be recursive. */
-function struct(node: ObjectNode, overrideOf: (field: Field) => FieldOverride): StructShape {
-  let fields: ReadonlyMap<string, StructField> | undefined;
-  let sorted: readonly StructField[] | undefined;
-  return {
-    kind: 'struct',
-    isOpen: node.isOpen === true,
-    get fields() {
-      fields ??= new Map(
-        [...node.fields.values()].map((field) => {
-          const { untracked = false, shape } = overrideOf(field);
-          const { name } = field;
-          const encoded = encodeElement(fieldElement(name));
-          return [name, { name, element: encoded.element, encoded, shape: shape ?? shapeOfField(field), untracked }];
-        }),
-      );
-      return fields;
-    },
-    get sorted() {
-      sorted ??= [...this.fields.values()].sort((left, right) => compareText(left.name, right.name));
-      return sorted;
-    },
-  };
+class LazyStruct implements StructShape {
+  readonly kind = 'struct';
+  readonly isOpen: boolean;
+  readonly #node: ObjectNode;
+  readonly #overrideOf: (field: Field) => FieldOverride;
+  #fields: ReadonlyMap<string, StructField> | undefined;
+
+  constructor(node: ObjectNode, overrideOf: (field: Field) => FieldOverride) {
+    this.isOpen = node.isOpen === true;
+    this.#node = node;
+    this.#overrideOf = overrideOf;
+  }
+
+  get fields(): ReadonlyMap<string, StructField> {
+    this.#fields ??= new Map(
+      [...this.#node.fields.values()].map((field) => {
+        const { untracked = false, shape = shapeOfField(field) } = this.#overrideOf(field);
+        const { name } = field;
+        const encoded = encodeElement(fieldElement(name));
+        return [name, { name, element: encoded.element, encoded, shape, untracked }];
+      }),
+    );
+    return this.#fields;
+  }
 }
 
 function shapeOfField(field: Field): Shape {
@@ -175,7 +186,7 @@ function shapeOfField(field: Field): Shape {
 }
 
 function structShape(node: ObjectNode): StructShape {
-  return getOrInsert(structs, node, () => struct(node, () => ({})));
+  return getOrInsert(structs, node, () => new LazyStruct(node, () => ({})));
 }
 
 function listShape(field: Field, items: SchemaNode): Shape {

@@ -14,21 +14,26 @@ import {
 } from './shape.ts';
 import { type Fields, isFields } from './values.ts';
 
+/** The path elements from the root, last first; undefined for the root. Only a problem's path is ever made into text. */
+type Path = { readonly element: string; readonly parent: Path } | undefined;
+
+const pathText = (path: Path): string => (path === undefined ? '' : pathText(path.parent) + elementText(path.element));
+
 interface Problem {
-  readonly path: string;
+  readonly path: Path;
   readonly text: string;
 }
 
 /** Upstream's error message; undefined if the value is valid. */
 export function problemsOf(shape: StructShape, value: unknown): string | undefined {
   const problems: Problem[] = [];
-  check(shape, value, '', problems);
+  check(shape, value, undefined, problems);
   if (problems.length === 0) return undefined;
-  const texts = problems.map(({ path, text }) => (path === '' ? text : `${path}: ${text}`));
+  const texts = problems.map(({ path, text }) => (path === undefined ? text : `${pathText(path)}: ${text}`));
   return texts.length === 1 ? texts[0] : ['errors:', ...texts.map((text) => `  ${text}`)].join('\n');
 }
 
-function check(shape: Shape, value: unknown, path: string, problems: Problem[]): void {
+function check(shape: Shape, value: unknown, path: Path, problems: Problem[]): void {
   switch (shape.kind) {
     case 'scalar':
       checkScalar(shape, value, path, problems);
@@ -44,7 +49,7 @@ function check(shape: Shape, value: unknown, path: string, problems: Problem[]):
       } else if (shape.kind === 'struct') {
         checkFields(shape, value, path, problems);
       } else {
-        for (const name in value) check(shape.values, value[name], path + elementText(fieldElement(name)), problems);
+        for (const name in value) check(shape.values, value[name], { element: fieldElement(name), parent: path }, problems);
       }
       return;
     case 'any':
@@ -59,10 +64,10 @@ function check(shape: Shape, value: unknown, path: string, problems: Problem[]):
 }
 
 /** As upstream, stops at the first field that is not known. */
-function checkFields(shape: StructShape, value: Fields, path: string, problems: Problem[]): void {
+function checkFields(shape: StructShape, value: Fields, path: Path, problems: Problem[]): void {
   for (const name in value) {
     const field = fieldOf(shape, name);
-    const fieldPath = path + elementText(fieldElement(name));
+    const fieldPath = { element: field?.element ?? fieldElement(name), parent: path };
     if (field === undefined) {
       problems.push({ path: fieldPath, text: 'field not declared in schema' });
       return;
@@ -74,7 +79,7 @@ function checkFields(shape: StructShape, value: Fields, path: string, problems: 
 function checkItems(
   shape: ListShape | SetShape | ArrayShape,
   list: readonly unknown[],
-  path: string,
+  path: Path,
   problems: Problem[],
 ): void {
   const seen = new Set<string>();
@@ -90,11 +95,11 @@ function checkItems(
       if (seen.has(element)) problems.push({ path, text: `duplicate entries for key ${elementText(element)}` });
       seen.add(element);
     }
-    check(shape.items, item, path + elementText(element), problems);
+    check(shape.items, item, { element, parent: path }, problems);
   }
 }
 
-function checkScalar({ scalar }: ScalarShape, value: unknown, path: string, problems: Problem[]): void {
+function checkScalar({ scalar }: ScalarShape, value: unknown, path: Path, problems: Problem[]): void {
   if (value === null) return;
   const type = typeof value;
   switch (scalar) {

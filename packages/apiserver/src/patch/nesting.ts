@@ -1,4 +1,4 @@
-import type { Json } from '@wherry/formats';
+import { isList, type Json } from '@wherry/formats';
 
 /**
  * Maximum nesting of a body or a patched object. Go allows 10,000, but JSON.stringify would overflow the stack first.
@@ -9,7 +9,9 @@ export const NESTING_MAX = 1_000;
 export function isNestedTooDeeply(value: Json, limit = NESTING_MAX): boolean {
   if (typeof value !== 'object' || value === null) return false;
   if (limit === 0) return true;
-  for (const child of Array.isArray(value) ? value : Object.values(value)) {
+  if (isList(value)) return value.some((item) => isNestedTooDeeply(item, limit - 1));
+  for (const name in value) {
+    const child = value[name];
     if (typeof child === 'object' && isNestedTooDeeply(child, limit - 1)) return true;
   }
   return false;

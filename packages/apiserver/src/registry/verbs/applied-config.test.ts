@@ -4,7 +4,7 @@ import { plainJson } from './applied-config.ts';
 
 describe('plainJson', () => {
   it.each([
-    '{"a":{"b":[1,-2,true,null,"yes","1.5"],"<<":{"c":{}}},"image":"web:1.42.0","time":"2026-01-05"}',
+    '{"a":{"b":[1,-2,1.0,1e3,1E+2,true,null,"yes","1.5"],"<<":{"c":{}}},"image":"web:1.42.0","time":"2026-01-05"}',
     '{\n  "a": "\\u00e9\\n\\"\\\\\\/\\b\\f",\n  "__proto__": []\n}',
   ])('reads %s as the YAML parser does', (text) => {
     expect(JSON.stringify(plainJson(text))).toBe(JSON.stringify(readYaml(text).value));

@@ -14,7 +14,6 @@ import { BODY_BYTES_MAX, checkNesting } from '../../codecs/body.ts';
 import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
 import { problemsOf } from '../../managedfields/validate.ts';
 import type { Fields } from '../../managedfields/values.ts';
-import { isNestedTooDeeply } from '../../patch/nesting.ts';
 import { type ExpectedKind, warningsOf } from '../../resources/decode.ts';
 import type { RequestContext } from '../context.ts';
 import type { WriteOptions } from '../options.ts';
@@ -75,8 +74,6 @@ function readPatchText(bytes: Buffer): { readonly value: Json; readonly duplicat
   }
 }
 
-/** JSON that YAML may read differently: other characters than ASCII, surrogates, a key apart from its colon, odd numbers. */
-const unlikeYaml = /[^\n -~]|\\u[dD]|"\s+:|(?:":|[,[])\s*(?:-0|-?\d+[.eE]|-?\d{16})/;
 const PLAIN_DEPTH_MAX = 100;
 
 /**
@@ -84,14 +81,22 @@ const PLAIN_DEPTH_MAX = 100;
  * @returns undefined unless both give the same value and no warning
  */
 export function plainJson(text: string): Json | undefined {
-  if (text[0] !== '{' || unlikeYaml.test(text)) return undefined;
+  // YAML refuses some characters, escaped surrogates, and a line break between a key and its colon.
+  if (text[0] !== '{' || /[^\n -~]/.test(text) || /\\u[dD]/.test(text) || /\n *:/.test(text)) return undefined;
   try {
     const value: Json = JSON.parse(text);
-    return isNestedTooDeeply(value, PLAIN_DEPTH_MAX) || strictJsonProblems(text).length > 0 ? undefined : value;
+    return isPlain(value, PLAIN_DEPTH_MAX) && strictJsonProblems(text).length === 0 ? value : undefined;
   } catch {
     // YAML's flow style, or an error that the YAML parser has to word.
     return undefined;
   }
+}
+
+/** Whether all numbers are exact integers, and the nesting is within the limit. */
+function isPlain(value: unknown, depthMax: number): boolean {
+  if (typeof value === 'number') return Number.isSafeInteger(value) && !Object.is(value, -0);
+  if (typeof value !== 'object' || value === null) return true;
+  return depthMax > 0 && Object.values(value).every((child) => isPlain(child, depthMax - 1));
 }
 
 /** @throws StatusError BadRequest */
