@@ -133,14 +133,17 @@ const structs = new WeakMap<ObjectNode, StructShape>();
 
 /** The shape of a kind, with its identity and system metadata untracked. */
 export function shapeOfKind(node: ObjectNode): StructShape {
-  return getOrInsert(roots, node, () =>
-    new LazyStruct(node, (field) => {
-      if (field.name === 'apiVersion' || field.name === 'kind') return { untracked: true };
-      const { node: inner } = field;
-      return field.name === 'metadata' && inner.type === 'object' && inner.definition === objectMeta
-        ? { shape: new LazyStruct(inner, ({ name }) => ({ untracked: untrackedMetadata.has(name) })) }
-        : {};
-    }),
+  return getOrInsert(
+    roots,
+    node,
+    () =>
+      new LazyStruct(node, (field) => {
+        if (field.name === 'apiVersion' || field.name === 'kind') return { untracked: true };
+        const { node: inner } = field;
+        return field.name === 'metadata' && inner.type === 'object' && inner.definition === objectMeta
+          ? { shape: new LazyStruct(inner, ({ name }) => ({ untracked: untrackedMetadata.has(name) })) }
+          : {};
+      }),
   );
 }
 

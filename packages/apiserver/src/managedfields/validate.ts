@@ -49,7 +49,8 @@ function check(shape: Shape, value: unknown, path: Path, problems: Problem[]): v
       } else if (shape.kind === 'struct') {
         checkFields(shape, value, path, problems);
       } else {
-        for (const name in value) check(shape.values, value[name], { element: fieldElement(name), parent: path }, problems);
+        for (const name in value)
+          check(shape.values, value[name], { element: fieldElement(name), parent: path }, problems);
       }
       return;
     case 'any':

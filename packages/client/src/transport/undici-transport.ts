@@ -2,9 +2,9 @@ import { createSecureContext } from 'node:tls';
 import type { FaultInjector } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import type { Agent } from 'undici';
-import { RequestPool } from './request-pool.ts';
 import type { SharedConnections, TlsOptions } from './shared-connections.ts';
 import type { Transport } from './transport.ts';
+import { requestWhole } from './whole-request.ts';
 
 export interface ServerConnection {
   /** For example `https://127.0.0.1:6443`. */
@@ -36,13 +36,12 @@ const KEEP_ALIVE_MS = 30_000;
 
 /**
  * Sends requests over HTTP/1.1 with keep-alive. Watches and informers' lists share an HTTP/2 connection if the server
- * supports it. undici carries the other streams, and is loaded with the first: most daemons have none.
+ * supports it. Each is loaded with its first request.
  */
 export function undiciTransport(connection: ServerConnection, responseTimeoutMs = HEADERS_TIMEOUT_MS): Transport {
   const { faults } = connection;
   const tls = tlsOptions(connection);
   const options = {
-    server: connection.server,
     tls,
     faults,
     connectionsMax: connection.connectionsMax ?? CONNECTIONS_MAX,
@@ -50,7 +49,6 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     responseTimeoutMs,
     keepAliveMs: KEEP_ALIVE_MS,
   };
-  let pool: RequestPool | undefined;
   let agent: Promise<Agent> | undefined;
   let isClosed = false;
   let shared: Promise<SharedConnections> | undefined;
@@ -78,27 +76,15 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
         if (response !== undefined) return response;
       }
       if (isClosed) throw new Error('The client is closed');
-      if (request.whole === true) {
-        pool ??= new RequestPool(options);
-        return pool.request(request, headers);
-      }
-      agent ??= import('./stream-agent.ts').then(({ streamAgent }) => streamAgent(options));
-      const origin = connection.server;
-      const response = await (await agent).request({
-        origin,
-        method,
-        path,
-        headers,
-        body: body ?? null,
-        signal: signal ?? null,
-        // By default undici closes the connection after a DELETE with a body, which costs a TLS handshake.
-        reset: false,
-      });
+      agent ??= import('./agent.ts').then(({ createAgent }) => createAgent(options));
+      // By default undici closes the connection after a DELETE with a body, which costs a TLS handshake.
+      const sent = { origin: connection.server, method, path, headers, body: body ?? null, reset: false };
+      if (request.whole === true) return requestWhole(await agent, { ...sent, bodyTimeout: responseTimeoutMs }, signal);
+      const response = await (await agent).request({ ...sent, signal: signal ?? null });
       return { status: response.statusCode, headers: response.headers, body: response.body };
     },
     async close() {
       isClosed = true;
-      pool?.close();
       (await shared)?.close();
       await (await agent)?.destroy();
     },

@@ -1,11 +1,23 @@
 import { connect } from 'node:tls';
 import type { FaultInjector } from '@wherry/daemon';
 import { Agent, type buildConnector } from 'undici';
-import type { RequestPoolOptions } from './request-pool.ts';
+import type { TlsOptions } from './shared-connections.ts';
 import { connectionError } from './transport.ts';
 
-/** undici's connection pool, for responses that are streams. */
-export function streamAgent(options: RequestPoolOptions): Agent {
+interface AgentOptions {
+  readonly tls: TlsOptions;
+  readonly faults: FaultInjector | undefined;
+  /** Further requests wait for a free connection, in order. */
+  readonly connectionsMax: number;
+  readonly connectTimeoutMs: number;
+  /** How long the server may take for a response's headers. */
+  readonly responseTimeoutMs: number;
+  /** How long an unused connection is kept. */
+  readonly keepAliveMs: number;
+}
+
+/** undici's pool of HTTP/1.1 connections. */
+export function createAgent(options: AgentOptions): Agent {
   const { tls, faults, connectTimeoutMs } = options;
   return new Agent({
     connections: options.connectionsMax,
@@ -23,7 +35,7 @@ export function streamAgent(options: RequestPoolOptions): Agent {
 
 /** Replaces undici's connector with one whose sockets are subject to injected link faults. */
 function faultInjectingConnector(
-  { tls, connectTimeoutMs }: RequestPoolOptions,
+  { tls, connectTimeoutMs }: AgentOptions,
   faults: FaultInjector,
 ): buildConnector.connector {
   return ({ hostname, port }, done) => {
