@@ -19,6 +19,7 @@ export {
   parseFlags,
   type StringFlag,
 } from './flags/flags.ts';
+export { endOfTurn } from './host/end-of-turn.ts';
 export { createLogger } from './host/pino-logger.ts';
 export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';
 export { systemClock } from './host/system-clock.ts';

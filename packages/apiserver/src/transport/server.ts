@@ -8,7 +8,7 @@ import {
 } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type Clock, closerOf, type Logger } from '@wherry/daemon';
+import { type Clock, closerOf, endOfTurn, type Logger } from '@wherry/daemon';
 import type { Handle } from '../request/exchange.ts';
 import { createApp } from './app.ts';
 import { serveHttp2 } from './http2.ts';
@@ -54,8 +54,10 @@ export class HttpServer {
     this.close = close;
   }
 
-  static async listen(options: ServerOptions): Promise<HttpServer> {
-    const { handle, logger } = options;
+  static async listen(given: ServerOptions): Promise<HttpServer> {
+    const handle: Handle = (request, signal) => endOfTurn().then(() => given.handle(request, signal));
+    const options = { ...given, handle };
+    const { logger } = options;
     const drain = new AbortController();
     const sender = new ResponseSender(options.clock, drain.signal);
     // The HTTP/2 server takes these as properties only, though they are options of Node's HTTP/1.

@@ -1,3 +1,4 @@
+import { endOfTurn } from '@wherry/daemon';
 import type { Dispatcher } from 'undici';
 import { type ApiResponse, BODY_BYTES_MAX, BODY_TOO_LARGE, WholeBody } from './transport.ts';
 
@@ -39,7 +40,7 @@ export function requestWhole(
       },
       onResponseEnd() {
         signal?.removeEventListener('abort', abort);
-        resolve({ status, headers, body: new WholeBody(Buffer.concat(parts)) });
+        resolve(endOfTurn().then(() => ({ status, headers, body: new WholeBody(Buffer.concat(parts)) })));
       },
       onResponseError(_, error) {
         signal?.removeEventListener('abort', abort);
