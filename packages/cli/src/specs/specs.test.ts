@@ -152,6 +152,7 @@ test('the metrics-server runs if there are nodes, and scrapes large clusters les
   expect(found({ nodes: 0 })).toBeUndefined();
   const ports = { ...config.ports, hollowProcess: 20_500 };
   expect(found({ nodes: 0, hollowNodes: 101, ports })?.flags).toContain('--metric-resolution=60s');
+  expect(found({ nodes: 0, hollowNodes: 5_000, ports })?.flags).toContain('--metric-resolution=300s');
   const { subnet: _, ...bare } = config;
   const alone = { ...host, address: undefined };
   expect(

@@ -148,6 +148,8 @@ function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[
  * handshake.
  */
 const FAST_SCRAPE_NODES_MAX = 100;
+/** A scrape costs 7 ms of CPU, mostly for its TLS handshake, so this many take an eighth of a core. */
+const SCRAPES_PER_MINUTE_MAX = 1_000;
 
 /** Runs only if the cluster has nodes. */
 function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
@@ -168,7 +170,9 @@ function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostI
         `--secure-port=${port}`,
         `--tls-cert-file=${file('metrics-server.crt')}`,
         `--tls-private-key-file=${file('metrics-server.key')}`,
-        ...(nodes > FAST_SCRAPE_NODES_MAX ? ['--metric-resolution=60s'] : timings[config.profile].metricsServer),
+        ...(nodes > FAST_SCRAPE_NODES_MAX
+          ? [`--metric-resolution=${60 * Math.ceil(nodes / SCRAPES_PER_MINUTE_MAX)}s`]
+          : timings[config.profile].metricsServer),
       ],
       files: [kubeconfig, file('metrics-server.crt')],
       addresses: [`${address}:${port}`],
