@@ -55,7 +55,11 @@ export class ResourceCache {
   readonly pagedLists: PagedLists;
   readonly watchers = new Set<CacheWatcher>();
   readonly #namespaces = new Map<string, SortedEntries>();
-  readonly #pendingWrites = new Map<string, PendingWrite>();
+  /**
+   * In cells that are emptied afterwards, because the tables that a Map has outgrown keep their values until a full
+   * collection.
+   */
+  readonly #pendingWrites = new Map<string, { write: PendingWrite | undefined }>();
   /** Why a stored object cannot be decrypted, by key. It has no entry. */
   readonly #unreadable = new Map<string, string>();
   readonly #listeners: ((event: ChangeEvent) => void)[] = [];
@@ -207,15 +211,16 @@ export class ResourceCache {
   /** Registers a write. Its `entry` is set by the store's response or by the watch event, whichever arrives first. */
   beginWrite(key: string, stored: Buffer, object: ApiObject): PendingWrite {
     const pending: PendingWrite = { key, stored, object, entry: undefined };
-    this.#pendingWrites.set(key, pending);
+    this.#pendingWrites.set(key, { write: pending });
     return pending;
   }
 
-  /** Forgets a write that failed. */
-  abandonWrite(pending: PendingWrite): void {
-    if (this.#pendingWrites.get(pending.key) === pending) {
-      this.#pendingWrites.delete(pending.key);
-    }
+  /** Forgets a write that failed, or whose watch event has arrived. */
+  forgetWrite(pending: PendingWrite): void {
+    const cell = this.#pendingWrites.get(pending.key);
+    if (cell?.write !== pending) return;
+    cell.write = undefined;
+    this.#pendingWrites.delete(pending.key);
   }
 
   /** The entry of a write that the store acknowledged. */
@@ -256,9 +261,9 @@ export class ResourceCache {
   }
 
   #makeEntry(key: string, stored: Buffer, revision: number): Entry {
-    const pending = this.#pendingWrites.get(key);
+    const pending = this.#pendingWrites.get(key)?.write;
     if (pending?.stored.equals(stored)) {
-      this.#pendingWrites.delete(key);
+      this.forgetWrite(pending);
       return this.commitWrite(pending, revision);
     }
     return this.decode({ key, value: stored, revision });

@@ -226,10 +226,10 @@ export class ObjectStore {
       const outcome = await (revision === undefined
         ? this.#storage.create(key, stored, ttl(storedKind))
         : this.#storage.update(key, stored, revision, ttl(storedKind)));
-      if (!outcome.done) storedKind.cache.abandonWrite(pending);
+      if (!outcome.done) storedKind.cache.forgetWrite(pending);
       return outcome;
     } catch (error) {
-      storedKind.cache.abandonWrite(pending);
+      storedKind.cache.forgetWrite(pending);
       throw toStatusError(error, `write of ${storedKind.resource} ${key}`);
     }
   }
