@@ -8,7 +8,10 @@ it.each([
 ])("is written as prom-client's %s", async (type, Metric) => {
   const [ours, theirs] = [new Registry(), new Registry()];
   const quick = new QuickCounter(ours, 'things', 'Things.', type);
-  for (const metric of [quick, new Metric({ name: 'things', help: 'Things.', labelNames: ['a'], registers: [theirs] })]) {
+  for (const metric of [
+    quick,
+    new Metric({ name: 'things', help: 'Things.', labelNames: ['a'], registers: [theirs] }),
+  ]) {
     metric.labels({ a: 'unused' });
     metric.labels({ a: '"x"' }).inc();
     metric.labels({ a: '"x"' }).inc(2);
