@@ -12,6 +12,7 @@ runDaemon({
   flags,
   featureGates: ['APIResponseCompression', 'WatchList'],
   faultKinds: ['cache', 'watch', 'field'],
+  cachesPods: 'serving',
   start: async (values, host) => {
     const client = await storeClient(values, host);
     await startApiserver({

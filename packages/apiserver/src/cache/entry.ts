@@ -5,6 +5,7 @@ import type { CachedMessage } from './protobuf-messages.ts';
 /** The labels and fields that selectors match, extracted once per revision. */
 export interface Attributes {
   readonly labels: Readonly<Record<string, string>>;
+  /** Without empty ones, and without name and namespace, which the entry has. */
   readonly fields: Readonly<Record<string, string>>;
 }
 

@@ -23,10 +23,12 @@ export function selectionOf(
   const selectsAll = labels === undefined && fields.length === 0;
   // The cache holds the fields of the storage version, so objects must be converted for any other.
   const converter = fields.some(({ field }) => !field.startsWith('metadata.')) ? kind.custom?.converter : undefined;
-  const fieldOf = (entry: Entry, field: string): string =>
-    (converter && kind.strategy.fieldSelectors?.[field]?.(converter.read(entry))) ??
-    entry.attributes.fields[field] ??
-    '';
+  const fieldOf = (entry: Entry, field: string): string => {
+    if (field === 'metadata.name') return entry.name;
+    if (field === 'metadata.namespace') return entry.namespace;
+    const converted = converter && kind.strategy.fieldSelectors?.[field]?.(converter.read(entry));
+    return converted ?? entry.attributes.fields[field] ?? '';
+  };
   const matches = selectsAll
     ? () => true
     : (entry: Entry) =>

@@ -221,7 +221,7 @@ export class KindTable {
       prefix: `${REGISTRY_PREFIX}${storagePath(resource)}/`,
       namespaced: resource.namespaced,
       encoding: encodingOf(resource.kind, groupVersion(resource)),
-      attributesOf: attributeExtractor(strategy, resource.namespaced),
+      attributesOf: attributeExtractor(strategy),
     });
     const storedKind: StoredKind = {
       group: resource.group,
@@ -249,21 +249,17 @@ function byDiscoveryOrder(left: ServedResource, right: ServedResource): number {
   );
 }
 
-export function attributeExtractor(
-  { fieldSelectors = {} }: Pick<Strategy, 'fieldSelectors'>,
-  namespaced: boolean,
-): (object: ApiObject) => Attributes {
+export function attributeExtractor({
+  fieldSelectors = {},
+}: Pick<Strategy, 'fieldSelectors'>): (object: ApiObject) => Attributes {
   const selectable = Object.entries(fieldSelectors);
   return (object) => {
-    const metadata = object.metadata ?? {};
-    const fields: Record<string, string> = { 'metadata.name': metadata.name ?? '' };
-    if (namespaced) {
-      fields['metadata.namespace'] = metadata.namespace ?? '';
-    }
+    const fields: Record<string, string> = {};
     for (const [name, read] of selectable) {
-      fields[name] = read(object);
+      const value = read(object);
+      if (value !== '') fields[name] = value;
     }
-    return { labels: metadata.labels ?? noLabels, fields };
+    return { labels: object.metadata?.labels ?? noLabels, fields };
   };
 }
 

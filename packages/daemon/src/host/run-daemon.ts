@@ -47,8 +47,8 @@ export interface Daemon<S extends FlagSpec> extends Configurable {
   readonly flags: S;
   /** The fault kinds that it supports in addition to `link` and `clock`. */
   readonly faultKinds?: readonly FaultKind[];
-  /** It keeps every pod of the cluster in memory, so its heap may get large. */
-  readonly cachesPods?: boolean;
+  /** It keeps every pod of the cluster in memory, so its heap may get large. With `serving`, requests wait during its pauses. */
+  readonly cachesPods?: true | 'serving';
   /** Checks what the flags' kinds cannot, also for `--check-flags`. @returns warnings @throws Error */
   check?(flags: FlagValues<S>, disabledGates: ReadonlySet<string> | undefined): readonly string[];
   start(flags: FlagValues<S>, host: Host): Promise<void>;
@@ -138,8 +138,8 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, read: () => Configured<S & t
   const host: Host = { clock, random: systemRandom, logger, metrics, faults, disabledGates, scope, exit, restart };
   runningHost = host;
   leaveWebAssemblyUnoptimized();
-  collectWhenIdle(collectGarbage, daemon.cachesPods);
-  if (daemon.cachesPods === true) limitHeapGrowth();
+  collectWhenIdle(collectGarbage, daemon.cachesPods === true);
+  if (daemon.cachesPods !== undefined) limitHeapGrowth();
   // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
   daemon.start(flags, host).catch((error: unknown) => {

@@ -66,7 +66,7 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
     prefix: `${REGISTRY_PREFIX}${group}/${names.plural}/`,
     namespaced,
     encoding: storage.encoding,
-    attributesOf: attributeExtractor({ fieldSelectors }, namespaced),
+    attributesOf: attributeExtractor({ fieldSelectors }),
     ...(convert === undefined
       ? { normalize: (object) => normalized(storage, object) }
       : {
