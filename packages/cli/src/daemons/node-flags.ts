@@ -17,7 +17,7 @@ const semiSpaceMegabytes: Readonly<Record<ProgramKind, number>> = {
   ingress: 8,
   'vertical-pod-autoscaler': 4,
   kubelet: 4,
-  'hollow-nodes': 16,
+  'hollow-nodes': 48,
   proxy: 4,
   balancer: 4,
 };

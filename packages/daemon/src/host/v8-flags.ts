@@ -28,16 +28,24 @@ export function leaveWebAssemblyUnoptimized(): void {
   changeFlags('--no-wasm-tier-up --no-wasm-dynamic-tiering', '--wasm-tier-up --wasm-dynamic-tiering');
 }
 
-/** Smaller heaps are left to V8: a small cluster gains nothing from more frequent collections. */
-const LARGE_HEAP_BYTES = 48 << 20;
+/**
+ * By how much a heap may grow between full collections, from which size on; V8 allows up to 300 %. A small cluster gains
+ * nothing from more collections, and a very large one is short of CPU rather than memory.
+ */
+const HEAP_GROWTH = [
+  { fromBytes: 48 << 20, percent: 50 },
+  { fromBytes: 192 << 20, percent: 100 },
+] as const;
 const HEAP_CHECK_MS = 3_000;
 
-/** V8 lets a heap grow to four times its live objects between full collections. This allows a large one 1.5 times. */
 export function limitHeapGrowth(): void {
+  const steps = [...HEAP_GROWTH];
   const timer = setInterval(() => {
-    if (process.memoryUsage().heapUsed < LARGE_HEAP_BYTES) return;
-    clearInterval(timer);
-    changeFlags('--heap-growing-percent=50', '--heap-growing-percent=0');
+    const [next] = steps;
+    if (next === undefined) return clearInterval(timer);
+    if (process.memoryUsage().heapUsed < next.fromBytes) return;
+    steps.shift();
+    changeFlags(`--heap-growing-percent=${next.percent}`, '--heap-growing-percent=0');
   }, HEAP_CHECK_MS).unref();
 }
 
