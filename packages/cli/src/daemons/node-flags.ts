@@ -4,7 +4,8 @@ import { type DaemonKind, type ProgramKind, programOf } from '../state/daemon-sp
  * V8's semi-space size in MB. By default it grows under load and never shrinks: after 20,000 requests an API client
  * held 140 MB of heap for 25 MB of objects. With 4 MB it held 30 MB, for a tenth more CPU per request. The API server
  * gets more, because frequent collections would cost it throughput. The store's garbage is mostly Buffers, which wait for
- * a collection: with 16 MB it took 50 MB more and no less CPU.
+ * a collection: with 16 MB it took 50 MB more and no less CPU. The hollow nodes get most, so that their requests end
+ * before a second collection moves them to the old generation.
  */
 const semiSpaceMegabytes: Readonly<Record<ProgramKind, number>> = {
   store: 4,
