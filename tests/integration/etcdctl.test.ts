@@ -7,7 +7,7 @@ import { Etcdctl } from '../harness/etcdctl.ts';
 import { eventually } from '../harness/eventually.ts';
 import { RealEtcd } from '../harness/real-etcd.ts';
 import { type Finished, succeed } from '../harness/run.ts';
-import { StoreProcesses } from '../harness/store-processes.ts';
+import { freePorts, StoreProcesses } from '../harness/store-processes.ts';
 
 /** Debian's unmodified etcdctl against Wherry's store, and together with Debian's etcd. */
 
@@ -440,6 +440,26 @@ describe('etcdctl with three members', () => {
     await eventually('it is back', () => ctl.lines('endpoint', 'health'), fast);
     await watch.stop();
     await keeping.stop();
+  });
+
+  it('saves a backup with every acknowledged write while the first member is down or behind', async () => {
+    const { ETCDCTL_CACERT: ca, ETCDCTL_CERT: cert, ETCDCTL_KEY: key } = ctl.environment;
+    const save = (...indexes: readonly number[]) => {
+      const connection = { ca, cert, key, endpoints: indexes.map((index) => store.members[index]?.clientUrl) };
+      return operate<{ revision: number }>({ kind: 'snapshotSave', connection, file: join(folder, 'three.db') });
+    };
+    await store.stop(0, 'SIGKILL');
+    const others = await Etcdctl.of(store, 1, 2);
+    const { revision } = (await eventually('the others go on', () => others.json<Range>('put', '/b', '1'), fast))
+      .header;
+    expect(await save(0, 1, 2)).toMatchObject({ revision, mayBeStale: false });
+
+    // The leader cannot reach it at this port, so it stays behind.
+    store.start(0, `--listen-peer-urls=https://127.0.0.1:${(await freePorts(1))[0]}`);
+    const behind = await eventually('it answers', () => save(0), fast);
+    expect(behind).toMatchObject({ mayBeStale: true });
+    expect(behind.revision).toBeLessThan(revision);
+    expect(await save(0, 1, 2)).toMatchObject({ revision, mayBeStale: false });
   });
 });
 

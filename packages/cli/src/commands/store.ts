@@ -83,7 +83,7 @@ const defineRecover: CommandDefinition = (group, context) => {
 const defineSnapshot: CommandDefinition = (group, context) => {
   const snapshot = group.command('snapshot').description("save and restore backups, in etcd's own format");
   withStoreConnection(snapshot.command('save <file>'))
-    .description("save a member's state in a file")
+    .description("save the store's state in a file")
     .action(async (file: string, flags: ConnectionFlags) =>
       (await import('../store/actions.ts')).saveSnapshot(context, flags, file),
     );

@@ -166,10 +166,20 @@ function showMembers(context: Context, { members }: Members): void {
   context.terminal.out(table(['ID', 'NAME', 'STATUS', 'ROLE', 'PEER URLS', 'CLIENT URLS'], rows));
 }
 
+interface SavedSnapshot {
+  readonly revision: number;
+  readonly sizeBytes: number;
+  readonly mayBeStale: boolean;
+}
+
 export async function saveSnapshot(context: Context, flags: ConnectionFlags, file: string): Promise<void> {
   const request = { kind: 'snapshotSave', file: resolve(file) };
-  const saved = await operateOnStore<{ revision: number; sizeBytes: number }>(context, flags, request);
+  const saved = await operateOnStore<SavedSnapshot>(context, flags, request);
   context.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
+  if (saved.mayBeStale)
+    context.terminal.err(
+      'Warning: no majority of the store confirmed this revision: the backup may lack recent writes',
+    );
   const keys =
     flags.endpoints === undefined ? encryptionConfigInForce(clusterLayout(context.home, flags.name)) : undefined;
   if (keys !== undefined)

@@ -18,7 +18,7 @@ import {
   nothing,
 } from '../etcd/protocol/codecs.ts';
 import { storeErrors } from '../schema/errors.ts';
-import { compactRequest, compactResponse } from '../schema/kv-codecs.ts';
+import { compactRequest, compactResponse, rangeRequest, rangeResponse } from '../schema/kv-codecs.ts';
 import type { MemberId } from '../schema/messages.ts';
 import type { OperationOf } from './operations.ts';
 
@@ -75,9 +75,28 @@ export async function alarms(client: GrpcChannel, disarm: boolean): Promise<obje
 
 /** Compacts physically. @param wanted defaults to the current revision */
 export async function compact(client: GrpcChannel, wanted: number | undefined): Promise<object> {
-  const revision = wanted ?? (await client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse)).revision;
+  const revision = wanted ?? (await clusterRevision(client));
   await client.unary('KV/Compact', compactRequest, { revision, physical: true }, compactResponse);
   return { revision };
+}
+
+/** A linearizable read: it returns once this member has applied every acknowledged write, which needs a majority. */
+export async function clusterRevision(client: GrpcChannel, signal?: AbortSignal): Promise<number> {
+  return (await client.unary('KV/Range', rangeRequest, { key: '/', countOnly: true }, rangeResponse, signal)).revision;
+}
+
+/** The leader of the newest term or, without a leader, the member with the highest revision. */
+export async function mostCurrentMember(clients: readonly GrpcChannel[]): Promise<GrpcChannel> {
+  const { members } = await statusOfAll(clients);
+  const answered = members.flatMap((member) => ('error' in member ? [] : [member]));
+  const [best] = [
+    ...answered.filter(({ leader }) => leader).sort((a, b) => b.raftTerm - a.raftTerm),
+    ...answered.sort((a, b) => b.revision - a.revision),
+  ];
+  const client = clients.find(({ url }) => url === best?.endpoint);
+  if (client !== undefined) return client;
+  const errors = members.flatMap((member) => ('error' in member ? [member.error] : []));
+  throw new Error(`No member of the store answers: ${errors.join('; ')}`);
 }
 
 /** The status that each endpoint reports. */

@@ -2,18 +2,13 @@ import type { GrpcChannel } from '../etcd/client/channel.ts';
 import { prefixEnd } from '../schema/keys.ts';
 import { rangeRequest, rangeResponse } from '../schema/kv-codecs.ts';
 import type { Bytes, RangeResponse } from '../schema/messages.ts';
-import { statusOfAll } from './cluster-operations.ts';
+import { mostCurrentMember } from './cluster-operations.ts';
 
 const PAGE_KEYS = 1_000;
 
-/** Reads the values below a prefix, as text, at one revision. It asks the newest leader, whose history is the cluster's. */
+/** Reads the values below a prefix, as text, at one revision. */
 export async function readPrefix(clients: readonly GrpcChannel[], prefix: string): Promise<object> {
-  const { members } = await statusOfAll(clients);
-  const [best] = members
-    .flatMap((member) => ('error' in member ? [] : [member]))
-    .sort((a, b) => Number(b.leader) - Number(a.leader) || b.raftTerm - a.raftTerm);
-  const client = clients.find(({ url }) => url === best?.endpoint);
-  if (client === undefined) throw new Error('no member of the store answers');
+  const client = await mostCurrentMember(clients);
   const values: { readonly value: string; readonly modRevision: number }[] = [];
   let key: Bytes = prefix;
   for (let revision = 0; ; ) {

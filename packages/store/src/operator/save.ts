@@ -2,14 +2,36 @@ import { createHash } from 'node:crypto';
 import { open, rename, rm } from 'node:fs/promises';
 import { ByteReader } from '@wherry/formats';
 import { CHECKSUM_BYTES } from '../etcd/bolt/backup.ts';
-import type { GrpcChannel } from '../etcd/client/channel.ts';
+import { CallFailed, type GrpcChannel } from '../etcd/client/channel.ts';
 import { nothing, snapshotResponse } from '../etcd/protocol/codecs.ts';
 import { BackupFile } from './backup-file.ts';
+import { clusterRevision, mostCurrentMember } from './cluster-operations.ts';
 
-/** Saves a member's snapshot. It is written to a temporary file, which is renamed once verified and durable. */
+const CATCH_UP_MS_MAX = 5_000;
+
+/**
+ * Saves a snapshot that has every acknowledged write. A member serves its snapshot from local state, so a linearizable
+ * read comes first. If that fails, as without a majority, the backup is still saved, with `mayBeStale`.
+ */
 export async function saveSnapshot(clients: readonly GrpcChannel[], file: string): Promise<object> {
-  const [client] = clients;
-  if (client === undefined) throw new Error('Cannot save a snapshot: no endpoint is given');
+  const client = await mostCurrentMember(clients);
+  const mayBeStale = !(await catchesUp(client));
+  return { ...(await download(client, file)), mayBeStale };
+}
+
+async function catchesUp(client: GrpcChannel): Promise<boolean> {
+  const timeout = AbortSignal.timeout(CATCH_UP_MS_MAX);
+  try {
+    await clusterRevision(client, timeout);
+    return true;
+  } catch (error) {
+    if (error instanceof CallFailed || timeout.aborted) return false;
+    throw error;
+  }
+}
+
+/** Writes a temporary file, which is renamed once verified and durable. */
+async function download(client: GrpcChannel, file: string): Promise<object> {
   const draft = `${file}.part`;
   const handle = await open(draft, 'w', 0o600);
   try {
