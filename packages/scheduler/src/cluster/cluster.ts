@@ -125,6 +125,7 @@ export class Cluster implements ClusterView {
   #onPlacedPod(pod: Stored<Pod>, nodeName: string, placed: Placed | undefined): void {
     const { queue, logger } = this.#options;
     if (placed !== undefined && placed.nodeName === nodeName && isSamePod(placed.info.pod, pod)) {
+      placed.info.pod = pod;
       if (!placed.assumed) return;
       this.#placed.set(placed.info.key, { info: placed.info, nodeName, assumed: false });
       queue.remove(placed.info.key);
@@ -153,9 +154,12 @@ export class Cluster implements ClusterView {
     const { queue, clock, wake } = this.#options;
     // The pod is assumed, so this update predates its binding. A new pod with the same name is handled normally.
     if (placed !== undefined && placed.info.uid === pod.metadata.uid) return;
-    // Ignore updates that do not affect scheduling, such as the scheduler's own PodScheduled condition.
+    // Some updates do not affect scheduling, such as the scheduler's own PodScheduled condition.
     if (previous !== undefined && isSamePod(previous, pod) && this.#isResponsibleFor(previous)) {
-      if (previous.status?.nominatedNodeName === pod.status?.nominatedNodeName) return;
+      if (previous.status?.nominatedNodeName === pod.status?.nominatedNodeName) {
+        queue.refresh(objectKey(pod), pod);
+        return;
+      }
     }
     const info = newPodInfo(pod);
     const nominatedNode = pod.status?.nominatedNodeName ?? '';

@@ -43,7 +43,8 @@ export interface PodAffinities {
 
 /** A pod's scheduling data, computed once for each version. CPU is in millicores, other resources in base units. */
 export interface PodInfo {
-  readonly pod: Stored<Pod>;
+  /** Replaced by newer versions that give the same data, since their conditions and start time are read too. */
+  pod: Stored<Pod>;
   /** `namespace/name`. */
   readonly key: string;
   readonly uid: string;
@@ -62,7 +63,6 @@ export interface PodInfo {
   readonly tolerations: readonly Toleration[];
   readonly affinity: PodAffinities;
   readonly antiAffinity: PodAffinities;
-  readonly images: readonly string[];
   readonly terminating: boolean;
   readonly controllerUid: string | undefined;
 }
@@ -103,14 +103,13 @@ export function newPodInfo(pod: Stored<Pod>): PodInfo {
     tolerations: spec?.tolerations ?? NO_TOLERATIONS,
     affinity,
     antiAffinity,
-    images: [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map(({ image }) => imageName(image ?? '')),
     terminating: metadata.deletionTimestamp !== undefined,
     controllerUid: controllerOf(metadata)?.uid,
   };
 }
 
 /** Normalizes an image name as nodes list it, by adding `:latest` if it has no tag. */
-export function imageName(image: string): string {
+export function imageName(image = ''): string {
   return image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image;
 }
 

@@ -1,6 +1,7 @@
 // Upstream: pkg/scheduler/framework/plugins/imagelocality/image_locality.go.
 import type { ScorePlugin } from '../framework/plugin.ts';
 import { SCORE_MAX } from '../framework/plugin.ts';
+import { imageName } from '../framework/pod-info.ts';
 
 const MIB = 1024 * 1024;
 /** Below this total size, having the images gives no advantage. */
@@ -13,15 +14,16 @@ const CONTAINER_BYTES_MAX = 1000 * MIB;
  */
 export const imageLocality: ScorePlugin = {
   name: 'ImageLocality',
-  prepare(pod, { table }) {
-    const known = pod.images.filter((image) => table.images.has(image));
+  prepare({ pod: { spec } }, { table }) {
+    const wanted = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map(({ image }) => imageName(image));
+    const known = wanted.filter((image) => table.images.has(image));
     if (known.length === 0) return undefined;
     const totalNodes = table.order.length;
     const values = known.map((image) => {
       const { sizeBytes, nodes } = table.images.get(image) ?? { sizeBytes: 0, nodes: 0 };
       return [image, Math.floor(sizeBytes * (nodes / totalNodes))] as const;
     });
-    const bytesMax = CONTAINER_BYTES_MAX * pod.images.length;
+    const bytesMax = CONTAINER_BYTES_MAX * wanted.length;
     return {
       score(row) {
         const images = table.imagesOf[row];

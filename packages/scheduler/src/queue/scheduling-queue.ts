@@ -91,6 +91,12 @@ export class SchedulingQueue {
     else if (hasChanged) this.#requeue(queued, nowMs);
   }
 
+  /** Takes a newer version of a pod that differs in nothing that affects scheduling. */
+  refresh(key: string, pod: PodInfo['pod']): void {
+    const queued = this.#pods.get(key);
+    if (queued !== undefined) queued.info.pod = pod;
+  }
+
   remove(key: string): void {
     const queued = this.#pods.get(key);
     if (queued === undefined) return;

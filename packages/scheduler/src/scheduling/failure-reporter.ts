@@ -90,8 +90,10 @@ export class FailureReporter {
     const { client, logger } = this.#options;
     const { info, condition, nominatedNodeName } = report;
     const text = `${info.uid} ${condition.reason} ${condition.message} ${nominatedNodeName ?? ''}`;
-    if (this.#written.get(info.key) === text || (nominatedNodeName === undefined && hasCondition(info.pod, condition)))
-      return;
+    // The cached pod may lag behind this process's own writes.
+    const written = this.#written.get(info.key);
+    if (written === text) return;
+    if (written === undefined && nominatedNodeName === undefined && hasCondition(info.pod, condition)) return;
     const status = { conditions: [condition], ...(nominatedNodeName === undefined ? {} : { nominatedNodeName }) };
     try {
       const stored = await client.patch(

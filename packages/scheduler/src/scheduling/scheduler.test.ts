@@ -1,5 +1,5 @@
 import type { Stored } from '@wherry/api';
-import { conflict, type Node, type Pod, type PodDisruptionBudget } from '@wherry/api';
+import { conflict, type Node, type Pod, type PodCondition, type PodDisruptionBudget } from '@wherry/api';
 import { ApiClient, type ApiRequest, type ApiResponse, InformerCache, SeriesRecorder } from '@wherry/client';
 import { createMetrics, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -31,6 +31,7 @@ describe('Scheduler', () => {
   let nodes: InformerCache<Stored<Node>>;
   /** A summary of the requests to the API server. */
   let told: string[];
+  let conditions: PodCondition[];
   let refuseBinding: boolean;
   /** This many requests take effect but lose their response, and the next read gets no response either. */
   let bindingsLost: number;
@@ -49,7 +50,7 @@ describe('Scheduler', () => {
     }
     const body = JSON.parse(String(request.body)) as {
       target?: { name: string };
-      status?: { conditions?: { reason: string; message: string }[]; nominatedNodeName?: string };
+      status?: { conditions?: PodCondition[]; nominatedNodeName?: string };
       reason?: string;
       message?: string;
     };
@@ -58,6 +59,7 @@ describe('Scheduler', () => {
       return { status: 409, headers: {}, body: text(status) };
     }
     const condition = body.status?.conditions?.[0];
+    if (condition !== undefined) conditions.push(condition);
     const nominated = body.status?.nominatedNodeName;
     if (request.path.endsWith('/binding')) told.push(`bind ${request.path.split('/').at(-2)} to ${body.target?.name}`);
     else if (condition !== undefined) told.push(`${condition.reason}: ${condition.message}`);
@@ -76,6 +78,7 @@ describe('Scheduler', () => {
     pods = new InformerCache<Stored<Pod>>({}, (object) => object);
     nodes = new InformerCache<Stored<Node>>({}, (object) => object);
     told = [];
+    conditions = [];
     refuseBinding = false;
     bindingsLost = 0;
     const client = new ApiClient({ request: async (request) => answer(request), close: async () => undefined });
@@ -279,6 +282,35 @@ describe('Scheduler', () => {
     pods.upsert(large('quick'));
     await clock.advance(20);
     expect(told.filter((line) => line.startsWith('bind'))).toEqual(['bind vip to n']);
+  });
+
+  it('keeps the lastTransitionTime while only the message changes, and writes a message that returns', async () => {
+    nodes.upsert(node('n', { allocatable: { cpu: '1' } }));
+    pods.upsert(large('a'));
+    await clock.advance(10);
+    pods.upsert({ ...large('a'), status: { conditions: [...conditions] } });
+    await clock.advance(20_000);
+    nodes.upsert(node('n', { allocatable: { cpu: '3', pods: '0' } }));
+    await clock.advance(20_000);
+    // The cache still shows the first message.
+    nodes.upsert(node('n', { allocatable: { cpu: '1' } }));
+    await clock.advance(360_000);
+    const [first] = conditions;
+    expect(conditions).toEqual([first, { ...first, message: expect.stringContaining('Too many pods') }, first]);
+  });
+
+  it.each([
+    ['a', 'b'],
+    ['b', 'a'],
+  ])('preempts %s, which started after %s, though both got their start time after the binding', async (late, early) => {
+    nodes.upsert(node('n'));
+    const half = (name: string, spec = {}) => pod(name, { requests: { cpu: '2' }, spec });
+    for (const name of ['a', 'b']) pods.upsert(placed(half(name), 'n'));
+    pods.upsert({ ...placed(half(early), 'n'), status: { startTime: '2026-01-01T10:00:00Z' } });
+    pods.upsert({ ...placed(half(late), 'n'), status: { startTime: '2026-01-01T11:00:00Z' } });
+    pods.upsert(half('vip', { priority: 10 }));
+    await clock.advance(10);
+    expect(told.filter((line) => line.startsWith('delete'))).toEqual([`delete ${late}`]);
   });
 
   it('releases the resources of a nominated pod as soon as that pod is gone', async () => {
