@@ -1,6 +1,7 @@
+import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { connect } from 'node:tls';
 import type { FaultInjector } from '@wherry/daemon';
-import { Agent, type buildConnector } from 'undici';
+import { Agent, type buildConnector, type Dispatcher } from 'undici';
 import type { TlsOptions } from './shared-connections.ts';
 import { connectionError } from './transport.ts';
 
@@ -19,7 +20,7 @@ interface AgentOptions {
 /** undici's pool of HTTP/1.1 connections. */
 export function createAgent(options: AgentOptions): Agent {
   const { tls, faults, connectTimeoutMs } = options;
-  return new Agent({
+  return new CheckingAgent({
     connections: options.connectionsMax,
     allowH2: false,
     pipelining: 1,
@@ -31,6 +32,23 @@ export function createAgent(options: AgentOptions): Agent {
         ? { ...tls, timeout: connectTimeoutMs, keepAlive: true, keepAliveInitialDelay: 15_000 }
         : faultInjectingConnector(options, faults),
   });
+}
+
+/** undici 8.11 rejects an invalid request too, but its pool then never uses that connection again. */
+class CheckingAgent extends Agent {
+  override dispatch(request: Dispatcher.DispatchOptions, handler: Dispatcher.DispatchHandler): boolean {
+    const { path, headers } = request;
+    const refuse = (problem: string): never => {
+      throw new Error(`Cannot request ${JSON.stringify(path)}: the path ${problem}`);
+    };
+    if (path[0] !== '/') refuse('does not start with a slash');
+    if (/[^\x21-\xff]/.test(path)) refuse('has a character that must be percent-encoded');
+    for (const [name, value] of Object.entries(headers ?? {})) {
+      validateHeaderName(name);
+      validateHeaderValue(name, String(value));
+    }
+    return super.dispatch(request, handler);
+  }
 }
 
 /** Replaces undici's connector with one whose sockets are subject to injected link faults. */

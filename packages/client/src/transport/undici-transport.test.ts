@@ -66,3 +66,19 @@ test('an abort ends a request whose response is incomplete', async () => {
   stop.abort(new Error('no longer needed'));
   await Promise.all([expect(got).rejects.toThrow('no longer needed'), once(response, 'close')]);
 });
+
+test.each([
+  [{ path: '/a b' }, 'Cannot request "/a b": the path has a character that must be percent-encoded'],
+  [{ path: 'a' }, 'Cannot request "a": the path does not start with a slash'],
+  [{ headers: { authorization: 'Bearer secret\n' } }, 'Invalid character in header content ["authorization"]'],
+  [{ headers: { 'impersonate-group': ['a', '☃'] } }, 'Invalid character in header content ["impersonate-group"]'],
+  [{ headers: { 'a b': 'c' } }, 'Header name must be a valid HTTP token ["a b"]'],
+])('the invalid request %j fails, and leaves its connection to the next', async (invalid, message) => {
+  await transport.close();
+  const { port } = server.address() as AddressInfo;
+  transport = undiciTransport({ server: `http://127.0.0.1:${port}`, connectionsMax: 2 });
+  const fail = () => transport.request({ method: 'GET', path: '/', ...invalid }).catch((error) => error);
+  const failures = [await fail(), await fail()];
+  expect((await transport.request({ method: 'GET', path: '/' })).status).toBe(200);
+  expect(failures).toMatchObject([{ message }, { message }]);
+});
