@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, openSync, rmSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ApiClient, createClient } from '@wherry/client';
 import type { Cluster } from '../../harness/cluster.ts';
@@ -121,6 +121,11 @@ export class ControlPlane implements AsyncDisposable {
       const client = await this.connect();
       await client.request(method, path, body).finally(() => client.close());
     };
-    await eventually(`${method} ${path} of ${this.make}`, attempt, { everyMs: 25 });
+    await eventually(`${method} ${path} of ${this.make}`, attempt, { everyMs: 25 }).catch((cause: unknown) => {
+      // The logs are removed with the cluster.
+      const tail = (daemon: Daemon) => readFileSync(this.#path(`logs/${daemon}.log`), 'utf8').slice(-2_000);
+      const tails = [...this.#running.keys()].map((daemon) => `${daemon}:\n${tail(daemon)}`);
+      throw new Error(`The control plane of ${this.make} does not serve. ${tails.join('\n')}`, { cause });
+    });
   }
 }
