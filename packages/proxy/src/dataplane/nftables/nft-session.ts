@@ -7,6 +7,8 @@ const INTERACTIVE_BYTES_MAX = 64 * 1024;
 const TRANSACTIONS_PER_PROCESS_MAX = 10_000;
 const ANSWER_MS_MAX = 10_000;
 const ERROR_TEXT_MAX = 4_000;
+/** What nft's line editor prints at its start where no terminal descriptions are installed, as in small images. */
+const TERMINAL_WARNING = /^.*\nusing dumb terminal settings\.\n/;
 
 /** nft rejected a transaction. None of its commands took effect. */
 class NftError extends Error {
@@ -111,7 +113,7 @@ export class NftSession {
     if (mark === undefined) return;
     const at = this.#output.indexOf(`\n${mark}\n`);
     if (at === -1) return;
-    const before = this.#output.slice(0, at);
+    const before = this.#output.slice(0, at).replace(TERMINAL_WARNING, '');
     this.#output = this.#output.slice(at + mark.length + 2);
     this.#hasAnswered = true;
     // The last error is the marker's; from nft 1.1 on it has two lines. Leading carets belong to the previous marker.
