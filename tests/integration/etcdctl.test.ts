@@ -425,13 +425,15 @@ describe('etcdctl with three members', () => {
 
   it('keeps a watch and a lease while the leader dies and restarts', async () => {
     const id = leaseOf((await ctl.lines('lease', 'grant', '5'))[0]);
-    await ctl.lines('put', '/d/leased', 'x', `--lease=${id}`);
+    const { header } = await ctl.json<Range>('put', '/d/leased', 'x', `--lease=${id}`);
     const keeping = ctl.start('lease', 'keep-alive', id);
-    const watch = ctl.start('watch', '/d/', '--prefix');
     await eventually('it is kept', () => expect(keeping.output).toContain('keepalived'), fast);
     const leader = leaderOf(await statuses());
-    await store.stop(leader, 'SIGKILL');
     const others = await Etcdctl.of(store, ...[0, 1, 2].filter((index) => index !== leader));
+    // A watch that connects during the election is refused, and etcdctl then exits.
+    const watch = others.start('watch', '/d/', '--prefix', `--rev=${header.revision}`);
+    await eventually('the watch runs', () => expect(watch.output).toContain('/d/leased'), fast);
+    await store.stop(leader, 'SIGKILL');
     await eventually('the others go on', () => others.lines('put', '/d/a', '1'), fast);
     await eventually('the watch goes on', () => expect(watch.output).toContain('/d/a\n1'), fast);
     await new Promise((resolve) => setTimeout(resolve, 7000));

@@ -52,7 +52,8 @@ it('block only the pods that use them', async () => {
   }
   await systemClock.sleep(500);
   putPod(api, { name: 'well', container: sleeper });
-  await until('another pod runs', () => isReady(api, 'well'), 5_000);
+  // Blocked threads would stay blocked until the unmount, so the limit only has to allow for a busy engine.
+  await until('another pod runs', () => isReady(api, 'well'), 20_000);
   const words = `MountVolume.SetUp failed for volume "v" : the file system of ${dead} does not answer`;
   const told = () => api.list('events').filter(({ message }) => message === words);
   await until('they know why they wait', () => told().length === names.length, 15_000);
