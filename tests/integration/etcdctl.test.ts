@@ -441,6 +441,7 @@ describe('etcdctl with three members', () => {
     store.start(leader);
     await eventually('it is back', () => ctl.lines('endpoint', 'health'), fast);
     await watch.stop();
+    await ctl.lines('lease', 'revoke', id);
     await keeping.stop();
   });
 
