@@ -445,7 +445,7 @@ describe('etcdctl with three members', () => {
     await keeping.stop();
   });
 
-  it('saves a backup with every acknowledged write while the first member is down or behind', async () => {
+  it('saves a backup with every acknowledged write while the first member is down, behind or paused', async () => {
     const { ETCDCTL_CACERT: ca, ETCDCTL_CERT: cert, ETCDCTL_KEY: key } = ctl.environment;
     const save = (...indexes: readonly number[]) => {
       const connection = { ca, cert, key, endpoints: indexes.map((index) => store.members[index]?.clientUrl) };
@@ -462,6 +462,9 @@ describe('etcdctl with three members', () => {
     const behind = await eventually('it answers', () => save(0), fast);
     expect(behind).toMatchObject({ mayBeStale: true });
     expect(behind.revision).toBeLessThan(revision);
+    expect(await save(0, 1, 2)).toMatchObject({ revision, mayBeStale: false });
+
+    process.kill(store.pid(0), 'SIGSTOP');
     expect(await save(0, 1, 2)).toMatchObject({ revision, mayBeStale: false });
   });
 });

@@ -24,6 +24,9 @@ import type { OperationOf } from './operations.ts';
 
 type MemberOperation = OperationOf<'memberList' | 'memberAdd' | 'memberRemove' | 'memberUpdate' | 'memberPromote'>;
 
+/** A paused member accepts connections and never answers. */
+const STATUS_MS_MAX = 5_000;
+
 /** Formats an ID as etcdctl does. */
 const hex = (id: MemberId): string => BigInt.asUintN(64, BigInt(id)).toString(16);
 
@@ -102,10 +105,13 @@ export async function mostCurrentMember(clients: readonly GrpcChannel[]): Promis
 /** The status that each endpoint reports. */
 export async function statusOfAll(clients: readonly GrpcChannel[]) {
   const members = await callEach(clients, async (client) => {
+    const timeout = AbortSignal.timeout(STATUS_MS_MAX);
     const [status, list] = await Promise.all([
-      client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse),
-      client.unary('Cluster/MemberList', memberListRequest, { linearizable: false }, membersResponse),
-    ]);
+      client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse, timeout),
+      client.unary('Cluster/MemberList', memberListRequest, { linearizable: false }, membersResponse, timeout),
+    ]).catch((error: unknown) => {
+      throw timeout.aborted ? new CallFailed(0, `${client.url} did not answer in ${STATUS_MS_MAX} ms`) : error;
+    });
     const own = list.members.find(({ clientUrls }) => clientUrls.includes(client.url));
     return { member: own?.name ?? '', ...status, leader: status.leader === own?.id };
   });
