@@ -251,10 +251,13 @@ describe('kubelet on a real runtime', () => {
     putPod(test.api, { name: 'slow', container: shell('trap "exit 0" TERM; while true; do sleep 0.1; done') });
     await until('it runs', () => isReady(test.api, 'slow'));
     const id = (await runtime.list())[0]?.containers[0]?.id ?? '';
-    await expect(runtime.exec(id, ['/busybox', 'sleep', '123'], 300)).rejects.toThrow('command timed out');
-    await systemClock.sleep(100);
-    const { output } = await runtime.exec(id, ['/busybox', 'ps'], 5_000);
-    expect(output).not.toContain('sleep 123');
+    // The shorter times end before Docker has created the process.
+    for (const timeoutMs of onDocker ? [1, 10, 30, 100, 300] : [300]) {
+      await expect(runtime.exec(id, ['/busybox', 'sleep', '123'], timeoutMs)).rejects.toThrow('command timed out');
+    }
+    await expect
+      .poll(async () => (await runtime.exec(id, ['/busybox', 'ps'], 5_000)).output)
+      .not.toContain('sleep 123');
     await end(test);
   });
 

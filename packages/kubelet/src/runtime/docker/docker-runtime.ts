@@ -232,7 +232,7 @@ export class DockerRuntime implements Runtime {
     const expired = Promise.withResolvers<'timeout'>();
     const timer = this.#options.clock.setTimer(timeoutMs, () => expired.resolve('timeout'));
     try {
-      return await execToEnd(this.#docker, containerId, command, expired.promise);
+      return await execToEnd(this.#options, containerId, command, expired.promise);
     } catch (error) {
       throw asRuntimeError(error, 'refused');
     } finally {

@@ -1,6 +1,7 @@
 // exec and attach sessions over a hijacked Docker connection.
 import { readFile } from 'node:fs/promises';
 import { type Duplex, PassThrough, type Readable, Writable } from 'node:stream';
+import type { Clock } from '@wherry/daemon';
 import type Docker from 'dockerode';
 import { hasCode } from '../../host/errors.ts';
 import { type ExecOptions, type ExecResult, RuntimeError, type Session } from '../runtime.ts';
@@ -155,11 +156,24 @@ async function collect(readable: Readable, into: Buffer[], budget: { left: numbe
 
 const timedOut = (): RuntimeError => new RuntimeError('timeout', 'command timed out');
 
-async function endExec({ session, exec }: BegunExec, containerId: string): Promise<void> {
+const startPollMs = 25;
+const startPollsMax = 200;
+
+/** The engine answers the start of an exec before it creates the process. Resolves to 0 if it creates none in 5 s. */
+async function pidOf(exec: Docker.Exec, clock: Clock): Promise<number> {
+  for (let poll = 0; poll < startPollsMax; poll++) {
+    const { Pid, ExitCode } = await exec.inspect();
+    if (Pid > 0 || ExitCode !== null) return Pid;
+    await clock.sleep(startPollMs);
+  }
+  return 0;
+}
+
+async function endExec({ session, exec }: BegunExec, containerId: string, clock: Clock): Promise<void> {
   // The streams may have no reader to receive their error.
   for (const output of [session.stdout, session.stderr]) output.on('error', () => undefined);
   try {
-    await killProcess((await exec.inspect()).Pid, containerId);
+    await killProcess(await pidOf(exec, clock), containerId);
   } finally {
     session.close();
   }
@@ -170,7 +184,7 @@ async function endExec({ session, exec }: BegunExec, containerId: string): Promi
  * @throws RuntimeError `timeout`
  */
 export async function execToEnd(
-  docker: Docker,
+  { docker, clock }: { readonly docker: Docker; readonly clock: Clock },
   containerId: string,
   command: readonly string[],
   expired: Promise<'timeout'>,
@@ -180,7 +194,7 @@ export async function execToEnd(
   if (begun === 'timeout') {
     // The engine may never answer, for example when the container exits meanwhile. An exec that starts late is killed
     // at once.
-    begins.then((late) => endExec(late, containerId)).catch(() => undefined);
+    begins.then((late) => endExec(late, containerId, clock)).catch(() => undefined);
     throw timedOut();
   }
   const { session } = begun;
@@ -190,7 +204,7 @@ export async function execToEnd(
   const outcome = await Promise.race([ended, expired]);
   if (outcome === 'timeout') {
     ended.catch(() => undefined);
-    await endExec(begun, containerId);
+    await endExec(begun, containerId, clock);
     throw timedOut();
   }
   return { exitCode: await session.exitCode(), output: Buffer.concat(chunks).toString('utf8') };
