@@ -445,12 +445,15 @@ describe('etcdctl with three members', () => {
     await keeping.stop();
   });
 
-  it('saves a backup with every acknowledged write while the first member is down, behind or paused', async () => {
+  it('works with every acknowledged write while the first member is down, behind or paused', async () => {
     const { ETCDCTL_CACERT: ca, ETCDCTL_CERT: cert, ETCDCTL_KEY: key } = ctl.environment;
-    const save = (...indexes: readonly number[]) => {
-      const connection = { ca, cert, key, endpoints: indexes.map((index) => store.members[index]?.clientUrl) };
-      return operate<{ revision: number }>({ kind: 'snapshotSave', connection, file: join(folder, 'three.db') });
-    };
+    const to = (...indexes) => ({ ca, cert, key, endpoints: indexes.map((index) => store.members[index]?.clientUrl) });
+    const save = (...indexes) =>
+      operate<{ revision: number }>({
+        kind: 'snapshotSave',
+        connection: to(...indexes),
+        file: join(folder, 'three.db'),
+      });
     await store.stop(0, 'SIGKILL');
     const others = await Etcdctl.of(store, 1, 2);
     const { revision } = (await eventually('the others go on', () => others.json<Range>('put', '/b', '1'), fast))
@@ -465,7 +468,17 @@ describe('etcdctl with three members', () => {
     expect(await save(0, 1, 2)).toMatchObject({ revision, mayBeStale: false });
 
     process.kill(store.pid(0), 'SIGSTOP');
-    expect(await save(0, 1, 2)).toMatchObject({ revision, mayBeStale: false });
+    const connection = to(0, 1, 2);
+    const [saved, hashes, compacted] = await Promise.all([
+      save(0, 1, 2),
+      operate({ kind: 'hashKv', connection }),
+      operate({ kind: 'compact', connection }),
+    ]);
+    expect(saved).toMatchObject({ revision, mayBeStale: false });
+    expect(hashes).toMatchObject({
+      members: [{ error: expect.stringContaining('no answer') }, { revision }, { revision }],
+    });
+    expect(compacted).toEqual({ revision });
   });
 });
 

@@ -24,7 +24,7 @@ import type { OperationOf } from './operations.ts';
 
 type MemberOperation = OperationOf<'memberList' | 'memberAdd' | 'memberRemove' | 'memberUpdate' | 'memberPromote'>;
 
-/** A paused member accepts connections and never answers. */
+/** For a member that is paused after the connection was made. */
 const STATUS_MS_MAX = 5_000;
 
 /** Formats an ID as etcdctl does. */

@@ -83,11 +83,17 @@ async function withClients(
   const [caText = '', certText = '', keyText = ''] = await Promise.all(
     [ca, cert, key].map((path) => readFile(path, 'utf8')),
   );
-  const tls = { ca: caText, cert: certText, key: keyText, timeout: CONNECT_MS_MAX };
+  const tls = { ca: caText, cert: certText, key: keyText };
   const clients = endpoints.map((url) => new GrpcChannel(url, { tls }));
+  const deadline = AbortSignal.timeout(CONNECT_MS_MAX);
+  const failUnconnected = (): void => {
+    for (const client of clients) client.failUnlessConnected(new Error(`no answer in ${CONNECT_MS_MAX} ms`));
+  };
+  deadline.addEventListener('abort', failUnconnected);
   try {
     return await work(clients);
   } finally {
+    deadline.removeEventListener('abort', failUnconnected);
     for (const client of clients) client.close();
   }
 }

@@ -72,6 +72,14 @@ export class GrpcChannel {
     if (onClose !== undefined) this.#session.on('close', onClose);
   }
 
+  /** Fails all calls if the TLS handshake has not finished, as with a paused server, whose kernel still accepts. */
+  failUnlessConnected(reason: Error): void {
+    if (!this.#session.connecting) return;
+    // The calls end before the session emits its error.
+    this.#failure = reason;
+    this.#session.destroy();
+  }
+
   /** Whether no call can start, because the connection is closed or the server sent GOAWAY. */
   get closed(): boolean {
     return this.#session.closed || this.#session.destroyed;
