@@ -35,7 +35,7 @@ function pruned(mvcc: Mvcc): Mvcc {
 }
 
 function copy(mvcc: Mvcc, bytesMax = 16): Mvcc {
-  const source = new SnapshotSource(mvcc);
+  using source = new SnapshotSource(mvcc);
   const sink = new SnapshotSink();
   for (let chunk = source.next(bytesMax); chunk !== undefined; chunk = source.next(bytesMax)) sink.add(chunk);
   while (!sink.settle());

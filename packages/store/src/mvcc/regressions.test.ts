@@ -12,7 +12,7 @@ import type { Watcher } from './watch-hub.ts';
 const everything = { key: '\0', rangeEnd: '\0' };
 
 function copied(mvcc: Mvcc, bytesMax = 64): Mvcc {
-  const source = new SnapshotSource(mvcc);
+  using source = new SnapshotSource(mvcc);
   const sink = new SnapshotSink();
   for (let chunk = source.next(bytesMax); chunk !== undefined; chunk = source.next(bytesMax)) sink.add(chunk);
   while (!sink.settle());
@@ -88,7 +88,7 @@ it('a frequently changed key is split across a snapshot’s parts, and keeps its
   const mvcc = new Mvcc();
   for (const id of [1, 2]) grantLease(mvcc, id as LeaseId, 10);
   for (let i = 0; i < 50; i++) put(mvcc, { key: 'a', value: 'x'.repeat(30), lease: i < 49 ? 1 : 2 });
-  const source = new SnapshotSource(mvcc);
+  using source = new SnapshotSource(mvcc);
   let largest = 0;
   for (let chunk = source.next(100); chunk !== undefined; chunk = source.next(100)) {
     largest = Math.max(largest, chunk.length);

@@ -59,7 +59,7 @@ export class RevisionWalk implements Disposable {
     for (const row of this.rows()) yield this.#mvcc.read(row);
   }
 
-  *rows(): Generator<VersionRow> {
+  *rows(): Generator<VersionRow, undefined> {
     yield* merge(this.#mvcc.versions, this.#old);
     for (let position = 0; position < this.#recent.length; position++) yield this.#recent.at(position);
   }

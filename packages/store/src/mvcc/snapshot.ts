@@ -1,42 +1,35 @@
 import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
-import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId, Revision } from '../schema/messages.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
-import type { KeyRow } from './key-table.ts';
 import type { Lease } from './lease-table.ts';
 import { Mvcc } from './mvcc.ts';
+import { RevisionWalk } from './revision-walk.ts';
 import { NO_VERSION, type VersionRow } from './version-table.ts';
 
 const HEAD = 1;
 const KEYS = 2;
-/** Keys fetched from the index at once. */
-const KEYS_PER_FETCH = 256;
+/** Keys or changes that one call of `next` collects: about a millisecond. */
+const COLLECTED_PER_CHUNK = 4_000;
 const LEASES_PER_CHUNK = 5_000;
 /** Revisions whose changes are sorted in one step while a snapshot is loaded. */
 const REVISIONS_PER_RUN = 2_048;
 const NO_LEASE = 0 as LeaseId;
 
 /**
- * Serializes the current state into chunks while writes continue. Later versions are skipped. `prune` must not run
- * meanwhile, because it would remove versions that are still needed.
+ * Serializes the current state into chunks while writes continue. Versions are written in revision order, which is
+ * the order of their values in the slabs' files: in key order each value was a read of its own, or a seek.
  */
-export class SnapshotSource {
+export class SnapshotSource implements Disposable {
   readonly #mvcc: Mvcc;
-  readonly #revision: Revision;
-  readonly #compactRevision: number;
+  readonly #walk: RevisionWalk;
   /** Leases not written yet. Leases are immutable. */
   readonly #leases: Lease[];
-  #headTaken = false;
-  /** The key at which the next fetch starts; undefined after the last key. */
-  #cursor: ByteString | undefined = '';
-  #keys: KeyRow[] = [];
-  /** Unwritten versions of the current key, newest first. */
-  #versions: VersionRow[] = [];
+  /** Undefined until the walk has collected its rows. */
+  #rows: Iterator<VersionRow, undefined> | undefined;
 
   constructor(mvcc: Mvcc) {
     this.#mvcc = mvcc;
-    this.#revision = mvcc.revision;
-    this.#compactRevision = mvcc.compactRevision;
+    this.#walk = new RevisionWalk(mvcc);
     this.#leases = [...mvcc.leases.all()];
   }
 
@@ -46,19 +39,28 @@ export class SnapshotSource {
    */
   next(bytesMax: number, writer: ByteWriter = new ByteWriter()): Buffer | undefined {
     writer.restart();
-    if (!this.#headTaken || this.#leases.length > 0) return this.#head(writer);
-    if (!this.#advance()) return undefined;
+    if (this.#rows === undefined || this.#leases.length > 0) return this.#head(writer);
     writer.u8(KEYS);
-    while (writer.length < bytesMax && this.#advance()) this.#writeKey(writer, bytesMax);
-    return writer.finish();
+    const emptyBytes = writer.length;
+    do {
+      const { value: version } = this.#rows.next();
+      if (version === undefined) break;
+      this.#writeVersion(writer, version);
+    } while (writer.length < bytesMax);
+    return writer.length === emptyBytes ? undefined : writer.finish();
   }
 
-  /** The header chunk. It is repeated until all leases are written. */
+  [Symbol.dispose](): void {
+    this.#walk[Symbol.dispose]();
+  }
+
+  /** The header chunk. It is repeated until the rows are collected and all leases are written. */
   #head(writer: ByteWriter): Buffer {
-    this.#headTaken = true;
+    const walk = this.#walk;
+    if (this.#rows === undefined && walk.collect(COLLECTED_PER_CHUNK)) this.#rows = walk.rows();
     writer.u8(HEAD);
-    writer.varint(this.#revision);
-    writer.varint(this.#compactRevision);
+    writer.varint(walk.revision);
+    writer.varint(walk.compactRevision);
     for (const { id, ttlSeconds } of this.#leases.splice(0, LEASES_PER_CHUNK)) {
       writer.varint(id);
       writer.varint(ttlSeconds);
@@ -66,64 +68,20 @@ export class SnapshotSource {
     return writer.finish();
   }
 
-  /** Advances to the next version to write. @returns false at the end */
-  #advance(): boolean {
-    while (this.#versions.length === 0) {
-      const key = this.#keys.pop();
-      if (key !== undefined) this.#versions = this.#versionsOf(key);
-      else if (this.#cursor === undefined) return false;
-      else this.#fetchKeys(this.#cursor);
-    }
-    return true;
-  }
-
-  #fetchKeys(from: ByteString): void {
-    const found: KeyRow[] = [];
-    this.#cursor = undefined;
-    this.#mvcc.index.walk(from, undefined, (key) => {
-      if (found.length < KEYS_PER_FETCH) return found.push(key) > 0;
-      this.#cursor = this.#mvcc.keys.name(key);
-      return false;
-    });
-    this.#keys = found.reverse();
-  }
-
-  #versionsOf(key: KeyRow): VersionRow[] {
+  #writeVersion(writer: ByteWriter, version: VersionRow): void {
     const { keys, versions } = this.#mvcc;
-    const found: VersionRow[] = [];
-    for (let version = keys.head(key); version !== NO_VERSION; version = versions.previous(version)) {
-      const modRevision = versions.modRevision(version);
-      if (modRevision > this.#revision) continue;
-      // Pruning is incremental, so compacted versions may still be present.
-      if (modRevision < this.#compactRevision && versions.isDeleted(version)) break;
-      found.push(version);
-      if (modRevision <= this.#compactRevision) break;
-    }
-    return found;
-  }
-
-  /** Writes as many versions as fit, oldest first. The rest of the key continues in the next chunk. */
-  #writeKey(writer: ByteWriter, bytesMax: number): void {
-    const { keys, versions } = this.#mvcc;
-    const due = this.#versions;
-    let count = 0;
-    for (let sizeBytes = writer.length; count < due.length && (count === 0 || sizeBytes < bytesMax); count++) {
-      sizeBytes += versions.length(due[due.length - 1 - count] as VersionRow);
-    }
-    const key = versions.key(due[0] as VersionRow);
+    const key = versions.key(version);
     writer.varint(keys.length(key));
     writer.copy(keys.bytes(key), keys.offset(key), keys.length(key));
-    writer.varint(count);
-    for (; count > 0; count--) {
-      const version = due.pop() as VersionRow;
-      writer.varint(versions.modRevision(version));
-      writer.varint(versions.sub(version));
-      writer.varint(versions.createRevision(version));
-      writer.varint(versions.version(version));
-      writer.varint(versions.lease(version));
-      writer.varint(versions.length(version));
-      writer.bytes(versions.peek(version));
-    }
+    // The format allows several versions after one key.
+    writer.varint(1);
+    writer.varint(versions.modRevision(version));
+    writer.varint(versions.sub(version));
+    writer.varint(versions.createRevision(version));
+    writer.varint(versions.version(version));
+    writer.varint(versions.lease(version));
+    writer.varint(versions.length(version));
+    writer.bytes(versions.peek(version));
   }
 }
 
@@ -133,7 +91,7 @@ export class SnapshotSource {
  */
 export class SnapshotSink {
   readonly mvcc: Mvcc;
-  /** Uncompacted changes, bucketed by revision. Chunks are in key order, but history must be in revision order. */
+  /** Uncompacted changes, bucketed by revision. Chunks may be in key order, but history must be in revision order. */
   readonly #runs = new Map<number, VersionRow[]>();
   #order: number[] | undefined;
   #revision = 0 as Revision;
@@ -177,7 +135,7 @@ export class SnapshotSink {
   #addKey(reader: ByteReader): void {
     const { index, keys, leases, versions } = this.mvcc;
     const key = index.ensure(reader.sizedLatin1());
-    // The key may continue from the previous chunk.
+    // The key may have appeared before, with older versions.
     const known = keys.head(key);
     let count = reader.size();
     if (count === 0) throw new MalformedBytes('key without versions');

@@ -3,6 +3,7 @@ import { SimulatedSlabFiles } from '../testing/simulated-slab-files.ts';
 import { Mvcc } from './mvcc.ts';
 import { range } from './range.ts';
 import { RevisionWalk } from './revision-walk.ts';
+import { SnapshotSource } from './snapshot.ts';
 import { put } from './txn.ts';
 
 const everything = { key: '\0', rangeEnd: '\0' };
@@ -54,4 +55,14 @@ it('removes the files of a replaced state only after a backup has read them', as
     );
   }
   expect(files.contents.size).toBe(0);
+});
+
+it('writes a snapshot in the order of the files, not of the keys', async () => {
+  const { mvcc } = await filled();
+  using source = new SnapshotSource(mvcc);
+  let text = '';
+  for (let chunk = source.next(300); chunk !== undefined; chunk = source.next(300)) text += chunk.toString('latin1');
+  const places = Array.from({ length: 50 }, (_, i) => text.indexOf(nthValue(i)));
+  expect(places).not.toContain(-1);
+  expect(places).toEqual(places.toSorted((a, b) => a - b));
 });

@@ -31,7 +31,7 @@ export async function restoreMember(mvcc: Mvcc, dataDir: string, { identity, clu
   const meta: SnapshotMeta = { index: FIRST_INDEX, term: FIRST_TERM, configuration };
   const writer = new SnapshotWriter(disk, identity, meta);
   await writer.write(clusterChunk(cluster));
-  const source = new SnapshotSource(mvcc);
+  using source = new SnapshotSource(mvcc);
   for (let chunk = source.next(CHUNK_BYTES); chunk !== undefined; chunk = source.next(CHUNK_BYTES)) {
     await writer.write(chunk);
   }

@@ -47,7 +47,7 @@ afterEach(() => replica.close());
 async function* chunks(asked: () => void = () => undefined): AsyncIterable<Buffer> {
   const mvcc = new Mvcc();
   for (let i = 0; i < 20; i++) put(mvcc, { key: `${i}`, value: 'x'.repeat(100) });
-  const source = new SnapshotSource(mvcc);
+  using source = new SnapshotSource(mvcc);
   for (let chunk = source.next(500); chunk !== undefined; chunk = source.next(500)) {
     asked();
     yield chunk;

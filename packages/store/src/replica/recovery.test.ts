@@ -30,7 +30,7 @@ async function receive(disk: SimulatedDisk, index: number, term: number): Promis
   const meta = { index: index as LogIndex, term: term as Term, configuration: votersOnly([1 as NodeId]) };
   const writer = new SnapshotWriter(disk, identity, meta);
   await writer.write(clusterChunk(new ClusterState('', initialMembers)));
-  const source = new SnapshotSource(new Mvcc());
+  using source = new SnapshotSource(new Mvcc());
   for (let chunk = source.next(1000); chunk !== undefined; chunk = source.next(1000)) await writer.write(chunk);
   await writer.finish();
 }

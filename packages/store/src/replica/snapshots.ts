@@ -70,7 +70,6 @@ export class Snapshots {
     this.#last = last;
   }
 
-  /** While true, history must not be pruned. */
   get taking(): boolean {
     return this.#taking;
   }
@@ -96,8 +95,6 @@ export class Snapshots {
     this.#taking = true;
     const startedMs = this.#clock.monotonicMs();
     const source = new SnapshotSource(state.mvcc);
-    // A leader's snapshot may replace this state meanwhile.
-    const unpin = state.mvcc.pinRows();
     // Encode the cluster state now, before it can change.
     const cluster = clusterChunk(state.cluster);
     const writer = new SnapshotWriter(this.#disk, this.#identity, meta);
@@ -125,7 +122,7 @@ export class Snapshots {
       return false;
     } finally {
       this.#taking = false;
-      unpin();
+      source[Symbol.dispose]();
     }
     this.#diskFullRetry = this.#wal.full ? this.#planRetry(state, startedMs) : undefined;
     await this.#wal.snapshotTaken(meta.index);

@@ -43,6 +43,14 @@ it('reads any part of a file, and leaves nothing behind', async () => {
   expect(await readdir(folder)).toEqual([]);
 });
 
+it('reads ahead when a read continues the one before', async () => {
+  const file = await write(bytes);
+  file.read(0, 3_000);
+  file.read(3_000, 3_000);
+  await truncate(join(path, '1'), 0);
+  expect(file.read(15_000, 5_000).equals(bytes.subarray(15_000))).toBe(true);
+});
+
 it.each([
   ['changed', (name) => writeFile(name, Buffer.from(bytes).fill(0, 9000, 9100))],
   ['cut off', (name) => truncate(name, 9000)],

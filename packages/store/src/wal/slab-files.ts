@@ -7,6 +7,8 @@ import type { SlabFile, SlabFiles } from '../slabs/slab.ts';
 
 /** The unit of reads and checksums. */
 const PAGE_BYTES = 4 << 10;
+/** The size of a read that continues the one before, as those of snapshots, backups and slow followers do. */
+const READ_AHEAD_BYTES = 64 << 10;
 /** The WAL and snapshots need the disk more. Slabs leave them this much, plus as much as they take themselves. */
 const FREE_BYTES_MIN = 256 << 20;
 
@@ -105,7 +107,9 @@ export class RealSlabFiles implements SlabFiles {
   #read(file: OpenFile, offset: number, length: number): Buffer {
     let loaded = this.#loaded;
     if (loaded?.file !== file || offset < loaded.start || offset + length > loaded.end) {
-      const end = Math.min(file.sizeBytes, Math.ceil((offset + length) / PAGE_BYTES) * PAGE_BYTES);
+      const continues = loaded?.file === file && offset >= loaded.start && offset < loaded.end + PAGE_BYTES;
+      const wanted = continues ? Math.max(length, READ_AHEAD_BYTES) : length;
+      const end = Math.min(file.sizeBytes, Math.ceil((offset + wanted) / PAGE_BYTES) * PAGE_BYTES);
       loaded = { file, start: offset - (offset % PAGE_BYTES), end };
       this.#loaded = undefined;
       try {
