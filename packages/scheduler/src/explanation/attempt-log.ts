@@ -34,5 +34,5 @@ export class AttemptLog {
 }
 
 function nodeCount({ refusals, scores }: AttemptRecord): number {
-  return refusals.length + (scores?.nodes.length ?? 0);
+  return refusals.nodes.length + (scores?.nodes.length ?? 0);
 }

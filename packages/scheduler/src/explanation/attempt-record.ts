@@ -1,5 +1,5 @@
 import type { Attempt } from '../framework/cycle.ts';
-import type { ClusterView, Numbers } from '../framework/plugin.ts';
+import type { ClusterView, Numbers, Refusal } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 
 /** Details are recorded for this many rejected nodes; further ones get only their reasons. */
@@ -24,20 +24,20 @@ export interface AttemptRecord {
   /** What the pod waits for, if no node was tried. */
   readonly waitsFor?: string;
   readonly nodes: { readonly all: number; readonly evaluated: number; readonly feasible: number };
-  readonly refusals: readonly NodeRefusal[];
+  readonly refusals: NodeRefusals;
   /** Undefined unless several nodes were feasible. */
   readonly scores?: NodeScores;
   readonly preemption?: { readonly nodeName: string; readonly victims: readonly string[] };
 }
 
-export interface NodeRefusal {
-  readonly node: string;
-  readonly plugin: string;
-  readonly reasons: readonly string[];
-  readonly numbers?: Numbers;
+/** Stored by column, like the scores: with an object for each node, records were half of the scheduler's old garbage. */
+export interface NodeRefusals {
+  readonly nodes: readonly string[];
+  readonly causes: readonly Refusal[];
+  /** Of the first `NUMBERS_MAX` nodes. */
+  readonly numbers: readonly (Numbers | undefined)[];
 }
 
-/** Scores stored by column, which is compact for many nodes. */
 export interface NodeScores {
   readonly nodes: readonly string[];
   readonly totals: ArrayLike<number>;
@@ -64,12 +64,10 @@ export interface AttemptInput {
 export function buildRecord(input: AttemptInput, { table }: ClusterView): AttemptRecord {
   const { info, attempt, count, time, durationMs, message, waitsFor, preemption } = input;
   const nodeOf = (row: number): string => table.names[row] ?? '';
-  const refusals: NodeRefusal[] = [];
-  for (const [row, refusal] of attempt.refusals) {
-    const numbers = refusals.length < NUMBERS_MAX ? attempt.explain(row, refusal) : undefined;
-    const { plugin, reasons } = refusal;
-    refusals.push({ node: nodeOf(row), plugin, reasons, ...(numbers !== undefined && { numbers }) });
-  }
+  const rows = [...attempt.refusals.keys()];
+  const causes = [...attempt.refusals.values()];
+  const numbers = causes.slice(0, NUMBERS_MAX).map((cause, index) => attempt.explain(rows[index] ?? -1, cause));
+  const refusals = { nodes: rows.map(nodeOf), causes, numbers };
   const base = {
     pod: info.key,
     uid: info.uid,
@@ -84,7 +82,7 @@ export function buildRecord(input: AttemptInput, { table }: ClusterView): Attemp
   };
   const all = table.order.length;
   if (attempt.kind === 'refused') {
-    return { ...base, result: 'unschedulable', nodes: { all, evaluated: refusals.length, feasible: 0 } };
+    return { ...base, result: 'unschedulable', nodes: { all, evaluated: rows.length, feasible: 0 } };
   }
   const { nodeName, evaluated, feasible, ranking } = attempt;
   const placed = { ...base, result: 'scheduled', nodeName, nodes: { all, evaluated, feasible } } as const;

@@ -1,5 +1,6 @@
 import type { Stored } from '@wherry/api';
 import { amounts, type Node } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import { PlacedTerms } from './placed-terms.ts';
 import { PodCounts } from './pod-counts.ts';
 import { imageName, type PodInfo } from './pod-info.ts';
@@ -14,8 +15,9 @@ type Column = 'cpu' | 'memory' | 'ephemeralStorage' | 'pods';
 
 /** An image's size and the number of nodes that have it. */
 export interface ImageState {
-  sizeBytes: number;
-  nodes: number;
+  readonly sizeBytes: number;
+  /** The nodes that have the image. */
+  readonly rows: Set<number>;
 }
 
 /**
@@ -36,7 +38,6 @@ export class NodeTable {
   readonly pods: Map<string, PodInfo>[] = [];
   readonly hostPorts: Map<string, number>[] = [];
   readonly images = new Map<string, ImageState>();
-  readonly imagesOf: ReadonlyMap<string, number>[] = [];
   /** The affinity terms of the placed pods. */
   readonly affinity = { required: new PlacedTerms(), preferred: new PlacedTerms() };
   readonly antiAffinity = { required: new PlacedTerms(), preferred: new PlacedTerms() };
@@ -45,6 +46,7 @@ export class NodeTable {
   readonly cordoned = new Set<number>();
   readonly counts = new PodCounts(this);
   readonly #rows = new Map<string, number>();
+  readonly #imagesOf: (readonly string[])[] = [];
   readonly #free: number[] = [];
   readonly #topologies = new Map<string, TopologyColumn>();
   #order: Int32Array | undefined;
@@ -155,7 +157,7 @@ export class NodeTable {
     this.extendedAllocatable[row] = new Map();
     this.extendedRequested[row] = new Map();
     this.hostPorts[row] = new Map();
-    this.imagesOf[row] = new Map();
+    this.#imagesOf[row] = [];
     return row;
   }
 
@@ -179,20 +181,19 @@ export class NodeTable {
     for (const { names, sizeBytes = 0 } of node.status?.images ?? []) {
       for (const name of names ?? []) images.set(imageName(name), Number(sizeBytes));
     }
-    this.imagesOf[row] = images;
+    this.#imagesOf[row] = [...images.keys()];
     for (const [name, sizeBytes] of images) {
-      const state = this.images.get(name) ?? { sizeBytes, nodes: 0 };
-      state.nodes++;
-      this.images.set(name, state);
+      getOrInsert(this.images, name, () => ({ sizeBytes, rows: new Set<number>() })).rows.add(row);
     }
   }
 
   #dropImages(row: number): void {
-    for (const name of this.imagesOf[row]?.keys() ?? []) {
-      const state = this.images.get(name);
-      if (state !== undefined && --state.nodes === 0) this.images.delete(name);
+    for (const name of this.#imagesOf[row] ?? []) {
+      const rows = this.images.get(name)?.rows;
+      rows?.delete(row);
+      if (rows?.size === 0) this.images.delete(name);
     }
-    this.imagesOf[row] = new Map();
+    this.#imagesOf[row] = [];
   }
 
   #interleaveZones(): Int32Array {

@@ -16,19 +16,18 @@ export const imageLocality: ScorePlugin = {
   name: 'ImageLocality',
   prepare({ pod: { spec } }, { table }) {
     const wanted = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map(({ image }) => imageName(image));
-    const known = wanted.filter((image) => table.images.has(image));
+    const known = wanted.flatMap((image) => table.images.get(image) ?? []);
     if (known.length === 0) return undefined;
     const totalNodes = table.order.length;
-    const values = known.map((image) => {
-      const { sizeBytes, nodes } = table.images.get(image) ?? { sizeBytes: 0, nodes: 0 };
-      return [image, Math.floor(sizeBytes * (nodes / totalNodes))] as const;
-    });
+    const values = known.map(({ sizeBytes, rows }) => ({
+      rows,
+      value: Math.floor(sizeBytes * (rows.size / totalNodes)),
+    }));
     const bytesMax = CONTAINER_BYTES_MAX * wanted.length;
     return {
       score(row) {
-        const images = table.imagesOf[row];
         let sum = 0;
-        for (const [image, value] of values) if (images?.has(image) === true) sum += value;
+        for (const { rows, value } of values) if (rows.has(row)) sum += value;
         const bounded = Math.min(Math.max(sum, SIZE_BYTES_MIN), bytesMax);
         return Math.floor((SCORE_MAX * (bounded - SIZE_BYTES_MIN)) / (bytesMax - SIZE_BYTES_MIN));
       },

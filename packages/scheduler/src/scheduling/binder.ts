@@ -49,6 +49,8 @@ export interface BinderOptions {
   readonly logger: Logger;
 }
 
+type Choice = Pick<Placed, 'nodeName' | 'row' | 'score' | 'feasible' | 'evaluated'>;
+
 /** Runs the binding cycle of assumed pods. The scheduler limits how many run concurrently. */
 export class Binder {
   readonly #options: BinderOptions;
@@ -60,7 +62,7 @@ export class Binder {
   /** Binds an assumed pod. On failure it forgets the assumption and requeues the pod. Never throws. */
   async bind(
     queued: QueuedPod,
-    attempt: Placed,
+    attempt: Choice,
     reservations: readonly Reservation[],
     signal: AbortSignal,
   ): Promise<void> {
@@ -148,7 +150,7 @@ export class Binder {
     }
   }
 
-  #log(queued: QueuedPod, attempt: Placed, resourceVersion: string | undefined): void {
+  #log(queued: QueuedPod, attempt: Choice, resourceVersion: string | undefined): void {
     const { cluster, logger } = this.#options;
     const { info } = queued;
     logPlan(logger, {

@@ -146,7 +146,7 @@ describe('Scheduler', () => {
     expect(told).toContain(`Unschedulable: 0/1 nodes are available: 1 Insufficient cpu. ${NO_VICTIMS}`);
     expect(attempts.of('default/b')[0]).toMatchObject({
       result: 'unschedulable',
-      refusals: [{ node: 'n', plugin: 'NodeResourcesFit', numbers: [['cpu', 3_000, 3_000, 4_000]] }],
+      refusals: { nodes: ['n'], causes: [{ plugin: 'NodeResourcesFit' }], numbers: [[['cpu', 3_000, 3_000, 4_000]]] },
     });
   });
 

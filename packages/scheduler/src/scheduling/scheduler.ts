@@ -178,8 +178,10 @@ export class Scheduler {
     // Provisioning can take minutes, so pods that wait for volumes do not use a binding slot.
     const slots = reservations.every(({ isQuick }) => isQuick) ? 1 : 0;
     this.#bindings += slots;
+    // Without the results for each node, which would outlive two collections while the request waits.
+    const { nodeName, row, score, feasible, evaluated } = attempt;
     scope.run('bind', async (signal) => {
-      await binder.bind(queued, attempt, reservations, signal);
+      await binder.bind(queued, { nodeName, row, score, feasible, evaluated }, reservations, signal);
       this.#bindings -= slots;
       this.wake();
     });

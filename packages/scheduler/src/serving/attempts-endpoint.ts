@@ -44,12 +44,13 @@ function credentialsOf({ socket, headers }: IncomingMessage): Credentials {
   return token === undefined ? {} : { token };
 }
 
-/** Formats the amounts, and converts typed arrays, which JSON would encode as objects. */
+/** Lists refusals by node, formats their amounts, and converts typed arrays, which JSON would encode as objects. */
 function toJson(record: AttemptRecord): object {
   const { scores } = record;
-  const refusals = record.refusals.map(({ numbers, ...refusal }) =>
-    numbers === undefined ? refusal : { ...refusal, numbers: numbersText(numbers) },
-  );
+  const refusals = record.refusals.causes.map(({ plugin, reasons }, index) => {
+    const numbers = record.refusals.numbers[index];
+    return { node: record.refusals.nodes[index], plugin, reasons, numbers: numbers && numbersText(numbers) };
+  });
   if (scores === undefined) return { ...record, refusals };
   const plugins = scores.plugins.map((plugin) => ({ ...plugin, scores: Array.from(plugin.scores) }));
   return { ...record, refusals, scores: { ...scores, totals: Array.from(scores.totals), plugins } };
