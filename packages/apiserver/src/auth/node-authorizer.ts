@@ -39,12 +39,11 @@ export class NodeAuthorizer implements Authorizer {
   constructor(reader: ObjectReader) {
     this.#reader = reader;
     reader.onChange(resources.pods, (event) => {
-      const key = `${event.entry.namespace}/${event.entry.name}`;
       const before = event.previous?.attributes.fields['spec.nodeName'] ?? '';
       const now = event.current?.attributes.fields['spec.nodeName'] ?? '';
-      if (before !== '' && before !== now) {
-        this.#pods.get(before)?.delete(key);
-      }
+      if (before === now) return;
+      const key = `${event.entry.namespace}/${event.entry.name}`;
+      this.#pods.get(before)?.delete(key);
       if (now !== '') getOrInsert(this.#pods, now, () => new Set()).add(key);
     });
     const isInUse = (names: (pod: Pod) => ReadonlySet<string>): Relation => {

@@ -4,14 +4,22 @@ import type { WatchEncoder } from './watch-encoder.ts';
 
 export type EventType = 'ADDED' | 'MODIFIED' | 'DELETED';
 
-/** One change in a resource's history. Its frames are encoded once per encoder and shared by all watchers. */
+interface Frame {
+  readonly type: EventType;
+  readonly encoder: string;
+  readonly bytes: Buffer;
+}
+
+const NO_FRAMES: readonly Frame[] = [];
+
+/** One change in a resource's history. */
 export class ChangeEvent {
   readonly revision: number;
   /** Absent when the object was deleted. */
   readonly current: Entry | undefined;
   readonly previous: Entry | undefined;
-  /** An array, because it has few elements and every watcher searches it. */
-  #frames: { readonly type: EventType; readonly encoder: string; readonly bytes: Buffer }[] | undefined;
+  /** An array, because it has few elements and every watcher searches it. Undefined after `dropFrames`. */
+  #frames: readonly Frame[] | undefined = NO_FRAMES;
   #tombstone: Entry | undefined;
 
   constructor(revision: number, current: Entry | undefined, previous: Entry | undefined) {
@@ -56,19 +64,18 @@ export class ChangeEvent {
     return type === 'DELETED' ? this.tombstone : this.entry;
   }
 
-  /** The encoded watch event, cached per type and encoder. */
+  /** The encoded watch event. Until `dropFrames` it is encoded once per type and encoder. */
   frame(type: EventType, encoder: WatchEncoder): Buffer {
-    this.#frames ??= [];
-    for (const cached of this.#frames) if (cached.type === type && cached.encoder === encoder.name) return cached.bytes;
-    const bytes = unpooled(encoder.frame(type, this.entryFor(type)));
-    this.#frames.push({ type, encoder: encoder.name, bytes });
+    const shared = this.#frames?.find((frame) => frame.type === type && frame.encoder === encoder.name);
+    if (shared !== undefined) return shared.bytes;
+    const bytes = encoder.frame(type, this.entryFor(type));
+    this.#frames &&= [...this.#frames, { type, encoder: encoder.name, bytes }];
     return bytes;
   }
 
-  /** Frees the cached frames; they are encoded again on demand. */
+  /** Frees the shared frames. A watcher that comes later encodes its own, as upstream's. */
   dropFrames(): void {
     this.#frames = undefined;
-    this.#tombstone = undefined;
   }
 
   get sizeBytes(): number {

@@ -83,18 +83,15 @@ describe('History', () => {
     expect(history.oldestRevision).toBe(1_000 - HISTORY_MIN.events);
   });
 
-  it('shares a frame until the next sweep, and keeps no slab of the buffer pool for it', () => {
-    const history = new History(0);
+  it('shares a frame until it is dropped, and keeps no slab of the buffer pool afterwards', () => {
     const event = change(1);
-    history.append(event, 0);
     const frame = vi.fn(() => Buffer.from('frame'));
     const form = { name: 'any', frame } as Partial<WatchEncoder> as WatchEncoder;
     expect(event.frame('ADDED', form)).toBe(event.frame('ADDED', form));
-    expect(event.frame('ADDED', form).buffer.byteLength).toBe('frame'.length);
     expect(event.tombstone.bytes.buffer.byteLength).toBe(event.sizeBytes);
-    history.sweep(0);
-    event.frame('ADDED', form);
-    expect(frame).toHaveBeenCalledTimes(2);
+    event.dropFrames();
+    expect(event.frame('ADDED', form)).not.toBe(event.frame('ADDED', form));
+    expect(frame).toHaveBeenCalledTimes(3);
   });
 
   it('keeps recent events beyond its limit, up to a maximum', () => {

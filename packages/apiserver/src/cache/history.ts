@@ -16,8 +16,6 @@ export const HISTORY_KEPT: Capacity = { events: 10_000, bytes: 64 << 20 };
  */
 export const HISTORY_FRESH_MS = 75_000;
 export const HISTORY_MAX: Capacity = { events: 102_400, bytes: 256 << 20 };
-/** The newest events keep their encoded frames, which most watchers still have to send. */
-const FRAMES_KEPT = 256;
 /** Old events are dropped in batches, because each drop copies the array. */
 const TRIM_STEP = 512;
 /** When more than this is not compressed, the oldest `PACK_BYTES` of it are, which takes about a millisecond. */
@@ -62,18 +60,15 @@ export class History {
     this.#timesMs.push(nowMs);
     this.#bytes += event.sizeBytes;
     this.#unpackedBytes += event.sizeBytes;
-    const older = this.#events[this.#events.length - 1 - FRAMES_KEPT];
-    if (older instanceof ChangeEvent) older.dropFrames();
     if (this.#unpackedBytes - event.sizeBytes > UNPACKED_BYTES_MAX) this.#pack();
     const capacity = this.#capacityFor(Math.min(TRIM_STEP, this.#events.length >> 1), nowMs, pinnedAfter);
     if (this.#events.length > capacity.events + TRIM_STEP || this.#bytes > capacity.bytes)
       this.#trim(nowMs, pinnedAfter);
   }
 
-  /** Drops old events and all cached frames. The parameters are those of `append`. */
+  /** Drops old events. The parameters are those of `append`. */
   sweep(nowMs: number, pinnedAfter = Number.POSITIVE_INFINITY): void {
     this.#trim(nowMs, pinnedAfter);
-    for (const event of this.#events.slice(this.#unpackedFrom)) (event as ChangeEvent).dropFrames();
   }
 
   #pack(): void {

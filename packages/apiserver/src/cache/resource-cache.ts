@@ -64,6 +64,8 @@ export class ResourceCache {
   readonly #unreadable = new Map<string, string>();
   readonly #listeners: ((event: ChangeEvent) => void)[] = [];
   readonly #newest: Entry[] = [];
+  /** The events that the watchers have not been woken for. */
+  readonly #unsent: ChangeEvent[] = [];
   #namespaceOrder: readonly string[] | undefined;
   #count = 0;
   #sizeBytes = 0;
@@ -186,7 +188,13 @@ export class ResourceCache {
     this.pagedLists.expire();
     if (!wasUnreadable && !isUnreadable)
       this.history.append(change, this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
+    this.#unsent.push(change);
     this.#notify(change);
+  }
+
+  /** The events since the last call. Drop their frames once the watchers have advanced. */
+  takeUnsent(): readonly ChangeEvent[] {
+    return this.#unsent.splice(0);
   }
 
   #noteUnreadable(item: StoredValue): boolean {

@@ -8,7 +8,10 @@ const entryOf = (name: string, revision: number) =>
 const told = (entries: Iterable<Entry>) => [...entries].map(({ name, revision }) => `${name} ${revision}`);
 
 it('returns sorted snapshots that later changes do not affect', () => {
-  const step = fc.tuple(fc.constantFrom('set', 'set', 'delete', 'delete', 'lend'), fc.nat(700).map(String));
+  const step = fc.tuple(
+    fc.constantFrom('set', 'set', 'delete', 'delete', 'lend'),
+    fc.oneof(fc.nat(700), fc.nat(3)).map(String),
+  );
   const property = fc.property(fc.array(step, { minLength: 40 }), (steps) => {
     const entries = new SortedEntries();
     const model = new Map<string, Entry>();
@@ -18,9 +21,11 @@ it('returns sorted snapshots that later changes do not affect', () => {
     for (const [revision, [verb, name]] of [...first, ...steps].entries()) {
       const entry = entryOf(name, revision);
       if (verb === 'lend') lent.push([entries.snapshot(), told(model.values()).sort()]);
-      else if (verb === 'delete') expect(entries.delete(name) !== undefined).toBe(model.delete(name));
-      else {
-        entries.set(entry);
+      else if (verb === 'delete') {
+        expect(entries.delete(name)).toBe(model.get(name));
+        model.delete(name);
+      } else {
+        expect(entries.set(entry)).toBe(model.get(name));
         model.set(name, entry);
       }
     }

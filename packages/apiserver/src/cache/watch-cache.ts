@@ -252,9 +252,7 @@ export class WatchCache {
       const cache = this.#cacheOf(event.key);
       if (cache !== undefined) {
         cache.apply(event);
-        if (cache.watchers.size > 0) {
-          this.#touched.add(cache);
-        }
+        this.#touched.add(cache);
       }
     }
     if (batch.revision > this.#revision) {
@@ -274,23 +272,16 @@ export class WatchCache {
   }
 
   #fanOut(cache: ResourceCache): void {
-    const watchers = cache.watchers;
-    if (watchers.size <= WATCHERS_PER_TURN) {
-      for (const watcher of watchers) {
-        watcher.advance();
-      }
-      return;
-    }
-    const all = [...watchers];
+    const events = cache.takeUnsent();
+    const all = [...cache.watchers];
     let next = 0;
     const wakeBatch = (): void => {
       const end = Math.min(next + WATCHERS_PER_TURN, all.length);
       for (; next < end; next += 1) {
         all[next]?.advance();
       }
-      if (next < all.length) {
-        this.#options.defer(wakeBatch);
-      }
+      if (next < all.length) this.#options.defer(wakeBatch);
+      else for (const event of events) event.dropFrames();
     };
     wakeBatch();
   }

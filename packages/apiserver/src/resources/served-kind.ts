@@ -9,7 +9,7 @@ import {
   resourceTable,
   type ServedResource,
 } from '@wherry/api';
-import { byBytes } from '@wherry/formats';
+import { byBytes, Interner } from '@wherry/formats';
 import {
   type CustomResourceDecoder,
   compareVersionPriority,
@@ -259,8 +259,9 @@ export function attributeExtractor({
       const value = read(object);
       if (value !== '') fields[name] = value;
     }
-    return { labels: object.metadata?.labels ?? noLabels, fields };
+    return interner.intern({ labels: { ...object.metadata?.labels }, fields });
   };
 }
 
-const noLabels: Readonly<Record<string, string>> = {};
+/** Attributes are half of the objects that the cache keeps on the heap, and those of one workload are much alike. */
+const interner = new Interner();

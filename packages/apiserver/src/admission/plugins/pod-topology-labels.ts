@@ -1,13 +1,12 @@
-import { type ApiObject, type Binding, resources } from '@wherry/api';
+import { type ApiObject, type Binding, type Labels, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 
 /** The node labels that are copied to pods. */
 const topologyLabels = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region'];
 
-/** The object with the topology labels that `source` has. */
-export function withTopologyLabels<T extends ApiObject>(object: T, source: ApiObject | undefined): T {
-  const labels = source?.metadata?.labels ?? {};
+/** The object with the topology labels among `labels`. */
+export function withTopologyLabels<T extends ApiObject>(object: T, labels: Labels = {}): T {
   const present = topologyLabels.filter((label) => labels[label] !== undefined);
   if (present.length === 0) return object;
   const added = Object.fromEntries(present.map((label) => [label, labels[label]]));
@@ -23,7 +22,8 @@ export function podTopologyLabels(reader: ObjectReader): AdmissionPlugin {
       if (operation !== 'CREATE' || subresource !== 'binding') {
         return object;
       }
-      return withTopologyLabels(object, reader.read(resources.nodes, '', (object as Binding).target.name ?? ''));
+      const node = reader.cacheOf(resources.nodes).get('', (object as Binding).target.name ?? '');
+      return withTopologyLabels(object, node?.attributes.labels);
     },
   };
 }

@@ -103,5 +103,5 @@ function assigned(pod: Stored<Pod>, binding: Binding, { clock, consistency }: Re
     spec: { containers: [], ...pod.spec, nodeName: binding.target.name ?? '' },
     status: { ...status, conditions },
   };
-  return withTopologyLabels(next, binding);
+  return withTopologyLabels(next, binding.metadata?.labels);
 }
