@@ -29,12 +29,17 @@ export function leaveWebAssemblyUnoptimized(): void {
 }
 
 /**
- * By how much a heap may grow between full collections, from which size on; V8 allows up to 300 %. A small cluster gains
- * nothing from more collections, and a very large one is short of CPU rather than memory.
+ * When a heap is collected, from which size on. V8 lets it grow by up to 300 %. A small cluster gains nothing from more
+ * collections, and a very large one is short of CPU rather than memory. V8 also collects after each 64 MB of new Buffers
+ * unless they count as heap: with 150,000 pods that stopped the API server for 3 to 5 s in every 40.
  */
 const HEAP_GROWTH = [
-  { fromBytes: 48 << 20, percent: 50 },
-  { fromBytes: 192 << 20, percent: 100 },
+  { fromBytes: 48 << 20, flags: '--heap-growing-percent=50', defaults: '--heap-growing-percent=0' },
+  {
+    fromBytes: 192 << 20,
+    flags: '--heap-growing-percent=100 --external-memory-accounted-in-global-limit',
+    defaults: '--heap-growing-percent=0 --no-external-memory-accounted-in-global-limit',
+  },
 ] as const;
 const HEAP_CHECK_MS = 3_000;
 
@@ -45,7 +50,7 @@ export function limitHeapGrowth(): void {
     if (next === undefined) return clearInterval(timer);
     if (process.memoryUsage().heapUsed < next.fromBytes) return;
     steps.shift();
-    changeFlags(`--heap-growing-percent=${next.percent}`, '--heap-growing-percent=0');
+    changeFlags(next.flags, next.defaults);
   }, HEAP_CHECK_MS).unref();
 }
 
