@@ -21,6 +21,7 @@ export { type Change, type Informer, InformerCache, withoutManagedFields } from 
 export { InformerFactory, type InformerFactoryOptions, type InformerOptions } from './informer/informer-factory.ts';
 export { OwnWrites } from './informer/own-writes.ts';
 export { type Kubeconfig, loadKubeconfig } from './kubeconfig/kubeconfig.ts';
+export { readConnection } from './kubeconfig/read-connection.ts';
 export { createReloadingClient, type ReloadingClientOptions } from './kubeconfig/reloading-client.ts';
 export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elector.ts';
 export { logPlan, type PlanRecord } from './plans/log-plan.ts';

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { dirname, resolve } from 'node:path';
-import { type ApiClient, createClient, LeaderElector, loadKubeconfig, type ServerConnection } from '@wherry/client';
+import { type ApiClient, createClient, LeaderElector, readConnection } from '@wherry/client';
 import { bugParts, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
 import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
@@ -19,7 +18,7 @@ async function start(values: Flags, host: Host): Promise<void> {
   const { scope, logger, metrics } = host;
   const options = parseOptions(values, readFiles(values));
   const parts = bugParts(bugs, values.bug, host.faults);
-  const connection = loadConnection(values.kubeconfig);
+  const connection = readConnection(values.kubeconfig);
   const client = createClient(
     { ...connection, faults: host.faults, userAgent: NAME, connectionsMax: CONNECTIONS_MAX },
     metrics,
@@ -70,12 +69,6 @@ function elect(values: Flags, host: Host, client: ApiClient, lead: () => void): 
     retryPeriodMs: values['leader-elect-retry-period'],
   });
   elector.run(scope, lead, (reason) => host.restart(`leader election lost: ${reason}`));
-}
-
-function loadConnection(path: string): ServerConnection {
-  const folder = dirname(path);
-  const read = (file: string): string => readFileSync(resolve(folder, file), 'utf8');
-  return loadKubeconfig(readFileSync(path), read).connection;
 }
 
 function readFiles(values: Flags): Files {

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { objectKey, resources } from '@wherry/api';
-import { createClient, EndpointPublisher, InformerFactory, loadKubeconfig } from '@wherry/client';
+import { createClient, EndpointPublisher, InformerFactory, readConnection } from '@wherry/client';
 import {
   type FlagSpec,
   type FlagValues,
@@ -64,11 +63,8 @@ runDaemon({ name: 'dns', flags, start });
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const published = publishedAddresses(flags['publish-address'] ?? flags['bind-address']);
-  const directory = dirname(flags.kubeconfig);
-  const kubeconfig = loadKubeconfig(readFileSync(flags.kubeconfig), (path) =>
-    readFileSync(resolve(directory, path), 'utf8'),
-  );
-  const client = createClient({ ...kubeconfig.connection, faults: host.faults, userAgent: 'wherry-dns' });
+  const connection = readConnection(flags.kubeconfig);
+  const client = createClient({ ...connection, faults: host.faults, userAgent: 'wherry-dns' });
   scope.onClose(() => client.close());
   const informers = new InformerFactory({ client, clock, random, logger, scope });
   const services = informers.informer(resources.services, serviceCache);

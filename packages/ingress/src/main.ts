@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { type Ingress, resources, serviceKeyOf } from '@wherry/api';
-import { createClient, InformerFactory, loadKubeconfig } from '@wherry/client';
+import { createClient, InformerFactory, readConnection } from '@wherry/client';
 import {
   type FlagSpec,
   type FlagValues,
@@ -57,9 +55,7 @@ runDaemon({ name: 'ingress-controller', flags, start });
 
 async function start(options: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
-  const folder = dirname(options.kubeconfig);
-  const read = (path: string): string => readFileSync(resolve(folder, path), 'utf8');
-  const { connection } = loadKubeconfig(readFileSync(options.kubeconfig), read);
+  const connection = readConnection(options.kubeconfig);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'ingress-controller' });
   scope.onClose(() => client.close());
   const factory = new InformerFactory({ client, clock, random, logger, scope });

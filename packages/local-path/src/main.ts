@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { resources } from '@wherry/api';
-import { createClient, EventRecorder, InformerFactory, loadKubeconfig } from '@wherry/client';
+import { createClient, EventRecorder, InformerFactory, readConnection } from '@wherry/client';
 import { type FlagSpec, type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
 import { Provisioner } from './provisioner.ts';
 
@@ -21,10 +20,8 @@ runDaemon({ name: 'local-path', flags, start });
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
-  const text = readFileSync(flags.kubeconfig, 'utf8');
-  const read = (path: string) => readFileSync(resolve(dirname(flags.kubeconfig), path), 'utf8');
   const client = createClient({
-    ...loadKubeconfig(text, read).connection,
+    ...readConnection(flags.kubeconfig),
     faults: host.faults,
     userAgent: 'wherry-local-path',
   });

@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
 import { type Node, type ObjectMeta, type Pod, resources, type Stored, type StoredMeta } from '@wherry/api';
 import {
   type ApiClient,
@@ -8,8 +6,8 @@ import {
   DelegatedAccess,
   EndpointPublisher,
   InformerFactory,
-  loadKubeconfig,
   ownSlice,
+  readConnection,
 } from '@wherry/client';
 import { Health, type Host, pause, runDaemon } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
@@ -28,10 +26,7 @@ const authoritiesMs = 60_000;
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
-  const directory = dirname(flags.kubeconfig);
-  const { connection } = loadKubeconfig(readFileSync(flags.kubeconfig), (path) =>
-    readFileSync(resolve(directory, path), 'utf8'),
-  );
+  const connection = readConnection(flags.kubeconfig);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'metrics-server' });
   scope.onClose(() => client.close());
   const informers = new InformerFactory({ client, clock, random, logger, scope });

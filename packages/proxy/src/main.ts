@@ -1,11 +1,9 @@
 // Upstream: cmd/kube-proxy/app/server.go.
 
-import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { dirname, resolve } from 'node:path';
 import { type Node, resources, type Stored, serviceKeyOf } from '@wherry/api';
-import { createReloadingClient, type Informer, InformerFactory, loadKubeconfig } from '@wherry/client';
+import { createReloadingClient, type Informer, InformerFactory, readConnection } from '@wherry/client';
 import {
   commandRunner,
   configurationOf,
@@ -107,13 +105,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const nodeName = flags['hostname-override'];
   if (flags.kubeconfig === '' || nodeName === '') throw new Error('--kubeconfig and --hostname-override are required');
   const { clock, random, logger, metrics, scope } = host;
-  const directory = dirname(flags.kubeconfig);
-  const readBeside = (path: string): string => readFileSync(resolve(directory, path), 'utf8');
   // On a node that joined by token these are the node's credentials, which the kubelet rotates.
-  const read = () => ({
-    ...loadKubeconfig(readFileSync(flags.kubeconfig), readBeside).connection,
-    userAgent: 'kube-proxy',
-  });
+  const read = () => ({ ...readConnection(flags.kubeconfig), userAgent: 'kube-proxy' });
   const client = createReloadingClient({ read, clock, logger, scope, faults: host.faults });
   const informers = new InformerFactory({ client, clock, random, logger, scope });
   const nodes = informers.informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` });

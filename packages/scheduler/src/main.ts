@@ -1,15 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { dirname, resolve } from 'node:path';
 import {
   createClient,
   DelegatedAccess,
   InformerFactory,
   type LeaderElectionOptions,
   LeaderElector,
-  loadKubeconfig,
+  readConnection,
   SeriesRecorder,
-  type ServerConnection,
 } from '@wherry/client';
 import {
   type FlagSpec,
@@ -76,7 +74,7 @@ runDaemon({ name: NAME, flags, featureGates: ['DynamicResourceAllocation'], cach
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, host);
-  const connection = loadConnection(settings.kubeconfig);
+  const connection = readConnection(settings.kubeconfig);
   const client = createClient(
     { ...connection, faults: host.faults, userAgent: NAME, connectionsMax: CONNECTIONS_MAX },
     metrics,
@@ -164,10 +162,6 @@ async function readSettings(flags: Flags, { scope, disabledGates }: Host): Promi
       },
     },
   };
-}
-
-function loadConnection(path: string): ServerConnection {
-  return loadKubeconfig(readFileSync(path), (file) => readFileSync(resolve(dirname(path), file), 'utf8')).connection;
 }
 
 function tlsOptions(flags: Flags): Pick<OpsServerOptions, 'tls'> {

@@ -1,8 +1,7 @@
 // Upstream's recommender, updater and admission controller as one process.
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { resources } from '@wherry/api';
-import { createClient, EventRecorder, InformerFactory, loadKubeconfig } from '@wherry/client';
+import { createClient, EventRecorder, InformerFactory, readConnection } from '@wherry/client';
 import { Health, type Host, pause, runDaemon, startOpsServer } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { autoscalers as autoscalerResource } from './api/types.ts';
@@ -21,8 +20,7 @@ const retryMs = 1000;
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const settings = parseSettings(flags);
-  const read = (path: string) => readFileSync(resolve(dirname(flags.kubeconfig), path), 'utf8');
-  const { connection } = loadKubeconfig(readFileSync(flags.kubeconfig), read);
+  const connection = readConnection(flags.kubeconfig);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'vertical-pod-autoscaler' });
   scope.onClose(() => client.close());
   const factory = new InformerFactory({ client, clock, random, logger, scope });

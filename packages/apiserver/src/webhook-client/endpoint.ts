@@ -3,8 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
-import { dirname, resolve } from 'node:path';
-import { loadKubeconfig, readYaml, type ServerConnection } from '@wherry/client';
+import { readConnection, readYaml, type ServerConnection } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { formatDuration, isObject, type JsonObject, messageOf } from '@wherry/formats';
 import { goErrorText } from './go-error-text.ts';
@@ -54,14 +53,15 @@ export class Endpoint {
   /** @throws Error that names the file */
   static ofKubeconfig(path: string, clock: Clock): Endpoint {
     try {
-      const bytes = readFileSync(path);
-      const { users, clusters } = (readYaml(bytes).value ?? {}) as Record<string, Record<string, object>[] | null>;
+      const { users, clusters } = (readYaml(readFileSync(path)).value ?? {}) as Record<
+        string,
+        Record<string, object>[] | null
+      >;
       const entries = [...(users ?? []), ...(clusters ?? [])];
       const given = entries.flatMap(({ user, cluster }) => Object.entries(user ?? cluster ?? {}));
       const [name] = given.find(([field, value]) => value && UNSUPPORTED_FIELDS.includes(field)) ?? [];
       if (name !== undefined) throw new Error(`the field "${name}" is not supported`);
-      const { connection } = loadKubeconfig(bytes, (file) => readFileSync(resolve(dirname(path), file), 'utf8'));
-      return new Endpoint(connection, clock);
+      return new Endpoint(readConnection(path), clock);
     } catch (error) {
       throw new Error(`Cannot use the webhook's kubeconfig ${path}: ${messageOf(error)}`);
     }

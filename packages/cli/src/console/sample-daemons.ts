@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
+import { readConnection } from '@wherry/client';
 import type { DaemonView, RaftView } from '@wherry/console';
 import type { Clock } from '@wherry/daemon';
 import { daemonStatuses, requestProbe } from '../daemons/health.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
-import { loadConnection } from '../lab/sites/lab-cluster.ts';
 import { faultSocket } from '../specs/specs.ts';
 import type { DaemonKind } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -63,7 +63,7 @@ async function measure(
   if (state !== 'running') return {};
   const { kind, probe, official } = record.spec;
   // An API server's metrics are for administrators.
-  const { cert = '', key = '' } = kind === 'apiserver' ? loadConnection(layout.kubeconfig) : {};
+  const { cert = '', key = '' } = kind === 'apiserver' ? readConnection(layout.kubeconfig) : {};
   const get = async (path: string) => {
     const response = await requestProbe(probe, path, undefined, { cert, key });
     return response?.status === 200 ? response.body : undefined;

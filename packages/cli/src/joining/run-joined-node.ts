@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { isConditionTrue, resources } from '@wherry/api';
-import { createClient, loadKubeconfig } from '@wherry/client';
+import { createClient, readConnection } from '@wherry/client';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -52,9 +50,7 @@ export async function runJoinedNode(
 }
 
 async function isReady(context: Context, layout: ClusterLayout, { name }: JoinedNode): Promise<boolean> {
-  const { kubeconfig } = joinedFiles(layout);
-  const readBeside = (path: string): string => readFileSync(resolve(dirname(kubeconfig), path), 'utf8');
-  const client = createClient(loadKubeconfig(readFileSync(kubeconfig), readBeside).connection);
+  const client = createClient(readConnection(joinedFiles(layout).kubeconfig));
   try {
     const { status } = await client.get(resources.nodes, name, { signal: context.signal });
     return isConditionTrue(status?.conditions, 'Ready');

@@ -1,8 +1,9 @@
 import { tmpdir } from 'node:os';
+import { readConnection } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import { allSteps, type Experiment, type Faults, type LabCluster } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
-import { loadConnection, runWherry } from './sites/lab-cluster.ts';
+import { runWherry } from './sites/lab-cluster.ts';
 
 /** Commands that work only on a cluster managed by wherry. */
 const WHERRY_ONLY = /^(store|daemon|node|pki|up|down)\b/;
@@ -41,7 +42,7 @@ export function foreignCluster(context: Context, kubeconfig: string): LabCluster
     inject: unsupported,
     withdraw: unsupported,
     command: (words) => runWherry(context, words, { KUBECONFIG: kubeconfig }),
-    connection: async () => loadConnection(kubeconfig),
+    connection: async () => readConnection(kubeconfig),
     logs: async () => [],
   };
 }

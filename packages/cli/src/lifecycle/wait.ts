@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { isConditionTrue, type Lease, type Node, resources } from '@wherry/api';
-import { type ApiClient, createClient, loadKubeconfig } from '@wherry/client';
+import { type ApiClient, createClient, readConnection } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
@@ -23,9 +22,7 @@ const OFFICIAL_MS_MAX = 120_000;
 
 /** Runs `work` with an admin client, and closes the client. */
 export async function withAdminClient<T>(layout: ClusterLayout, work: (client: ApiClient) => Promise<T>): Promise<T> {
-  const text = readFileSync(layout.kubeconfig, 'utf8');
-  const { connection } = loadKubeconfig(text, (path) => readFileSync(path, 'utf8'));
-  const client = createClient({ ...connection, connectionsMax: CONNECTIONS_MAX });
+  const client = createClient({ ...readConnection(layout.kubeconfig), connectionsMax: CONNECTIONS_MAX });
   return work(client).finally(() => client.close());
 }
 

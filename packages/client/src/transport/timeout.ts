@@ -7,7 +7,7 @@ export async function withTimeout<T>(
   request: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const deadline = new AbortController();
-  const timer = clock.setTimer(ms, () => deadline.abort(new Error(`No answer in ${ms} ms`)));
+  const timer = clock.setTimer(ms, () => deadline.abort(new Error(`No answer in ${Math.round(ms)} ms`)));
   try {
     return await request(deadline.signal);
   } finally {

@@ -1,14 +1,14 @@
 // The kubelet's client certificate: read from its kubeconfig, or requested with a bootstrap token (TLS bootstrapping).
 // Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go, LoadClientCert.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import {
   ApiClient,
   countedTransport,
   createClient,
-  loadKubeconfig,
+  readConnection,
   type ServerConnection,
   SwitchingTransport,
 } from '@wherry/client';
@@ -61,7 +61,7 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
     scope.signal.throwIfAborted();
     await writeKubeconfig(kubeconfig, found.connection, store.path);
   }
-  const first = found.kind === 'ready' ? found.connection : readConnection(kubeconfig);
+  const first = found.kind === 'ready' ? found.connection : kubeletConnection(kubeconfig);
   const switching = new SwitchingTransport({ ...first, faults }, clock);
   transport = switching;
   scope.onClose(() => switching.close());
@@ -87,13 +87,13 @@ async function initialCredentials(
       logger.warn({ err: error, kubeconfig }, 'cannot use the existing credentials, requesting new ones');
     }
   }
-  return { kind: 'bootstrap', connection: readConnection(bootstrapKubeconfig), pair: undefined };
+  return { kind: 'bootstrap', connection: kubeletConnection(bootstrapKubeconfig), pair: undefined };
 }
 
 /** A rotated certificate takes precedence over the one in the kubeconfig. */
 async function ownCredentials(options: ClientCredentialsOptions, store: CertificateStore): Promise<InitialCredentials> {
   const { kubeconfig, bootstrapKubeconfig, rotate, clock } = options;
-  const connection = readConnection(kubeconfig);
+  const connection = kubeletConnection(kubeconfig);
   const { cert, key } = connection;
   const named = cert === undefined || key === undefined ? undefined : readPair(splitPair(`${cert}\n${key}`));
   const renewed = rotate ? await store.current() : undefined;
@@ -116,7 +116,7 @@ function newCertificateManager(
   const connectionFor = (current: ParsedKeyPair | undefined): ServerConnection => {
     if (current !== undefined) return withPair(found.connection, current);
     return bootstrapKubeconfig !== undefined && existsSync(bootstrapKubeconfig)
-      ? readConnection(bootstrapKubeconfig)
+      ? kubeletConnection(bootstrapKubeconfig)
       : found.connection;
   };
   const withClient: CertificateManagerOptions['withClient'] = async (current, work) => {
@@ -127,12 +127,9 @@ function newCertificateManager(
   return new CertificateManager({ ...request, store, withClient, onChange, clock, random, logger }, found.pair);
 }
 
-function readConnection(path: string): ServerConnection {
-  const base = dirname(resolve(path));
-  const read = (file: string) => readFileSync(resolve(base, file), 'utf8');
-  const { connection } = loadKubeconfig(readFileSync(path), read);
+function kubeletConnection(path: string): ServerConnection {
   // The API server also uses the user agent as the default field manager.
-  return { ...connection, userAgent: 'kubelet' };
+  return { ...readConnection(path), userAgent: 'kubelet' };
 }
 
 /** The certificate replaces a token. */

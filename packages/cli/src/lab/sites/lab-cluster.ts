@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import { loadKubeconfig, type ServerConnection } from '@wherry/client';
+import { readConnection } from '@wherry/client';
 import { withoutUndefined } from '@wherry/formats';
 import type { LabCluster, Member } from '@wherry/lab';
 import { commandLineFile } from '../../bundles/programs.ts';
@@ -75,7 +75,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     },
     withdraw: (member, id) => withdrawFault(faultSocket(layout, member), id),
     command: (words) => runWherry(context, words, { WHERRY_CLUSTER: name, KUBECONFIG: layout.kubeconfig }),
-    connection: async () => loadConnection(layout.kubeconfig),
+    connection: async () => readConnection(layout.kubeconfig),
     async metrics(member) {
       const probe = findDaemon(layout, member)?.record.spec.probe;
       const response = probe && (await requestProbe(probe, '/metrics', METRICS_TIMEOUT_MS));
@@ -117,9 +117,6 @@ export function listLogs(layout: ClusterLayout): readonly { readonly member: str
     return member === undefined ? [] : [{ member, path: join(layout.logs, file) }];
   });
 }
-
-export const loadConnection = (kubeconfig: string): ServerConnection =>
-  loadKubeconfig(readFileSync(kubeconfig), (path) => readFileSync(path, 'utf8')).connection;
 
 /** @param environment selects the cluster */
 export async function runWherry(
