@@ -29,7 +29,7 @@ export const hollowFlags = {
     min: 1,
     help: 'duration of a node lease, which is renewed every quarter of it',
   },
-  'status-writers': { kind: 'integer', default: 32, min: 1, max: 256, help: 'number of concurrent pod status writes' },
+  'status-writers': { kind: 'integer', default: 64, min: 1, max: 256, help: 'number of concurrent pod status writes' },
   'event-qps': {
     kind: 'integer',
     default: 50,

@@ -46,6 +46,11 @@ export interface HollowKubelet {
 const reportMs = 300_000;
 /** Long, because thousands of nodes that retry every second would overload a recovering API server. */
 const retryMs = 5_000;
+/**
+ * The nodes renew their leases in this many groups, whose writes share fsyncs and wake-ups. An idle cluster of 5,000 nodes
+ * with three stores then takes 0.7 cores instead of 1.5.
+ */
+const leaseGroups = 40;
 /** Jitter, so that the status reports of nodes that started together drift apart. */
 const reportShareMin = 0.8;
 
@@ -83,7 +88,8 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   const lease = { nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node lease', async (signal) => {
     await nodeStatus.registered;
-    await keepNodeLease({ client, clock, logger, ...lease, firstWaitMs: random.next() * periodMs, retryMs }, signal);
+    const timing = { firstWaitMs: random.next() * periodMs, retryMs, alignMs: periodMs / leaseGroups };
+    await keepNodeLease({ client, clock, logger, ...lease, ...timing }, signal);
   });
   cache.start();
   scope.run('pods', (signal) => workers.start(signal));

@@ -56,10 +56,10 @@ export interface HollowNodes {
 /** Concurrent writes of Node objects, limited to leave capacity for the API server's other clients. */
 const nodeWritesMax = 16;
 /**
- * Concurrent requests for leases and events. A busy API server takes half a second per request. With a lower limit,
- * leases would queue here until their nodes are marked as lost, which adds more load.
+ * Concurrent requests for leases and events. On a busy machine each takes a second or more, and with 157 at once the
+ * leases of 5,000 nodes queued here until they expired. With 64 status writers, 400 fit the transport's 512 connections.
  */
-const otherRequestsMax = (nodes: number): number => Math.max(16, Math.ceil(nodes / 32));
+const otherRequestsMax = (nodes: number): number => Math.min(400, Math.max(16, Math.ceil(nodes / 12)));
 
 /** Returns at once: the API server need not be up yet. */
 export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNodesAdapters): HollowNodes {

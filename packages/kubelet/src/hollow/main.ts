@@ -1,9 +1,7 @@
 // Thousands of simulated nodes as one process.
 
-import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
-import { ApiClient, DelegatedAccess, loadKubeconfig, undiciTransport } from '@wherry/client';
+import { ApiClient, DelegatedAccess, readConnection, undiciTransport } from '@wherry/client';
 import { type FlagValues, type Host, runDaemon } from '@wherry/daemon';
 import { serveHealthz } from '../config/healthz.ts';
 import { parseLabels, parseTaint } from '../config/plan/node-flags.ts';
@@ -16,6 +14,9 @@ import { hollowAddress } from './plan/address.ts';
 import { certificatesByAddress } from './serving-certificates.ts';
 
 type Flags = FlagValues<typeof hollowFlags>;
+
+/** Longer than the five minutes between the scrapes of 5,000 nodes. A resumed handshake takes 2 ms instead of 5. */
+const sessionSeconds = 3_600;
 
 runDaemon({ name: 'hollow-nodes', flags: hollowFlags, cachesPods: true, start });
 
@@ -43,22 +44,19 @@ function configOf(flags: Flags): HollowNodesConfig {
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, logger, metrics, scope } = host;
-  const base = dirname(resolve(flags.kubeconfig));
-  const kubeconfig = loadKubeconfig(readFileSync(flags.kubeconfig), (path) =>
-    readFileSync(resolve(base, path), 'utf8'),
-  );
+  const connection = readConnection(flags.kubeconfig);
   const certificates = await certificatesByAddress(flags['tls-cert-file'], flags['tls-private-key-file']);
   const [first] = certificates.values();
   if (first === undefined) throw new Error('No certificate of --tls-cert-file names an address');
   const clientCa = await readFile(flags['client-ca-file'], 'utf8');
-  const transport = undiciTransport({ ...kubeconfig.connection, faults: host.faults, userAgent: 'kubelet' });
+  const transport = undiciTransport({ ...connection, faults: host.faults, userAgent: 'kubelet' });
   scope.onClose(() => transport.close());
   const config = configOf(flags);
   const nodes = startHollowNodes(config, { ...host, transport, systemInfo: () => systemInfo('hollow://1') });
   const server = new KubeletServer({
     address: flags.address,
     port: flags.port,
-    tls: { ...first, clientCa },
+    tls: { ...first, clientCa, sessionTimeout: sessionSeconds },
     certificates,
     servedAt: nodes.servedAt,
     access: new DelegatedAccess(new ApiClient(transport), clock, accessAges),

@@ -27,6 +27,8 @@ export interface NodeLeaseOptions {
    * @default 1 s
    */
   readonly retryMs?: number;
+  /** Renewals are brought forward to a multiple of this time, so that those of one process are sent together. */
+  readonly alignMs?: number;
 }
 
 function spec(options: NodeLeaseOptions) {
@@ -80,6 +82,8 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
       if (lease === undefined) waitMs = Math.min(periodMs, 200);
       else if (isFirst) waitMs = options.firstWaitMs ?? periodMs;
       if (lease !== undefined) isFirst = false;
+      if (lease !== undefined && options.alignMs !== undefined)
+        waitMs = Math.max(0, waitMs - ((options.clock.monotonicMs() + waitMs) % options.alignMs));
     } catch (error) {
       options.logger.warn({ err: error }, 'cannot renew the node lease');
       waitMs = Math.min(periodMs, options.retryMs ?? retryMsDefault);

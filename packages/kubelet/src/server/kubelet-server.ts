@@ -59,7 +59,11 @@ export interface KeyPair {
 export interface KubeletServerOptions {
   readonly address: string;
   readonly port: number;
-  readonly tls: KeyPair & { readonly clientCa: string };
+  readonly tls: KeyPair & {
+    readonly clientCa: string;
+    /** Seconds for which a client can resume its session, from the first `useCertificate` on. @default 300 */
+    readonly sessionTimeout?: number;
+  };
   /** Certificates by local address, when one certificate cannot name all addresses. */
   readonly certificates?: ReadonlyMap<string, KeyPair>;
   /** The node that has this address; undefined if none does. */
@@ -141,7 +145,8 @@ export class KubeletServer {
 
   /** Serves with another certificate from the next connection on. */
   useCertificate({ cert, key }: KeyPair): void {
-    this.#server.setSecureContext({ cert, key, ca: this.#options.tls.clientCa });
+    const { clientCa: ca, sessionTimeout } = this.#options.tls;
+    this.#server.setSecureContext({ cert, key, ca, sessionTimeout });
   }
 
   async close(): Promise<void> {

@@ -1,0 +1,27 @@
+import { ApiClient } from '@wherry/client';
+import { silentLogger, VirtualClock } from '@wherry/daemon';
+import { expect, it } from 'vitest';
+import { FakeApi } from '../testing/fake-api.ts';
+import { keepNodeLease } from './node-lease.ts';
+
+it.each([
+  [undefined, [1_130, 11_160, 21_190]],
+  [250, [1_000, 11_000, 21_000]],
+])('with alignMs %s, and responses that take 30 ms, renews at %j', async (alignMs, expected) => {
+  const [api, clock, stop] = [new FakeApi(), new VirtualClock(), new AbortController()];
+  const renewedAtMs: number[] = [];
+  const client = new ApiClient({
+    close: () => api.close(),
+    async request(request) {
+      if (request.method === 'PUT') renewedAtMs.push(clock.monotonicMs());
+      if (request.method !== 'PATCH') await clock.sleep(30);
+      return api.request(request);
+    },
+  });
+  const lease = { nodeName: 'a', durationSeconds: 40, node: () => undefined, firstWaitMs: 1_100, alignMs };
+  const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
+  await clock.advance(25_000);
+  stop.abort();
+  await running;
+  expect(renewedAtMs).toEqual(expected);
+});
