@@ -274,6 +274,15 @@ describe('a replicated control plane', () => {
     expect(flag('health-check-timeout', balancer?.flags ?? [])).toEqual(timeout);
   });
 
+  test.each([
+    [1_000, []],
+    [5_000, ['8589934592']],
+  ])('the store’s quota with %i hollow nodes is %j', (hollowNodes, quota) => {
+    const ports = { ...several.ports, hollowProcess: 2500 };
+    const flags = specsOf({ ...several, ports, hollowNodes }).find(({ kind }) => kind === 'store')?.flags ?? [];
+    expect(flag('quota-backend-bytes', flags)).toEqual(quota);
+  });
+
   test('no two daemons share a listening address', () => {
     const addresses = specsOf(several).flatMap((spec) => spec.addresses);
     expect(new Set(addresses).size).toBe(addresses.length);
