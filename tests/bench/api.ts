@@ -16,8 +16,8 @@ const options = {
   only: { type: 'string', default: USUAL },
   /** Replaces the numbers of requests at once: `--clients 1,64`. */
   clients: { type: 'string' },
-  /** The length of one measurement of a rate. */
-  seconds: { type: 'string', default: '1.5' },
+  /** The length of one measurement of a rate. V8 still optimizes code in the first seconds after the warm-up. */
+  seconds: { type: 'string', default: '5' },
   /** Also measures Wherry's API server on etcd. */
   'on-etcd': { type: 'boolean', default: false },
 } as const;

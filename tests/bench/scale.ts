@@ -115,6 +115,7 @@ class ScaleRun {
         print(`${ready} pods Ready after ${seconds.toFixed(0)} s:\n${usageTable(this.#daemons, empty, now, ready)}`);
         this.add(`pods Ready after ${seconds.toFixed(0)} s`, ready, '', `≥ ${count}`);
         this.add('  RSS of the control plane', now.controlPlaneMb, 'MiB', count === 30_000 ? CONTROL_PLANE_GOAL : '');
+        this.add('  its PSS', this.#daemons.controlPlanePssMb(), 'MiB');
         for (const [index, { what, value, unit }] of cost.entries()) {
           const peer = early && { peer: { name: `at ${first}:`, series: [early[index]?.value ?? Number.NaN] } };
           this.#rows.push({ what, unit, ours: [value], goal: early ? '≤ 1.5 ×' : '', ...peer });

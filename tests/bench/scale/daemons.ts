@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import type { DaemonRecord } from '../../../packages/cli/src/daemons/records.ts';
 import type { Cluster } from '../../harness/cluster.ts';
 import { Http2Client } from '../../harness/http2-client.ts';
-import { type Usage, usageOf } from '../cluster/processes.ts';
+import { memoryOf, type Usage, usageOf } from '../cluster/processes.ts';
 
 const CONTROL_PLANE = /^(store|apiserver|scheduler|controller-manager)-/;
 const METRICS_MS_MAX = 30_000;
@@ -53,6 +53,12 @@ export class Daemons {
     this.peak.rssMb = Math.max(this.peak.rssMb, rssMb);
     this.peak.controlPlaneMb = Math.max(this.peak.controlPlaneMb, controlPlaneMb);
     return { atMs: performance.now(), usage: new Map(this.#usage), rssMb, controlPlaneMb };
+  }
+
+  /** The memory of the control plane with shared pages counted once. Too slow for `sample`. */
+  controlPlanePssMb(): number {
+    const records = [...this.#running].filter(({ spec }) => CONTROL_PLANE.test(spec.name));
+    return memoryOf(records.map(({ process }) => process.pid)).pssMb;
   }
 
   /** The metrics of each running daemon of a kind, by its name. Asks each directly, not through the balancer. */

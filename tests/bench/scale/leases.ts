@@ -9,6 +9,8 @@ const LEADERS = ['kube-scheduler', 'kube-controller-manager'];
 export class Leases {
   /** The longest time since a renewal that was seen. */
   readonly oldestMs = { node: 0, leader: 0 };
+  /** The same for the nodes, in the last sample. */
+  oldestNowMs = 0;
   readonly expired = new Set<string>();
   readonly #client: ApiClient;
   readonly #startMs = Date.now();
@@ -35,8 +37,9 @@ export class Leases {
       this.oldestMs[kind] = Math.max(this.oldestMs[kind], ageMs);
       if (ageMs > (spec?.leaseDurationSeconds ?? 0) * 1000) this.expired.add(metadata?.name ?? '');
       if (kind === 'leader') this.#terms.add(`${metadata?.name} ${spec?.holderIdentity} ${spec?.acquireTime}`);
+      return ageMs;
     };
-    for (const lease of nodes.items) note('node', lease);
+    this.oldestNowMs = Math.max(0, ...nodes.items.map((lease) => note('node', lease)));
     for (const lease of leaders) note('leader', lease);
   }
 

@@ -26,8 +26,9 @@ export async function monitor(daemons: Daemons, leases: Leases, workload: Worklo
     const results = await Promise.allSettled([scrape(), leases.sample(signal)]);
     const failures = results.flatMap((result) => (result.status === 'rejected' ? [`; ${result.reason}`] : []));
     const pods = `${posts('')} created, ${posts('binding')} bound, ${workload.ready} Ready in Deployments`;
+    const lease = `oldest lease ${(leases.oldestNowMs / 1000).toFixed(0)} s`;
     const seconds = ((now.atMs - first.atMs) / 1000).toFixed(0).padStart(4);
-    process.stderr.write(`${seconds} s: ${pods} | ${usageLine(last, now)}${failures.join('')}\n`);
+    process.stderr.write(`${seconds} s: ${pods}, ${lease} | ${usageLine(last, now)}${failures.join('')}\n`);
     last = now;
   }
   clearInterval(sampling);
