@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addressAt, freeOffset, type IpRange, ipRange, isUsable, parseServiceRanges, staticBand } from './ip-range.ts';
+import { addressAt, freeAddress, type IpRange, ipRange, isUsable, parseServiceRanges } from './ip-range.ts';
 
 function rangeOf(cidr: string): IpRange {
   const range = ipRange(cidr);
@@ -23,23 +23,17 @@ describe('ip range', () => {
 
   it('allocates above the static band first, then within it, until it is exhausted', () => {
     const taken = new Set<string>();
-    const given: number[] = [];
-    for (;;) {
-      const offset = freeOffset(
+    const next = () =>
+      freeAddress(
         range,
         (address) => taken.has(address),
         (max) => max - 1,
       );
-      if (offset === undefined) {
-        break;
-      }
-      given.push(offset);
-      taken.add(addressAt(range, offset));
-    }
-    const band = staticBand(range);
+    for (let address = next(); address !== undefined; address = next()) taken.add(address);
+    const given = [...taken].map((address) => Number(address.split('.')[3]));
     expect(given).toHaveLength(254);
-    expect(Math.min(...given.slice(0, 254 - band))).toBe(band + 1);
-    expect(Math.max(...given.slice(254 - band))).toBe(band);
+    expect(Math.min(...given.slice(0, 254 - 16))).toBe(17);
+    expect(Math.max(...given.slice(254 - 16))).toBe(16);
   });
 
   it('supports IPv6, which has no broadcast address', () => {
@@ -48,8 +42,8 @@ describe('ip range', () => {
     expect(addresses.map((address) => isUsable(range6, address))).toEqual([false, true, true, false, false]);
     expect(addressAt(range6, 10)).toBe('fd00:10:96::a');
     const nothing = () => false;
-    expect(freeOffset(range6, nothing, (max) => max - 1)).toBe(0xffff);
-    expect(freeOffset(rangeOf('fd00::/64'), nothing, (max) => max - 1)).toBe(2 ** 32);
+    expect(freeAddress(range6, nothing, (max) => max - 1)).toBe('fd00:10:96::ffff');
+    expect(freeAddress(rangeOf('fd00::/64'), nothing, (max) => max - 1)).toBe('fd00::1:0:0');
   });
 });
 

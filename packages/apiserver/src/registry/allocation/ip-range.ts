@@ -1,4 +1,5 @@
 import { familyOfIp, formatIpNumber, type IpBytes, type IpFamily, parseCidr, parseIp, unmapIp } from '@wherry/formats';
+import { freeOffset } from './free-offset.ts';
 
 /** A service CIDR, as text and as numbers. */
 export interface IpRange {
@@ -72,28 +73,19 @@ function lastOffset({ family, size }: IpRange): bigint {
   return size - (family === 'IPv4' ? 2n : 1n);
 }
 
-export function staticBand(range: IpRange): number {
+function staticBand(range: IpRange): number {
   const sixteenth = Number(range.size / 16n);
   return Math.min(Math.max(STATIC_BAND_MIN, sixteenth), STATIC_BAND_MAX, Number(lastOffset(range)));
 }
 
-/** A random free offset above the static band, or else within it; undefined when the range is full. */
-export function freeOffset(
+/** A random free address above the static band, or else within it; undefined when the range is full. */
+export function freeAddress(
   range: IpRange,
   isTaken: (address: string) => boolean,
   randomInteger: (maxExclusive: number) => number,
-): number | undefined {
-  const band = staticBand(range);
-  const last = Math.min(Number(lastOffset(range)), PICKED_OFFSET_MAX);
-  const upper = { from: band + 1, count: last - band };
-  for (const part of [upper, { from: 1, count: band }]) {
-    const start = part.count > 0 ? randomInteger(part.count) : 0;
-    for (let step = 0; step < part.count; step += 1) {
-      const offset = part.from + ((start + step) % part.count);
-      if (!isTaken(addressAt(range, offset))) {
-        return offset;
-      }
-    }
-  }
-  return undefined;
+): string | undefined {
+  const offsets = { count: Math.min(Number(lastOffset(range)), PICKED_OFFSET_MAX), staticBand: staticBand(range) };
+  const usableAt = (offset: number): string => addressAt(range, offset + 1);
+  const offset = freeOffset(offsets, (offset) => isTaken(usableAt(offset)), randomInteger);
+  return offset === undefined ? undefined : usableAt(offset);
 }

@@ -4,6 +4,7 @@ import type { Random } from '@wherry/daemon';
 import { readStored } from '../../cache/stored-object.ts';
 import { withStatusErrors } from '../../resources/object-store.ts';
 import type { Storage } from '../../storage/storage.ts';
+import { freeOffset } from './free-offset.ts';
 
 const KEY = '/registry/ranges/servicenodeports';
 const ATTEMPTS_MAX = 50;
@@ -22,6 +23,9 @@ export function parsePortRange(text: string): PortRange {
   }
   return { from, to };
 }
+
+/** The number of lowest ports that are allocated last (KEP-3668). Upstream: calculateRangeOffset. */
+const staticBandOf = (count: number): number => (count <= 16 ? 0 : Math.min(Math.max(16, Math.floor(count / 32)), 128));
 
 /** Allocates node ports in a bitmap, a RangeAllocation that all API servers update by compare-and-swap. */
 export class NodePorts {
@@ -55,16 +59,13 @@ export class NodePorts {
   /** Undefined when the range is full. */
   takeAny(): Promise<number | undefined> {
     const count = this.range.to - this.range.from + 1;
+    const offsets = { count, staticBand: staticBandOf(count) };
     return this.#change((bits) => {
-      const start = this.#random.integer(count);
-      for (let step = 0; step < count; step += 1) {
-        const offset = (start + step) % count;
-        if (!has(bits, offset)) {
-          set(bits, offset, true);
-          return { write: true, result: this.range.from + offset };
-        }
-      }
-      return { write: false, result: undefined };
+      const isTaken = (offset: number): boolean => has(bits, offset);
+      const offset = freeOffset(offsets, isTaken, (max) => this.#random.integer(max));
+      if (offset === undefined) return { write: false, result: undefined };
+      set(bits, offset, true);
+      return { write: true, result: this.range.from + offset };
     });
   }
 

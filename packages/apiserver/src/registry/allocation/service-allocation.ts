@@ -17,7 +17,7 @@ import { type ClusterIpNeed, grantService, type PortNeed, serviceNeeds } from '@
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ObjectStore } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
-import { addressAt, freeOffset, type IpRange, isUsable } from './ip-range.ts';
+import { addressAt, freeAddress, type IpRange, isUsable } from './ip-range.ts';
 import type { NodePorts } from './node-ports.ts';
 import { serviceRanges } from './service-ranges.ts';
 
@@ -152,12 +152,8 @@ export class ServiceAllocation {
   async #allocateInRange(claims: Claims, range: IpRange): Promise<string | undefined> {
     const isTaken = (address: string) => this.#isTaken(address);
     for (let pick = 0; pick < PICKS_MAX; pick += 1) {
-      const offset = freeOffset(range, isTaken, (max) => this.#options.random.integer(max));
-      if (offset === undefined) {
-        return undefined;
-      }
-      const address = addressAt(range, offset);
-      if (await this.#claim(claims, address)) {
+      const address = freeAddress(range, isTaken, (max) => this.#options.random.integer(max));
+      if (address === undefined || (await this.#claim(claims, address))) {
         return address;
       }
     }

@@ -1,0 +1,24 @@
+import { seededRandom, systemClock } from '@wherry/daemon';
+import { createMemoryStore } from '@wherry/store/client';
+import { expect, it } from 'vitest';
+import { ClientStorage } from '../../storage/client-storage.ts';
+import { NodePorts, parsePortRange } from './node-ports.ts';
+
+it.each([
+  ['30000-32767', 86],
+  ['30000-30015', 0],
+  ['30000-30016', 16],
+  ['30000-30511', 16],
+  ['30000-34199', 128],
+])('allocates all of %s, and its lowest %i ports last', async (text, band) => {
+  const storage = new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
+  const range = parsePortRange(text);
+  const ports = new NodePorts(storage, seededRandom(1), range);
+  const given = [];
+  for (let port = await ports.takeAny(); port !== undefined; port = await ports.takeAny()) given.push(port);
+  await storage.close();
+
+  const all = Array.from({ length: range.to - range.from + 1 }, (_, offset) => range.from + offset);
+  expect(given.slice(0, all.length - band).sort()).toEqual(all.slice(band));
+  expect(given.slice(all.length - band).sort()).toEqual(all.slice(0, band));
+});
