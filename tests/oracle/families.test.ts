@@ -47,6 +47,6 @@ describe.skipIf(program === undefined).each([
     ['addresses', 4],
   ])('about %s', async (suite, share) => {
     const { findings } = await compareServers(clients, suite, { share });
-    expect(reportText(classesOf(findings))).toBe('');
+    expect(findings.length, reportText(classesOf(findings))).toBe(0);
   });
 });

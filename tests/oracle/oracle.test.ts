@@ -26,6 +26,6 @@ describe.skipIf(program === undefined)('the official kube-apiserver responds as 
     ['invalid-updates', { kinds: ['ConfigMap', 'Deployment', 'Service'], share: 10 }],
   ])('%s', async (suite, selection) => {
     const { findings } = await compareServers(servers, suite, selection);
-    expect(reportText(classesOf(findings))).toBe('');
+    expect(findings.length, reportText(classesOf(findings))).toBe(0);
   });
 });

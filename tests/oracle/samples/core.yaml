@@ -50,18 +50,19 @@ type: kubernetes.io/service-account-token
 ---
 apiVersion: v1
 kind: Service
+# Fixed ports and addresses are in the static bands, where no other Service gets them by chance.
 metadata: { name: full, labels: { app: web } }
 spec:
   type: LoadBalancer
   selector: { app: web }
   ports:
-    - { name: http, port: 80, targetPort: web, protocol: TCP, nodePort: 31080, appProtocol: http }
+    - { name: http, port: 80, targetPort: web, protocol: TCP, nodePort: 30080, appProtocol: http }
     - { name: dns, port: 53, targetPort: 5353, protocol: TCP }
   sessionAffinity: ClientIP
   sessionAffinityConfig: { clientIP: { timeoutSeconds: 100 } }
   externalTrafficPolicy: Local
   internalTrafficPolicy: Cluster
-  healthCheckNodePort: 31083
+  healthCheckNodePort: 30083
   loadBalancerIP: 10.1.1.1
   loadBalancerSourceRanges: [10.0.0.0/8]
   loadBalancerClass: example.com/lb
@@ -90,7 +91,7 @@ spec: { type: ExternalName, externalName: example.com }
 apiVersion: v1
 kind: Service
 metadata: { name: node-port }
-spec: { type: NodePort, clusterIP: 10.96.7.7, ports: [{ port: 80, nodePort: 31082 }] }
+spec: { type: NodePort, clusterIP: 10.96.0.77, ports: [{ port: 80, nodePort: 30082 }] }
 ---
 apiVersion: v1
 kind: ServiceAccount

@@ -16,17 +16,18 @@ const shapes: Readonly<Record<string, Spec>> = {
   'headless without selector': { clusterIP: 'None' },
   external: { type: 'ExternalName', externalName: 'a.example' },
 };
+/** In the static bands, where no other Service gets them by chance. */
 const addresses: readonly (readonly string[])[] = [
-  ['10.96.7.1'],
-  ['fd00:10:96::7:1'],
-  ['10.96.7.2', 'fd00:10:96::7:2'],
-  ['fd00:10:96::7:3', '10.96.7.3'],
-  ['10.96.7.4', '10.96.7.5'],
-  ['None', '10.96.7.6'],
-  ['10.96.7.7', 'fd00:10:96::7:7', '10.96.7.8'],
+  ['10.96.0.101'],
+  ['fd00:10:96::71'],
+  ['10.96.0.102', 'fd00:10:96::72'],
+  ['fd00:10:96::73', '10.96.0.103'],
+  ['10.96.0.104', '10.96.0.105'],
+  ['None', '10.96.0.106'],
+  ['10.96.0.107', 'fd00:10:96::77', '10.96.0.108'],
   ['fd00:77::1'],
-  ['FD00:10:96:0::7:00A'],
-  ['10.96.7.9', 'nonsense'],
+  ['FD00:10:96:0::007A'],
+  ['10.96.0.109', 'nonsense'],
 ];
 /** Updates that turn one kind of Service into another. */
 const changes: readonly Spec[] = [
@@ -58,9 +59,9 @@ function* created(): Iterable<readonly [string, Spec]> {
       }
     }
   }
-  yield ['one address, the old way', { clusterIP: 'fd00:10:96::7:9' }];
-  yield ['addresses without the first', { clusterIPs: ['10.96.7.10'] }];
-  yield ['other families than its addresses', { clusterIP: '10.96.7.11', ipFamilies: ['IPv6'] }];
+  yield ['one address, the old way', { clusterIP: 'fd00:10:96::79' }];
+  yield ['addresses without the first', { clusterIPs: ['10.96.0.110'] }];
+  yield ['other families than its addresses', { clusterIP: '10.96.0.111', ipFamilies: ['IPv6'] }];
 }
 
 const named = (index: number): string => `families-${index}`;

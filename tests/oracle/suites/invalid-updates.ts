@@ -13,8 +13,8 @@ export const invalidUpdates: Suite = {
       const path = collectionPath(resourceOf(material, sample), namespace);
       const body = standing(sample);
       const { name } = body.metadata;
-      const before = [...removal(`${path}/${name}`), { method: 'POST', path, body }];
-      yield { name: `${sample.kind} ${name}`, before, steps: [] };
+      const steps = [{ method: 'POST', path, body }];
+      yield { name: `${sample.kind} ${name}`, before: removal(`${path}/${name}`), steps };
     }
   },
   *cases(material: Material): Iterable<Case> {
