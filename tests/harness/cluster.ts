@@ -58,10 +58,13 @@ export class Cluster extends KubectlUser {
 
   /** Stops the cluster and removes its leftovers, including those of an earlier, killed run. */
   async down(): Promise<void> {
-    this.reportLogs();
-    await this.wherryOk(['down', '--delete'], { timeoutMs: 180_000 });
-    await this.#etcd?.close();
-    this.#etcd = undefined;
+    try {
+      this.reportLogs();
+    } finally {
+      await this.wherryOk(['down', '--delete'], { timeoutMs: 180_000 });
+      await this.#etcd?.close();
+      this.#etcd = undefined;
+    }
   }
 
   /** Reports the daemons' warnings and errors to the runner, once for each `up`. `down` calls it. */
