@@ -32,6 +32,12 @@ import {
 } from '../state/subnet.ts';
 
 /**
+ * The store keeps up to ten minutes of history, and filling 5,000 nodes with pods writes more than the default quota of
+ * 2 GiB in that time.
+ */
+const LARGE_QUOTA = { aboveHollowNodes: 1_000, bytes: 8 * 2 ** 30 };
+
+/**
  * Computes the cluster's configuration from the recorded one, the flags, defaults, and the ports and addresses that are
  * free on this machine.
  * @param known `held`: names of running daemons; `hasIpv6`: whether this machine has IPv6; `isRoot`: whether addresses
@@ -70,6 +76,7 @@ export async function configure(
   const dns = flags.dns ?? recorded?.dns ?? 1;
   const nodes = flags.nodes ?? recorded?.nodes ?? NODES_DEFAULT;
   const hollowNodes = flags.hollowNodes ?? recorded?.hollowNodes ?? 0;
+  const storeQuotaBytes = hollowNodes > LARGE_QUOTA.aboveHollowNodes ? LARGE_QUOTA.bytes : recorded?.storeQuotaBytes;
   const verticalPodAutoscaler = flags.verticalPodAutoscaler ?? recorded?.verticalPodAutoscaler ?? false;
   const hadNodes = recorded !== undefined && recorded.nodes > 0;
   const { runtime, hollowReason } =
@@ -120,6 +127,7 @@ export async function configure(
     ...(hollowNodes === 0 ? {} : { hollowNodes }),
     ...(clusterCidr === undefined ? {} : { clusterCidr }),
     ...(recorded?.storeMembers === undefined ? {} : { storeMembers: recorded.storeMembers }),
+    ...(storeQuotaBytes === undefined ? {} : { storeQuotaBytes }),
     ...(reason === undefined ? {} : { hollowReason: reason }),
     profile: flags.profile ?? recorded?.profile ?? 'upstream',
     ...(faultInjection ? { faultInjection } : {}),

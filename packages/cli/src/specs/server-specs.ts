@@ -23,12 +23,6 @@ export function serverSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
   ];
 }
 
-/**
- * The store keeps up to ten minutes of history, and filling 5,000 nodes with pods writes more than the default quota of
- * 2 GiB in that time.
- */
-const LARGE_QUOTA = { aboveHollowNodes: 1_000, bytes: 8 * 2 ** 30 };
-
 /** The members of the cluster's own store, even if an external etcd is used instead. */
 export function storeSpecs(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   return config.ports.stores.map((ports, index) => store(config, ports, layout, index));
@@ -55,9 +49,7 @@ function store(config: ClusterConfig, ports: StorePorts, layout: ClusterLayout, 
       `--initial-cluster-token=wherry-${layout.name}`,
       // After a membership change, a member with an empty data directory must join instead of bootstrapping.
       ...(config.storeMembers === undefined ? [] : ['--initial-cluster-state=existing']),
-      ...((config.hollowNodes ?? 0) > LARGE_QUOTA.aboveHollowNodes
-        ? [`--quota-backend-bytes=${LARGE_QUOTA.bytes}`]
-        : []),
+      ...(config.storeQuotaBytes === undefined ? [] : [`--quota-backend-bytes=${config.storeQuotaBytes}`]),
       `--listen-metrics-urls=http://${LOOPBACK}:${ports.metrics}`,
       `--cert-file=${file('server.crt')}`,
       `--key-file=${file('server.key')}`,

@@ -275,11 +275,10 @@ describe('a replicated control plane', () => {
   });
 
   test.each([
-    [1_000, []],
-    [5_000, ['8589934592']],
-  ])('the store’s quota with %i hollow nodes is %j', (hollowNodes, quota) => {
-    const ports = { ...several.ports, hollowProcess: 2500 };
-    const flags = specsOf({ ...several, ports, hollowNodes }).find(({ kind }) => kind === 'store')?.flags ?? [];
+    [{}, []],
+    [{ storeQuotaBytes: 8_589_934_592 }, ['8589934592']],
+  ])('the store’s quota with %j is %j', (config, quota) => {
+    const flags = specsOf({ ...several, ...config }).find(({ kind }) => kind === 'store')?.flags ?? [];
     expect(flag('quota-backend-bytes', flags)).toEqual(quota);
   });
 

@@ -129,6 +129,7 @@ const schema: JSONSchemaType<
     nodes: { type: 'integer', minimum: 0, maximum: NODES_MAX },
     runtime: { type: 'string', enum: ['docker', 'containerd', 'hollow'] },
     hollowNodes: { type: 'integer', minimum: 1, maximum: HOLLOW_NODES_MAX, nullable: true },
+    storeQuotaBytes: { type: 'integer', minimum: 1, nullable: true },
     clusterCidr: { type: 'string', nullable: true },
     hollowReason: { type: 'string', nullable: true },
     profile: { type: 'string', enum: ['upstream', 'fast'] },

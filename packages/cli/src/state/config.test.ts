@@ -100,6 +100,14 @@ test('configure gives hollow nodes their own process and a wide pod CIDR, which 
   expect(none).toMatchObject({ clusterCidr: '10.192.0.0/10', ports: { hollowProcess: many.ports.hollowProcess } });
 });
 
+test('configure raises the store’s quota above 1,000 hollow nodes, and keeps it with fewer', async () => {
+  const small = await configure('default', { nodes: 0, hollowNodes: 1000 }, undefined, known, noEngine);
+  expect(small).not.toHaveProperty('storeQuotaBytes');
+  const large = await configure('default', { hollowNodes: 1001 }, small, known, noEngine);
+  const shrunk = await configure('default', { hollowNodes: 0 }, large, known, noEngine);
+  expect([large.storeQuotaBytes, shrunk.storeQuotaBytes]).toEqual([8 * 2 ** 30, 8 * 2 ** 30]);
+});
+
 test('configure keeps the vertical pod autoscaler until it is disabled', async () => {
   const before = await configure('default', { nodes: 0 }, undefined, known, noEngine);
   expect(before.ports).not.toHaveProperty('verticalPodAutoscaler');

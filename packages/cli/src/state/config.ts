@@ -15,6 +15,8 @@ export interface ClusterConfig {
   readonly stores: number;
   /** The current members, once one has been added, removed or lost. Absent: all original members. */
   readonly storeMembers?: readonly string[];
+  /** The store's quota, if not the default. Once raised, it stays: the store may hold more than the default allows. */
+  readonly storeQuotaBytes?: number;
   /** An external etcd to use instead of the store, whose members are then not started. */
   readonly etcd?: ExternalEtcd;
   /** With more than one, each has its own address and a balancer runs in front of them. */
