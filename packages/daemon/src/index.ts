@@ -1,4 +1,5 @@
 export { type Clock, pause, sleepOn, type Timer } from './clock/clock.ts';
+export { TokenBucket } from './clock/token-bucket.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
 export * from './deprecated.ts';
 export { bugFlag, bugParts } from './faults/bugs.ts';

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/client-go/tools/record/events_cache.go, EventCorrelator.
 import type { Event } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
+import { type Clock, TokenBucket } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
 
 /** client-go's defaults: the LRU cache size, and how many similar events within the window trigger aggregation. */
@@ -25,17 +25,13 @@ interface Similar {
   readonly messages: Set<string>;
   lastMs: number;
 }
-interface Bucket {
-  tokens: number;
-  atMs: number;
-}
 
 /** Decides whether an event is created, counted on an earlier event, or dropped as spam. */
 export class EventCorrelator {
   readonly #clock: Clock;
   readonly #series = new Map<string, Series>();
   readonly #similar = new Map<string, Similar>();
-  readonly #buckets = new Map<string, Bucket>();
+  readonly #buckets = new Map<string, TokenBucket>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -96,13 +92,8 @@ export class EventCorrelator {
   }
 
   #takeToken(sourceKey: string): boolean {
-    const nowMs = this.#clock.monotonicMs();
-    const bucket = this.#buckets.get(sourceKey) ?? { tokens: BURST, atMs: nowMs };
-    bucket.tokens = Math.min(BURST, bucket.tokens + (nowMs - bucket.atMs) / REFILL_MS);
-    bucket.atMs = nowMs;
+    const bucket = this.#buckets.get(sourceKey) ?? new TokenBucket({ burst: BURST, refillMs: REFILL_MS });
     setNewest(this.#buckets, sourceKey, bucket, SERIES_MAX);
-    if (bucket.tokens < 1) return false;
-    bucket.tokens -= 1;
-    return true;
+    return bucket.take(this.#clock.monotonicMs());
   }
 }

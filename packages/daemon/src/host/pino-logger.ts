@@ -1,9 +1,28 @@
-import { destination, pino } from 'pino';
-import type { Logger, LogLevel } from '../logging/logger.ts';
+import { destination, type LoggerOptions, pino } from 'pino';
+import type { Clock } from '../clock/clock.ts';
+import type { LogFields, Logger, LogLevel } from '../logging/logger.ts';
+import { RepeatLimit } from '../logging/repeat-limit.ts';
+import { systemClock } from './system-clock.ts';
+
+/** pino's level. */
+const WARNING = 40;
 
 /** Writes JSON lines to standard output synchronously, so that a crash loses none. */
-export function createLogger(component: string, level: LogLevel = 'info'): Logger {
-  return pino({ level, base: { component }, timestamp }, destination({ fd: 1, sync: true }));
+export function createLogger(component: string, level: LogLevel = 'info', clock: Clock = systemClock): Logger {
+  const options = { level, base: { component }, timestamp, hooks: limitedWarnings(clock) };
+  return pino(options, destination({ fd: 1, sync: true }));
+}
+
+function limitedWarnings(clock: Clock): NonNullable<LoggerOptions['hooks']> {
+  const limit = new RepeatLimit();
+  return {
+    logMethod(args, write, level) {
+      if (level < WARNING) return write.apply(this, args);
+      const [fields, message] = args as [LogFields, string];
+      const admitted = limit.admit(fields, message, clock.monotonicMs());
+      if (admitted !== undefined) write.call(this, admitted, message);
+    },
+  };
 }
 
 /** `monotonicUs` never jumps and is shared by all processes of a machine, so it orders their lines. */
