@@ -43,9 +43,12 @@ export function removeSurplusNodes(layout: ClusterLayout, config: ClusterConfig,
 export async function waitForHollowNodes(
   context: Context,
   layout: ClusterLayout,
+  count: number,
   report: (detail: string) => void,
 ): Promise<void> {
   const startMs = context.clock.monotonicMs();
+  const msMax = waitLimitMs(context, READY_MS_MAX + READY_MS_PER_NODE * count);
+  let progress: string | undefined;
   for (;;) {
     const daemon = observeDaemons(layout).find(({ record }) => record.spec.kind === 'hollow-nodes');
     if (daemon === undefined || daemon.state === 'gone') {
@@ -53,11 +56,13 @@ export async function waitForHollowNodes(
     }
     const response = await requestProbe(daemon.record.spec.probe, '/readyz');
     if (response?.status === 200) return;
-    const detail = /hollow-nodes failed: (\d+ of (\d+) .*)/.exec(response?.body ?? '');
-    if (detail !== null) report(detail[1] ?? '');
-    const msMax = waitLimitMs(context, READY_MS_MAX + READY_MS_PER_NODE * Number(detail?.[2] ?? 0));
+    // A busy daemon misses some probes.
+    progress = /hollow-nodes failed: (.*)/.exec(response?.body ?? '')?.[1] ?? progress;
+    if (progress !== undefined) report(progress);
     if (context.clock.monotonicMs() - startMs > msMax) {
-      throw new Failure(`Waited ${Math.round(msMax / 1000)} s for hollow nodes: ${detail?.[1] ?? 'no answer'}`);
+      throw new Failure(
+        `Waited ${Math.round(msMax / 1000)} s (--timeout) for hollow nodes: ${progress ?? 'no answer'}`,
+      );
     }
     await context.clock.sleep(POLL_MS, context.signal);
   }

@@ -269,7 +269,7 @@ class Startup {
     if (names.length === 0) return;
     await this.#progress.step(
       'waiting for hollow nodes',
-      () => waitForHollowNodes(this.#context, this.#layout, (detail) => this.#progress.detail(detail)),
+      () => waitForHollowNodes(this.#context, this.#layout, names.length, (detail) => this.#progress.detail(detail)),
       () => `${names.length} hollow nodes are Ready`,
     );
   }
