@@ -2,14 +2,13 @@ import { resources } from '@wherry/api';
 import { Failure } from '@wherry/kubectl/failure';
 import { deleteIfExists } from '../addons/manifests.ts';
 import type { Context } from '../context/context.ts';
-import { waitLimitMs } from '../context/wait-limit.ts';
 import { requestProbe } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { lastLogMessage } from '../daemons/start.ts';
 import { surplusNodes } from '../specs/hollow-nodes.ts';
 import type { ClusterConfig } from '../state/config.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { withAdminClient } from './wait.ts';
+import { waitUntil, withAdminClient } from './wait.ts';
 
 const POLL_MS = 200;
 /** The time limit is this plus `READY_MS_PER_NODE` for each node. */
@@ -46,24 +45,14 @@ export async function waitForHollowNodes(
   count: number,
   report: (detail: string) => void,
 ): Promise<void> {
-  const startMs = context.clock.monotonicMs();
-  const msMax = waitLimitMs(context, READY_MS_MAX + READY_MS_PER_NODE * count);
-  let progress: string | undefined;
-  for (;;) {
-    const daemon = observeDaemons(layout).find(({ record }) => record.spec.kind === 'hollow-nodes');
-    if (daemon === undefined || daemon.state === 'gone') {
-      throw new Failure(`hollow-nodes ended: ${await lastLogMessage(layout, 'hollow-nodes')}`);
-    }
-    const response = await requestProbe(daemon.record.spec.probe, '/readyz');
-    if (response?.status === 200) return;
-    // A busy daemon misses some probes.
-    progress = /hollow-nodes failed: (.*)/.exec(response?.body ?? '')?.[1] ?? progress;
-    if (progress !== undefined) report(progress);
-    if (context.clock.monotonicMs() - startMs > msMax) {
-      throw new Failure(
-        `Waited ${Math.round(msMax / 1000)} s (--timeout) for hollow nodes: ${progress ?? 'no answer'}`,
-      );
-    }
-    await context.clock.sleep(POLL_MS, context.signal);
-  }
+  const needed = ({ kind }: DaemonSpec): boolean => kind === 'hollow-nodes';
+  const probe = observeDaemons(layout).find(({ record }) => needed(record.spec))?.record.spec.probe;
+  if (probe === undefined) throw new Failure('hollow-nodes has not been started');
+  const msMax = READY_MS_MAX + READY_MS_PER_NODE * count;
+  await waitUntil({ context, layout, needed, msMax, everyMs: POLL_MS, what: 'hollow nodes' }, async () => {
+    const response = await requestProbe(probe, '/readyz');
+    const detail = /hollow-nodes failed: (.*)/.exec(response?.body ?? '')?.[1] ?? '';
+    if (detail !== '') report(detail);
+    return { done: response?.status === 200, detail };
+  });
 }
