@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { withDescendants } from '../../packages/cli/src/nodes/pod-cgroups.ts';
 import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 import { repository } from '../harness/repository.ts';
@@ -42,6 +43,7 @@ const containers = async (filters: readonly string[]): Promise<readonly string[]
     .filter((name) => name !== '');
 
 const label = `label=io.wherry.cluster=${cluster.name}`;
+const controlGroups = () => withDescendants('/sys/fs/cgroup').filter((path) => path.includes('/wherry/leftovers'));
 
 describe('a cluster on this machine', () => {
   beforeAll(async () => {
@@ -54,15 +56,10 @@ describe('a cluster on this machine', () => {
     rmSync(cluster.home, { recursive: true });
   });
 
-  test('every pod has a control group of its own, below that of its node', async () => {
-    const groups = await succeed('find', [
-      '/sys/fs/cgroup',
-      '-type',
-      'd',
-      '-path',
-      '*/wherry/leftovers/node-*/pod????????-*',
-    ]);
-    expect(groups).toMatch(/\/wherry\/leftovers\/node-1\/kubepods\/(burstable\/|besteffort\/)?pod[0-9a-f-]{36}\n/);
+  test('every pod has a control group of its own, below that of its node', () => {
+    expect(controlGroups()).toContainEqual(
+      expect.stringMatching(/\/wherry\/leftovers\/node-1\/kubepods\/(burstable\/|besteffort\/)?pod[0-9a-f-]{36}$/),
+    );
   });
 
   test('a node that was killed comes back with its name and address', async () => {
@@ -99,7 +96,7 @@ describe('a cluster on this machine', () => {
     expect((await run('ip', ['netns'])).stdout).not.toContain('leftovers');
     expect(readFileSync('/proc/self/mounts', 'utf8')).not.toContain(folder);
     expect((await run('pgrep', ['-f', `=${folder}/`])).stdout).toBe('');
-    expect((await run('find', ['/sys/fs/cgroup', '-type', 'd', '-path', '*/wherry/leftovers*'])).stdout).toBe('');
+    expect(controlGroups()).toEqual([]);
     expect(existsSync(folder)).toBe(false);
   });
 });

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withDescendants } from '../../packages/cli/src/nodes/pod-cgroups.ts';
 import type { Cluster } from '../harness/cluster.ts';
-import { run, succeed } from '../harness/run.ts';
+import { succeed } from '../harness/run.ts';
 
 /** A snapshot of the machine resources that a cluster uses, by name. */
 export type ResourceUsage = ReadonlyMap<string, number>;
@@ -29,8 +30,8 @@ export async function measureUsage(cluster: Cluster): Promise<ResourceUsage> {
   const held = new Map<string, number>();
   held.set('containers', lines(await succeed('docker', ['ps', '-aq', '--filter', label])));
   held.set('volumes of Docker', lines(await succeed('docker', ['volume', 'ls', '-q'])));
-  const groups = await run('find', ['/sys/fs/cgroup', '-type', 'd', '-path', `*/wherry/${cluster.name}/*`]);
-  held.set('control groups', lines(groups.stdout));
+  const groups = withDescendants('/sys/fs/cgroup').filter((path) => path.includes(`/wherry/${cluster.name}/`));
+  held.set('control groups', groups.length);
   held.set('files of nodes', lines(await succeed('find', [join(folder, 'data'), '-path', '*/pods/*'])));
   for (const file of readdirSync(join(folder, 'run')).filter((name) => name.endsWith('.json'))) {
     const name = file.slice(0, -'.json'.length);

@@ -1,5 +1,5 @@
 // Pod-level limits on a real kernel: each pod has a cgroup under that of its QoS class.
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Pod, ResourceRequirements } from '@wherry/api';
 import { systemClock } from '@wherry/daemon';
@@ -26,10 +26,7 @@ function foldersOf(pid: number): readonly string[] {
 }
 
 /** The pod's cgroups, also under systemd's names, which have no dashes. */
-async function groupsLeft(uid: string): Promise<string> {
-  const pattern = `*pod${uid.replaceAll('-', '?')}*`;
-  return (await runCommand('find', ['/sys/fs/cgroup', '-type', 'd', '-name', pattern])).trim();
-}
+const groupsLeft = (uid: string) => globSync(`/sys/fs/cgroup/**/*pod${uid.replaceAll('-', '?')}*`);
 
 const limitsOf = async (uid: string) => {
   const { cgroup } = (await node.runtime.pod({ uid, name: '', namespace: '' })).sandboxes[0] ?? {};
@@ -64,7 +61,7 @@ it('has the sum of its containers’ limits, follows a resize, and is removed wi
   }
   expect(statusOf(api, 'p').containerStatuses?.[0]?.restartCount).toBe(0);
   await node.end(test);
-  await expect.poll(() => groupsLeft(uid)).toBe('');
+  await expect.poll(() => groupsLeft(uid)).toEqual([]);
 });
 
 /** A container that holds this much memory for as long as it runs. */
@@ -108,9 +105,9 @@ it.runIf(onDocker)('is removed by the next kubelet when everything was killed at
   const { sandboxes, containers } = await node.runtime.pod({ uid, name: 'p', namespace: 'default' });
   const ids = [...containers, ...sandboxes].map(({ id }) => id);
   await runCommand('docker', ['rm', '-f', ...ids]);
-  expect(await groupsLeft(uid)).not.toBe('');
+  expect(groupsLeft(uid)).not.toEqual([]);
   await node.runtime.prepare();
-  await expect.poll(() => groupsLeft(uid)).toBe('');
+  await expect.poll(() => groupsLeft(uid)).toEqual([]);
 });
 
 it('belongs to a node that evicts before its pods have used up its share of the machine', async () => {

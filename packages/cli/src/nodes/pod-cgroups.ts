@@ -13,7 +13,10 @@ const children = (folder: string): readonly string[] =>
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => join(folder, name));
 
-const withDescendants = (folder: string): readonly string[] => [folder, ...children(folder).flatMap(withDescendants)];
+/** A cgroup and all below it. Unlike `find`, this does not fail when one is removed meanwhile. */
+export function withDescendants(folder: string): readonly string[] {
+  return [folder, ...children(folder).flatMap(withDescendants)];
+}
 
 /** The cgroups of a pod's sandbox and containers on this machine, whichever runtime and cgroup driver made them. */
 export function containerCgroups(uid: string): readonly string[] {
