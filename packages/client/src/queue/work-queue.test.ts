@@ -70,6 +70,22 @@ describe('WorkQueue', () => {
 });
 
 describe('runWorkers', () => {
+  it('lets timers fire during a backlog that needs no I/O', async () => {
+    const clock = new VirtualClock();
+    const calls = [];
+    // Each reconcile computes for 10 ms.
+    clock.monotonicMs = () => calls.filter((call) => call !== 'timer').length * 10;
+    const queue = new WorkQueue(clock);
+    const scope = new Scope('test', silentLogger);
+    for (const key of 'abcde') queue.add(key);
+    clock.setTimer(0, () => calls.push('timer'));
+    const reconcile = async (key) => void calls.push(key);
+    runWorkers({ name: 'test', queue, workers: 1, scope, logger: silentLogger, reconcile });
+    await clock.advance(0);
+    await scope.close();
+    expect(calls).toEqual(['a', 'b', 'timer', 'c', 'd', 'e']);
+  });
+
   it('retries failures with back-off, requeues on demand, and gives up on terminal errors', async () => {
     const clock = new VirtualClock();
     const queue = new WorkQueue(clock, { baseMs: 10 });

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/client-go/util/workqueue/queue.go, with its delaying and rate-limiting queues.
 import type { Clock, Timer } from '@wherry/daemon';
-import { exponentialBackoffMs } from '@wherry/formats';
+import { exponentialBackoffMs, takerOfOldest } from '@wherry/formats';
 
 export interface BackoffLimits {
   /** Delay after a key's first failure; it doubles with each further failure. @default 5 */
@@ -8,6 +8,9 @@ export interface BackoffLimits {
   /** Upper bound of the delay. @default 1,000,000, as in client-go */
   readonly maxMs?: number;
 }
+
+/** For how long a backlog is handed out before timers and I/O get their turn. */
+const SLICE_MS = 20;
 
 /**
  * A FIFO queue of keys that several workers can drain.
@@ -19,18 +22,25 @@ export interface BackoffLimits {
  *
  * As in client-go, three sets provide this: `queue` (waiting for a worker), `processing` (taken and not done) and
  * `dirty` (here only the keys that were added while processing).
+ *
+ * Workers that need no I/O would block the event loop until a backlog is gone, and a leader would miss its lease
+ * renewals. So `take` waits for the next turn of the event loop every `SLICE_MS`.
  */
 export class WorkQueue {
   readonly #clock: Clock;
   readonly #baseMs: number;
   readonly #maxMs: number;
   readonly #queue = new Set<string>();
+  readonly #takeOldest = takerOfOldest(this.#queue);
   readonly #processing = new Set<string>();
   readonly #dirty = new Set<string>();
   readonly #delayed = new Map<string, { readonly atMs: number; readonly timer: Timer }>();
   readonly #failures = new Map<string, number>();
   readonly #idleWorkers: ((key: string | undefined) => void)[] = [];
   #closed = false;
+  /** Undefined while there is no backlog. */
+  #sliceEndMs: number | undefined;
+  #nextTurn: Promise<void> | undefined;
 
   constructor(clock: Clock, limits: BackoffLimits = {}) {
     this.#clock = clock;
@@ -99,12 +109,26 @@ export class WorkQueue {
   /** Waits for the next key; undefined once the queue is closed. The caller must call `done` for every key it takes. */
   take(): Promise<string | undefined> {
     if (this.#closed) return Promise.resolve(undefined);
-    for (const key of this.#queue) {
-      this.#queue.delete(key);
-      this.#processing.add(key);
-      return Promise.resolve(key);
-    }
-    return new Promise((resolve) => this.#idleWorkers.push(resolve));
+    if (this.#isSliceOver()) return this.#startSliceInNextTurn().then(() => this.take());
+    const key = this.#takeOldest();
+    if (this.#queue.size === 0) this.#sliceEndMs = undefined;
+    if (key === undefined) return new Promise((resolve) => this.#idleWorkers.push(resolve));
+    this.#processing.add(key);
+    return Promise.resolve(key);
+  }
+
+  #isSliceOver(): boolean {
+    const nowMs = this.#clock.monotonicMs();
+    this.#sliceEndMs ??= nowMs + SLICE_MS;
+    return nowMs >= this.#sliceEndMs;
+  }
+
+  #startSliceInNextTurn(): Promise<void> {
+    this.#nextTurn ??= this.#clock.sleep(0).then(() => {
+      this.#nextTurn = undefined;
+      this.#sliceEndMs = undefined;
+    });
+    return this.#nextTurn;
   }
 
   done(key: string): void {

@@ -1,7 +1,7 @@
 // The work queue of the pod workers. `wake` marks a pod as needing a sync. A pod is never synced twice at once: a wake
 // during a sync causes one more. Idle pods take no memory here, since a process may have many thousands.
 import type { Clock, Logger, Scope, Timer } from '@wherry/daemon';
-import { exponentialBackoffMs } from '@wherry/formats';
+import { exponentialBackoffMs, takerOfOldest } from '@wherry/formats';
 
 export interface SyncQueueOptions {
   readonly clock: Clock;
@@ -31,6 +31,7 @@ export class SyncQueue {
   readonly #options: SyncQueueOptions;
   readonly #entries = new Map<string, QueueEntry>();
   readonly #waiting = new Set<string>();
+  readonly #takeOldest = takerOfOldest(this.#waiting);
   #running = 0;
   #started = false;
 
@@ -58,9 +59,9 @@ export class SyncQueue {
 
   #next(): void {
     if (!this.#started) return;
-    for (const uid of this.#waiting) {
-      if (this.#running >= this.#options.concurrencyMax) return;
-      this.#waiting.delete(uid);
+    while (this.#running < this.#options.concurrencyMax) {
+      const uid = this.#takeOldest();
+      if (uid === undefined) return;
       const entry = this.#entries.get(uid);
       if (entry === undefined) continue;
       this.#running++;

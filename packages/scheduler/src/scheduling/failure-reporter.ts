@@ -2,7 +2,7 @@
 import { getCondition, isNotFound, type Pod, type PodCondition, resources } from '@wherry/api';
 import { type ApiClient, logPlan, type SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
-import { rfc3339 } from '@wherry/formats';
+import { rfc3339, takerOfOldest } from '@wherry/formats';
 import type { PodInfo } from '../framework/pod-info.ts';
 import { podReference } from './binder.ts';
 
@@ -34,6 +34,7 @@ interface Report {
 export class FailureReporter {
   readonly #options: FailureReporterOptions;
   readonly #waiting = new Map<string, Report>();
+  readonly #take = takerOfOldest(this.#waiting);
   /** The last report written for each pod, because the cache shows it only later. */
   readonly #written = new Map<string, string>();
   #writers = 0;
@@ -78,12 +79,6 @@ export class FailureReporter {
     for (let next = this.#take(); next !== undefined && !signal.aborted; next = this.#take())
       await this.#patchStatus(next, signal);
     this.#writers--;
-  }
-
-  #take(): Report | undefined {
-    const first = this.#waiting.values().next().value;
-    if (first !== undefined) this.#waiting.delete(first.info.key);
-    return first;
   }
 
   async #patchStatus(report: Report, signal: AbortSignal): Promise<void> {
