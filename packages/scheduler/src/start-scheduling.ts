@@ -66,6 +66,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
     fieldSelector: UNFINISHED,
     project: hasExtenders ? withEffectiveRequests : projectPod,
     interned: true,
+    incremental: true,
   });
   const nodes = informers.informer(resources.nodes, hasExtenders ? {} : { project: projectNode, interned: true });
   const namespaces = informers.informer(resources.namespaces);

@@ -25,14 +25,14 @@ describe('Informer', () => {
   let changes: string[];
 
   const paths = () => transport.requests.map(({ path }) => path.replace(/&timeoutSeconds=\d+/, ''));
-  const start = () => {
+  const start = (options = {}) => {
     informer = new InformerFactory({
       client: new ApiClient(transport),
       clock,
       random: seededRandom(1),
       logger: silentLogger,
       scope,
-    }).informer(resources.pods, { indexers: { node: ({ spec }) => [spec?.nodeName ?? ''] } });
+    }).informer(resources.pods, { indexers: { node: ({ spec }) => [spec?.nodeName ?? ''] }, ...options });
     informer.onChange(({ kind, key, object }) => changes.push(`${kind} ${key} ${object.metadata?.resourceVersion}`));
   };
 
@@ -69,6 +69,32 @@ describe('Informer', () => {
       '/api/v1/pods?limit=10000',
       '/api/v1/pods?watch=true&resourceVersion=10&allowWatchBookmarks=true',
     ]);
+  });
+
+  const firstPage = (resourceVersion, ...items) =>
+    json({ kind: 'PodList', apiVersion: 'v1', metadata: { resourceVersion, continue: 'more' }, items });
+
+  it.each([
+    [true, ['added default/a 5', 'added default/b 6']],
+    [false, []],
+  ])('with incremental %s, a first list that breaks off reports %j, and the next one replaces it', async (incremental, early) => {
+    lists = [() => firstPage('10', pod('a', '5'), pod('b', '6')), () => undefined, () => podList('12', pod('a', '5'))];
+    watches = [new FedStream()];
+    start({ incremental });
+    await clock.advance(1);
+    expect([changes, informer.hasSynced, informer.resourceVersion]).toEqual([early, false, 0n]);
+    await clock.advance(500);
+    expect(changes).toEqual(incremental ? [...early, 'deleted default/b 6'] : ['added default/a 5']);
+    expect([informer.size, informer.hasSynced, informer.resourceVersion]).toEqual([1, true, 12n]);
+  });
+
+  it('applies a later list only when it is complete, even if incremental', async () => {
+    lists = [() => podList('10', pod('a', '5')), () => firstPage('20', pod('b', '15'))];
+    watches = [expired];
+    start({ incremental: true });
+    await clock.advance(500);
+    expect(paths().some((path) => path.includes('continue=more'))).toBe(true);
+    expect(changes).toEqual(['added default/a 5']);
   });
 
   it('resumes a broken watch where it stopped, without a new list', async () => {

@@ -127,11 +127,7 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
   /** As `replace`, for results of `project`. A long list is projected as it arrives, and never held whole. */
   replaceProjected(items: readonly T[], resourceVersion: string): void {
     const listed = new Set<string>();
-    for (const item of items) {
-      const key = objectKey(item);
-      listed.add(key);
-      if (this.#objects.get(key) !== item) this.#store(key, item);
-    }
+    for (const item of items) listed.add(this.upsertProjected(item));
     for (const key of [...this.#objects.keys()]) if (!listed.has(key)) this.remove(key);
     this.progress(resourceVersion);
     if (!this.#hasSynced) {
@@ -143,6 +139,13 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
   upsert(object: T): void {
     const projected = this.#project(object);
     this.#store(objectKey(projected), projected);
+  }
+
+  /** Caches a result of `project`, unless it is the cached object. @returns its key */
+  upsertProjected(item: T): string {
+    const key = objectKey(item);
+    if (this.#objects.get(key) !== item) this.#store(key, item);
+    return key;
   }
 
   #store(key: string, projected: T): void {

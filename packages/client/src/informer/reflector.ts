@@ -20,6 +20,8 @@ export interface ReflectorOptions<T extends ApiObject> extends Selection {
   readonly logger: Logger;
   /** For a cache that drops them. */
   readonly skipsManagedFields?: boolean;
+  /** See `InformerOptions`. */
+  readonly incremental?: boolean;
 }
 
 /** Exponential backoff after a failure. It starts low, so that a restarted API server is used again at once. */
@@ -96,6 +98,11 @@ async function list<T extends ApiObject>(options: ReflectorOptions<T>, signal: A
   const items: Stored<T>[] = [];
   let resourceVersion: string | undefined;
   let token: string | undefined;
+  const onItem = (item: Stored<T>) => {
+    const projected = cache.project(item);
+    items.push(projected);
+    if (options.incremental && !cache.hasSynced) cache.upsertProjected(projected);
+  };
   do {
     const page = {
       ...selection(options),
@@ -109,7 +116,7 @@ async function list<T extends ApiObject>(options: ReflectorOptions<T>, signal: A
         ? { resourceVersion: String(seen), resourceVersionMatch: 'NotOlderThan' as const }
         : {}),
     };
-    const metadata = await client.listEach(resource, page, (item) => items.push(cache.project(item)));
+    const metadata = await client.listEach(resource, page, onItem);
     resourceVersion ??= metadata?.resourceVersion;
     token = metadata?.continue;
   } while (token !== undefined && token !== '');

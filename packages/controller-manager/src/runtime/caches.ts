@@ -77,6 +77,7 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.pods, {
     project: projectPod,
     interned: true,
+    incremental: true,
     indexers: {
       ...owned,
       [BY_NAMESPACE]: byNamespace,
