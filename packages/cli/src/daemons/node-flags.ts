@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { type DaemonKind, type ProgramKind, programOf } from '../state/daemon-spec.ts';
 
 /**
@@ -31,19 +30,9 @@ const semiSpaceMegabytes: Readonly<Record<ProgramKind, number>> = {
  */
 const storeFlags: readonly string[] = ['--single-threaded-gc', '--initial-old-space-size=64'];
 
-/**
- * V8's helper threads: one for each further core, up to Node.js's default of 4. On a busy machine they share the daemon's
- * CPU time with its event loop. With four on two cores, a collection stalled the API server of 150,000 pods for 2 to 5 s.
- */
-const helperThreads = (cores: number): number => Math.min(4, Math.max(1, cores - 1));
-
 /** The Node.js options for a daemon of this kind. Before adding one of V8, read `v8-flags.ts` of @wherry/daemon. */
-export function nodeFlags(kind: DaemonKind, cores = availableParallelism()): readonly string[] {
-  return [
-    `--max-semi-space-size=${semiSpaceMegabytes[programOf(kind)]}`,
-    `--v8-pool-size=${helperThreads(cores)}`,
-    ...(kind === 'store' ? storeFlags : []),
-  ];
+export function nodeFlags(kind: DaemonKind): readonly string[] {
+  return [`--max-semi-space-size=${semiSpaceMegabytes[programOf(kind)]}`, ...(kind === 'store' ? storeFlags : [])];
 }
 
 /**
