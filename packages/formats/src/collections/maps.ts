@@ -30,6 +30,7 @@ interface Ordered<K, V> {
 /**
  * For a Map or Set that serves as a long queue: returns a function that removes its oldest value and returns it.
  * It keeps its iterator, because a new one walks past all deleted entries, which takes seconds for 150,000 values.
+ * Entries that others delete can take memory until the next call, so it does not suit a queue that is seldom read.
  */
 export function takerOfOldest<K, V>(queue: Ordered<K, V>): () => V | undefined {
   let entries = queue.entries();
