@@ -35,7 +35,7 @@ export const timings: Readonly<Record<Profile, Timings>> = {
     apiserver: ['--default-not-ready-toleration-seconds=2', '--default-unreachable-toleration-seconds=2'],
     leaderElection: [
       '--leader-elect-lease-duration=6s',
-      '--leader-elect-renew-deadline=5s',
+      '--leader-elect-renew-deadline=4500ms',
       '--leader-elect-retry-period=1s',
     ],
     controllerManager: [

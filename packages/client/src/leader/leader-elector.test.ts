@@ -12,10 +12,12 @@ class LeaseServer {
   silent = false;
   reads = 0;
   consistentReads = 0;
+  onRequest = (_method: string) => {};
   #version = 0;
 
   transport(): ScriptedTransport {
     return new ScriptedTransport(({ method, path, body, signal }) => {
+      this.onRequest(method);
       if (this.down) return undefined;
       if (this.silent)
         return new Promise((_, reject) => signal?.addEventListener('abort', () => reject(signal.reason)));
@@ -121,12 +123,37 @@ describe('LeaderElector', () => {
     expect(server.consistentReads).toBe(2);
   });
 
-  it('gives up when it cannot renew for the renew deadline', async () => {
+  // The requests and times are those of kube-scheduler 1.34.3, without its release of the lease at the end.
+  it.each([
+    ['down', [2, 4, 6, 8, 10].flatMap((second) => [`PUT at ${second}`, `GET at ${second}`])],
+    ['silent', ['PUT at 2', 'GET at 7']],
+  ])('gives up one renew deadline after a renewal was due, when the server is %s', async (state, requests) => {
     candidate('a');
     await clock.advance(1_000);
+    server[state] = true;
+    server.onRequest = (method) => log.push(`${method} at ${clock.monotonicMs() / 1000}`);
+    await clock.advance(30_000);
+    expect(log).toEqual(['a leads at 0', ...requests, 'a lost at 12']);
+  });
+
+  it('keeps the lease when one request is never answered', async () => {
+    candidate('a');
+    await clock.advance(1_000);
+    server.silent = true;
+    await clock.advance(2_000);
+    server.silent = false;
+    await clock.advance(30_000);
+    expect(log).toEqual(['a leads at 0']);
+  });
+
+  it('gives up on time when a request fails shortly before the deadline', async () => {
+    candidate('a');
+    await clock.advance(1_000);
+    server.silent = true;
+    await clock.advance(2_000);
     server.down = true;
     await clock.advance(30_000);
-    expect(log).toEqual(['a leads at 0', 'a lost at 10']);
+    expect(log).toEqual(['a leads at 0', 'a lost at 12']);
   });
 
   it('gives up as soon as it sees another holder', async () => {

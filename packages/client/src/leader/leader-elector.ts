@@ -16,13 +16,17 @@ export interface LeaderElectionOptions {
   readonly identity: string;
   /** Candidates take over this long after the last renewal that they observed. @default 15000 */
   readonly leaseDurationMs?: number;
-  /** The leader steps down after failing to renew for this long. Must be below `leaseDurationMs`. @default 10000 */
+  /**
+   * The leader steps down this long after a renewal was due, which is `retryPeriodMs` after the last one. The two
+   * together should be below `leaseDurationMs`. @default 10000
+   */
   readonly renewDeadlineMs?: number;
   /** Interval between attempts. Candidates add upstream's jitter, with a factor of 1.2. @default 2000 */
   readonly retryPeriodMs?: number;
 }
 
 const JITTER_FACTOR = 1.2;
+const REQUEST_TIMEOUT_MS_MIN = 1_000;
 
 /**
  * Leader election on a Lease. A lease counts as expired when its record has not changed for the duration in that record,
@@ -63,7 +67,7 @@ export class LeaderElector {
     const { clock, random, retryPeriodMs, logger, namespace, name } = this.#options;
     let loggedHolder: string | undefined;
     while (!signal.aborted) {
-      if (await this.#tryAcquireOrRenew(signal, retryPeriodMs * 2)) return true;
+      if (await this.#tryAcquireOrRenew(signal)) return true;
       const holder = this.#lease?.spec?.holderIdentity;
       if (holder && holder !== loggedHolder)
         logger.info({ namespace, lease: name, holder }, 'standing by: another process holds the lease');
@@ -75,45 +79,52 @@ export class LeaderElector {
 
   /** @returns why leadership was lost; undefined when the scope closed */
   async #renewUntilLost(signal: AbortSignal): Promise<string | undefined> {
-    const { clock, retryPeriodMs, renewDeadlineMs } = this.#options;
+    const { clock, retryPeriodMs, renewDeadlineMs, name, identity } = this.#options;
     let renewedMs = clock.monotonicMs();
-    while (await pause(clock, retryPeriodMs, signal)) {
-      const leftMs = renewedMs + renewDeadlineMs - clock.monotonicMs();
-      if (leftMs > 0 && (await this.#tryAcquireOrRenew(signal, leftMs))) {
-        renewedMs = clock.monotonicMs();
-        continue;
-      }
-      if (signal.aborted) return undefined;
-      if (clock.monotonicMs() - renewedMs >= renewDeadlineMs) {
-        return `lease ${this.#options.name} was not renewed for ${renewDeadlineMs} ms`;
-      }
-      if (this.#lease !== undefined && this.#lease.spec?.holderIdentity !== this.#options.identity) {
-        return `lease ${this.#options.name} is held by ${this.#lease.spec?.holderIdentity ?? '<none>'}`;
-      }
+    const leftMs = () => Math.max(0, renewedMs + retryPeriodMs + renewDeadlineMs - clock.monotonicMs());
+    const renew = (deadline: AbortSignal) => this.#tryAcquireOrRenew(signal, AbortSignal.any([signal, deadline]));
+    while (await pause(clock, Math.min(retryPeriodMs, leftMs()), signal)) {
+      if (leftMs() === 0) return `lease ${name} was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
+      if (await withTimeout(clock, leftMs(), renew)) renewedMs = clock.monotonicMs();
+      const holder = this.#lease?.spec?.holderIdentity;
+      if (!signal.aborted && holder !== identity) return `lease ${name} is held by ${holder ?? '<none>'}`;
     }
     return undefined;
   }
 
-  /** One attempt. @returns false also when the request fails or times out */
-  async #tryAcquireOrRenew(signal: AbortSignal, timeoutMs: number): Promise<boolean> {
-    const { clock, logger, name } = this.#options;
-    try {
-      return await withTimeout(clock, timeoutMs, (deadline) => this.#attempt(AbortSignal.any([signal, deadline])));
-    } catch (error) {
-      if (!signal.aborted) logger.warn({ err: error, lease: name }, 'leader election: request failed');
+  /** One attempt. @returns false also when a request fails or times out */
+  async #tryAcquireOrRenew(closed: AbortSignal, signal = closed): Promise<boolean> {
+    const { logger, name } = this.#options;
+    const failed = (error: unknown) => {
+      if (!closed.aborted && !isConflict(error))
+        logger.warn({ err: error, lease: name }, 'leader election: request failed');
       return false;
-    }
+    };
+    if (this.#leading && (await this.#renewOptimistically(signal).catch(failed))) return true;
+    return !signal.aborted && this.#readAndUpdate(signal).catch(failed);
   }
 
-  async #attempt(signal: AbortSignal): Promise<boolean> {
+  /** Limits one request to half the renew deadline, as client-go does, so that a lost one leaves time for another. */
+  #request<T>(signal: AbortSignal, send: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const { clock, renewDeadlineMs } = this.#options;
+    const timeoutMs = Math.max(REQUEST_TIMEOUT_MS_MIN, renewDeadlineMs / 2);
+    return withTimeout(clock, timeoutMs, (timeout) => send(AbortSignal.any([signal, timeout])));
+  }
+
+  async #update(lease: Lease, signal: AbortSignal): Promise<void> {
+    const { client } = this.#options;
+    this.#observe(await this.#request(signal, (signal) => client.update(resources.leases, lease, { signal })));
+  }
+
+  async #readAndUpdate(signal: AbortSignal): Promise<boolean> {
     const { client, clock, namespace, name, identity } = this.#options;
-    const now = rfc3339Micro(clock.now());
-    if (this.#leading && (await this.#renewOptimistically(now, signal))) return true;
     const lease = await this.#read(signal);
+    const now = rfc3339Micro(clock.now());
     if (lease === undefined) {
       const spec = { ...this.#record(now), acquireTime: now, leaseTransitions: 0 };
+      const created = { metadata: { namespace, name }, spec };
       try {
-        this.#lease = await client.create(resources.leases, { metadata: { namespace, name }, spec }, { signal });
+        this.#lease = await this.#request(signal, (signal) => client.create(resources.leases, created, { signal }));
         return true;
       } catch (error) {
         if (isAlreadyExists(error)) return false;
@@ -128,23 +139,15 @@ export class LeaderElector {
       ...this.#record(now),
       ...(isHolder ? {} : { acquireTime: now, leaseTransitions: (lease.spec?.leaseTransitions ?? 0) + 1 }),
     };
-    this.#observe(await client.update(resources.leases, { ...lease, spec }, { signal }));
+    await this.#update({ ...lease, spec }, signal);
     return true;
   }
 
   /** The fast path, as in client-go: the leader updates the lease that it last wrote, without reading it first. */
-  async #renewOptimistically(now: string, signal: AbortSignal): Promise<boolean> {
-    const seen = this.#lease;
-    if (seen?.spec?.holderIdentity !== this.#options.identity) return false;
-    try {
-      const lease = { ...seen, spec: { ...seen.spec, ...this.#record(now) } };
-      this.#observe(await this.#options.client.update(resources.leases, lease, { signal }));
-      return true;
-    } catch (error) {
-      // The lease was changed or deleted by another client: fall back to reading it.
-      if (isConflict(error) || isNotFound(error)) return false;
-      throw error;
-    }
+  async #renewOptimistically(signal: AbortSignal): Promise<boolean> {
+    const record = this.#record(rfc3339Micro(this.#options.clock.now()));
+    await this.#update({ ...this.#lease, spec: { ...this.#lease?.spec, ...record } }, signal);
+    return true;
   }
 
   async #read(signal: AbortSignal): Promise<Lease | undefined> {
@@ -154,7 +157,9 @@ export class LeaderElector {
     const allowStale = !this.#leading && this.#observed !== undefined && !this.#isExpired();
     const consistency = allowStale ? { resourceVersion: '0' } : {};
     try {
-      const lease = await client.get(resources.leases, name, { namespace, signal, ...consistency });
+      const lease = await this.#request(signal, (signal) =>
+        client.get(resources.leases, name, { namespace, signal, ...consistency }),
+      );
       this.#observe(lease);
       return lease;
     } catch (error) {
