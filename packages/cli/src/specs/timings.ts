@@ -18,7 +18,7 @@ export interface Timings {
  * `upstream` keeps all defaults: an unreachable node is NotReady after 50 s and its pods are evicted 300 s later; a
  * dead scheduler or controller-manager is replaced after 15 s.
  * `fast` is for tests and demonstrations: NotReady after 4 s, evicted 2 s later, replaced after 6 s. That still gives a
- * leader more time to renew its Lease than a store election takes.
+ * leader more time to renew its Lease than a store election takes, and it steps down after 5.5 s.
  */
 export const timings: Readonly<Record<Profile, Timings>> = {
   upstream: {
