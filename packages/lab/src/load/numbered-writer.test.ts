@@ -1,7 +1,8 @@
 import { type ConfigMap, conflict, notFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { systemClock } from '@wherry/daemon';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { History } from './history.ts';
 import { NumberedWriter } from './numbered-writer.ts';
 
 /** In-memory ConfigMaps with injectable failures. */
@@ -9,6 +10,8 @@ class Memory {
   readonly objects = new Map<string, ConfigMap>();
   /** Called before each write is answered; an error that it throws becomes the response. */
   beforeAnswer: (count: number) => void = () => {};
+  /** Awaited before a conflict is answered. */
+  beforeConflict = async () => {};
   #revision = 0;
 
   get client(): ApiClient {
@@ -24,8 +27,9 @@ class Memory {
       create: async (_: unknown, object: ConfigMap) => write(object),
       update: async (_: unknown, object: ConfigMap) => {
         const present = this.objects.get(name(object))?.metadata?.resourceVersion;
-        if (present !== object.metadata?.resourceVersion) throw conflict(resources.configmaps, name(object), 'changed');
-        return write(object);
+        if (present === object.metadata?.resourceVersion) return write(object);
+        await this.beforeConflict();
+        throw conflict(resources.configmaps, name(object), 'changed');
       },
       get: async (_: unknown, wanted: string) => {
         const found = this.objects.get(wanted);
@@ -79,4 +83,16 @@ it('NumberedWriter measures the longest time without an acknowledgement', async 
   const times = writer.acknowledgedMs;
   const pauses = times.slice(1).map((time, index) => time - (times[index] ?? 0));
   expect(writer.longestGapMs(times[0] ?? 0, times.at(-1) ?? 0)).toBe(Math.max(...pauses));
+});
+
+it('NumberedWriter goes on writing while a stale update waits for its answer', async () => {
+  const memory = new Memory();
+  const answer = Promise.withResolvers();
+  memory.beforeConflict = vi.fn(() => answer.promise);
+  const history = new History(systemClock);
+  const writer = new NumberedWriter({ client: memory.client, clock: systemClock, namespace: 'x', everyMs: 1, history });
+  onTestFinished(() => Promise.all([writer.stop(), answer.resolve()]));
+  writer.start();
+  await vi.waitFor(() => expect(memory.beforeConflict).toHaveBeenCalled(), 4000);
+  await vi.waitFor(() => expect(writer.acknowledged).toBeGreaterThan(60), 4000);
 });

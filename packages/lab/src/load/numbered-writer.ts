@@ -32,7 +32,7 @@ export interface WriterOptions {
   readonly writers?: number;
   /** Delay between two writes of one writer. */
   readonly everyMs?: number;
-  /** Records every request. With it, each object also gets one update with a stale resourceVersion. */
+  /** Records every request. With it, the first writer also sends each of its objects one stale update. */
   readonly history?: History | undefined;
 }
 
@@ -133,11 +133,15 @@ export class NumberedWriter {
   }
 
   async #write(writer: number): Promise<void> {
-    for (let count = 0; !this.#stop.signal.aborted; count++) await this.#writeObject(`writer-${writer}-${count}`);
+    // Refusing a stale update takes a linearizable read, so it hangs without a quorum. If all writers sent them, a
+    // partition could catch them all there, and none would find out whether writes are still acknowledged.
+    const sendsStale = writer === 0 && this.#options.history !== undefined;
+    for (let count = 0; !this.#stop.signal.aborted; count++)
+      await this.#writeObject(`writer-${writer}-${count}`, sendsStale);
   }
 
-  async #writeObject(name: string): Promise<void> {
-    const { everyMs, clock, history } = this.#options;
+  async #writeObject(name: string, sendsStale: boolean): Promise<void> {
+    const { everyMs, clock } = this.#options;
     const numbers: Numbers = { acknowledged: -1, asked: -1, fromMs: Number.POSITIVE_INFINITY, toMs: 0 };
     this.#objects.set(name, numbers);
     let known: ConfigMap | undefined;
@@ -147,7 +151,7 @@ export class NumberedWriter {
       first ??= known;
       await clock.sleep(everyMs);
     }
-    if (history === undefined || first === undefined || this.#stop.signal.aborted) return;
+    if (!sendsStale || first === undefined || this.#stop.signal.aborted) return;
     // It must fail, and the history shows if it did not.
     await this.#send(name, first, numberOf(first) + 1).catch(() => undefined);
   }
