@@ -102,7 +102,8 @@ function stateOf({ pid, startTime }: Record['process']): Daemon['state'] {
     // The second field is the command name in parentheses, and may contain any character.
     const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
     const state = fields[0] ?? '';
-    if (fields[19] !== startTime || state === 'Z' || state === 'X') return 'gone';
+    const threads = Number(fields[17]);
+    if (fields[19] !== startTime || (/[ZX]/.test(state) && threads <= 1)) return 'gone';
     return state === 'T' ? 'paused' : 'running';
   } catch {
     return 'gone';

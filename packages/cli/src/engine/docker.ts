@@ -5,7 +5,7 @@ import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
-import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
+import { describeError, Failure, hasCode, isUnreachable } from '@wherry/kubectl/failure';
 import Docker from 'dockerode';
 import type { Endpoint } from './endpoint.ts';
 
@@ -146,7 +146,7 @@ export async function engineVersion(host: string): Promise<string | undefined> {
     const signal = AbortSignal.timeout(VERSION_MS_MAX);
     return (await getJson<Docker.DockerVersion>(dockerAt(host), '/version', signal)).Version;
   } catch (error) {
-    if (hasCode(error, 'ENOENT', 'ECONNREFUSED', 'EACCES', 'ECONNRESET', 'ABORT_ERR')) return undefined;
+    if (isUnreachable(error) || hasCode(error, 'ENOENT', 'EACCES', 'ABORT_ERR')) return undefined;
     throw error;
   }
 }

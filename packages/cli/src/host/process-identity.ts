@@ -51,8 +51,10 @@ function readProc(pid: number): ProcessInfo | undefined {
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   const state = fields[0] ?? '';
   const startTime = fields[19] ?? '';
-  // A zombie has exited; it is only waiting to be reaped.
-  return state === 'Z' || state === 'X' ? undefined : { startTime, paused: state === 'T' || state === 't' };
+  const threads = Number(fields[17]);
+  // The state is the main thread's. The process keeps its sockets and locks until the other threads have exited too.
+  const hasExited = (state === 'Z' || state === 'X') && threads <= 1;
+  return hasExited ? undefined : { startTime, paused: state === 'T' || state === 't' };
 }
 
 function readPs(pid: number): ProcessInfo | undefined {

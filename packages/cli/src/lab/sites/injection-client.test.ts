@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
+import { createServer as createSocketServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '@wherry/daemon';
@@ -29,4 +30,17 @@ test('an injection waits for a daemon that is starting, and names one that has e
   const inject = (isAlive) => injectFault(context, { name: 'dns', socket, isInjectable: true, isAlive }, {});
   await expect(inject(() => false)).rejects.toThrow('Cannot break dns: it has exited');
   expect(await inject(() => true)).toBe('x');
+});
+
+test('a daemon that dies during the request has exited, and its fault has ended', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'wherry-injection-'));
+  const socket = join(folder, 'daemon.sock');
+  const dying = createSocketServer((connection) => connection.destroy()).listen(socket);
+  onTestFinished(() => dying.close() && rm(folder, { recursive: true }));
+  await once(dying, 'listening');
+  const target = { name: 'dns', socket, isInjectable: true, isAlive: () => false };
+  // Larger than the socket's buffer, so that the write fails with EPIPE.
+  for (const injection of [{}, { owner: 'x'.repeat(1e6) }])
+    await expect(injectFault({ clock: systemClock }, target, injection)).rejects.toThrow('dns: it has exited');
+  await expect(withdrawFault(socket, 'x'.repeat(1e6))).resolves.toBeUndefined();
 });

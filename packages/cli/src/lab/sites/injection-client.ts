@@ -6,6 +6,8 @@ import type { Context } from '../../context/context.ts';
 const REQUEST_TIMEOUT_MS = 5000;
 const START_MS_MAX = 30_000;
 const POLL_MS = 50;
+/** The errors of a daemon that does not listen yet, has exited, or exits during the request. */
+const ABSENT = ['ENOENT', 'ECONNREFUSED', 'ECONNRESET', 'EPIPE'];
 
 interface FaultResponse {
   readonly status: number;
@@ -41,7 +43,7 @@ export async function injectFault(
       if (body.id === undefined) throw new Failure(`Cannot break ${name}: ${body.message}`);
       return body.id;
     } catch (error) {
-      if (!hasCode(error, 'ENOENT', 'ECONNREFUSED')) throw error;
+      if (!hasCode(error, ...ABSENT)) throw error;
     }
     if (!isAlive()) throw new Failure(`Cannot break ${name}: it has exited. See "wherry daemon logs ${name}"`);
     if (clock.monotonicMs() > deadlineMs)
@@ -57,7 +59,7 @@ export async function withdrawFault(socket: string, id: string): Promise<void> {
   try {
     await send(socket, 'DELETE', `/faults/${id}`);
   } catch (error) {
-    if (!hasCode(error, 'ENOENT', 'ECONNREFUSED', 'ECONNRESET', 'ABORT_ERR')) throw error;
+    if (!hasCode(error, ...ABSENT, 'ABORT_ERR')) throw error;
   }
 }
 
