@@ -71,7 +71,8 @@ describe('CriRuntime', () => {
       readOnlyRootFilesystem: true,
       capabilities: { drop: ['ALL'] },
     };
-    await runs(api, { name: 'p', container: { args: ['sh'], stdin: true, securityContext } });
+    // Without stdinOnce, containerd detaches stdout as soon as stderr ends, and can drop the last output.
+    await runs(api, { name: 'p', container: { args: ['sh'], stdin: true, stdinOnce: true, securityContext } });
     const { runtime } = node;
     const id = idOf(api, 'p');
     const probe = await runtime.exec(id, ['/busybox', 'sh', '-c', 'id; grep CapBnd /proc/1/status; touch /x'], 60_000);
