@@ -29,12 +29,13 @@ expect:
     from: killed
     to: led
     atLeast: { upstream: 10s, fast: 2s }
-    atMost: { upstream: 20s, fast: 10s }
-    upstream: a lease of 15 s, checked every 2 s
+    # The lease, and twice the standby's longest interval: to see the last renewal, and to see the expiry. 23.8 s; fast 10.4 s.
+    atMost: { upstream: 25s, fast: 12s }
+    upstream: a lease of 15 s, checked every 2 to 4.4 s
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
   - name: until objects created in the meantime are reconciled
     from: killed
     to: reconciled
-    atMost: { upstream: 25s, fast: 15s }
+    atMost: { upstream: 30s, fast: 17s }
     upstream: right after the standby leads
     source: https://kubernetes.io/docs/concepts/architecture/leases/

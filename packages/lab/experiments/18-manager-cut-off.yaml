@@ -28,6 +28,7 @@ expect:
     from: cut
     to: led
     atLeast: { upstream: 10s, fast: 2s }
-    atMost: { upstream: 22s, fast: 12s }
+    # The lease, and twice the standby's longest interval: to see the last renewal, and to see the expiry. 23.8 s; fast 10.4 s.
+    atMost: { upstream: 25s, fast: 12s }
     upstream: the lease runs out after 15 s
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/

@@ -69,6 +69,7 @@ expect:
     from: frozen
     to: led
     atLeast: { upstream: 10s, fast: 2s }
-    atMost: { upstream: 20s, fast: 10s }
-    upstream: a lease of 15 s, checked every 2 s
+    # The lease, and twice the standby's longest interval: to see the last renewal, and to see the expiry. 23.8 s; fast 10.4 s.
+    atMost: { upstream: 25s, fast: 12s }
+    upstream: a lease of 15 s, checked every 2 to 4.4 s
     source: https://kubernetes.io/docs/concepts/architecture/leases/

@@ -102,6 +102,24 @@ describe('LeaderElector', () => {
     expect(server.lease.spec).toMatchObject({ holderIdentity: 'b', leaseTransitions: 5 });
   });
 
+  it('can be late by one jittered interval in seeing the last renewal, and by another in seeing the expiry', async () => {
+    const tookMs = [];
+    for (let seed = 1; seed <= 40; seed++) {
+      server.lease = { metadata: named('0'), spec: { holderIdentity: 'dying' } };
+      // The identity's length seeds the jitter.
+      const standby = candidate('b'.repeat(seed));
+      await clock.advance(100);
+      server.lease = { metadata: named('1'), spec: { holderIdentity: 'dying', renewTime: '2026-01-01T00:00:00Z' } };
+      const renewedMs = clock.monotonicMs();
+      while (log.length < seed) await clock.advance(100);
+      tookMs.push(clock.monotonicMs() - renewedMs);
+      await standby.close();
+    }
+    expect(Math.min(...tookMs)).toBeGreaterThan(15_000);
+    expect(Math.max(...tookMs)).toBeGreaterThan(22_000);
+    expect(Math.max(...tookMs)).toBeLessThanOrEqual(23_800);
+  });
+
   it('waits for the duration in the lease, not for its own, and logs once who holds it', async () => {
     server.lease = { metadata: named('0'), spec: { holderIdentity: 'slow', leaseDurationSeconds: 120 } };
     const holders: unknown[] = [];
