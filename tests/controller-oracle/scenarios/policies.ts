@@ -112,6 +112,9 @@ export const policies: Record<string, Scenario> = {
         object('ClusterRole', `${p.name}.role`, {}, blocking('b')),
       );
       await p.settle('ConfigMap of-absent');
+      // The same uid as in the reference that cannot be resolved.
+      await p.create(configMap('of-same-uid', { ownerReferences: [{ ...absent, uid: 'x' }] }));
+      await p.settle('ConfigMap of-same-uid');
       await p.delete('ConfigMap/a', { propagationPolicy: 'Foreground' });
       await p.delete('ConfigMap/c', { propagationPolicy: 'Foreground' });
       await p.delete('ConfigMap/d', { propagationPolicy: 'Orphan' });

@@ -67,6 +67,19 @@ describe('OwnerGraph', () => {
     graph.upsert(pods, objectOf('p', { owners: [refOf('rs', { name: 'other' })] }));
     expect([...graph.upsert(sets, objectOf('rs')).toDelete]).toEqual(['p']);
   });
+  it.each([
+    ['an unknown kind', { kind: 'Unknown' }, 'ns', ['rs', 'p']],
+    ['another version', { apiVersion: 'apps/v1beta1' }, 'ns', ['rs', 'p']],
+    ['another name', { name: 'other' }, 'ns', ['rs', 'p']],
+    ['another namespace', {}, 'other', ['rs', 'p']],
+    ['no namespace', {}, '', ['rs', 'p']],
+    ['the same identity', {}, 'ns', ['rs']],
+  ])('a dependent of an unobserved owner that was first referred to with %s', (_, reference, namespace, queued) => {
+    const graph = new OwnerGraph();
+    const { metadata } = objectOf('first', { owners: [refOf('rs', reference)] });
+    graph.upsert(pods, { metadata: { ...metadata, namespace } });
+    expect([...graph.upsert(pods, objectOf('p', { owners: [refOf('rs')] })).toDelete]).toEqual(queued);
+  });
   it('drops virtual nodes without dependents', () => {
     const graph = new OwnerGraph();
     graph.upsert(pods, objectOf('p', { owners: [refOf('rs')] }));

@@ -149,9 +149,7 @@ export class OwnerGraph {
       const isNew = !owner.dependents.has(node);
       dependentsOf(owner).add(node);
       if (!owner.observed && isNew) toDelete.add(reference.uid);
-      if (owner.observed && (waitsForDependents(owner) || !pointsAt(reference, node, owner.identity))) {
-        if (isNew) toDelete.add(node.uid);
-      }
+      if (isNew && (waitsForDependents(owner) || !agreesWith(reference, node, owner))) toDelete.add(node.uid);
       const before = oldOwners.find((old) => old.uid === reference.uid);
       const unblocked = before?.blockOwnerDeletion === true && reference.blockOwnerDeletion !== true;
       if (unblocked && waitsForDependents(owner)) toDelete.add(owner.uid);
@@ -191,6 +189,14 @@ function dependentsOf(node: GraphNode): Set<GraphNode> {
 export function ownerIdentity(reference: OwnerReference, dependent: GraphNode): ObjectIdentity {
   const { apiVersion, kind, name, uid } = reference;
   return { apiVersion, kind, name, uid, namespace: dependent.identity.namespace };
+}
+
+/**
+ * A virtual node has the identity from the first reference to it, which may be wrong or unresolvable. So verifying it
+ * says nothing about a dependent whose reference differs in any way.
+ */
+function agreesWith(reference: OwnerReference, dependent: GraphNode, { observed, identity }: GraphNode): boolean {
+  return observed ? pointsAt(reference, dependent, identity) : jsonEqual(ownerIdentity(reference, dependent), identity);
 }
 
 /** Whether the object with a reference's uid matches the reference. API versions of one group are equivalent. */
