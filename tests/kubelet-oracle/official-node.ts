@@ -143,7 +143,8 @@ const kubeletConfiguration = (pki: string) => ({
   imageGCHighThresholdPercent: 100,
   evictionHard: { 'memory.available': '100Mi', 'nodefs.available': '1%' },
   volumePluginDir: at('volume-plugins'),
-  eventRecordQPS: 0,
+  // 0 would mean client-go's default of 5, and events would still be queued when a pod is compared.
+  eventRecordQPS: 1000,
   // On by default in v1.35, which Wherry follows.
   featureGates: { ContainerRestartRules: true, EnvFiles: true, HostnameOverride: true, ImageVolume: true },
 });
