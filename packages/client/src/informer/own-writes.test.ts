@@ -55,6 +55,16 @@ describe('OwnWrites', () => {
     }
   });
 
+  it('waits for a removed object to be gone, not only terminating', () => {
+    const { writes, cache, requeued } = setUp();
+    cache.upsert(pod('u1', '2025-01-01T00:00:00Z'));
+    writes.removed('owner', cache, 'd/p', 'u1');
+    expect(writes.settled('owner')).toBe(false);
+    cache.remove('d/p');
+    cache.progress('2');
+    expect(requeued).toEqual(['owner']);
+  });
+
   it('gives up on a cache that never catches up', async () => {
     const { writes, cache, requeued, clock } = setUp();
     writes.wrote('owner', cache, '10');

@@ -4,7 +4,12 @@ import type { Informer } from './informer.ts';
 
 type Expectation =
   | { readonly kind: 'version'; readonly informer: Informer<ApiObject>; readonly resourceVersion: bigint }
-  | { readonly kind: 'deletion'; readonly informer: Informer<ApiObject>; readonly key: string; readonly uid: string };
+  | {
+      readonly kind: 'deletion' | 'removal';
+      readonly informer: Informer<ApiObject>;
+      readonly key: string;
+      readonly uid: string;
+    };
 
 interface Owner {
   pending: Expectation[];
@@ -48,6 +53,15 @@ export class OwnWrites {
   /** Records a deletion, which is settled once the cache shows the object gone or terminating. */
   deleted<T extends ApiObject>(ownerKey: string, informer: Informer<T>, objectKey: string, uid: string): void {
     const expectation: Expectation = { kind: 'deletion', informer, key: objectKey, uid };
+    if (!isObserved(expectation)) this.#expect(ownerKey, expectation);
+  }
+
+  /**
+   * Records a write that removed a terminating object by taking its last finalizer. The response has the previous
+   * resourceVersion, so it is settled only once the cache shows the object gone.
+   */
+  removed<T extends ApiObject>(ownerKey: string, informer: Informer<T>, objectKey: string, uid: string): void {
+    const expectation: Expectation = { kind: 'removal', informer, key: objectKey, uid };
     if (!isObserved(expectation)) this.#expect(ownerKey, expectation);
   }
 
@@ -105,5 +119,6 @@ export class OwnWrites {
 function isObserved(expectation: Expectation): boolean {
   if (expectation.kind === 'version') return expectation.informer.resourceVersion >= expectation.resourceVersion;
   const metadata = expectation.informer.get(expectation.key)?.metadata;
-  return metadata?.uid !== expectation.uid || metadata.deletionTimestamp !== undefined;
+  if (metadata?.uid !== expectation.uid) return true;
+  return expectation.kind === 'deletion' && metadata.deletionTimestamp !== undefined;
 }

@@ -6,6 +6,7 @@ import {
   isInvalid,
   isNamespaceTerminating,
   isNotFound,
+  objectKey,
   type Pod,
   resources,
   type Stored,
@@ -94,6 +95,11 @@ export class PodControl {
   async patch(sync: Sync, pod: Stored<Pod>, verb: string, patch: object, subresource?: string): Promise<void> {
     const options = { type: 'strategic', ...(subresource !== undefined && { subresource }) } as const;
     // A patch with a stale uid is rejected as Invalid or Conflict.
-    await sync.patch(resources.pods, pod, verb, patch, options).catch(ignoreErrors(isNotFound, isInvalid, isConflict));
+    const written = await sync
+      .patch(resources.pods, pod, verb, patch, options)
+      .catch(ignoreErrors(isNotFound, isInvalid, isConflict));
+    // Otherwise a Job could see the pod once more with its finalizer, and count it as failed.
+    if (written?.metadata.deletionGracePeriodSeconds === 0 && (written.metadata.finalizers ?? []).length === 0)
+      sync.controller.ownWrites.removed(sync.key, sync.context.caches.pods, objectKey(pod), written.metadata.uid);
   }
 }
