@@ -32,7 +32,9 @@ export async function claimedVolume(
   const failed = (reason: string) => new VolumeError(`error processing PVC ${namespace}/${name}: ${reason}`);
   const claim = await objects.claim(namespace, name, notOlderThanMs);
   if (claim === undefined) {
-    throw failed(`failed to fetch PVC from API server: persistentvolumeclaims "${name}" not found`);
+    const missing = failed(`failed to fetch PVC from API server: persistentvolumeclaims "${name}" not found`);
+    // An ephemeral volume's claim is created after its pod.
+    throw volume.ephemeral === undefined ? missing : new VolumePending(missing.message);
   }
   const foreign = volume.ephemeral === undefined ? undefined : foreignClaimProblem(pod, claim);
   if (foreign !== undefined) throw failed(foreign);
