@@ -147,9 +147,9 @@ const accepted: readonly AcceptedDifference[] = [
     reason: 'Upstream reports the links that it makes to a block device; Wherry makes none',
   },
   {
-    difference: /^event only official: Warning FailedMount .*PVC is not bound/,
+    difference: /^event only official: Warning FailedMount .*(PVC is not bound|failed to fetch PVC .* not found)/,
     cases: /^claim-ephemeral$/,
-    reason: 'Wherry waits a few seconds for a claim to be bound before it reports the pod',
+    reason: 'Wherry waits a few seconds for the claim to be created and bound before it reports the pod',
   },
   {
     difference:
