@@ -123,6 +123,13 @@ describe('fifty hollow nodes in one process', () => {
     await cluster.kubectlOk(['delete', 'pod', 'crashes']);
   });
 
+  test('why says so when no scheduler has a record of choosing the node', async () => {
+    await cluster.kubectlOk(['run', 'placed', '--image=any', '--overrides={"spec":{"nodeName":"hollow-node-1"}}']);
+    const said = await cluster.wherryOk(['why', 'placed']);
+    await cluster.kubectlOk(['delete', 'pod', 'placed', '--now']);
+    expect(said).toContain('Pod default/placed is on hollow-node-1\nNo scheduler has a record of choosing this node');
+  });
+
   test('pods share out the simulated devices, and a pod that waits gets the next free one', async () => {
     await cluster.kubectlOk(['annotate', 'node', 'hollow-node-1', 'hollow.wherry.io/devices=2']);
     const example = readFileSync(join(repository, 'examples/dra-pods.yaml'), 'utf8');

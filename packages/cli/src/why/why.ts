@@ -18,6 +18,9 @@ export interface WhyFlags extends ConnectionFlags {
   readonly output?: string;
 }
 
+const NO_RECORD =
+  'No scheduler has a record of choosing this node. Either the pod named it, or the record is gone: a scheduler keeps only its latest attempts, and none after a restart.';
+
 export function why(context: Context, words: readonly string[], flags: WhyFlags): Promise<void> {
   if (flags.output !== undefined && flags.output !== 'json') throw new CommandError('why knows only -o json');
   return withSession(context, flags, async (session) => {
@@ -40,6 +43,7 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags)
     if (flags.output === 'json') return context.terminal.out(JSON.stringify({ attempts, history }, undefined, 2));
     if (isPod) {
       context.terminal.out(describeScheduling(object));
+      if (hasAttempts && attempts.length === 0 && (object as Pod).spec?.nodeName) context.terminal.out(NO_RECORD);
       printAttempts(context, attempts, flags);
       context.terminal.out('');
     }
