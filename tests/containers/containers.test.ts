@@ -75,9 +75,15 @@ describe('a member of group docker', () => {
     expect(lines.map((line) => line.split(/ +/)[1])).toEqual(names);
     expect(lines.at(-1)).toMatch(/^✓ service +a pod on node-\d reaches/);
     const pod = (await wherry('get pods -o name')).split('\n')[0];
-    const { attempts, history } = JSON.parse(await wherry(`why ${pod} -o json`));
-    expect(attempts).not.toEqual([]);
-    expect(JSON.stringify(history)).toContain('replicaset');
+    expect(JSON.stringify(JSON.parse(await wherry(`why ${pod} -o json`)).history)).toContain('replicaset');
+    // A scheduler that loses its lease forgets its attempts, but tries a pending pod again.
+    await wherry('run pending --image=any --overrides={"spec":{"nodeSelector":{"no":"such"}}}');
+    await eventually('the scheduler has refused both nodes', async () => {
+      const { stdout, stderr } = await member.wherry(['why', 'pending', '-o', 'json'], own);
+      const refusal = { plugin: 'NodeAffinity' };
+      expect(JSON.parse(stdout).attempts[0], stderr).toMatchObject({ refusals: [refusal, refusal] });
+    });
+    await wherry('delete pod pending');
   });
 
   test('faults can be injected into daemons and nodes, and the exit code of status reports them', async () => {
