@@ -2,12 +2,12 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ensureProgram } from './debian.ts';
 import { Etcdctl } from './etcdctl.ts';
 import { eventually } from './eventually.ts';
 import { freePorts, StoreProcesses } from './store-processes.ts';
+import { memoryDisk } from './test-folder.ts';
 
 /** One member of Debian's etcd, without TLS, in a temporary directory. */
 export class RealEtcd {
@@ -65,16 +65,12 @@ export class RealEtcd {
   }
 }
 
-/** On a busy disk etcd loses its leader for seconds, which these tests are not about. */
-const memoryDisk = '/dev/shm';
-
 /** Members of Debian's etcd with TLS, using the certificates of Wherry's store. */
 export async function realEtcd(members: 1 | 3): Promise<StoreProcesses> {
   await ensureProgram('etcd', 'etcd-server');
-  const place = existsSync(memoryDisk) ? memoryDisk : tmpdir();
-  await removeLeftovers(place);
+  await removeLeftovers(memoryDisk);
   const flags = ['--client-cert-auth', '--peer-client-cert-auth', '--log-level=error'];
-  const etcd = await StoreProcesses.make(members, flags, ['etcd'], place);
+  const etcd = await StoreProcesses.make(members, flags, ['etcd'], memoryDisk);
   etcd.startAll();
   return etcd;
 }

@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { causalChain, type RunResult } from '@wherry/lab';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
+import { memoryDisk, testFolder } from '../harness/test-folder.ts';
 
-const home = join(tmpdir(), 'wherry-test-lab');
+const home = testFolder('lab', memoryDisk);
 const wherry = (...args: readonly string[]) =>
   run('sh', [join(repository, 'wherry'), ...args], { environment: { WHERRY_HOME: home }, timeoutMs: 220_000 });
 
