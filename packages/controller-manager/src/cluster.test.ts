@@ -1,4 +1,4 @@
-import { resources, type Service } from '@wherry/api';
+import { type ApiObject, resources, type Service } from '@wherry/api';
 import { afterEach, describe, expect, it } from 'vitest';
 import { deployment } from './testing/objects.ts';
 import { World } from './testing/world.ts';
@@ -88,6 +88,39 @@ describe('Service endpoints', () => {
     await world.run(1_000);
     expect(hints()).toEqual([]);
     expect(told().filter((line) => line.startsWith('TopologyAwareHintsDisabled Insufficient Node'))).toHaveLength(1);
+  });
+});
+
+describe('a plan logs the versions that it read, although its own writes reach the cache before their responses', () => {
+  const versionsOf = (objects: readonly ApiObject[]) => objects.map(({ metadata }) => metadata?.resourceVersion);
+  const inputsOf = (verb: string) =>
+    world.plans
+      .filter(({ actions }) => actions[0]?.verb === verb)
+      .flatMap(({ inputs }) => inputs.map(({ resourceVersion }) => resourceVersion));
+
+  it.each([
+    ['Background', 'delete-background'],
+    ['Orphan', 'orphan'],
+  ] as const)('the garbage collector, with the policy %s', async (propagationPolicy, verb) => {
+    world = new World('replicaset-controller', 'garbage-collector-controller');
+    await world.addNode('n1');
+    const { metadata, spec } = deployment('v1', 1);
+    await world.client.create(resources.replicasets, { metadata, spec });
+    await world.run(1_000);
+    const read = versionsOf(pods());
+    world.kubeletsRun = false;
+    world.responseDelayMs = 10;
+    await world.client.delete(resources.replicasets, 'web', { namespace: 'ns', propagationPolicy });
+    await world.run(1_000);
+    expect(inputsOf(verb)).toEqual(read);
+  });
+
+  it('the allocation of pod CIDRs', async () => {
+    world = new World('node-ipam-controller');
+    world.responseDelayMs = 10;
+    const node = await world.client.create(resources.nodes, { metadata: { name: 'n1' } });
+    await world.run(1_000);
+    expect(inputsOf('allocate')).toEqual(versionsOf([node]));
   });
 });
 

@@ -6,7 +6,10 @@ import type { Logger } from '@wherry/daemon';
 export interface PlanRecord {
   readonly controller: string;
   readonly key: string;
-  /** Every object that the decision depended on, with the version that was read. */
+  /**
+   * Every object that the decision depended on, with the version that was read. Take them before acting: a write's
+   * watch event can reach the cache before its response, and the plan would then name its own result as its cause.
+   */
   readonly inputs: readonly { readonly key: string; readonly resourceVersion: string | undefined }[];
   /** resourceVersions of the watch events that queued this reconciliation, in order; none when a timer did. */
   readonly wokenBy?: readonly string[] | undefined;

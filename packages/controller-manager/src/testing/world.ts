@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type Node, type Pod, resources } from '@wherry/api';
-import { ApiClient, type Transport } from '@wherry/client';
-import { createMetrics, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
+import { ApiClient, type PlanRecord, type Transport } from '@wherry/client';
+import { createMetrics, type Logger, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
 import { startControllers } from '../manager.ts';
@@ -75,6 +75,10 @@ export class World {
   hostCommand: (program: string, args: readonly string[], input?: string) => string = () => '';
   /** Whether the fake kubelet starts and terminates pods. */
   kubeletsRun = true;
+  /** How long the response to a write takes; its watch events arrive at once. */
+  responseDelayMs = 0;
+  /** The plans that the controllers have logged. */
+  readonly plans: PlanRecord[] = [];
 
   constructor(...controllers: readonly string[]) {
     this.api = new FakeApi(this.clock, this.#random);
@@ -93,6 +97,7 @@ export class World {
         const response = await this.api.request(request);
         const counts = request.method !== 'GET' && !request.path.endsWith('/events');
         if (counts && --this.writesLeft <= 0) throw new Error('the controllers die');
+        if (counts && this.responseDelayMs > 0) await this.clock.sleep(this.responseDelayMs);
         return response;
       },
       close: async () => undefined,
@@ -103,11 +108,16 @@ export class World {
     const scope = new Scope('world', silentLogger, (work, error) => {
       throw new Error(`${work} failed`, { cause: error });
     });
+    const logger: Logger = {
+      ...silentLogger,
+      info: ({ plan }) => plan && this.plans.push(plan as PlanRecord),
+      child: () => logger,
+    };
     startControllers({
       client: new ApiClient(this.#crashingTransport()),
       clock: this.clock,
       random: this.#random,
-      logger: silentLogger,
+      logger,
       metrics: createMetrics(),
       scope,
       options: testOptions,

@@ -1,5 +1,5 @@
 import { type EndpointSlice, type Node, SERVICE_NAME_LABEL, type Service, serviceKeyOf } from '@wherry/api';
-import { InformerCache } from '@wherry/client';
+import { InformerCache, type PlanRecord } from '@wherry/client';
 import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Dataplane } from '../dataplane/dataplane.ts';
@@ -38,6 +38,7 @@ describe('ServiceProxy', () => {
   let calls: string[];
   let failures: number;
   let intact: boolean;
+  let plans: PlanRecord[];
   let during: () => void = () => undefined;
 
   beforeEach(() => {
@@ -54,6 +55,7 @@ describe('ServiceProxy', () => {
     calls = [];
     failures = 0;
     intact = true;
+    plans = [];
     const attempt = async (what: string) => {
       calls.push(what);
       during();
@@ -79,7 +81,7 @@ describe('ServiceProxy', () => {
       nodeName: 'node-1',
       checkPeriodMs: 30_000,
       clock,
-      logger: silentLogger,
+      logger: { ...silentLogger, info: ({ plan }) => plan && plans.push(plan as PlanRecord) },
       metrics: createSyncMetrics(createMetrics()),
     });
     proxy.run(scope);
@@ -115,6 +117,12 @@ describe('ServiceProxy', () => {
       'endpoint 10.244.0.2:8080 added, endpoint 10.244.0.1:8080 removed',
       'service port shop/web:80/tcp is gone',
     ]);
+  });
+
+  it('logs the versions that the rules were made from, not those that arrived while they were written', async () => {
+    during = () => slices.upsert(slice('a', '10.244.0.2'));
+    await start();
+    expect(plans.map(({ inputs }) => inputs[1]?.resourceVersion)).toEqual(['10.244.0.1', '10.244.0.2']);
   });
 
   it('resyncs after a failure, with back-off', async () => {

@@ -9,6 +9,14 @@ import { type HealthCheck, planHealthCheck } from '../plan/health-check.ts';
 import { planService, type ServiceRule } from '../plan/service-rules.ts';
 import type { SyncMetrics } from './sync-metrics.ts';
 
+/** The changes to a Service's rules, and the objects that they were planned from. */
+interface ServiceChanges {
+  readonly key: string;
+  readonly changes: readonly RuleChange[];
+  readonly service: Stored<Service> | undefined;
+  readonly slices: readonly Stored<EndpointSlice>[];
+}
+
 /** The index of EndpointSlices by the key of their Service. */
 export const BY_SERVICE = 'service';
 
@@ -150,6 +158,7 @@ export class ServiceProxy {
     this.#dirty.clear();
     try {
       const changes = this.#plan(keys);
+      const planned = this.#byService(changes);
       const full = this.#needsResync;
       if (full) await dataplane.resync([...this.#rules.values()].flat());
       else if (changes.length > 0) await dataplane.apply(changes);
@@ -160,7 +169,7 @@ export class ServiceProxy {
       metrics.synced(full ? 'full' : 'partial', durationMs, this.#syncedAtMs);
       if (full)
         logger.info({ rules: [...this.#rules.values()].flat().length, durationMs }, 'all service rules are programmed');
-      this.#report(changes);
+      this.#report(planned);
     } catch (error) {
       for (const [key, since] of touched) if (!this.#dirty.has(key)) this.#dirty.set(key, since);
       throw error;
@@ -186,12 +195,17 @@ export class ServiceProxy {
     }
   }
 
-  #report(changes: readonly RuleChange[]): void {
-    const { services, slices, clock, logger, metrics } = this.#options;
-    const byService = Map.groupBy(changes, (change) => serviceOfRule(ruleOf(change).key));
-    for (const [key, group] of byService) {
-      const service = services.get(key);
-      const inputs = [service, ...slices.byIndex(BY_SERVICE, key)].filter((object) => object !== undefined);
+  #byService(all: readonly RuleChange[]): readonly ServiceChanges[] {
+    const { services, slices } = this.#options;
+    return [...Map.groupBy(all, (change) => serviceOfRule(ruleOf(change).key))].map(([key, changes]) => {
+      return { key, changes, service: services.get(key), slices: slices.byIndex(BY_SERVICE, key) };
+    });
+  }
+
+  #report(planned: readonly ServiceChanges[]): void {
+    const { clock, logger, metrics } = this.#options;
+    for (const { key, changes, service, slices } of planned) {
+      const inputs = [service, ...slices].filter((object) => object !== undefined);
       logPlan(logger, {
         controller: 'proxy',
         key,
@@ -199,10 +213,10 @@ export class ServiceProxy {
           key: `${object === service ? 'services' : 'endpointslices'}/${objectKey(object)}`,
           resourceVersion: object.metadata.resourceVersion,
         })),
-        why: group.map((change) => change.why).join('; '),
-        actions: group.map((change) => ({ verb: change.kind, key: ruleOf(change).key })),
+        why: changes.map((change) => change.why).join('; '),
+        actions: changes.map((change) => ({ verb: change.kind, key: ruleOf(change).key })),
       });
-      for (const slice of slices.byIndex(BY_SERVICE, key)) {
+      for (const slice of slices) {
         const trigger = slice.metadata.annotations?.[TRIGGER_TIME_ANNOTATION];
         if (trigger !== undefined) metrics.programmed(clock.now() - Date.parse(trigger));
       }

@@ -10,7 +10,7 @@ import {
   StatusError,
   type Stored,
 } from '@wherry/api';
-import { type ApiClient, logPlan, type SeriesRecorder } from '@wherry/client';
+import { type ApiClient, logPlan, type PlanRecord, type SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -66,14 +66,15 @@ export class Binder {
     reservations: readonly Reservation[],
     signal: AbortSignal,
   ): Promise<void> {
-    const { cluster, queue, events, failures, metrics, clock } = this.#options;
+    const { cluster, queue, events, failures, metrics, clock, logger } = this.#options;
     const { info } = queued;
     const { nodeName } = attempt;
+    const plan = this.#planOf(info, attempt);
     try {
       if (reservations.length > 0) await this.#nominate(info, nodeName, signal);
       for (const reservation of reservations) await runPreBind(reservation, signal);
-      const result = await this.#create(queued, nodeName, signal);
-      this.#log(queued, attempt, result.metadata?.resourceVersion);
+      const resourceVersion = (await this.#create(queued, nodeName, signal)).metadata?.resourceVersion;
+      logPlan(logger, { ...plan, actions: [{ verb: 'bind', key: `pods/${info.key}`, resourceVersion }] });
     } catch (error) {
       cluster.forget(info);
       if (signal.aborted) return;
@@ -150,22 +151,17 @@ export class Binder {
     }
   }
 
-  #log(queued: QueuedPod, attempt: Choice, resourceVersion: string | undefined): void {
-    const { cluster, logger } = this.#options;
-    const { info } = queued;
-    logPlan(logger, {
+  #planOf({ key, pod }: PodInfo, { nodeName, row, score, feasible, evaluated }: Choice): Omit<PlanRecord, 'actions'> {
+    const node = this.#options.cluster.table.nodes[row];
+    return {
       controller: 'scheduler',
-      key: info.key,
+      key,
       inputs: [
-        { key: `pods/${info.key}`, resourceVersion: info.pod.metadata.resourceVersion },
-        {
-          key: `nodes/${attempt.nodeName}`,
-          resourceVersion: cluster.table.nodes[attempt.row]?.metadata.resourceVersion,
-        },
+        { key: `pods/${key}`, resourceVersion: pod.metadata.resourceVersion },
+        { key: `nodes/${nodeName}`, resourceVersion: node?.metadata.resourceVersion },
       ],
-      why: `${attempt.nodeName} scores ${attempt.score}, best of ${attempt.feasible} feasible nodes, ${attempt.evaluated} evaluated`,
-      actions: [{ verb: 'bind', key: `pods/${info.key}`, resourceVersion }],
-    });
+      why: `${nodeName} scores ${score}, best of ${feasible} feasible nodes, ${evaluated} evaluated`,
+    };
   }
 }
 

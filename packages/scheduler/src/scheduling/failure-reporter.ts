@@ -90,10 +90,11 @@ export class FailureReporter {
     if (written === text) return;
     if (written === undefined && nominatedNodeName === undefined && hasCondition(info.pod, condition)) return;
     const status = { conditions: [condition], ...(nominatedNodeName === undefined ? {} : { nominatedNodeName }) };
+    const { name, resourceVersion } = info.pod.metadata;
     try {
       const stored = await client.patch(
         resources.pods,
-        info.pod.metadata.name,
+        name,
         { metadata: { uid: info.uid }, status },
         { namespace: info.namespace, subresource: 'status', type: 'strategic', signal },
       );
@@ -101,7 +102,7 @@ export class FailureReporter {
       logPlan(logger, {
         controller: 'scheduler',
         key: info.key,
-        inputs: [{ key: `pods/${info.key}`, resourceVersion: info.pod.metadata.resourceVersion }],
+        inputs: [{ key: `pods/${info.key}`, resourceVersion }],
         why: `refused by ${report.plugins.join(', ') || condition.reason}: ${condition.message}`,
         actions: [{ verb: 'patch', key: `pods/${info.key}`, resourceVersion: stored.metadata.resourceVersion }],
       });

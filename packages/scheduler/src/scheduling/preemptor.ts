@@ -102,6 +102,9 @@ export class Preemptor {
 
   async #evict(pod: PodInfo, plan: Extract<Preemption, { kind: 'evict' }>, signal: AbortSignal): Promise<void> {
     const { queue, cluster, clock, logger } = this.#options;
+    const inputs = [pod, ...plan.victims].map(({ key, pod: { metadata } }) => {
+      return { key: `pods/${key}`, resourceVersion: metadata.resourceVersion };
+    });
     const evicted: PodInfo[] = [];
     try {
       // First clear the nominations of lower-priority pods, which may no longer fit on the node.
@@ -118,9 +121,7 @@ export class Preemptor {
     logPlan(logger, {
       controller: 'scheduler',
       key: pod.key,
-      inputs: [pod, ...plan.victims].map(({ key, pod: { metadata } }) => {
-        return { key: `pods/${key}`, resourceVersion: metadata.resourceVersion };
-      }),
+      inputs,
       why: `priority ${pod.priority} preempts ${plan.victims.length} lower-priority pods on ${plan.nodeName}`,
       actions: evicted.map(({ key }) => ({ verb: 'delete', key: `pods/${key}` })),
     });

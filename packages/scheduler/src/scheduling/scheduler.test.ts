@@ -1,7 +1,14 @@
 import type { Stored } from '@wherry/api';
 import { conflict, type Node, type Pod, type PodCondition, type PodDisruptionBudget } from '@wherry/api';
-import { ApiClient, type ApiRequest, type ApiResponse, InformerCache, SeriesRecorder } from '@wherry/client';
-import { createMetrics, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
+import {
+  ApiClient,
+  type ApiRequest,
+  type ApiResponse,
+  InformerCache,
+  type PlanRecord,
+  SeriesRecorder,
+} from '@wherry/client';
+import { createMetrics, type Logger, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Cluster } from '../cluster/cluster.ts';
 import { defaultProfile } from '../configuration/profiles.ts';
@@ -38,8 +45,11 @@ describe('Scheduler', () => {
   let attempts: AttemptLog;
   let extenders: Extender[];
   let reserve: SchedulerOptions['reserve'];
+  let plans: PlanRecord[];
+  let beforeResponse: () => void;
 
   const answer = (request: ApiRequest): ApiResponse => {
+    beforeResponse();
     if (request.method === 'GET') {
       if (bindingsLost-- >= 0) throw new Error('connection refused');
       return { status: 200, headers: {}, body: text(placed(large('a'), 'n')) };
@@ -82,7 +92,9 @@ describe('Scheduler', () => {
     refuseBinding = false;
     bindingsLost = 0;
     const client = new ApiClient({ request: async (request) => answer(request), close: async () => undefined });
-    const logger = silentLogger;
+    plans = [];
+    beforeResponse = () => undefined;
+    const logger: Logger = { ...silentLogger, info: ({ plan }) => plan && plans.push(plan as PlanRecord) };
     const queue = new SchedulingQueue([defaultProfile]);
     const component = 'default-scheduler';
     const events = new Map([[component, new SeriesRecorder({ client, clock, logger, scope, component })]]);
@@ -134,6 +146,45 @@ describe('Scheduler', () => {
     pods.upsert(pod('p'));
     await clock.advance(10);
     expect(told).toEqual(['bind p to n', 'event Scheduled: Successfully assigned default/p to n']);
+  });
+
+  describe('logs the versions that it read, although newer ones arrive before the response', () => {
+    const at = <T extends Stored>(resourceVersion: string, object: T): T => ({
+      ...object,
+      metadata: { ...object.metadata, resourceVersion },
+    });
+    const inputsOf = (verb: string) =>
+      plans
+        .find(({ actions }) => actions[0]?.verb === verb)
+        ?.inputs.map(({ key, resourceVersion }) => `${key} ${resourceVersion}`);
+    beforeEach(() => nodes.upsert(at('1', node('n'))));
+
+    it('for a binding', async () => {
+      pods.upsert(at('2', pod('p')));
+      beforeResponse = () => {
+        pods.upsert(at('3', placed(pod('p'), 'n')));
+        nodes.upsert(at('4', node('n')));
+      };
+      await clock.advance(10);
+      expect(inputsOf('bind')).toEqual(['pods/default/p 2', 'nodes/n 1']);
+    });
+
+    it('for an unschedulable pod', async () => {
+      const huge = pod('huge', { requests: { cpu: '99' } });
+      pods.upsert(at('2', huge));
+      beforeResponse = () => conditions.length === 0 && void Promise.resolve().then(() => pods.upsert(at('3', huge)));
+      await clock.advance(10);
+      expect(inputsOf('patch')).toEqual(['pods/default/huge 2']);
+    });
+
+    it('for a preemption', async () => {
+      const vip = asStored<Pod>({ ...large('vip'), spec: { containers: [], ...large('vip').spec, priority: 10 } });
+      pods.upsert(at('2', placed(large('lesser'), 'n')));
+      pods.upsert(at('3', vip));
+      beforeResponse = () => pods.upsert(at('4', placed(large('lesser'), 'n')));
+      await clock.advance(10);
+      expect(inputsOf('delete')).toEqual(['pods/default/vip 3', 'pods/default/lesser 2']);
+    });
   });
 
   it('counts an assumed pod before the API server confirms it', async () => {

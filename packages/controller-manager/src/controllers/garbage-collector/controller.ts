@@ -185,7 +185,7 @@ class GarbageCollector {
       const retry = { ...options, preconditions: { uid } };
       await this.#context.client.delete(resource, name, retry).catch(ignoreErrors(isObjectGone, isConflict));
     }
-    this.#logPlan(node, why, { verb: `delete-${policy.toLowerCase()}`, key: keyOf(node) });
+    this.#logPlan(node, resourceVersion, why, { verb: `delete-${policy.toLowerCase()}`, key: keyOf(node) });
   }
 
   async #ownersUnchanged(node: GraphNode, signal: AbortSignal): Promise<boolean> {
@@ -234,7 +234,8 @@ class GarbageCollector {
     try {
       const options = { type: 'merge', signal, ...(namespace !== '' && { namespace }) } as const;
       const written = await this.#context.client.patch(resource, name, patch, options);
-      this.#logPlan(node, why, { verb, key: keyOf(node), resourceVersion: written.metadata.resourceVersion });
+      const action = { verb, key: keyOf(node), resourceVersion: written.metadata.resourceVersion };
+      this.#logPlan(node, resourceVersion, why, action);
     } catch (error) {
       if (isObjectGone(error)) return this.#enqueue(this.#graph.remove(node.uid));
       throw error;
@@ -253,14 +254,14 @@ class GarbageCollector {
     return undefined;
   }
 
-  #logPlan(node: GraphNode, why: string, action: Action): void {
+  #logPlan(node: GraphNode, versionRead: string | undefined, why: string, action: Action): void {
     const { namespace, name, uid } = node.identity;
     const input: ApiObject = {
       metadata: {
         name,
         uid,
         ...(namespace !== '' && { namespace }),
-        ...(node.resourceVersion && { resourceVersion: node.resourceVersion }),
+        ...(versionRead && { resourceVersion: versionRead }),
       },
     };
     this.#deleteController.logPlan(keyOf(node), [input], why, [action], uid);

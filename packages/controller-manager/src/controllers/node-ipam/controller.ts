@@ -26,7 +26,8 @@ export function startNodeIpam(context: ControllerContext): void {
   );
   controller.run(1, [nodes], async (key, sync) => {
     let isExhausted = false;
-    await forEachConcurrently(planAllocations(nodes.list(), ranges, reserved), async ({ node, podCIDRs }) => {
+    const read = nodes.list();
+    await forEachConcurrently(planAllocations(read, ranges, reserved), async ({ node, podCIDRs }) => {
       const { name, uid } = node.metadata;
       if (podCIDRs === undefined) {
         isExhausted = true;
@@ -49,7 +50,7 @@ export function startNodeIpam(context: ControllerContext): void {
         controller.queue.addRateLimited(key);
       }
     });
-    sync.logPlan(nodes.list(), 'nodes lack a pod CIDR');
+    sync.logPlan(read, 'nodes lack a pod CIDR');
     return isExhausted ? { requeueAfterMs: RETRY_MS } : undefined;
   });
 }
