@@ -7,6 +7,7 @@ interface Bench {
 const benches: Readonly<Record<string, () => Promise<Bench>>> = {
   api: () => import('./api.ts'),
   balancer: () => import('./balancer.ts'),
+  'bare-scale': () => import('./bare-scale.ts'),
   cluster: () => import('./cluster.ts'),
   controllers: () => import('./controllers.ts'),
   'managed-fields': () => import('./managed-fields.ts'),

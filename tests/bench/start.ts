@@ -5,6 +5,7 @@ import Docker from 'dockerode';
 import { startCluster } from '../../packages/cli/src/library/index.ts';
 import { succeed } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
+import { BareCluster } from './bare/cluster.ts';
 import { loadSleeper, sleeper } from './cluster/images.ts';
 import { benchCluster, soon, withCluster } from './cluster/session.ts';
 import { interleave, interleaveAll, printRows, type Row } from './figures.ts';
@@ -96,10 +97,13 @@ async function library(): Promise<readonly Row[]> {
     await cluster.stop();
     return tookMs;
   };
-  const empty = () => timed(() => succeed(process.execPath, ['-e', '0']));
+  const bare = async (): Promise<number> => {
+    await using cluster = await BareCluster.prepare();
+    return await timed(() => cluster.start({ nodes: 0, pods: 0, isReplicated: false }));
+  };
   try {
-    const series = await interleave(REPEATS, 'startCluster(), ms', await warmedUp(ours), empty);
-    const peer = { name: '`node -e 0`', series: series.theirs };
+    const series = await interleave(REPEATS, 'startCluster(), ms', await warmedUp(ours), await warmedUp(bare));
+    const peer = { name: 'four bare daemons', series: series.theirs };
     return [{ what: '`startCluster()`', unit: 'ms', ours: series.ours, peer, goal: '≤ 1,000' }];
   } finally {
     rmSync(home, { recursive: true, force: true });

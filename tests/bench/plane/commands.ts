@@ -49,7 +49,7 @@ export function withoutAudit(ours: Command): Command {
 /** The bare program in the place of a daemon, with the same options of Node.js. */
 export function bareOf(daemon: Daemon, ours: Command): Command {
   const options = ours.program.filter((word) => word.startsWith('--'));
-  return { ...ours, program: [process.execPath, ...options, join(import.meta.dirname, 'bare.ts'), daemon] };
+  return { ...ours, program: [process.execPath, ...options, join(import.meta.dirname, '../bare/creates.ts'), daemon] };
 }
 
 /** The command of the official daemon, with those of Wherry's flags that it supports. By default it has no audit log. */

@@ -1,12 +1,9 @@
 // The limit of Node.js on this machine for a durable create: two programs that take the flags of the API server and
-// of the store, and do only what no implementation can avoid. `node bare.ts apiserver|store FLAG…`
-import { fdatasyncSync, mkdirSync, openSync, readFileSync, writeSync } from 'node:fs';
+// of the store, and do only what no implementation can avoid. `node creates.ts apiserver|store FLAG…`
+import { readFileSync } from 'node:fs';
 import { createSecureServer } from 'node:http2';
-import { join } from 'node:path';
 import { connect, createServer } from 'node:tls';
-
-const LOG_BYTES = 16 << 20;
-const NEWLINE = 0x0a;
+import { acknowledgeLines, openLog } from './log.ts';
 
 const flag = (name: string) => process.argv.find((text) => text.startsWith(`--${name}=`))?.split('=')[1] ?? '';
 const port = (name: string) => Number(new URL(flag(name)).port);
@@ -15,26 +12,10 @@ const keys = (ca: string, cert: string, key: string) => {
   return { ca: read(ca), cert: read(cert), key: read(key), requestCert: true };
 };
 
-/** Appends what has arrived to a log, and acknowledges each line with a byte once it is on the disk. */
 function store(): void {
-  mkdirSync(flag('data-dir'), { recursive: true });
-  const log = openSync(join(flag('data-dir'), 'log'), 'w');
-  // A file that grows would make each fdatasync write its size too.
-  writeSync(log, Buffer.alloc(LOG_BYTES));
-  fdatasyncSync(log);
-  let position = 0;
-  createServer({ ...keys('trusted-ca-file', 'cert-file', 'key-file'), noDelay: true }, (socket) => {
-    const chunks: Buffer[] = [];
-    const flush = () => {
-      const bytes = Buffer.concat(chunks.splice(0));
-      position = (position + writeSync(log, bytes, 0, bytes.length, position)) % LOG_BYTES;
-      fdatasyncSync(log);
-      let lines = 0;
-      for (let at = bytes.indexOf(NEWLINE); at !== -1; at = bytes.indexOf(NEWLINE, at + 1)) lines++;
-      socket.write(Buffer.alloc(lines));
-    };
-    socket.on('data', (chunk: Buffer) => chunks.push(chunk) === 1 && setImmediate(flush));
-  }).listen(port('listen-client-urls'), '127.0.0.1');
+  const append = openLog(flag('data-dir'));
+  const options = { ...keys('trusted-ca-file', 'cert-file', 'key-file'), noDelay: true };
+  createServer(options, (socket) => acknowledgeLines(socket, append)).listen(port('listen-client-urls'), '127.0.0.1');
 }
 
 /** Parses and stringifies the body of a POST, and returns it once the store has it. A GET returns their count. */
