@@ -64,6 +64,8 @@ describe('a member of group docker', () => {
     expect(said).toMatch(/node-2 +Ready .* docker:\/\//);
     expect(said).toContain(`export KUBECONFIG=${member.home}/.wherry/${NAME}/kubeconfig`);
     expect(await docker('port', CONTAINER)).toMatch(/^(\d+\/tcp -> 127\.0\.0\.1:\d+\n){2}$/);
+    // No Service has the published port yet, which is no fault.
+    expect(await wherry('doctor')).toMatch(/^✓ daemons /m);
     await wherry(`apply -f ${installed.root}/examples/echo.yaml`);
     await wherry('rollout status deployment/echo --timeout=120s');
     await answers('version 1');

@@ -64,9 +64,11 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
         checks.checkResolver(facts.readResolver()),
       ]
     : checksFromEngineInfo(info);
+  const cluster = isRunning ? await checkCluster(context, layout, hasRealNodes) : [];
+  // After the daemons: a connection to a published port that no Service has makes its balancer unready for a moment.
   const ports = await checkPorts(chosenPorts(config, record), isRunning);
   const machine = [engine, ...nodeChecks, ports, checks.checkDisk(facts.readDisk(context.home))];
-  if (isRunning) return [...machine, ...(await checkCluster(context, layout, hasRealNodes))];
+  if (isRunning) return [...machine, ...cluster];
   // A joined host has no admin kubeconfig, so only its daemons can be checked.
   if (readJoined(layout) !== undefined) return [...machine, await checkDaemons(context, layout)];
   if (config === undefined && record === undefined)
