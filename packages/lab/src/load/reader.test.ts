@@ -6,7 +6,7 @@ import { ABSENT, History } from './history.ts';
 import { Reader } from './reader.ts';
 
 /** Reads from a server with these responses, a get first. */
-async function read(answers: (number | Error)[], revisions = [10, 11]) {
+async function read(answers: (number | Error)[], revisions = [10, 11], readers: { revision: bigint }[] = []) {
   const get = async () => {
     const answer = answers.shift() ?? new Error('no more');
     if (answer instanceof Error) throw answer;
@@ -21,8 +21,10 @@ async function read(answers: (number | Error)[], revisions = [10, 11]) {
     namespace: 'x',
     writer,
     history,
+    readers,
     name: 'reader',
   });
+  readers.push(reader);
   reader.start();
   await expect.poll(() => answers).toEqual([]);
   await reader.stop();
@@ -37,5 +39,10 @@ test('a reader records values and absence, and leaves out reads without an answe
 
 test('the revisions of lists must not go back', async () => {
   const { reader } = await read([3, 3, 1, 1], [900, 500]);
+  expect(reader.stepsBack).toEqual(['a list at 500 came after one at 900']);
+});
+
+test("a list must not be older than another reader's earlier one", async () => {
+  const { reader } = await read([3, 3], [500], [{ revision: 900n }]);
   expect(reader.stepsBack).toEqual(['a list at 500 came after one at 900']);
 });

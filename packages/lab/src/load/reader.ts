@@ -13,6 +13,8 @@ export interface ReaderOptions {
   readonly namespace: string;
   readonly writer: Pick<NumberedWriter, 'latest'>;
   readonly history: History;
+  /** All readers, this one included. They may use different API servers. */
+  readonly readers: readonly Pick<Reader, 'revision'>[];
   /** Its name in the history. */
   readonly name: string;
   /** @default 40 */
@@ -21,7 +23,7 @@ export interface ReaderOptions {
 
 /** Reads the object that the writer is updating, alternating get and list, and records the answers in the history. */
 export class Reader {
-  /** Lists whose resourceVersion was lower than that of an earlier list. */
+  /** Lists whose resourceVersion was lower than that of a list that any reader had got before they began. */
   readonly stepsBack: string[] = [];
   /** How many lists were answered. */
   lists = 0;
@@ -61,18 +63,19 @@ export class Reader {
 
   /** Errors are allowed during a fault; only wrong results count as violations. */
   async #read(name: string, byList: boolean): Promise<ConfigMap | undefined | 'no answer'> {
-    const { client, namespace } = this.#options;
+    const { client, namespace, readers } = this.#options;
     const options = {
       namespace,
       signal: AbortSignal.any([this.#stop.signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)]),
     };
     try {
       if (!byList) return await client.get(resources.configmaps, name, options);
+      const earlier = readers.reduce((highest, { revision }) => (revision > highest ? revision : highest), 0n);
       const list = await client.list(resources.configmaps, { ...options, fieldSelector: `metadata.name=${name}` });
       this.lists += 1;
       const revision = BigInt(list.metadata?.resourceVersion ?? '0');
-      if (revision < this.#revision) this.stepsBack.push(`a list at ${revision} came after one at ${this.#revision}`);
-      else this.#revision = revision;
+      if (revision < earlier) this.stepsBack.push(`a list at ${revision} came after one at ${earlier}`);
+      if (revision > this.#revision) this.#revision = revision;
       return list.items[0];
     } catch (error) {
       return isNotFound(error) ? undefined : 'no answer';

@@ -61,7 +61,13 @@ export class InvariantChecker {
   }
 
   async start(): Promise<void> {
-    const shared = { clock: this.#clock, namespace: NAMESPACE, writer: this.writer, history: this.#history };
+    const shared = {
+      clock: this.#clock,
+      namespace: NAMESPACE,
+      writer: this.writer,
+      history: this.#history,
+      readers: this.#readers,
+    };
     this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#client }));
     // A stale read shows only on another API server than the writer's, and the balancer may never choose that one.
     const servers = (await this.#cluster.members()).filter(({ kind }) => kind === 'apiserver');
