@@ -14,6 +14,7 @@ export * from './names/names.ts';
 export * from './nodes/kubelet-address.ts';
 export * from './nodes/node-selector.ts';
 export * from './nodes/tolerations.ts';
+export * from './nodes/zone.ts';
 export type { CustomKind } from './openapi/custom-kinds.ts';
 export { customOpenApiV2Part, openApiV2Document } from './openapi/v2.ts';
 export { customOpenApiV3Document, hashText, openApiV3Document, openApiV3Index } from './openapi/v3.ts';

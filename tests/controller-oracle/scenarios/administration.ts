@@ -178,4 +178,22 @@ export const administration: Record<string, Scenario> = {
       await p.settle(`Node ${silent}:status.conditions.Ready.status=Unknown`, `Node ${silent}:spec.taints.length=2`);
     },
   },
+  'node-full-disruption': {
+    alone: true,
+    async play(p) {
+      // A node that never reported starts the disruption: upstream races to taint one that becomes unready.
+      const withConditions = (name: string, ...conditions: object[]) => ({ ...node(name), status: { conditions } });
+      const excluded = node(`${p.name}.excluded`, {}, { 'node.kubernetes.io/exclude-disruption': '' });
+      await p.create(withConditions(`${p.name}.new`), excluded);
+      await p.settle();
+      const nodeName = `${p.name}.unready`;
+      const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 0 }];
+      await p.create(withConditions(nodeName, { type: 'Ready', status: 'False' }));
+      await p.create(pod('kept', 'a', { nodeName, tolerations }));
+      await p.settle();
+      await p.settle('Pod kept:status.phase=Running');
+      await p.create(node(`${p.name}.ready`));
+      await p.settle('Pod kept');
+    },
+  },
 };

@@ -223,6 +223,42 @@ export const policies: Record<string, Scenario> = {
       await p.settle();
     },
   },
+  'node-toleration-times': {
+    alone: true,
+    async play(p) {
+      const nodeName = `${p.name}.a`;
+      const tolerations = (...times: (number | undefined)[]) =>
+        times.map((tolerationSeconds) => ({ key: 'x', operator: 'Exists', effect: 'NoExecute', tolerationSeconds }));
+      const tolerating = (name: string, ...times: (number | undefined)[]) =>
+        pod(name, 'a', { nodeName, tolerations: tolerations(...times) }, slowStop);
+      const change = async (name: string, seconds: number) => {
+        const defaults = ['not-ready', 'unreachable'].map((key) => ({
+          key: `node.kubernetes.io/${key}`,
+          operator: 'Exists',
+          effect: 'NoExecute',
+          tolerationSeconds: 300,
+        }));
+        await p.patch(`Pod/${name}`, { spec: { tolerations: [...tolerations(seconds), ...defaults] } });
+      };
+      await p.create(
+        node(nodeName),
+        tolerating('brief', 1),
+        tolerating('first-for-ever', undefined, 1),
+        tolerating('first-long', 900, 1),
+        tolerating('old', 900),
+        tolerating('shortened', 900),
+        tolerating('lengthened', 20),
+      );
+      await p.settle();
+      const longAgo = '2020-01-01T00:00:00Z';
+      await p.patch('Pod/old/status', { status: { startTime: longAgo } });
+      await p.patch(`Node/${nodeName}`, { spec: { taints: [{ key: 'x', effect: 'NoExecute', timeAdded: longAgo }] } });
+      await p.settle('Pod brief:metadata.deletionGracePeriodSeconds=30');
+      await change('shortened', 1);
+      await change('lengthened', 900);
+      await p.settle('Pod lengthened:metadata.deletionGracePeriodSeconds=30');
+    },
+  },
   'disruption-lost-owner': {
     async play(p) {
       const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'absent', uid: 'x', controller: true };

@@ -1,5 +1,4 @@
-import type { Stored } from '@wherry/api';
-import { amounts, type Node } from '@wherry/api';
+import { amounts, type Node, type Stored, zoneKeyOf } from '@wherry/api';
 import { getOrInsert } from '@wherry/formats';
 import { PlacedTerms } from './placed-terms.ts';
 import { PodCounts } from './pod-counts.ts';
@@ -7,8 +6,6 @@ import { imageName, type PodInfo } from './pod-info.ts';
 import { TopologyColumn } from './topology-column.ts';
 
 const ROWS_START = 64;
-const ZONE_LABEL = 'topology.kubernetes.io/zone';
-const REGION_LABEL = 'topology.kubernetes.io/region';
 
 /** A resource column, with one number for each node. CPU is in millicores, the others in base units. */
 type Column = 'cpu' | 'memory' | 'ephemeralStorage' | 'pods';
@@ -73,7 +70,7 @@ export class NodeTable {
     const row = this.#rowFor(name);
     const known = this.nodes[row];
     this.nodes[row] = node;
-    if (known === undefined || zoneOf(known) !== zoneOf(node)) this.#order = undefined;
+    if (known === undefined || zoneKeyOf(known) !== zoneKeyOf(node)) this.#order = undefined;
     const allocatable = amounts(node.status?.allocatable);
     this.allocatable.cpu[row] = allocatable['cpu'] ?? 0;
     this.allocatable.memory[row] = allocatable['memory'] ?? 0;
@@ -201,7 +198,7 @@ export class NodeTable {
     for (const row of this.#rows.values()) {
       const node = this.nodes[row];
       if (node === undefined) continue;
-      const zone = zoneOf(node);
+      const zone = zoneKeyOf(node);
       const rows = zones.get(zone);
       if (rows === undefined) zones.set(zone, [row]);
       else rows.push(row);
@@ -221,11 +218,6 @@ export class NodeTable {
 function mark(rows: Set<number>, row: number, isMember: boolean): void {
   if (isMember) rows.add(row);
   else rows.delete(row);
-}
-
-function zoneOf(node: Stored<Node>): string {
-  const labels = node.metadata.labels ?? {};
-  return `${labels[REGION_LABEL] ?? ''}\0${labels[ZONE_LABEL] ?? ''}`;
 }
 
 function newColumns(size: number): Record<Column, Float64Array<ArrayBuffer>> {

@@ -10,6 +10,7 @@ import {
   resources,
   type Stored,
   type Taint,
+  zoneKeyOf,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { pause } from '@wherry/daemon';
@@ -22,7 +23,7 @@ import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
-import { assessZones, type TokenBucket, takeToken, type Zones, zoneOf } from './zones.ts';
+import { assessZones, type TokenBucket, takeToken, type Zones } from './zones.ts';
 
 const WORKERS = 8;
 const LEASE_NAMESPACE = 'kube-node-lease';
@@ -48,6 +49,11 @@ class NodeLifecycle {
   /** Versions of nodes that are Ready and need no write. Only missed heartbeats can change their plan. */
   readonly #settled = new WeakSet<Stored<Node>>();
   #zones: Zones = { states: new Map(), rates: new Map(), allDown: false };
+  /**
+   * The nodes that `#zones` counts as not ready. Only they may get a NoExecute taint: otherwise the first node of a
+   * full outage would be tainted before the outage is recognised as one.
+   */
+  #unready: ReadonlySet<string> = new Set();
 
   constructor(context: ControllerContext) {
     this.#context = context;
@@ -85,18 +91,22 @@ class NodeLifecycle {
   #monitor(): void {
     const { clock, options } = this.#context;
     const nodes = this.#nodes.list();
+    const monotonicMs = clock.monotonicMs();
+    const unready = new Set<string>();
+    for (const node of nodes) {
+      const isSilent = monotonicMs - this.#observe(node, monotonicMs).probedMs > options.nodeMonitorGracePeriodMs;
+      if (isSilent || !isConditionTrue(node.status?.conditions, 'Ready')) unready.add(node.metadata.name);
+    }
     const wasDown = this.#zones.allDown;
-    this.#zones = assessZones(nodes, options);
+    this.#zones = assessZones(nodes, ({ metadata }) => !unready.has(metadata?.name ?? ''), options);
+    this.#unready = unready;
     if (wasDown && !this.#zones.allDown) {
       // The control plane was probably partitioned from the nodes: give each of them a full grace period.
-      for (const [name, health] of this.#health) this.#health.set(name, { ...health, probedMs: clock.monotonicMs() });
+      for (const [name, health] of this.#health) this.#health.set(name, { ...health, probedMs: monotonicMs });
     }
-    const monotonicMs = clock.monotonicMs();
     for (const node of nodes) {
-      const isHealthy =
-        this.#settled.has(node) &&
-        monotonicMs - this.#observe(node, monotonicMs).probedMs <= options.nodeMonitorGracePeriodMs;
-      if (!isHealthy) this.#controller.queue.add(node.metadata.name);
+      const { name } = node.metadata;
+      if (unready.has(name) || !this.#settled.has(node)) this.#controller.queue.add(name);
     }
   }
 
@@ -153,7 +163,8 @@ class NodeLifecycle {
     const { eviction, taints } = plan;
     if (eviction === undefined) return taints;
     if (isBeingEvicted(taints)) return withEviction(taints, eviction);
-    const zone = zoneOf(node);
+    if (!this.#unready.has(node.metadata.name)) return taints;
+    const zone = zoneKeyOf(node);
     const rate = this.#zones.rates.get(zone) ?? this.#context.options.nodeEvictionRate;
     const { taken, next } = takeToken(this.#buckets.get(zone), rate, monotonicMs);
     this.#buckets.set(zone, next);

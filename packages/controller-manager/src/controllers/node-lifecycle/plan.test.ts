@@ -138,6 +138,8 @@ describe('zones', () => {
     ...Array.from({ length: ready }, () => nodeOf('True', { zone: name })),
     ...Array.from({ length: unready }, () => nodeOf('Unknown', { zone: name })),
   ];
+  const assess = (nodes: readonly Node[]) =>
+    assessZones(nodes, ({ status }) => status?.conditions?.[0]?.status === 'True', limits);
   const cases: readonly (readonly [string, readonly Node[], string, number, boolean])[] = [
     ['one of three', zone(2, 1), 'normal', 0.1, false],
     ['two of three are too few to judge', zone(1, 2), 'normal', 0.1, false],
@@ -146,11 +148,15 @@ describe('zones', () => {
     ['all', zone(0, 3), 'full', 0.1, true],
   ];
   it.each(cases)('%s', (_, nodes, state, rate, allDown) => {
-    const zones = assessZones(nodes, limits);
+    const zones = assess(nodes);
     expect([zones.states.get(':a'), zones.rates.get(':a'), zones.allDown]).toEqual([state, rate, allDown]);
   });
   it('does not treat one failed zone of two as a full outage', () => {
-    expect(assessZones([...zone(0, 3), ...zone(1, 0, 'b')], limits).allDown).toBe(false);
+    expect(assess([...zone(0, 3), ...zone(1, 0, 'b')]).allDown).toBe(false);
+  });
+  it('does not count nodes that are excluded from disruption checks', () => {
+    const excluded = { ...nodeOf('True'), metadata: { labels: { 'node.kubernetes.io/exclude-disruption': '' } } };
+    expect([assess([...zone(0, 3), excluded]).allDown, assess([excluded]).allDown]).toEqual([true, false]);
   });
   it('admits one node at once, and the next after ten seconds', () => {
     const first = takeToken(undefined, 0.1, 0);

@@ -1,9 +1,10 @@
-import { isConditionTrue, type Node } from '@wherry/api';
+import { type Node, zoneKeyOf } from '@wherry/api';
 
 export type ZoneState = 'normal' | 'partial' | 'full';
 
 /** A zone needs more than this many unready nodes to count as partially disrupted. */
 const UNREADY_MIN = 2;
+const EXCLUDE_DISRUPTION = 'node.kubernetes.io/exclude-disruption';
 
 export interface ZoneLimits {
   readonly nodeEvictionRate: number;
@@ -20,19 +21,13 @@ export interface Zones {
   readonly allDown: boolean;
 }
 
-/** The node's region and zone. Nodes without these labels form one zone. */
-export function zoneOf(node: Node): string {
-  const labels = node.metadata?.labels ?? {};
-  const region = labels['topology.kubernetes.io/region'] ?? '';
-  const zone = labels['topology.kubernetes.io/zone'] ?? '';
-  return `${region}:${zone}`;
-}
-
-export function assessZones(nodes: readonly Node[], limits: ZoneLimits): Zones {
+/** Nodes with the label `node.kubernetes.io/exclude-disruption` count for no zone. */
+export function assessZones(nodes: readonly Node[], isReady: (node: Node) => boolean, limits: ZoneLimits): Zones {
   const states = new Map<string, ZoneState>();
   const rates = new Map<string, number>();
-  for (const [zone, members] of Map.groupBy(nodes, zoneOf)) {
-    const state = stateOf(members, limits.unhealthyZoneThreshold);
+  const counted = nodes.filter(({ metadata }) => metadata?.labels?.[EXCLUDE_DISRUPTION] === undefined);
+  for (const [zone, members] of Map.groupBy(counted, zoneKeyOf)) {
+    const state = stateOf(members.filter(isReady).length, members.length, limits.unhealthyZoneThreshold);
     states.set(zone, state);
     rates.set(zone, rateOf(state, members.length, limits));
   }
@@ -40,11 +35,10 @@ export function assessZones(nodes: readonly Node[], limits: ZoneLimits): Zones {
   return { states, rates, allDown };
 }
 
-function stateOf(members: readonly Node[], threshold: number): ZoneState {
-  const ready = members.filter((node) => isConditionTrue(node.status?.conditions, 'Ready')).length;
-  const unready = members.length - ready;
-  if (ready === 0 && unready > 0) return 'full';
-  return unready > UNREADY_MIN && unready / members.length >= threshold ? 'partial' : 'normal';
+function stateOf(ready: number, size: number, threshold: number): ZoneState {
+  if (ready === 0) return 'full';
+  const unready = size - ready;
+  return unready > UNREADY_MIN && unready / size >= threshold ? 'partial' : 'normal';
 }
 
 function rateOf(state: ZoneState, size: number, limits: ZoneLimits): number {

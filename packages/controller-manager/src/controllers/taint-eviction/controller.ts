@@ -17,35 +17,33 @@ export function startTaintEviction(context: ControllerContext): void {
   const controller = new Controller(context, 'taint-eviction-controller');
   const recorder = context.recorder('taint-eviction-controller');
   const podControl = new PodControl();
-  /** Pods scheduled for eviction, with the time at which their taint was first seen. */
-  const marked = new Map<string, number>();
+  /** When each pod's toleration ends, on the monotonic clock. Kept until the pod is deleted, so a retry does not wait. */
+  const scheduled = new Map<string, number>();
   controller.watch(nodes, ({ object, previous }) => {
     if (jsonEqual(noExecuteTaints(object), noExecuteTaints(previous))) return [];
     return pods.byIndex(BY_NODE, object.metadata.name).map(objectKey);
   });
   controller.watch(pods, ({ key, object, kind }) => {
-    if (kind === 'deleted') marked.delete(key);
+    if (kind === 'deleted') scheduled.delete(key);
     return kind !== 'deleted' && noExecuteTaints(nodes.get(object.spec?.nodeName ?? '')).length > 0 ? [key] : [];
   });
   controller.run(WORKERS, [nodes, pods], async (key, sync) => {
     const pod = pods.get(key);
     const node = nodes.get(pod?.spec?.nodeName ?? '');
     if (pod === undefined || node === undefined) return undefined;
-    const nowMs = clock.now();
-    const firstSeenMs = marked.get(key) ?? nowMs;
-    const plan = planEviction(pod, node, nowMs, firstSeenMs);
+    const nowMs = clock.monotonicMs();
+    const plan = planEviction(pod, node, nowMs, scheduled.get(key));
     const regarding = referenceTo(resources.pods, pod);
     switch (plan.kind) {
       case 'stay':
-        if (marked.delete(key) && pod.metadata.deletionTimestamp === undefined) {
+        if (scheduled.delete(key) && pod.metadata.deletionTimestamp === undefined) {
           recorder.event(regarding, 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
         }
         return undefined;
       case 'later':
-        marked.set(key, firstSeenMs);
-        return { requeueAfterMs: plan.afterMs };
+        scheduled.set(key, plan.atMs);
+        return { requeueAfterMs: plan.atMs - nowMs };
       case 'evict':
-        marked.delete(key);
         recorder.event(regarding, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${key}`);
         await podControl.patch(sync, pod, 'mark-disrupted', disruptionPatch(pod, rfc3339(clock.now())), 'status');
         await sync.delete(resources.pods, pod).catch((error: unknown) => {

@@ -1,33 +1,35 @@
-import type { Node, Pod, Toleration } from '@wherry/api';
+import type { Toleration } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { planEviction } from './plan.ts';
 
-const NOW_MS = Date.parse('2025-01-01T01:00:00Z');
-const node: Node = { spec: { taints: [{ key: 'down', effect: 'NoExecute', timeAdded: '2025-01-01T00:59:00Z' }] } };
-const handMade: Node = { spec: { taints: [{ key: 'down', effect: 'NoExecute' }] } };
-const podOf = (tolerations: readonly Toleration[], startTime = '2025-01-01T00:00:00Z'): Pod => ({
-  metadata: { name: 'p' },
-  spec: { containers: [], tolerations },
-  status: { startTime },
-});
-const tolerate = (seconds?: number): Toleration => ({
-  key: 'down',
+const NOW_MS = 100_000;
+const LONG_AGO = '2020-01-01T00:00:00Z';
+const tolerate = (key: string, seconds?: number): Toleration => ({
+  key,
   operator: 'Exists',
   ...(seconds !== undefined && { tolerationSeconds: seconds }),
 });
+const stay = { kind: 'stay' };
+const after = (seconds: number) => ({ kind: 'later', atMs: NOW_MS + seconds * 1000 });
+const expired = (key: string) => ({ kind: 'evict', why: `the toleration of taint ${key} has expired` });
+const untolerated = (key: string) => ({ kind: 'evict', why: `taint ${key} is not tolerated` });
 
 it.each([
-  ['goes at once', node, [], undefined, 'evict', undefined],
-  ['may stay for ever', node, [tolerate()], undefined, 'stay', undefined],
-  ['goes later, counted from the taint', node, [tolerate(300)], undefined, 'later', 240_000],
-  ['the shortest toleration counts', node, [tolerate(300), tolerate(90)], undefined, 'later', 30_000],
-  ['a pod that came later gets its full time', node, [tolerate(90)], '2025-01-01T00:59:50Z', 'later', 80_000],
-  ['its time is over', node, [tolerate(60)], undefined, 'evict', undefined],
-  ['no time for it at all', node, [tolerate(0)], undefined, 'evict', undefined],
-  ['a taint set by hand counts from when it was seen', handMade, [tolerate(60)], undefined, 'later', 50_000],
-  ['no taints', {}, [], undefined, 'stay', undefined],
-] as const)('%s', (_, on, tolerations, started, kind, afterMs) => {
-  const plan = planEviction(podOf(tolerations, started), on, NOW_MS, NOW_MS - 10_000);
-  expect(plan.kind).toBe(kind);
-  if (plan.kind === 'later') expect(plan.afterMs).toBe(afterMs);
+  ['no taint', [], [], undefined, stay],
+  ['no toleration', ['a'], [], undefined, untolerated('a')],
+  ['a toleration without a time', ['a'], [tolerate('a')], undefined, stay],
+  ['the time runs from now, not from timeAdded', ['a'], [tolerate('a', 300)], undefined, after(300)],
+  ['the first toleration of a taint counts', ['a'], [tolerate('a', 300), tolerate('a', 90)], undefined, after(300)],
+  ['also if it has no time', ['a'], [tolerate('a'), tolerate('a', 90)], undefined, stay],
+  ['the shortest of two taints counts', ['a', 'b'], [tolerate('a', 300), tolerate('b', 90)], undefined, after(90)],
+  ['zero seconds', ['a', 'b'], [tolerate('a'), tolerate('b', 0)], undefined, expired('b')],
+  ['negative seconds', ['a'], [tolerate('a', -1)], undefined, expired('a')],
+  ['a shorter toleration does not move a scheduled eviction', ['a'], [tolerate('a', 1)], NOW_MS + 60_000, after(60)],
+  ['nor does a longer one', ['a'], [tolerate('a', 900)], NOW_MS, expired('a')],
+  ['one without a time cancels it', ['a'], [tolerate('a')], NOW_MS, stay],
+  ['another taint does not wait for it', ['a', 'b'], [tolerate('a', 60)], NOW_MS + 60_000, untolerated('b')],
+] as const)('%s', (_, keys, tolerations, scheduledMs, plan) => {
+  const pod = { spec: { containers: [], tolerations }, status: { startTime: LONG_AGO } };
+  const node = { spec: { taints: keys.map((key) => ({ key, effect: 'NoExecute', timeAdded: LONG_AGO })) } };
+  expect(planEviction(pod, node, NOW_MS, scheduledMs)).toEqual(plan);
 });

@@ -1,45 +1,34 @@
-import { type Node, type Pod, type Taint, type Toleration, tolerates } from '@wherry/api';
-import { parseApiTime } from '@wherry/formats';
+import { type Node, type Pod, type Taint, tolerates } from '@wherry/api';
 
 export type EvictionPlan =
   | { readonly kind: 'stay' }
   | { readonly kind: 'evict'; readonly why: string }
-  | { readonly kind: 'later'; readonly afterMs: number };
+  | { readonly kind: 'later'; readonly atMs: number };
 
 const STAY: EvictionPlan = { kind: 'stay' };
 
 /**
- * Whether NoExecute taints evict a pod from its node. tolerationSeconds counts from the taint's timeAdded, or from the
- * pod's start if that is later, so a controller restart does not reset it. For a taint without timeAdded it counts from
- * `firstSeenMs`.
+ * Whether NoExecute taints evict a pod from its node. For each taint only the first matching toleration counts, and of
+ * those the shortest. As upstream, the time runs from when this process first sees the pod on the tainted node, not
+ * from the taint's timeAdded, and a later change of tolerationSeconds does not move it.
+ *
+ * @param scheduledMs the `atMs` of an earlier plan for this pod
  */
-export function planEviction(pod: Pod, node: Node | undefined, nowMs: number, firstSeenMs = nowMs): EvictionPlan {
-  const taints = noExecuteTaints(node);
-  if (taints.length === 0 || pod.metadata?.deletionTimestamp !== undefined) return STAY;
-  let evictAtMs = Number.POSITIVE_INFINITY;
-  for (const taint of taints) {
-    const matching = (pod.spec?.tolerations ?? []).filter((toleration) => tolerates(toleration, taint));
-    if (matching.length === 0) return { kind: 'evict', why: `taint ${taint.key} is not tolerated` };
-    evictAtMs = Math.min(evictAtMs, sinceMs(pod, taint, firstSeenMs) + toleratedMs(matching));
+export function planEviction(pod: Pod, node: Node, nowMs: number, scheduledMs: number | undefined): EvictionPlan {
+  if (pod.metadata?.deletionTimestamp !== undefined) return STAY;
+  let shortest: { readonly key: string; readonly seconds: number } | undefined;
+  for (const taint of noExecuteTaints(node)) {
+    const toleration = pod.spec?.tolerations?.find((candidate) => tolerates(candidate, taint));
+    if (toleration === undefined) return { kind: 'evict', why: `taint ${taint.key} is not tolerated` };
+    const seconds = Number(toleration.tolerationSeconds ?? Number.POSITIVE_INFINITY);
+    if (seconds < (shortest?.seconds ?? Number.POSITIVE_INFINITY)) shortest = { key: taint.key, seconds };
   }
-  if (evictAtMs === Number.POSITIVE_INFINITY) return STAY;
-  if (evictAtMs <= nowMs) return { kind: 'evict', why: `the toleration of taint ${taints[0]?.key} has expired` };
-  return { kind: 'later', afterMs: evictAtMs - nowMs };
+  if (shortest === undefined) return STAY;
+  const atMs = scheduledMs ?? nowMs + shortest.seconds * 1000;
+  if (atMs > nowMs) return { kind: 'later', atMs };
+  return { kind: 'evict', why: `the toleration of taint ${shortest.key} has expired` };
 }
 
 export function noExecuteTaints(node: Node | undefined): readonly Taint[] {
   return (node?.spec?.taints ?? []).filter((taint) => taint.effect === 'NoExecute');
-}
-
-/** The shortest tolerationSeconds applies; if none is set, the taint is tolerated forever. */
-function toleratedMs(tolerations: readonly Toleration[]): number {
-  const seconds = tolerations.map((toleration) => toleration.tolerationSeconds).filter((time) => time !== undefined);
-  return seconds.length === 0 ? Number.POSITIVE_INFINITY : Math.max(0, Math.min(...seconds.map(Number))) * 1000;
-}
-
-function sinceMs(pod: Pod, taint: Taint, firstSeenMs: number): number {
-  const tainted = parseApiTime(taint.timeAdded);
-  if (tainted === undefined) return firstSeenMs;
-  const arrived = parseApiTime(pod.status?.startTime) ?? parseApiTime(pod.metadata?.creationTimestamp) ?? 0;
-  return Math.max(tainted, arrived);
 }

@@ -1,0 +1,113 @@
+import { getCondition, resources } from '@wherry/api';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { World } from './testing/world.ts';
+
+let world: World;
+beforeEach(() => {
+  world = new World('node-ipam-controller', 'node-lifecycle-controller', 'taint-eviction-controller');
+});
+afterEach(() => world.close());
+
+const node = (name: string) => world.api.list(resources.nodes).find(({ metadata }) => metadata?.name === name);
+const readyOf = (name: string) => getCondition(node(name)?.status?.conditions, 'Ready');
+const effectsOn = (name: string) => (node(name)?.spec?.taints ?? []).map(({ effect }) => effect);
+const pod = () => world.api.list(resources.pods)[0];
+const isEvicted = () => world.api.list(resources.pods).some(({ metadata }) => metadata?.deletionTimestamp);
+
+/** The nodes, with a running pod on each. An evicted pod stays Terminating. */
+async function start(names: readonly string[], tolerationSeconds: number) {
+  const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds }];
+  for (const name of names) {
+    await world.addNode(name);
+    const spec = { nodeName: name, containers: [], tolerations };
+    await world.client.create(resources.pods, { metadata: { name, namespace: 'ns' }, spec });
+  }
+  await world.run(100);
+  world.kubeletsRun = false;
+}
+
+async function report(name: string, status = 'True') {
+  const conditions = [{ type: 'Ready', status, lastHeartbeatTime: new Date(world.clock.now()).toISOString() }];
+  const options = { subresource: 'status', type: 'strategic' } as const;
+  await world.client.patch(resources.nodes, name, { status: { conditions } }, options);
+}
+
+async function pass(seconds: number, ...alive: readonly string[]) {
+  for (let passed = 0; passed < seconds; passed++) {
+    for (const name of alive) await report(name);
+    await world.run(1_000, 1_000);
+  }
+}
+
+it('nodes get a pod CIDR, become unreachable, have their pods evicted and recover', async () => {
+  await start(['a', 'b', 'c'], 300);
+  expect(['a', 'b', 'c'].map((name) => node(name)?.spec?.podCIDR)).toEqual([
+    '10.244.0.0/24',
+    '10.244.1.0/24',
+    '10.244.2.0/24',
+  ]);
+  await pass(45, 'b', 'c');
+  expect(readyOf('a')?.status).toBe('True');
+  await pass(11, 'b', 'c');
+  expect(readyOf('a')).toMatchObject({ status: 'Unknown', reason: 'NodeStatusUnknown' });
+  expect(node('a')?.spec?.taints?.map(({ key, effect }) => `${key} ${effect}`)).toEqual([
+    'node.kubernetes.io/unreachable NoSchedule',
+    'node.kubernetes.io/unreachable NoExecute',
+  ]);
+  expect(effectsOn('b')).toEqual([]);
+  expect(getCondition(pod()?.status?.conditions, 'Ready')?.status).toBe('False');
+  await pass(295, 'b', 'c');
+  expect(isEvicted()).toBe(false);
+  await pass(10, 'b', 'c');
+  expect(isEvicted()).toBe(true);
+  expect(getCondition(pod()?.status?.conditions, 'DisruptionTarget')).toMatchObject({
+    reason: 'DeletionByTaintManager',
+    observedGeneration: 1,
+  });
+  await pass(1, 'a');
+  expect(node('a')?.spec?.taints).toEqual([]);
+});
+
+it.each([[['a']], [['a', 'b', 'c']]])('no pod is evicted when all of %j miss their heartbeats', async (names) => {
+  await start(names, 0);
+  await pass(120);
+  expect([readyOf('a')?.status, effectsOn('a'), isEvicted()]).toEqual(['Unknown', ['NoSchedule'], false]);
+});
+
+it('an eviction is cancelled when the last node becomes unreachable too', async () => {
+  await start(['a', 'b'], 10);
+  await pass(7, 'b');
+  await pass(50);
+  expect(effectsOn('a')).toEqual(['NoSchedule', 'NoExecute']);
+  await pass(60);
+  expect([effectsOn('a'), effectsOn('b'), isEvicted()]).toEqual([['NoSchedule'], ['NoSchedule'], false]);
+});
+
+it('no pod is evicted when the only node reports that it is not ready', async () => {
+  await start(['a'], 0);
+  await report('a', 'False');
+  await pass(20);
+  expect([effectsOn('a'), isEvicted()]).toEqual([['NoSchedule'], false]);
+});
+
+it('a new leader gives pods their whole toleration again', async () => {
+  await start(['a', 'b'], 300);
+  await pass(260, 'b');
+  await world.restart();
+  await pass(295, 'b');
+  expect(isEvicted()).toBe(false);
+  await pass(10, 'b');
+  expect(isEvicted()).toBe(true);
+});
+
+it('a failed eviction is retried without waiting for the toleration again', async () => {
+  await start(['a', 'b'], 300);
+  await world.client.patch(resources.nodes, 'a', { spec: { taints: [{ key: 'x', effect: 'NoExecute' }] } });
+  await pass(299, 'a', 'b');
+  world.writesLeft = 0;
+  await pass(3, 'a', 'b');
+  expect(isEvicted()).toBe(false);
+  world.writesLeft = Number.POSITIVE_INFINITY;
+  await pass(10, 'a', 'b');
+  expect(isEvicted()).toBe(true);
+});
