@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readConnection } from '@wherry/client';
 import type { DaemonView, RaftView } from '@wherry/console';
 import type { Clock } from '@wherry/daemon';
-import { daemonStatuses, requestProbe } from '../daemons/health.ts';
+import { daemonStatuses, requestProbe, SAMPLE_TIMEOUT_MS } from '../daemons/health.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { faultSocket } from '../specs/specs.ts';
 import type { DaemonKind } from '../state/daemon-spec.ts';
@@ -32,7 +32,10 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
     const { name, kind, node } = record.spec;
     const [last, atMs] = [probed.get(name), clock.monotonicMs()];
     if (kind !== 'store' && last?.view.state === state && atMs - last.atMs < PROBE_EVERY_MS) return last;
-    const [[status], { raft, requests }] = await Promise.all([daemonStatuses([daemon]), measure(layout, daemon)]);
+    const [[status], { raft, requests }] = await Promise.all([
+      daemonStatuses([daemon], SAMPLE_TIMEOUT_MS),
+      measure(layout, daemon),
+    ]);
     const rate = (1000 * ((requests ?? Number.NaN) - (last?.requests ?? Number.NaN))) / (atMs - (last?.atMs ?? 0));
     const view = {
       name,
@@ -65,7 +68,7 @@ async function measure(
   // An API server's metrics are for administrators.
   const { cert = '', key = '' } = kind === 'apiserver' ? readConnection(layout.kubeconfig) : {};
   const get = async (path: string) => {
-    const response = await requestProbe(probe, path, undefined, { cert, key });
+    const response = await requestProbe(probe, path, SAMPLE_TIMEOUT_MS, { cert, key });
     return response?.status === 200 ? response.body : undefined;
   };
   if (kind === 'store') {

@@ -19,45 +19,47 @@ export interface DaemonStatus {
   readonly official?: DaemonSpec['official'];
 }
 
-const PROBE_TIMEOUT_MS = 1000;
+/** On a busy machine a healthy daemon, or the process that asks it, may wait seconds for a core. */
+const PROBE_TIMEOUT_MS = 5000;
+/** For callers that sample all daemons again and again, since each sample waits for the slowest. */
+export const SAMPLE_TIMEOUT_MS = 1000;
 const BODY_BYTES_MAX = 8 << 20;
 
-/** Probes all daemons concurrently. One that does not respond within a second is unhealthy. */
-export function daemonStatuses(daemons: readonly ObservedDaemon[]): Promise<readonly DaemonStatus[]> {
+/** Probes all daemons concurrently. One that does not respond in time is unhealthy. */
+export function daemonStatuses(
+  daemons: readonly ObservedDaemon[],
+  timeoutMs?: number,
+): Promise<readonly DaemonStatus[]> {
   return Promise.all(
     daemons.map(async ({ record, state }) => {
       const { name, kind, probe, official } = record.spec;
       const addresses = listeningOn(record.spec);
-      const results = state === 'running' ? await Promise.all([isHealthy(probe), isLeader(probe)]) : [false, false];
-      const [healthy = false, leader = false] = results;
+      const [health, leader = false] =
+        state === 'running' ? await Promise.all([requestHealth(probe, timeoutMs), isLeader(probe, timeoutMs)]) : [];
       const pid = state === 'gone' ? 0 : record.process.pid;
-      return { name, kind, pid, addresses, healthy, leader, ...(official && { official }) };
+      return { name, kind, pid, addresses, healthy: health?.status === 200, leader, ...(official && { official }) };
     }),
   );
 }
 
-async function isHealthy(probe: Probe): Promise<boolean> {
-  return (await requestHealth(probe))?.status === 200;
-}
-
 /** @returns undefined on a connection error or timeout, or if the probe's certificate cannot be read */
-export async function requestHealth(probe: Probe): Promise<ProbeResponse | undefined> {
+export async function requestHealth(probe: Probe, timeoutMs?: number): Promise<ProbeResponse | undefined> {
   const path = probe.path ?? '/healthz';
-  if (probe.client === undefined) return requestProbe(probe, path);
+  if (probe.client === undefined) return requestProbe(probe, path, timeoutMs);
   return Promise.all([readFile(probe.client.cert, 'utf8'), readFile(probe.client.key, 'utf8')]).then(
-    ([cert, key]) => requestProbe(probe, path, undefined, { cert, key }),
+    ([cert, key]) => requestProbe(probe, path, timeoutMs, { cert, key }),
     () => undefined,
   );
 }
 
-export const isLeader = (probe: Probe): Promise<boolean> => hasLeaderMetric(probe, 1);
+export const isLeader = (probe: Probe, timeoutMs?: number): Promise<boolean> => hasLeaderMetric(probe, 1, timeoutMs);
 
 /** Whether it says that it does not lead. A daemon that does not answer or elects no leader is neither. */
 export const isStandby = (probe: Probe): Promise<boolean> => hasLeaderMetric(probe, 0);
 
-async function hasLeaderMetric(probe: Probe, value: 0 | 1): Promise<boolean> {
+async function hasLeaderMetric(probe: Probe, value: 0 | 1, timeoutMs?: number): Promise<boolean> {
   if (probe.leaderMetric === undefined) return false;
-  const response = await requestProbe(probe, '/metrics');
+  const response = await requestProbe(probe, '/metrics', timeoutMs);
   return response !== undefined && reportsLeader(probe, response.body, value);
 }
 

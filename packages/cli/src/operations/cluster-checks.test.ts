@@ -1,18 +1,21 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
+import { daemonStatuses } from '../daemons/health.ts';
 import { checkDaemons } from './cluster-checks.ts';
 
 /** @param values of its leader metric, one for each request; the last one stays */
-async function daemon(kind, values, problem) {
-  const server = createServer(({ url }, response) => {
+async function daemon(kind, values, { problem, delayMs = 0 } = {}) {
+  const server = createServer(async ({ url }, response) => {
+    await setTimeout(delayMs);
     if (url === '/metrics') response.end(`leads ${values.length > 1 ? values.shift() : values[0]}`);
     else response.writeHead(problem === undefined ? 200 : 500).end(problem);
   }).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   const probe = { scheme: 'http', host: '127.0.0.1', port: server.address().port, leaderMetric: 'leads' };
-  return { state: 'running', record: { spec: { name: kind, kind, probe } } };
+  return { state: 'running', record: { process: { pid: 1 }, spec: { name: kind, kind, probe, addresses: [] } } };
 }
 
 async function check(...daemons) {
@@ -37,7 +40,14 @@ test('waits for an election', async () => {
 });
 
 test('the remedy for a NOSPACE alarm is to disarm it', async () => {
-  const { cure } = await check(daemon('store', [1], '[-]space failed: NOSPACE alarm'));
+  const { cure } = await check(daemon('store', [1], { problem: '[-]space failed: NOSPACE alarm' }));
   expect(cure).toContain('wherry store alarm disarm');
   expect(cure).not.toContain('wherry up');
+});
+
+test('doctor and status wait for a daemon that is slow, as on a busy machine', async () => {
+  const slow = await daemon('store', [1], { delayMs: 1200 });
+  const [doctor, status] = await Promise.all([check(slow), daemonStatuses([slow])]);
+  expect(doctor).toMatchObject({ verdict: 'ok' });
+  expect(status).toMatchObject([{ healthy: true, leader: true }]);
 });

@@ -8,7 +8,7 @@ import { withoutUndefined } from '@wherry/formats';
 import type { LabCluster, Member } from '@wherry/lab';
 import { commandLineFile } from '../../bundles/programs.ts';
 import type { Context } from '../../context/context.ts';
-import { daemonStatuses, requestProbe } from '../../daemons/health.ts';
+import { daemonStatuses, requestProbe, SAMPLE_TIMEOUT_MS } from '../../daemons/health.ts';
 import { findDaemon, observeDaemons } from '../../daemons/records.ts';
 import { groupOf } from '../../daemons/start.ts';
 import { killDaemon } from '../../daemons/stop.ts';
@@ -141,7 +141,7 @@ export async function runWherry(
 
 async function members(context: Context, layout: ClusterLayout): Promise<readonly Member[]> {
   const observed = observeDaemons(layout);
-  const statuses = await daemonStatuses(observed);
+  const statuses = await daemonStatuses(observed, SAMPLE_TIMEOUT_MS);
   return observed.map(({ record: { spec }, state }, index) => ({
     name: spec.name,
     kind: spec.kind,
