@@ -1,5 +1,5 @@
 // Provides the prerequisites of the suites, once and before any of them starts.
-import { rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -60,9 +60,31 @@ export async function withEngine(suites: readonly Suite[], work: () => Promise<v
     });
   process.stdout.write(await engine('start'));
   try {
-    await work();
+    await withContainerShares(work);
   } finally {
     await engine('stop');
     rmSync(home, { recursive: true, force: true });
+  }
+}
+
+const CPU_CGROUP = '/sys/fs/cgroup/cpu';
+/** Eight times the default: about as many daemons of a cluster are busy while it starts. */
+const CONTAINER_SHARES = 8 * 1024;
+
+/**
+ * Without systemd, Linux's autogroups give each daemon on the host, which has a session of its own, as much CPU time as
+ * all containers together. Beside other suites a whole cluster in containers then got a fifth of a core, and its daemons
+ * waited seconds for it. Only cgroup v1 is handled.
+ */
+async function withContainerShares(work: () => Promise<void>): Promise<void> {
+  if (!existsSync(join(CPU_CGROUP, 'cpu.shares'))) return work();
+  mkdirSync(join(CPU_CGROUP, 'docker'), { recursive: true });
+  const file = join(CPU_CGROUP, 'docker', 'cpu.shares');
+  const before = readFileSync(file);
+  writeFileSync(file, String(CONTAINER_SHARES));
+  try {
+    await work();
+  } finally {
+    writeFileSync(file, before);
   }
 }
