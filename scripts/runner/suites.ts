@@ -55,7 +55,8 @@ const forRoot: readonly Omit<Suite, 'group'>[] = [
     packages: [...nodes, 'containerd', 'containernetworking-plugins'],
     needsKubectl: true,
   },
-  { name: 'lab', inside: ownEngine('lab'), seconds: 420, cores: 0.6, packages: nodes },
+  // Its experiments allow as little as 1 s without a write, so it too keeps more cores free than it uses.
+  { name: 'lab', inside: ownEngine('lab'), seconds: 420, cores: 1.3, packages: nodes },
   { name: 'containers', seconds: 150, cores: 0.8, locks: [ADDRESS_POOLS], packages: nodes },
   { name: 'lab-nodes', ...among('lab', ['node-faults']), seconds: 90, cores: 0.5, packages: nodes },
   { name: 'faults', inside: ['tests/faults/inside.ts'], seconds: 310, cores: 1.2, packages: nodes, needsKubectl: true },

@@ -7,8 +7,12 @@ import { run } from '../harness/run.ts';
 import { memoryDisk, testFolder } from '../harness/test-folder.ts';
 
 const home = testFolder('lab', memoryDisk);
+/** The lab measures times. In a session of its own it does not share one autogroup's CPU time with all other tests. */
 const wherry = (...args: readonly string[]) =>
-  run('sh', [join(repository, 'wherry'), ...args], { environment: { WHERRY_HOME: home }, timeoutMs: 220_000 });
+  run('setsid', ['--wait', 'sh', join(repository, 'wherry'), ...args], {
+    environment: { WHERRY_HOME: home },
+    timeoutMs: 220_000,
+  });
 
 beforeAll(() => mkdirSync(home, { recursive: true }));
 afterAll(async () => {
