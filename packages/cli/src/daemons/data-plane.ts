@@ -8,15 +8,15 @@ export interface DataPlane {
   readonly networkPolicy: { readonly enforced: boolean; readonly reason?: string };
 }
 
-/** Asks the first proxy that responds. All nodes of a cluster share one kernel, so one is enough. */
+/** All nodes of a cluster share one kernel, so the answer of any proxy is enough. */
 export async function readDataPlane(layout: ClusterLayout): Promise<DataPlane | undefined> {
-  for (const { record, state } of observeDaemons(layout)) {
-    if (record.spec.kind !== 'proxy' || state !== 'running') continue;
-    const response = await requestProbe(record.spec.probe, '/healthz');
-    // A proxy from an earlier release does not report its mode.
-    if (response?.body.includes('"proxyMode"')) return JSON.parse(response.body);
-  }
-  return undefined;
+  const proxies = observeDaemons(layout).filter(
+    ({ record, state }) => record.spec.kind === 'proxy' && state === 'running',
+  );
+  const responses = await Promise.all(proxies.map(({ record }) => requestProbe(record.spec.probe, '/healthz')));
+  // A proxy from an earlier release does not report its mode.
+  const found = responses.find((response) => response?.body.includes('"proxyMode"'));
+  return found && JSON.parse(found.body);
 }
 
 /** Warnings for the user when the proxies cannot use nftables. */
