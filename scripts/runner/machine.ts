@@ -68,23 +68,25 @@ export async function withEngine(suites: readonly Suite[], work: () => Promise<v
 }
 
 const CPU_CGROUP = '/sys/fs/cgroup/cpu';
-/** Eight times the default: about as many daemons of a cluster are busy while it starts. */
-const CONTAINER_SHARES = 8 * 1024;
+const DEFAULT_SHARES = 1024;
+/** About eight daemons of a cluster are busy while it starts. */
+const CONTAINER_SHARES = 8 * DEFAULT_SHARES;
 
 /**
  * Without systemd, Linux's autogroups give each daemon on the host, which has a session of its own, as much CPU time as
- * all containers together. Beside other suites a whole cluster in containers then got a fifth of a core, and its daemons
- * waited seconds for it. Only cgroup v1 is handled.
+ * all containers together. Beside other suites a whole cluster in containers would get a fifth of a core, and lose its
+ * leases. Only cgroup v1 is handled.
  */
 async function withContainerShares(work: () => Promise<void>): Promise<void> {
   if (!existsSync(join(CPU_CGROUP, 'cpu.shares'))) return work();
   mkdirSync(join(CPU_CGROUP, 'docker'), { recursive: true });
   const file = join(CPU_CGROUP, 'docker', 'cpu.shares');
-  const before = readFileSync(file);
+  const before = Number(readFileSync(file, 'utf8'));
   writeFileSync(file, String(CONTAINER_SHARES));
   try {
     await work();
   } finally {
-    writeFileSync(file, before);
+    // A killed run leaves the raised value.
+    writeFileSync(file, String(before === CONTAINER_SHARES ? DEFAULT_SHARES : before));
   }
 }
