@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import type { JsonTestResult, JsonTestResults } from 'vitest/reporters';
 import { repository } from '../../tests/harness/repository.ts';
 
@@ -21,24 +22,41 @@ const FAILURE_MAX = 2_000;
 /**
  * @param report vitest's; a crash leaves none
  * @param problem how the process failed, if it did. Without a failed test that counts as one failure.
+ * @param output what the process printed
  */
-export function countsOf(report: JsonTestResults | undefined, problem: string | undefined): Counts {
+export function countsOf(report: JsonTestResults | undefined, problem: string | undefined, output: string): Counts {
   const files = report?.testResults ?? [];
-  const failures = files.flatMap(failuresOf);
+  const failures = files.flatMap((file) => failuresOf(file, output));
   const otherwise = problem ?? (report === undefined ? 'vitest wrote no report' : undefined);
   return {
     passed: report?.numPassedTests ?? 0,
-    failures: failures.length === 0 && otherwise !== undefined ? [otherwise] : failures,
+    failures: failures.length === 0 && otherwise !== undefined ? [withOutput(otherwise, output)] : failures,
     leftOut: files.flatMap(skippedOf),
   };
 }
 
+/** A program other than vitest counts as one test. */
+export function countsOfProgram(problem: string | undefined, output: string): Counts {
+  const failures = problem === undefined ? [] : [withOutput(problem, output)];
+  return { passed: 1 - failures.length, failures, leftOut: [] };
+}
+
+/**
+ * Adds the cause to a failure for which the report has none: the hook of a `describe`, an unhandled error, or a
+ * program's exit code. vitest prints the first two below a heading; otherwise the end of the output is taken.
+ */
+function withOutput(failure: string, output: string): string {
+  const text = stripVTControlCharacters(output).trim();
+  const [, belowHeading] = text.split(/^⎯+ (?:Failed Suites \d+|Unhandled Errors) ⎯+$/m);
+  return `${failure}\n${belowHeading?.trim().slice(0, FAILURE_MAX) ?? text.slice(-FAILURE_MAX)}`.trim();
+}
+
 /** A file's failed tests, or why it could not run. */
-function failuresOf({ name, status, message, assertionResults }: JsonTestResult): readonly string[] {
+function failuresOf({ name, status, message, assertionResults }: JsonTestResult, output: string): readonly string[] {
   const text = (where: string, what: string): string => `${where}\n${what.slice(0, FAILURE_MAX)}`;
   const file = relative(repository, name);
   const failed = assertionResults.filter((test) => test.status === 'failed');
-  if (failed.length === 0) return status === 'failed' ? [text(file, message)] : [];
+  if (failed.length === 0 && status === 'failed') return [message ? text(file, message) : withOutput(file, output)];
   return failed.map((test) => text(`${file} > ${test.fullName}`, (test.failureMessages ?? []).join('\n')));
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { DAEMON_LOGS_FILE, daemonLogFailures } from '../../tests/harness/daemon-logs.ts';
 import { LEFT_OUT_FILE } from '../../tests/harness/left-out.ts';
 import { repository } from '../../tests/harness/repository.ts';
-import { type Counts, countsOf, duration, type Outcome } from './outcome.ts';
+import { countsOf, countsOfProgram, duration, type Outcome } from './outcome.ts';
 import { configOf, filesOfOthers, type Suite } from './suite.ts';
 import { suites } from './suites.ts';
 
@@ -40,15 +40,14 @@ export async function runSuite(suite: Suite, { isAlone, signal }: RunSettings): 
     signal,
   });
   const seconds = (performance.now() - startMs) / 1000;
+  const printed = output === 'inherit' ? '' : readFileSync(files.log, 'utf8');
   if (output !== 'inherit') {
     closeSync(output);
-    process.stdout.write(`\n=== ${name}: output\n${readFileSync(files.log, 'utf8')}`);
+    process.stdout.write(`\n=== ${name}: output\n${printed}`);
   }
 
-  const counts: Counts =
-    suite.program === undefined
-      ? countsOf(existsSync(files.report) ? JSON.parse(readFileSync(files.report, 'utf8')) : undefined, problem)
-      : { passed: Number(problem === undefined), failures: problem === undefined ? [] : [problem], leftOut: [] };
+  const report = existsSync(files.report) ? JSON.parse(readFileSync(files.report, 'utf8')) : undefined;
+  const counts = suite.program === undefined ? countsOf(report, problem, printed) : countsOfProgram(problem, printed);
   const reasons = existsSync(files.leftOut) ? readFileSync(files.leftOut, 'utf8').trim().split('\n') : [];
   const logged = existsSync(files.daemonLogs) ? daemonLogFailures(readFileSync(files.daemonLogs, 'utf8')) : [];
   const failures = [...counts.failures, ...logged];

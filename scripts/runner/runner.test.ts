@@ -1,11 +1,12 @@
-import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { daemonLogFailures, daemonLogsReport, logsIn } from '../../tests/harness/daemon-logs.ts';
 import { repository } from '../../tests/harness/repository.ts';
+import { run as runProgram } from '../../tests/harness/run.ts';
 import { choose } from './choose.ts';
-import { countsOf, summaryOf } from './outcome.ts';
+import { countsOf, countsOfProgram, summaryOf } from './outcome.ts';
 import { nextSuite, runAll } from './schedule.ts';
 import { configOf, filesOfOthers } from './suite.ts';
 import { suites } from './suites.ts';
@@ -142,12 +143,46 @@ describe('counts', () => {
     ['a crash', undefined, 'exit SIGKILL', ['exit SIGKILL']],
     ['a run without a report', undefined, undefined, ['vitest wrote no report']],
   ])('%s is one failure', (_, given, problem, failures) => {
-    expect(countsOf(given, problem).failures).toEqual(failures);
+    expect(countsOf(given, problem, '').failures).toEqual(failures);
+  });
+
+  it.each([
+    ['the hook of a describe', "describe('a', () => { beforeAll(() => { throw failure; }); it('b', () => {}); });"],
+    ['an unhandled error', "it('b', async () => { Promise.reject(failure); await new Promise(setImmediate); });"],
+  ])('name the cause when %s fails, which the report of vitest does not', { timeout: 60_000 }, async (_, source) => {
+    const folder = mkdtempSync(join(tmpdir(), 'wherry-runner-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const prints = "console.log('noise '.repeat(1000)); const failure = new Error(['no', 'cluster'].join(' '));";
+    writeFileSync(join(folder, 'a.test.js'), `${prints}\n${source}`);
+    const vitest = join(repository, 'node_modules/vitest/vitest.mjs');
+    const flags = [
+      '--globals',
+      `--root=${folder}`,
+      '--reporter=default',
+      '--reporter=json',
+      '--outputFile=report.json',
+    ];
+    const { stdout, stderr } = await runProgram(process.execPath, [vitest, 'run', ...flags], {
+      environment: { CI: 'true' },
+    });
+    const written = JSON.parse(readFileSync(join(folder, 'report.json'), 'utf8'));
+    const { failures } = countsOf(written, 'exit 1', `${stdout}${stderr}${'more output\n'.repeat(500)}`);
+    expect(failures).toEqual([expect.stringContaining('Error: no cluster')]);
+  });
+
+  it('repeat the end of the output of a program that fails', () => {
+    const { passed, failures } = countsOfProgram(
+      'exit 2',
+      `${'x'.repeat(5_000)}\n\u001b[31ma.ts: not a number\u001b[39m\n`,
+    );
+    expect(passed).toBe(0);
+    expect(failures).toEqual([`exit 2\n${'x'.repeat(1_981)}\na.ts: not a number`]);
+    expect(countsOfProgram(undefined, 'fine')).toEqual({ passed: 1, failures: [], leftOut: [] });
   });
 
   it('end with failures, times, what was left out, and the totals', () => {
     const outcomes = [
-      { name: 'unit', seconds: 61.4, ...countsOf(report('passed', 'passed', 'skipped'), undefined) },
+      { name: 'unit', seconds: 61.4, ...countsOf(report('passed', 'passed', 'skipped'), undefined, '') },
       { name: 'oracle', seconds: 5, passed: 2, failures: ['exit 1'], leftOut: [] },
     ];
     expect(summaryOf(outcomes, 62, ['docker: needs root'])).toBe(`FAILED oracle: exit 1
