@@ -8,7 +8,7 @@ import {
 } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type Clock, closerOf, endOfTurn, type Logger } from '@wherry/daemon';
+import { type Clock, closeOnReset, closerOf, endOfTurn, type Logger } from '@wherry/daemon';
 import type { Handle } from '../request/exchange.ts';
 import { createApp } from './app.ts';
 import { serveHttp2 } from './http2.ts';
@@ -154,6 +154,7 @@ function useNativeStreams(
   server.on('session', (session) => {
     session.setLocalWindowSize?.(8 * 1024 * 1024);
     closeWhenIdle(session, clock);
+    closeOnReset(session);
     const end = (): void => session.close();
     // A TLS handshake may end after the shutdown has begun.
     if (drain.aborted) end();

@@ -9,7 +9,7 @@ import { createServer as createHttps } from 'node:https';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { createSecureContext, createServer as createTls } from 'node:tls';
-import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { selfSigned } from '../testing/self-signed.ts';
 import { SharedConnections } from './shared-connections.ts';
 import type { ApiResponse, Transport } from './transport.ts';
@@ -154,6 +154,21 @@ describe('multiplexed requests', () => {
       await expect(text(body)).rejects.toThrow('No response to PING in 400 ms');
       const again = (await connections.get(watch)) as ApiResponse;
       expect(await first(again.body)).toBe('one\n');
+    });
+
+    it('fail soon when a write meets a reset, which node:http2 does not report', async () => {
+      const patient = transportTo(relay.address() as AddressInfo);
+      onTestFinished(() => patient.close());
+      await patient.request(watch);
+      const [socket, behind] = peers as [Socket, Socket];
+      await new Promise((answered) => sessions[0]?.ping(answered));
+      // The next PING of the server arrives with the reset. The request is written before the PING is read and answered.
+      behind.unpipe();
+      sessions[0]?.ping(() => {});
+      socket.setNoDelay().write((await once(behind.resume(), 'data'))[0]);
+      socket.resetAndDestroy();
+      await expect(patient.request(watch)).rejects.toMatchObject({ code: 'ECONNRESET' });
+      expect(await first((await patient.request(watch)).body)).toBe('one\n');
     });
 
     it('fail when it sends nothing after the handshake', async () => {

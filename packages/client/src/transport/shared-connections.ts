@@ -6,7 +6,7 @@ import {
   type OutgoingHttpHeaders,
 } from 'node:http2';
 import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls';
-import type { FaultInjector } from '@wherry/daemon';
+import { closeOnReset, type FaultInjector } from '@wherry/daemon';
 import { type ApiRequest, type ApiResponse, connectionError } from './transport.ts';
 
 /** Streams per connection; further streams open another connection. The API server allows 250. */
@@ -141,6 +141,7 @@ export class SharedConnections {
       settings: { enablePush: false, initialWindowSize: STREAM_WINDOW_BYTES },
       maxSessionMemory: SESSION_MEGABYTES_MAX,
     });
+    closeOnReset(http2);
     const opened = this.#current;
     const retire = (): void => {
       if (opened !== undefined) this.#forget(opened);
@@ -153,7 +154,7 @@ export class SharedConnections {
       this.#sockets.delete(socket);
       retire();
     });
-    // Wait for the server's SETTINGS: Node does not notice a reset that arrives before its own preface is sent.
+    // The connect timeout lasts until the server's SETTINGS.
     await new Promise<void>((resolve, reject) => {
       http2.once('remoteSettings', () => resolve());
       http2.once('error', reject);

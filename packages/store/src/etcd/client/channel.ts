@@ -1,5 +1,6 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from 'node:http2';
 import type { Duplex } from 'node:stream';
+import { closeOnReset } from '@wherry/daemon';
 import { ByteReader, ByteWriter, decodeGrpcStatusText, GrpcMessageReader, writeGrpcMessage } from '@wherry/formats';
 import { type Codec, NO_HEADER_FIELDS } from '../../schema/codec.ts';
 import { RESPONSE_BYTES_MAX } from '../../schema/limits.ts';
@@ -65,6 +66,7 @@ export class GrpcChannel {
       settings: { enablePush: false, initialWindowSize: CALL_WINDOW_BYTES },
       maxSessionMemory: SESSION_MEGABYTES_MAX,
     });
+    closeOnReset(this.#session);
     this.#session.on('connect', () => !this.closed && this.#session.setLocalWindowSize(CHANNEL_WINDOW_BYTES));
     this.#session.on('error', (error) => {
       this.#failure = error;
