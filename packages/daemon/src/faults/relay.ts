@@ -23,15 +23,17 @@ export function relay(
     const upstream = connect({ ...target, allowHalfOpen: true });
     upstream.setNoDelay(true);
     const { in: incoming, out: outgoing } = createQueues();
-    forward(client, upstream, outgoing);
-    forward(upstream, client, incoming);
+    forward(client, upstream, outgoing, () => upstream.destroy());
+    // The client reads the end and closes. Until then its writes are discarded: one that failed would make node:http2
+    // hang, and `closeOnReset` cannot check a Unix socket.
+    forward(upstream, client, incoming, () => client.removeAllListeners('data').end().resume());
   });
   server.listen(path);
   server.unref();
 }
 
 /** Forwards one direction. End and close are queued too, so a partition also hides a peer's death. */
-function forward(from: Socket, to: Socket, queue: DelayQueue): void {
+function forward(from: Socket, to: Socket, queue: DelayQueue, close: () => void): void {
   const resumeIfDrained = () => void (queue.sizeBytes < WAITING_BYTES_MAX && !to.writableNeedDrain && from.resume());
   from.on('data', (chunk: Buffer) => {
     queue.pass(chunk.length, () => {
@@ -44,6 +46,6 @@ function forward(from: Socket, to: Socket, queue: DelayQueue): void {
   from.on('end', () => queue.pass(0, () => to.end()));
   // The 'close' event follows.
   from.on('error', () => undefined);
-  from.on('close', () => queue.pass(0, () => to.destroy()));
+  from.on('close', () => queue.pass(0, close));
   to.on('close', () => queue.close());
 }
