@@ -65,3 +65,18 @@ test('servers that bootstrap a cluster concurrently do not fail on each other’
     await storage.close();
   }
 });
+
+test.each([
+  ['takes over the address of a kubernetes Service that was never written', 'kubernetes', 200],
+  ['leaves the address of another Service alone', 'other', 404],
+])('the server %s', async (_, name, status) => {
+  await using api = await startTestServer();
+  const addresses = '/apis/networking.k8s.io/v1/ipaddresses';
+  await api.request('DELETE', target);
+  const parentRef = { resource: 'services', namespace: 'default', name };
+  await api.request('POST', addresses, { body: { metadata: { name: '10.96.0.1' }, spec: { parentRef } } });
+  await expect(bootstrap(api.server, setUp)).rejects.toThrow('provided IP is already allocated');
+  await Promise.allSettled([bootstrap(api.server, setUp)]);
+  expect((await api.request('GET', target)).status).toBe(status);
+  expect((await api.request('GET', `${addresses}/10.96.0.1`)).json.spec).toMatchObject({ parentRef });
+});

@@ -3,7 +3,9 @@ import {
   type ClusterRole,
   type ClusterRoleBinding,
   type ConfigMap,
+  type IPAddress,
   isInvalid,
+  resources,
   type Service,
   type ServiceCIDR,
 } from '@wherry/api';
@@ -11,7 +13,7 @@ import { type Json, jsonEqual } from '@wherry/formats';
 import { bootstrapPolicy, systemPriorityClasses } from '@wherry/kinds';
 import type { FrontProxy } from '../auth/front-proxy.ts';
 import { flowControlSteps } from '../controllers/flowcontrol-controller.ts';
-import { changeExisting, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
+import { changeExisting, changeIfPresent, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
 import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { forEachConcurrently } from '../registry/concurrently.ts';
 import type { Apiserver } from './assemble.ts';
@@ -82,21 +84,32 @@ const RETRY_MS = 20;
 
 /**
  * Retries Invalid for a while: a server that starts at the same time may hold the IP without having written the
- * Service.
+ * Service. After that the IP has leaked, through a crash or a write that timed out. It is released for the next attempt,
+ * because the regular repair starts only after the bootstrap.
  */
-async function createService({ registry, kinds }: Apiserver, desired: Service): Promise<boolean> {
+async function createService(server: Apiserver, desired: Service): Promise<boolean> {
+  const { registry, kinds } = server;
   const { clock } = registry;
   const endMs = clock.monotonicMs() + OTHER_SERVER_MS_MAX;
   for (;;) {
     try {
       return await createIfMissing(registry, kinds, '', 'services', desired);
     } catch (error) {
-      if (!isInvalid(error) || clock.monotonicMs() >= endMs) {
+      if (!isInvalid(error)) throw error;
+      if (clock.monotonicMs() >= endMs) {
+        await releaseOwnAddress(server, desired);
         throw error;
       }
       await clock.sleep(RETRY_MS);
     }
   }
+}
+
+function releaseOwnAddress(server: Apiserver, { metadata, spec }: Service): Promise<void> {
+  return changeIfPresent<IPAddress>(server, resources.ipaddresses, spec?.clusterIP ?? '', (address) => {
+    const { namespace, name } = address.spec?.parentRef ?? {};
+    return namespace === metadata?.namespace && name === metadata?.name ? 'remove' : undefined;
+  });
 }
 
 /** Creates default/kubernetes, or updates its target port if the API servers have moved to another one. */
