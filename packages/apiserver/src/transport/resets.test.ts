@@ -2,10 +2,8 @@ import { once } from 'node:events';
 import { stat } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import { silentLogger, systemClock } from '@wherry/daemon';
-import { testAuthority } from '@wherry/daemon/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { HttpServer } from './server.ts';
+import { startTlsServer } from '../testing/tls-server.ts';
 
 // The frames are written by hand, because node:http2 would send them only after the reset.
 const frame = (type, flags, stream, payload = []) =>
@@ -16,26 +14,16 @@ const request = (stream) => frame(1, 5, stream, [0x82, 0x87, 0x84, 0x01, 0x01, 0
 const ping = frame(6, 0, 0, Buffer.alloc(8));
 
 it('cancels the requests of an HTTP/2 client whose reset a write has met, which node:http2 does not report', async () => {
-  const authority = await testAuthority();
-  const { cert, key } = await authority.issue('apiserver');
   const calls = [];
-  const server = await HttpServer.listen({
+  const { server, tls: target } = await startTlsServer({
     async handle(_, signal) {
       await new Promise((answer) => calls.push({ answer, signal }));
       return { kind: 'bytes', status: 200, headers: {}, body: Buffer.from('done') };
     },
-    host: '127.0.0.1',
-    port: 0,
-    certificate: cert,
-    key,
-    clientAuthorities: [],
-    clock: systemClock,
-    logger: silentLogger,
-    onHandshakeError: () => undefined,
   });
   onTestFinished(() => server.close());
-  const socket = connect({ host: '127.0.0.1', port: server.address.port, noDelay: true });
-  const tls = connectTls({ socket, host: '127.0.0.1', ca: authority.cert, ALPNProtocols: ['h2'] });
+  const socket = connect({ ...target, noDelay: true });
+  const tls = connectTls({ ...target, socket, ALPNProtocols: ['h2'] });
   await once(tls.resume(), 'secureConnect');
   tls.write(Buffer.concat([preface, request(1), request(3)]));
   await vi.waitUntil(() => calls.length === 2, 10_000);

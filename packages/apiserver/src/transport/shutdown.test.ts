@@ -3,33 +3,21 @@ import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { silentLogger, systemClock } from '@wherry/daemon';
-import { testAuthority } from '@wherry/daemon/testing';
 import { expect, it, vi } from 'vitest';
-import { HttpServer } from './server.ts';
-
-const authority = await testAuthority();
-const { cert, key } = await authority.issue('apiserver');
+import { startTlsServer } from '../testing/tls-server.ts';
 
 async function start(clock = systemClock) {
   const logger = { ...silentLogger, warn: vi.fn() };
   const [received, answer] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-  const server = await HttpServer.listen({
+  const { server, tls } = await startTlsServer({
     async handle() {
       received.resolve();
       await answer.promise;
       return { kind: 'bytes', status: 200, headers: {}, body: Buffer.from('done') };
     },
-    host: '127.0.0.1',
-    port: 0,
-    certificate: cert,
-    key,
-    clientAuthorities: [],
     clock,
     logger,
-    onHandshakeError: () => undefined,
   });
-  const { port } = server.address;
-  const tls = { host: '127.0.0.1', port, ca: authority.cert };
   return { server, tls, logger, received: received.promise, answer: answer.resolve };
 }
 

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 
 const CHECK_EVERY_MS = 1_000;
 
-/** Node's `remoteAddress` keeps its first answer, so the handle is asked. Only one of TCP has this method. */
+/** Node's `remoteAddress` keeps its first answer, so the handle is asked. Only a TCP handle has this method. */
 interface WithHandle {
   readonly _handle?: { getpeername?(address: object): number | undefined } | null;
 }
