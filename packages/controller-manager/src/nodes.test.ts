@@ -1,5 +1,5 @@
 import { getCondition, resources } from '@wherry/api';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { World } from './testing/world.ts';
 
 let world: World;
@@ -110,4 +110,72 @@ it('a failed eviction is retried without waiting for the toleration again', asyn
   world.writesLeft = Number.POSITIVE_INFINITY;
   await pass(10, 'a', 'b');
   expect(isEvicted()).toBe(true);
+});
+
+describe('time in which heartbeats cannot reach the controller', () => {
+  const namespace = 'kube-node-lease';
+  const spec = () => ({ renewTime: new Date(world.clock.now()).toISOString() });
+  const markedNodes = () => world.api.writes.filter((write) => write.startsWith('PATCH nodes/status'));
+
+  async function renewLeases(seconds: number, ...alive: readonly string[]) {
+    for (let passed = 0; passed < seconds; passed++) {
+      for (const name of alive) await world.client.patch(resources.leases, name, { spec: spec() }, { namespace });
+      await world.run(1_000, 1_000);
+    }
+  }
+
+  beforeEach(async () => {
+    await start(['a', 'b'], 300);
+    for (const name of ['a', 'b']) {
+      await world.client.create(resources.leases, { metadata: { name, namespace }, spec: spec() });
+    }
+    await renewLeases(10, 'a', 'b');
+  });
+
+  it.each([
+    ['refuses requests', 48],
+    ['refuses requests', 120],
+    ['does not respond', 48],
+    ['does not respond', 120],
+  ])('does not count while the API server %s for %i s', async (fault, seconds) => {
+    const { send } = world;
+    const outage = world.clock.sleep(seconds * 1_000).then(() => {
+      world.send = send;
+    });
+    world.send = async (request) => {
+      if (fault === 'refuses requests') throw new Error('connect ECONNREFUSED');
+      await outage;
+      return send(request);
+    };
+    // The kubelets need some more time to try again, and that of node a has died meanwhile.
+    await renewLeases(seconds + 10);
+    expect(markedNodes()).toEqual([]);
+    await renewLeases(25, 'b');
+    expect(markedNodes()).toEqual(['PATCH nodes/status a']);
+  });
+
+  it('does not count while the watch of Leases is down', async () => {
+    const { send } = world;
+    world.send = async (request) => {
+      if (/leases\?.*watch=true/.test(request.path)) throw new Error('connect ECONNREFUSED');
+      return send(request);
+    };
+    await world.restart();
+    await renewLeases(120, 'a', 'b');
+    expect(markedNodes()).toEqual([]);
+    world.send = send;
+    await renewLeases(70, 'b');
+    expect(markedNodes()).toEqual(['PATCH nodes/status a']);
+  });
+
+  it('is measured with one read in each period, and only while a node is late', async () => {
+    const reads = () => world.api.reads.filter((path) => path.includes(`${namespace}/leases/`));
+    await renewLeases(60, 'a', 'b');
+    expect(reads()).toEqual([]);
+    await renewLeases(56);
+    expect(markedNodes()).toHaveLength(2);
+    await renewLeases(60);
+    // After 25, 30 and so on to 55 s of silence, when both nodes are marked.
+    expect(reads()).toHaveLength(7);
+  });
 });

@@ -90,11 +90,14 @@ export class World {
   /** Writes (except events) until the controllers crash. The last one succeeds, but its response is lost. */
   writesLeft = Number.POSITIVE_INFINITY;
 
+  /** Sends a request of the controllers. Tests replace it to refuse or delay requests. */
+  send: Transport['request'] = (request) => this.api.request(request);
+
   #crashingTransport(): Transport {
     return {
       request: async (request) => {
         if (this.writesLeft <= 0) throw new Error('the controllers are dead');
-        const response = await this.api.request(request);
+        const response = await this.send(request);
         const counts = request.method !== 'GET' && !request.path.endsWith('/events');
         if (counts && --this.writesLeft <= 0) throw new Error('the controllers die');
         if (counts && this.responseDelayMs > 0) await this.clock.sleep(this.responseDelayMs);

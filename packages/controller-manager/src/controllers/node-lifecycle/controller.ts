@@ -1,6 +1,7 @@
 // Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go.
 
 import {
+  getCondition,
   isConditionTrue,
   isConflict,
   isNotFound,
@@ -12,7 +13,7 @@ import {
   type Taint,
   zoneKeyOf,
 } from '@wherry/api';
-import type { EventRecorder, Informer, Outcome } from '@wherry/client';
+import { type EventRecorder, type Informer, type Outcome, unlessNotFound } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
@@ -54,9 +55,12 @@ class NodeLifecycle {
    * full outage would be tainted before the outage is recognised as one.
    */
   #unready: ReadonlySet<string> = new Set();
+  /** When the monitor last ran. Silence is measured up to this time, because a later outage is not yet known. */
+  #monitoredMs: number;
 
   constructor(context: ControllerContext) {
     this.#context = context;
+    this.#monitoredMs = context.clock.monotonicMs();
     this.#nodes = context.caches.of(resources.nodes);
     this.#leases = context.caches.of(resources.leases);
     this.#controller = new Controller(context, 'node-lifecycle-controller');
@@ -77,8 +81,10 @@ class NodeLifecycle {
     this.#controller.run(WORKERS, needed, (key, sync) => this.#reconcile(key, sync));
     scope.run('node monitor', async (signal) => {
       await Promise.all(needed.map((cache) => cache.synced(signal)));
-      do this.#monitor();
-      while (await pause(this.#context.clock, this.#context.options.nodeMonitorPeriodMs, signal));
+      do {
+        await this.#discountOutage(signal);
+        this.#monitor();
+      } while (await pause(this.#context.clock, this.#context.options.nodeMonitorPeriodMs, signal));
     });
   }
 
@@ -87,11 +93,59 @@ class NodeLifecycle {
     this.#recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, text);
   }
 
+  /**
+   * Extends all grace periods by the time in which no heartbeat could reach this process. Once a node has used half of
+   * its grace period, its Lease is read from the API server. The wait for the response does not count as silence, nor
+   * does the whole monitor period if the read fails or shows that the cache is stale.
+   */
+  async #discountOutage(signal: AbortSignal): Promise<void> {
+    const { clock } = this.#context;
+    const startedMs = clock.monotonicMs();
+    const late = this.#lateNode(startedMs);
+    if (late === undefined) return;
+    const sinceMs = (await this.#isLeaseCurrent(late, signal)) ? startedMs : this.#monitoredMs;
+    const nowMs = clock.monotonicMs();
+    for (const [name, health] of this.#health) {
+      this.#health.set(name, { ...health, probedMs: Math.min(nowMs, health.probedMs + nowMs - sinceMs) });
+    }
+  }
+
+  /** Of the late nodes that are not yet marked, the one that was heard last: it is the most likely to be alive. */
+  #lateNode(monotonicMs: number): string | undefined {
+    const lateMs = monotonicMs - this.#context.options.nodeMonitorGracePeriodMs / 2;
+    let last: { readonly name: string; readonly probedMs: number } | undefined;
+    for (const node of this.#nodes.list()) {
+      const { probedMs } = this.#observe(node, monotonicMs);
+      if (probedMs > lateMs || getCondition(node.status?.conditions, 'Ready')?.status === 'Unknown') continue;
+      if (last === undefined || probedMs > last.probedMs) last = { name: node.metadata.name, probedMs };
+    }
+    return last?.name;
+  }
+
+  async #isLeaseCurrent(name: string, signal: AbortSignal): Promise<boolean> {
+    const { client } = this.#context;
+    const { logger } = this.#controller;
+    try {
+      const live = await unlessNotFound(client.get(resources.leases, name, { namespace: LEASE_NAMESPACE, signal }));
+      if (live?.metadata.resourceVersion === this.#cachedLease(name)?.metadata.resourceVersion) return true;
+      logger.info({ node: name }, 'the Lease cache is stale, extending the grace periods of nodes');
+    } catch (error) {
+      signal.throwIfAborted();
+      logger.warn({ node: name, err: error }, 'cannot read the Lease, extending the grace periods of nodes');
+    }
+    return false;
+  }
+
+  #cachedLease(name: string): Stored<Lease> | undefined {
+    return this.#leases.get(`${LEASE_NAMESPACE}/${name}`);
+  }
+
   /** Queues the nodes that may need a write, and updates the zone states that set the eviction rates. */
   #monitor(): void {
     const { clock, options } = this.#context;
     const nodes = this.#nodes.list();
     const monotonicMs = clock.monotonicMs();
+    this.#monitoredMs = monotonicMs;
     const unready = new Set<string>();
     for (const node of nodes) {
       const isSilent = monotonicMs - this.#observe(node, monotonicMs).probedMs > options.nodeMonitorGracePeriodMs;
@@ -112,7 +166,7 @@ class NodeLifecycle {
 
   #observe(node: Stored<Node>, monotonicMs: number): Health {
     const { name } = node.metadata;
-    const lease = this.#leases.get(`${LEASE_NAMESPACE}/${name}`);
+    const lease = this.#cachedLease(name);
     const health = observe(this.#health.get(name), { node, lease, nowMs: this.#context.clock.now(), monotonicMs });
     this.#health.set(name, health);
     return health;
@@ -126,7 +180,7 @@ class NodeLifecycle {
     const plan = planNode({
       node,
       health: this.#observe(node, monotonicMs),
-      monotonicMs,
+      monotonicMs: this.#monitoredMs,
       now: rfc3339(clock.now()),
       gracePeriodMs: options.nodeMonitorGracePeriodMs,
       startupGracePeriodMs: options.nodeStartupGracePeriodMs,

@@ -5,7 +5,7 @@ import { parseApiTime } from '@wherry/formats';
  * The heartbeats observed from a node. Times are on this process's monotonic clock, so node clock skew has no effect.
  */
 export interface Health {
-  /** When the last new heartbeat was seen. */
+  /** When the last new heartbeat was seen, plus the time since then in which none could be seen. */
   readonly probedMs: number;
   readonly heartbeat: string | undefined;
   readonly leaseRenewed: string | undefined;
