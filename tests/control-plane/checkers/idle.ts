@@ -18,7 +18,7 @@ export async function checkIdle({ truth }: Cluster, timeline: Timeline): Promise
 function isSignOfLife({ kind, key, now, before }: Written): boolean {
   // API servers' own leases are Endpoints without a name.
   if (kind === 'Lease' || kind === 'Event' || (kind === 'Endpoints' && key === '')) return true;
-  // Every three minutes the API server deletes IPAddresses left by failed Service creations.
+  // Every minute the API server deletes IPAddresses left by failed Service creations.
   if (kind === 'IPAddress' && now === undefined) return true;
   if (kind !== 'Node') return false;
   // A node reports its unchanged status every five minutes.

@@ -2,7 +2,8 @@ import { type Clock, type Logger, pause } from '@wherry/daemon';
 import type { ServiceAllocation } from '../registry/allocation/service-allocation.ts';
 import { NEVER_COMPACTED, type Storage } from '../storage/storage.ts';
 
-const REPAIR_EVERY_MS = 180_000;
+/** As long as a request may take: a node port that two repairs find without a Service has leaked. */
+const REPAIR_EVERY_MS = 60_000;
 
 /** Compacts the store up to its revision of one interval ago. Of several API servers, only one does so each time. */
 export async function compactRegularly(

@@ -1,6 +1,6 @@
 import { seededRandom, systemClock } from '@wherry/daemon';
 import { createMemoryStore } from '@wherry/store/client';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { ClientStorage } from '../../storage/client-storage.ts';
 import { NodePorts, parsePortRange } from './node-ports.ts';
 
@@ -21,4 +21,27 @@ it.each([
   const all = Array.from({ length: range.to - range.from + 1 }, (_, offset) => range.from + offset);
   expect(given.slice(0, all.length - band).sort()).toEqual(all.slice(band));
   expect(given.slice(all.length - band).sort()).toEqual(all.slice(0, band));
+});
+
+it('a repair restores a port at once, and frees one only if the repair before found no Service for it either', async () => {
+  const storage = new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
+  onTestFinished(() => storage.close());
+  const ports = new NodePorts(storage, seededRandom(1), parsePortRange('30000-32767'));
+  const [beingCreated, leaked, missing] = [30_001, 30_002, 30_003];
+  await ports.take(beingCreated);
+  await ports.take(leaked);
+
+  await ports.repair([missing]);
+  expect(await Promise.all([beingCreated, leaked, missing].map((port) => ports.take(port)))).toEqual([
+    false,
+    false,
+    false,
+  ]);
+
+  await ports.repair([beingCreated, missing]);
+  expect(await Promise.all([beingCreated, leaked].map((port) => ports.take(port)))).toEqual([false, true]);
+
+  // The port that was just taken again gets its own time.
+  await ports.repair([beingCreated, missing]);
+  expect(await ports.take(leaked)).toBe(false);
 });

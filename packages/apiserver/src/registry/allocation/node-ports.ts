@@ -34,6 +34,8 @@ export class NodePorts {
   readonly range: PortRange;
   /** Serializes this server's updates, which would otherwise only conflict with each other. */
   #queue: Promise<unknown> = Promise.resolve();
+  /** The allocated ports for which the last repair found no Service. */
+  #suspects: ReadonlySet<number> = new Set();
 
   constructor(storage: Storage, random: Random, range: PortRange) {
     this.#storage = storage;
@@ -78,17 +80,21 @@ export class NodePorts {
     });
   }
 
-  /** Sets the bitmap to exactly the ports that Services hold. */
-  repair(held: Iterable<number>): Promise<void> {
-    return this.#change((bits) => {
+  /**
+   * Allocates the ports that Services hold, and frees those that no Service held in this repair and the one before: a
+   * Service that is being created has its ports before it exists. Upstream: portallocator/controller/repair.go.
+   */
+  async repair(held: Iterable<number>): Promise<void> {
+    const wanted = new Set(held);
+    this.#suspects = await this.#change((bits) => {
       const before = bits.slice();
-      bits.fill(0);
-      for (const port of held) {
-        if (this.inRange(port)) {
-          set(bits, port - this.range.from, true);
-        }
+      const suspects = new Set<number>();
+      for (let port = this.range.from; port <= this.range.to; port++) {
+        const offset = port - this.range.from;
+        if (has(bits, offset) && !wanted.has(port) && !this.#suspects.has(port)) suspects.add(port);
+        set(bits, offset, wanted.has(port) || suspects.has(port));
       }
-      return { write: Buffer.compare(before, bits) !== 0, result: undefined };
+      return { write: Buffer.compare(before, bits) !== 0, result: suspects };
     });
   }
 
