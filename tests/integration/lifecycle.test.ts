@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { Cluster, onEtcd } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 import { repository } from '../harness/repository.ts';
@@ -147,6 +147,15 @@ describe('a control plane without nodes', () => {
     expect(lives(store.pid)).toBe(false);
     expect(existsSync(join(other.home, 'interrupted'))).toBe(false);
     rmSync(other.home, { recursive: true });
+  });
+
+  test.skipIf(onEtcd)("a first up that fails shows the daemons' last warnings, and leaves nothing", async () => {
+    const other = new Cluster({ name: 'failing', nodes: 0, port: 17447 });
+    onTestFinished(() => rmSync(other.home, { recursive: true, force: true }));
+    const flags = ['--nodes', '0', '--port', '17447', '--kube-scheduler-arg', 'tls-cert-file=/nowhere'];
+    const { code, stderr } = await other.wherry(['up', '--name', 'failing', ...flags]);
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/last warning of scheduler-1: .*\/nowhere/)]);
+    expect(existsSync(join(other.home, 'failing'))).toBe(false);
   });
 
   test.skipIf(onEtcd)('an up that was killed half-way is finished by the next', async () => {

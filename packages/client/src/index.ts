@@ -33,6 +33,7 @@ export { type Outcome, runWorkers, TerminalError, type WorkersOptions } from './
 export { type BackoffLimits, WorkQueue } from './queue/work-queue.ts';
 export { countedTransport } from './transport/counted-transport.ts';
 export { SwitchingTransport } from './transport/switching-transport.ts';
+export { withTimeout } from './transport/timeout.ts';
 export { type ApiRequest, type ApiResponse, readBody, type Transport } from './transport/transport.ts';
 export { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
 export { readDocuments } from './yaml/documents.ts';

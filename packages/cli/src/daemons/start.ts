@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
-import { mkdir, open, readFile, rename, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, readFile } from 'node:fs/promises';
 import { rfc3339 } from '@wherry/formats';
-import { Failure, hasCode } from '@wherry/kubectl/failure';
+import { Failure } from '@wherry/kubectl/failure';
 import { isCheckout, programFile } from '../bundles/programs.ts';
 import { readRelease } from '../bundles/release-version.ts';
 import type { Context } from '../context/context.ts';
@@ -11,12 +10,10 @@ import { spawnDetached } from '../host/spawn-detached.ts';
 import { type DaemonKind, type DaemonSpec, programOf } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { configContents } from './config-files.ts';
+import { lastLogMessage, logPath, rotateLargeLog } from './logs.ts';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
 import type { DesiredDaemon } from './plan.ts';
 import { type DaemonRecord, writeRecord } from './records.ts';
-
-/** A larger log is rotated when its daemon starts; one older log is kept. */
-const LOG_BYTES_MAX = 64 << 20;
 
 /** The bundle for a kind of daemon, rebuilt if its sources have changed. */
 export function daemonProgram(context: Context, kind: DaemonKind): Promise<string> {
@@ -82,59 +79,8 @@ export async function startDaemon(
   return record;
 }
 
-export function logPath(layout: ClusterLayout, daemon: string): string {
-  return join(layout.logs, `${daemon}.jsonl`);
-}
-
-const TAIL_BYTES = 8192;
-
-/** As in pino. */
-const ERROR_LEVEL = 50;
-
-/** The last message in a daemon's log, with the log's path. */
-export async function lastLogMessage(layout: ClusterLayout, daemon: string): Promise<string> {
-  const path = logPath(layout, daemon);
-  const file = await open(path, 'r');
-  try {
-    const { size } = await file.stat();
-    const length = Math.min(size, TAIL_BYTES);
-    const { buffer } = await file.read(Buffer.alloc(length), 0, length, size - length);
-    const lines = buffer.toString('utf8').trim().split('\n');
-    // After an invalid flag or field, the reason is the line before the hint.
-    const line = lines.findLast((each) => !/^See \S+ --help$/.test(each)) ?? '';
-    return line === '' ? `it wrote nothing to ${path}` : `${logMessage(line)} (see ${path})`;
-  } finally {
-    await file.close();
-  }
-}
-
-/** @returns the line unchanged if it is not a log record, such as the end of a stack trace */
-function logMessage(line: string): string {
-  try {
-    // Kubernetes' programs log an error as the string `err`, and etcd as `error`.
-    const record: { level?: unknown; msg?: string; err?: string | { message?: string }; error?: string } =
-      JSON.parse(line);
-    const { level, msg, err, error } = record;
-    const parts = [msg, typeof err === 'object' ? err?.message : (err ?? error)];
-    const message = parts.filter((text) => text !== undefined).join(': ') || line;
-    // The last message of a daemon that was killed is not the reason.
-    return typeof level === 'number' && level < ERROR_LEVEL ? `it logged no error; last message: ${message}` : message;
-  } catch (error) {
-    if (error instanceof SyntaxError) return line;
-    throw error;
-  }
-}
-
 /** This process's environment without WHERRY_* and ETCD_*, which a daemon would read as flags. */
 export function daemonEnvironment(context: Context): NodeJS.ProcessEnv {
   const inherited = Object.entries(context.environment).filter(([name]) => !/^(WHERRY|ETCD)_/.test(name));
   return { ...daemonSettings, ...Object.fromEntries(inherited) };
-}
-
-async function rotateLargeLog(path: string): Promise<void> {
-  try {
-    if ((await stat(path)).size > LOG_BYTES_MAX) await rename(path, `${path}.1`);
-  } catch (error) {
-    if (!hasCode(error, 'ENOENT')) throw error;
-  }
 }

@@ -25,12 +25,14 @@ test('waitForHollowNodes keeps its time limit and the last progress when a probe
   await writeRecord(layout, { spec, command: ['hollow'], digest: '', process: identify(process.pid), startedAt });
   const clock = {
     monotonicMs: () => nowMs,
+    setTimer: () => ({ cancel() {} }),
     async sleep() {
       nowMs += 100_000;
     },
   };
 
-  await expect(waitForHollowNodes({ clock, environment: {} }, layout, 5000, () => {})).rejects.toThrow(
+  const context = { clock, environment: {}, signal: new AbortController().signal };
+  await expect(waitForHollowNodes(context, layout, 5000, () => {})).rejects.toThrow(
     'Waited 310 s (--timeout) for hollow nodes: 7 of 5000 nodes are Ready',
   );
 });

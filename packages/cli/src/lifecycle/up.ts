@@ -18,6 +18,7 @@ import { checkApiReachable, preflight } from '../checks/preflight.ts';
 import type { Context } from '../context/context.ts';
 import { tryFlags } from '../daemons/check-flags.ts';
 import { configPaths } from '../daemons/config-files.ts';
+import { lastWarning } from '../daemons/logs.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { specProgram } from '../daemons/start.ts';
@@ -80,11 +81,24 @@ export async function up(
   findEngine: FindEngine = engineFinder(context, progress),
 ): Promise<UpResult> {
   const undo = new Undo();
+  const isNew = !existsSync(layout.config);
   try {
     return await new Startup(context, layout, progress, undo, findEngine).run(flags);
   } catch (error) {
-    if (!(error instanceof Unhealthy)) await undo.run((problem) => context.terminal.err(problem));
+    if (error instanceof Unhealthy) throw error;
+    if (isNew && !context.signal.aborted) undo.add('the logs', () => showLastWarnings(layout, progress));
+    await undo.run((problem) => context.terminal.err(problem));
     throw error;
+  }
+}
+
+/** The rollback of a new cluster removes the logs, which may hold the only hint at the cause. */
+async function showLastWarnings(layout: ClusterLayout, progress: Progress): Promise<void> {
+  const names = observeDaemons(layout).map(({ record }) => record.spec.name);
+  if (names.length > 0) progress.note('removing the new cluster and its logs');
+  for (const name of names) {
+    const warning = await lastWarning(layout, name);
+    if (warning !== undefined) progress.note(`last warning of ${name}: ${warning}`);
   }
 }
 
@@ -202,7 +216,7 @@ class Startup {
     const api = servers.then(() => this.#waitForApi(config));
     const addons = api.then(() =>
       withAdminClient(layout, (client) =>
-        retryUntilDone(context, layout, 'the add-ons', () => this.#addons(client, config, isNewCluster)),
+        retryUntilDone(context, layout, 'the add-ons', (signal) => this.#addons(client, config, isNewCluster, signal)),
       ),
     );
     // Build the remaining bundles while the servers start.
@@ -291,27 +305,23 @@ class Startup {
     );
   }
 
-  async #addons(client: ApiClient, config: ClusterConfig, isNewCluster: boolean): Promise<void> {
+  async #addons(client: ApiClient, config: ClusterConfig, isNewCluster: boolean, signal: AbortSignal): Promise<void> {
+    const context = { ...this.#context, signal };
     const info = await this.#clusterInfo(config);
-    await ensureAddons({ ...this.#context, isNewCluster }, client, info);
-    if (config.official?.apiserver !== undefined) await ensureAddon(this.#context, client, 'official-apiserver');
+    await ensureAddons({ ...context, isNewCluster }, client, info);
+    if (config.official?.apiserver !== undefined) await ensureAddon(context, client, 'official-apiserver');
     else if (!isNewCluster)
-      await deleteIfExists(
-        client,
-        resources.clusterrolebindings,
-        'wherry:controllers-on-kube-apiserver',
-        this.#context.signal,
-      );
-    const metrics = daemonSpecs(config, this.#layout, readHostInfo(this.#context)).find(
+      await deleteIfExists(client, resources.clusterrolebindings, 'wherry:controllers-on-kube-apiserver', signal);
+    const metrics = daemonSpecs(config, this.#layout, readHostInfo(context)).find(
       ({ kind }) => kind === 'metrics-server',
     );
     const local = metrics?.probe.host === LOOPBACK ? { loopbackPort: metrics.probe.port } : {};
     // A new cluster has nothing to remove.
     if (metrics !== undefined || !isNewCluster)
-      await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, this.#context.signal);
-    if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(this.#context, client);
-    else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, this.#context.signal);
-    if (config.hollowNodes !== undefined || !isNewCluster) await ensureHollowRbac(this.#context, client, config);
+      await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, signal);
+    if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(context, client);
+    else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, signal);
+    if (config.hollowNodes !== undefined || !isNewCluster) await ensureHollowRbac(context, client, config);
   }
 
   /** The contents of the cluster-info ConfigMap. On a machine without a network the address is loopback. */

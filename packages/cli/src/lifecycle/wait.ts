@@ -1,17 +1,19 @@
 import { isConditionTrue, type Lease, type Node, resources } from '@wherry/api';
-import { type ApiClient, createClient, readConnection } from '@wherry/client';
+import { type ApiClient, createClient, readConnection, withTimeout } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { requestHealth } from '../daemons/health.ts';
+import { lastLogMessage } from '../daemons/logs.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
-import { lastLogMessage } from '../daemons/start.ts';
 import { stateOf } from '../host/process-identity.ts';
 import { isServer } from '../specs/specs.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 const POLL_MS = 40;
+/** The last attempt gets this long, so that its result is reported and not just its timeout. */
+const ATTEMPT_MS_MIN = 2_000;
 /** A TLS handshake costs as much as ten requests, and `up` sends some thirty requests at once. */
 const CONNECTIONS_MAX = 3;
 const API_MS_MAX = 30_000;
@@ -31,8 +33,8 @@ export async function waitForApi(context: Context, layout: ClusterLayout, client
   const isOfficial = observeDaemons(layout).some(({ record }) => record.spec.official !== undefined);
   const pace = isOfficial ? { msMax: OFFICIAL_MS_MAX, everyMs: 250 } : { msMax: API_MS_MAX };
   const wait: Wait = { context, layout, needed: isServer, ...pace, what: 'the API server' };
-  await waitUntil(wait, async () => {
-    const response = await client.raw({ method: 'GET', path: '/readyz', whole: true, signal: context.signal });
+  await waitUntil(wait, async (signal) => {
+    const response = await client.raw({ method: 'GET', path: '/readyz', whole: true, signal });
     return { done: response.status === 200, detail: '' };
   });
 }
@@ -42,8 +44,8 @@ export function waitForControllers(context: Context, layout: ClusterLayout): Pro
   const needed = ({ official }: DaemonSpec) => official !== undefined;
   const wait: Wait = { context, layout, needed, msMax: OFFICIAL_MS_MAX, everyMs: 250, what: 'kube-controller-manager' };
   return withAdminClient(layout, (client) =>
-    waitUntil(wait, async () => {
-      await client.get(resources.serviceaccounts, 'default', { namespace: 'default', signal: context.signal });
+    waitUntil(wait, async (signal) => {
+      await client.get(resources.serviceaccounts, 'default', { namespace: 'default', signal });
       return { done: true, detail: '' };
     }),
   );
@@ -56,10 +58,10 @@ export function retryUntilDone(
   context: Context,
   layout: ClusterLayout,
   what: string,
-  work: () => Promise<void>,
+  work: (signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
-  return waitUntil({ context, layout, needed: isServer, msMax: API_MS_MAX, everyMs: 500, what }, async () => {
-    await work();
+  return waitUntil({ context, layout, needed: isServer, msMax: API_MS_MAX, everyMs: 500, what }, async (signal) => {
+    await work(signal);
     return { done: true, detail: '' };
   });
 }
@@ -72,10 +74,9 @@ export async function waitForNodes(
   names: readonly string[],
   report: (detail: string) => void,
 ): Promise<readonly Node[]> {
-  const { signal } = context;
   let nodes: readonly Node[] = [];
   const wait: Wait = { context, layout, needed: () => true, msMax: NODES_MS_MAX, what: `nodes ${names.join(', ')}` };
-  await waitUntil(wait, async () => {
+  await waitUntil(wait, async (signal) => {
     const found = await client.list(resources.nodes, { signal });
     nodes = found.items.filter(({ metadata }) => names.includes(metadata.name));
     const ready = new Set(nodes.filter(isReady).map(({ metadata }) => metadata?.name));
@@ -170,17 +171,23 @@ interface Wait {
   readonly everyMs?: number;
 }
 
-/** Polls `check`. @throws Failure with the last detail on timeout, or when a needed daemon exits */
+/**
+ * Polls `check`, whose signal aborts at the time limit.
+ * @throws Failure with the last detail on timeout, or when a needed daemon exits
+ */
 export async function waitUntil(
   { context, layout, needed, msMax, what, everyMs = POLL_MS }: Wait,
-  check: () => Promise<{ readonly done: boolean; readonly detail: string }>,
+  check: (signal: AbortSignal) => Promise<{ readonly done: boolean; readonly detail: string }>,
 ): Promise<void> {
   const limitMs = waitLimitMs(context, msMax);
   const deadlineMs = context.clock.monotonicMs() + limitMs;
   let reason = 'no answer';
   for (;;) {
     try {
-      const { done, detail } = await check();
+      const leftMs = Math.max(ATTEMPT_MS_MIN, deadlineMs - context.clock.monotonicMs());
+      const { done, detail } = await withTimeout(context.clock, leftMs, (timeout) =>
+        check(AbortSignal.any([context.signal, timeout])),
+      );
       if (done) return;
       if (detail !== '') reason = detail;
     } catch (error) {
@@ -193,7 +200,7 @@ export async function waitUntil(
         throw new Failure(`${record.spec.name} ended: ${await lastLogMessage(layout, record.spec.name)}`);
       }
     }
-    if (context.clock.monotonicMs() > deadlineMs)
+    if (context.clock.monotonicMs() >= deadlineMs)
       throw new Failure(`Waited ${limitMs / 1000} s (--timeout) for ${what}: ${reason}`);
     await context.clock.sleep(everyMs, context.signal);
   }

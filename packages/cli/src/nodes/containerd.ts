@@ -8,8 +8,8 @@ import { architectureOf, contentLabel, type ImageSource, imageArchive } from '@w
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { requestProbe } from '../daemons/health.ts';
+import { lastLogMessage } from '../daemons/logs.ts';
 import { findDaemon } from '../daemons/records.ts';
-import { lastLogMessage } from '../daemons/start.ts';
 import { killProcess, waitForExit } from '../daemons/stop.ts';
 import { identify, signalProcess } from '../host/process-identity.ts';
 import { listProcesses } from '../host/process-list.ts';

@@ -16,10 +16,9 @@ export async function waitForPublishedAuthority(
   layout: ClusterLayout,
   inPods: boolean,
 ): Promise<void> {
-  const { signal } = context;
   const authority = readFileSync(join(layout.pki, 'ca.crt'), 'utf8');
   const wait = { context, layout, needed: () => true, msMax: PUBLISHED_MS_MAX, everyMs: 500, what: NAME };
-  const check = async (client: ApiClient) => {
+  const check = async (client: ApiClient, signal: AbortSignal) => {
     const namespace = await findStaleNamespace(client, authority, signal);
     if (namespace !== undefined) return { done: false, detail: `namespace ${namespace} has an outdated one` };
     if (!inPods) return { done: true, detail: '' };
@@ -27,7 +26,7 @@ export async function waitForPublishedAuthority(
     const stale = items.find((pod) => hasStaleAuthority(layout, pod, authority))?.metadata;
     return { done: stale === undefined, detail: `pod ${stale?.namespace}/${stale?.name} has an outdated one` };
   };
-  await withAdminClient(layout, (client) => waitUntil(wait, () => check(client)));
+  await withAdminClient(layout, (client) => waitUntil(wait, (signal) => check(client, signal)));
 }
 
 async function findStaleNamespace(

@@ -1,0 +1,35 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { clusterLayout } from '../state/layout.ts';
+import { lastLogMessage, lastWarning, logPath } from './logs.ts';
+
+function withLog(text) {
+  const home = mkdtempSync(join(tmpdir(), 'last-log-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const layout = clusterLayout(home, 'a');
+  mkdirSync(layout.logs, { recursive: true });
+  writeFileSync(logPath(layout, 'store-1'), text);
+  return layout;
+}
+
+test.each([
+  ['{"level":30,"msg":"leader changed"}', 'it logged no error; last message: leader changed'],
+  ['{"level":50,"msg":"cannot start","err":{"message":"EADDRINUSE"}}', 'cannot start: EADDRINUSE'],
+  ['unknown flag --x', 'unknown flag --x'],
+  ['kubelet: unrecognized feature gate: A\nSee kubelet --help', 'kubelet: unrecognized feature gate: A'],
+])('the last log line %s is reported as "%s"', async (line, message) => {
+  const layout = withLog(`earlier\n${line}\n`);
+  expect(await lastLogMessage(layout, 'store-1')).toBe(`${message} (see ${logPath(layout, 'store-1')})`);
+});
+
+test.each([
+  [
+    ['{"level":50,"msg":"old"}', '{"level":40,"msg":"watch failed","reason":"refused"}', '{"level":30,"msg":"idle"}'],
+    'watch failed: refused',
+  ],
+  [['{"level":30,"msg":"idle"}', 'null', 'not a record'], undefined],
+])('the last warning of %j is %j', async (lines, warning) => {
+  expect(await lastWarning(withLog(lines.join('\n')), 'store-1')).toBe(warning);
+});

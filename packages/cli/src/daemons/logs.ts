@@ -1,0 +1,74 @@
+import { open, rename, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { hasCode } from '@wherry/kubectl/failure';
+import type { ClusterLayout } from '../state/layout.ts';
+
+/** A larger log is rotated when its daemon starts; one older log is kept. */
+const LOG_BYTES_MAX = 64 << 20;
+const TAIL_BYTES = 8192;
+/** As in pino. */
+const WARNING_LEVEL = 40;
+const ERROR_LEVEL = 50;
+
+export function logPath(layout: ClusterLayout, daemon: string): string {
+  return join(layout.logs, `${daemon}.jsonl`);
+}
+
+export async function rotateLargeLog(path: string): Promise<void> {
+  try {
+    if ((await stat(path)).size > LOG_BYTES_MAX) await rename(path, `${path}.1`);
+  } catch (error) {
+    if (!hasCode(error, 'ENOENT')) throw error;
+  }
+}
+
+/** The last message in a daemon's log, with the log's path. */
+export async function lastLogMessage(layout: ClusterLayout, daemon: string): Promise<string> {
+  const path = logPath(layout, daemon);
+  // After an invalid flag or field, the reason is the line before the hint.
+  const line = (await lastLines(path)).findLast((each) => !/^See \S+ --help$/.test(each)) ?? '';
+  if (line === '') return `it wrote nothing to ${path}`;
+  const { level = ERROR_LEVEL, message } = parseLine(line);
+  // The last message of a daemon that was killed is not the reason.
+  return `${level < ERROR_LEVEL ? 'it logged no error; last message: ' : ''}${message} (see ${path})`;
+}
+
+/** The last warning or error near the end of the log of one of Wherry's daemons. */
+export async function lastWarning(layout: ClusterLayout, daemon: string): Promise<string | undefined> {
+  const records = (await lastLines(logPath(layout, daemon))).map(parseLine);
+  return records.findLast(({ level = 0 }) => level >= WARNING_LEVEL)?.message;
+}
+
+async function lastLines(path: string): Promise<readonly string[]> {
+  const file = await open(path, 'r');
+  try {
+    const { size } = await file.stat();
+    const length = Math.min(size, TAIL_BYTES);
+    const { buffer } = await file.read(Buffer.alloc(length), 0, length, size - length);
+    return buffer.toString('utf8').trim().split('\n');
+  } finally {
+    await file.close();
+  }
+}
+
+interface LogRecord {
+  readonly level?: unknown;
+  readonly msg?: string;
+  /** Kubernetes' programs log an error as the string `err`, and etcd as `error`. */
+  readonly err?: string | { readonly message?: string };
+  readonly error?: string;
+  readonly reason?: string;
+}
+
+/** A line that is not a log record, such as the end of a stack trace, is its own message. Only pino's have a level. */
+function parseLine(line: string): { readonly level?: number; readonly message: string } {
+  try {
+    const { level, msg, err, error, reason }: LogRecord = JSON.parse(line) ?? {};
+    const parts = [msg, typeof err === 'object' ? err?.message : (err ?? error ?? reason)];
+    const message = parts.filter((text) => text !== undefined).join(': ') || line;
+    return typeof level === 'number' ? { level, message } : { message };
+  } catch (error) {
+    if (error instanceof SyntaxError) return { message: line };
+    throw error;
+  }
+}
