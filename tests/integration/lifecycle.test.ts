@@ -151,7 +151,10 @@ describe('a control plane without nodes', () => {
 
   test.skipIf(onEtcd)("a first up that fails shows the daemons' last warnings, and leaves nothing", async () => {
     const other = new Cluster({ name: 'failing', nodes: 0, port: 17447 });
-    onTestFinished(() => rmSync(other.home, { recursive: true, force: true }));
+    onTestFinished(async () => {
+      await other.down();
+      rmSync(other.home, { recursive: true, force: true });
+    });
     const flags = ['--nodes', '0', '--port', '17447', '--kube-scheduler-arg', 'tls-cert-file=/nowhere'];
     const { code, stderr } = await other.wherry(['up', '--name', 'failing', ...flags]);
     expect([code, stderr]).toEqual([1, expect.stringMatching(/last warning of scheduler-1: .*\/nowhere/)]);

@@ -154,6 +154,18 @@ describe('time in which heartbeats cannot reach the controller', () => {
     expect(markedNodes()).toEqual(['PATCH nodes/status a']);
   });
 
+  it('does not count for a node that changes while the read of a Lease hangs', async () => {
+    const { send } = world;
+    world.send = async (request) => {
+      if (request.path.includes(`${namespace}/leases/`)) await world.clock.sleep(600_000, request.signal);
+      return send(request);
+    };
+    await renewLeases(120);
+    await world.client.patch(resources.nodes, 'a', { metadata: { labels: { changed: 'yes' } } });
+    await renewLeases(5);
+    expect(markedNodes()).toEqual([]);
+  });
+
   it('does not count while the watch of Leases is down', async () => {
     const { send } = world;
     world.send = async (request) => {
@@ -166,6 +178,13 @@ describe('time in which heartbeats cannot reach the controller', () => {
     world.send = send;
     await renewLeases(70, 'b');
     expect(markedNodes()).toEqual(['PATCH nodes/status a']);
+  });
+
+  it('is judged by the late node that was heard last, because the Lease of a dead one is never stale', async () => {
+    await renewLeases(10, 'b');
+    const before = world.api.reads.length;
+    await renewLeases(35);
+    expect(world.api.reads.slice(before).map((path) => path.split('/').at(-1))).toEqual(['a', 'a', 'b', 'b', 'b']);
   });
 
   it('is measured with one read in each period, and only while a node is late', async () => {
