@@ -88,8 +88,14 @@ export class PodCgroups {
   }
 
   async resize(name: string, limits: CgroupLimits): Promise<void> {
-    await this.#limit(name, roundedQuota(limits, this.quotaStepMicros));
+    await this.limit(name, roundedQuota(limits, this.quotaStepMicros));
     await this.#updateBurstableShares();
+  }
+
+  /** Changes the limits of a cgroup that exists. */
+  async limit(name: string, limits: CgroupUpdate): Promise<void> {
+    await this.#options.slices?.limit(name, limits);
+    await this.#write(name, limits);
   }
 
   /** @returns undefined when the cgroup does not exist */
@@ -187,7 +193,7 @@ export class PodCgroups {
     const cpuShares = sharesWithin(shares.reduce((sum, value) => sum + value, 0));
     if (cpuShares === this.#burstableShares) return;
     this.#burstableShares = cpuShares;
-    await this.#limit(name, { cpuShares });
+    await this.limit(name, { cpuShares });
   }
 
   async #make(group: string, limits: CgroupUpdate): Promise<void> {
@@ -197,11 +203,6 @@ export class PodCgroups {
     const folder = names.folder(name);
     if (this.#version === 2) await this.#delegate(folder);
     for (const root of new Set(this.#roots.values())) mkdirSync(join(root, folder), { recursive: true });
-    await this.#write(name, limits);
-  }
-
-  async #limit(name: string, limits: CgroupUpdate): Promise<void> {
-    await this.#options.slices?.limit(name, limits);
     await this.#write(name, limits);
   }
 

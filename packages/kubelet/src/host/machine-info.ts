@@ -24,7 +24,7 @@ export function goArchitecture(): string {
 
 export async function hostCapacity(directory: string): Promise<HostCapacity> {
   const disk = await statfs(directory);
-  return { cpuMillis: cpus().length * 1000, memoryBytes: totalmem(), diskBytes: disk.blocks * disk.bsize };
+  return { cpuMillis: machineCpuMillis(), memoryBytes: totalmem(), diskBytes: disk.blocks * disk.bsize };
 }
 
 export async function systemInfo(runtimeVersion: string): Promise<NodeSystemInfo> {
@@ -79,3 +79,5 @@ export async function measureHost(directory: string): Promise<HostUsage> {
     processesMax: Number(pidMax),
   };
 }
+
+export const machineCpuMillis = (): number => cpus().length * 1000;

@@ -1,11 +1,9 @@
 // Connects to a CRI runtime and sets up the node's cgroups. Loaded only when needed, since it brings grpc-js.
 import { readFileSync } from 'node:fs';
 import { messageOf } from '@wherry/formats';
-import { pageBytes } from '../../cgroups/cgroup-files.ts';
-import { folderNames, sliceNames } from '../../cgroups/plan/cgroup-names.ts';
+import { prepareNodeCgroups } from '../../cgroups/node-cgroups.ts';
 import { cgroupMounts } from '../../cgroups/plan/resource-usage.ts';
-import { cgroupVersion, PodCgroups } from '../../cgroups/pod-cgroups.ts';
-import { Slices } from '../../cgroups/systemd-slices.ts';
+import { cgroupVersion } from '../../cgroups/pod-cgroups.ts';
 import { runCommand } from '../../host/commands.ts';
 import type { ConnectOptions } from '../docker/connect.ts';
 import { CriClient, unlessUnimplemented } from './cri-client.ts';
@@ -32,21 +30,19 @@ export async function connectCri(options: CriOptions): Promise<CriRuntime> {
     const driver = (await client.call('RuntimeConfig').catch(unlessUnimplemented))?.linux?.value;
     const isSystemd = driver === undefined ? options.cgroupDriver === 'systemd' : driver === SYSTEMD;
     const mounts = cgroupMounts(readFileSync('/proc/self/mountinfo', 'utf8'));
-    // Virtual nodes share a machine, so each gets its own subtree.
-    const own = nodeContainer === undefined ? [] : ['wherry', owner.cluster, owner.node];
-    let groups: PodCgroups | undefined;
-    try {
-      const names = isSystemd ? sliceNames(own) : folderNames(['', ...own].join('/'));
-      const slices = isSystemd ? new Slices(runCommand, cgroupVersion(mounts)) : undefined;
-      groups = new PodCgroups({ mounts, names, slices, podPidsMax, node: options.podLimits, pageBytes: pageBytes() });
-      await groups.prepare();
-    } catch (error) {
-      groups = undefined;
-      logger.warn(
-        { why: messageOf(error) },
-        'pods get no cgroups of their own: pod limits apply to each container separately',
-      );
-    }
+    const groups = await prepareNodeCgroups({
+      mounts,
+      podPidsMax,
+      node: options.podLimits,
+      isSystemd,
+      ancestors: [],
+      virtualNode: nodeContainer === undefined ? undefined : owner,
+      run: runCommand,
+    }).catch((error: unknown) => {
+      const why = messageOf(error);
+      logger.warn({ why }, 'pods get no cgroups of their own: pod limits apply to each container separately');
+      return undefined;
+    });
     const runtime = new CriRuntime({
       ...options,
       client,

@@ -5,12 +5,10 @@ import type { Logger } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';
-import { pageBytes } from '../../cgroups/cgroup-files.ts';
-import { folderNames, sliceNames } from '../../cgroups/plan/cgroup-names.ts';
+import { prepareNodeCgroups } from '../../cgroups/node-cgroups.ts';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
 import { type CgroupMount, cgroupMounts, cgroupPaths } from '../../cgroups/plan/resource-usage.ts';
-import { cgroupVersion, PodCgroups } from '../../cgroups/pod-cgroups.ts';
-import { Slices } from '../../cgroups/systemd-slices.ts';
+import type { PodCgroups } from '../../cgroups/pod-cgroups.ts';
 import type { RunCommand } from '../../host/commands.ts';
 import type { NodeSettings } from './create-options.ts';
 import { statusOf } from './errors.ts';
@@ -35,28 +33,16 @@ export async function setUpPodCgroups(
     const mounts = cgroupMounts(readFileSync('/proc/self/mountinfo', 'utf8'));
     const engineParent = await findEngineParent(docker, settings, mounts);
     const top = engineParent === defaultParent ? '' : engineParent;
-    // Virtual nodes share a machine, so each gets its own subtree.
-    const own = anchor === undefined ? [] : ['wherry', owner.cluster, owner.node];
     const isSystemd = driver === 'systemd';
-    const names = isSystemd
-      ? sliceNames([...partsOfSlice(top), ...own])
-      : folderNames([top === '/' ? '' : top, ...own].join('/'));
-    const slices = isSystemd ? new Slices(run, cgroupVersion(mounts)) : undefined;
-    const groups = new PodCgroups({ mounts, names, slices, podPidsMax, node, pageBytes: pageBytes() });
-    await groups.prepare();
-    return groups;
+    // The slice `/a.slice/a-b.slice` is `b` below `a`.
+    const ancestors = (isSystemd ? basename(top, '.slice').split('-') : top.split('/')).filter((part) => part !== '');
+    const virtualNode = anchor === undefined ? undefined : owner;
+    return await prepareNodeCgroups({ mounts, podPidsMax, node, isSystemd, ancestors, virtualNode, run });
   } catch (error) {
     const why = messageOf(error);
     logger.warn({ why }, 'pods get no cgroups of their own: pod limits apply to each container separately');
     return undefined;
   }
-}
-
-/** `/a.slice/a-b.slice` is `a`, `b`. */
-function partsOfSlice(path: string): readonly string[] {
-  return basename(path, '.slice')
-    .split('-')
-    .filter((part) => part !== '');
 }
 
 /** The parent cgroup of the engine's containers, read from a virtual node's anchor or from a temporary container. */
