@@ -1,7 +1,7 @@
 import type { Clock } from '@wherry/daemon';
 import type { Storage } from '../storage/storage.ts';
 
-/** How long a success is cached: a balancer probes four times a second, and each check is a quorum read. */
+/** How long a success is cached: a balancer probes up to four times a second, and each check is a quorum read. */
 const SUCCESS_TTL_MS = 1_000;
 
 /** Whether the store answers consistent reads. */

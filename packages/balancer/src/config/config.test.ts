@@ -5,17 +5,21 @@ import { flags, readConfig } from './config.ts';
 const read = (...argv: string[]) => readConfig(parseFlags(flags, ['--backend-ca-file=ca.crt', ...argv]));
 
 describe('readConfig', () => {
-  it('accepts several addresses, and applies defaults', () => {
+  it('accepts several addresses', () => {
     const config = read('--listen=0.0.0.0:6443', '--listen=[::]:6443', '--backend=a:1', '--backend=b:1');
     expect(config.listen.map(({ text }) => text)).toEqual(['0.0.0.0:6443', '[::]:6443']);
     expect(config.backends.map(({ text }) => text)).toEqual(['a:1', 'b:1']);
-    expect(config.check).toEqual({ intervalMs: 250, timeoutMs: 650 });
-    expect(config.thresholds).toEqual({ healthy: 2, unhealthy: 2 });
   });
 
-  it('detects a dead or paused backend within a second by default', () => {
-    const { intervalMs, timeoutMs } = read('--listen=a:1', '--backend=b:1').check;
-    expect(intervalMs + timeoutMs).toBeLessThan(1000);
+  it('has the defaults of HAProxy as configured in kubernetes/kubeadm, docs/ha-considerations.md', () => {
+    expect(parseFlags(flags, ['--listen=a:1', '--backend=b:1'])).toMatchObject({
+      'health-check-timeout': 10_000, // timeout check
+      'connect-timeout': 5_000, // timeout connect
+      // The guide leaves these to HAProxy: DEF_CHKINTR, DEF_FALLTIME and DEF_RISETIME in its defaults.h.
+      'health-check-interval': 2_000,
+      'unhealthy-threshold': 3,
+      'healthy-threshold': 2,
+    });
   });
 
   it('reports all problems at once', () => {

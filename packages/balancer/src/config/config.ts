@@ -9,6 +9,10 @@ const SHUTDOWN_GRACE_MS_MAX = 9_000;
 const CHECK_TIMEOUT_MS_MIN = 20;
 const CHECK_INTERVAL_MS_MIN = 10;
 
+/**
+ * The timeouts are those of the haproxy.cfg in kubernetes/kubeadm, docs/ha-considerations.md. The interval and the
+ * thresholds are HAProxy's defaults for `inter`, `fall` and `rise`, which that file leaves unset.
+ */
 export const flags = {
   listen: { kind: 'list', help: 'HOST:PORT to accept clients on; may be repeated' },
   backend: { kind: 'list', help: `HOST:PORT of an API server; repeated for each, at most ${BACKENDS_MAX}` },
@@ -41,18 +45,22 @@ export const flags = {
     default: '/livez',
     help: 'path requested when the readiness check is slow, to distinguish an unready backend from a dead one',
   },
-  'health-check-interval': { kind: 'duration', default: 250, help: 'interval between the checks of a backend' },
+  'health-check-interval': {
+    kind: 'duration',
+    default: 2_000,
+    help: 'interval between the checks of a ready backend; at most 250ms after a failed check',
+  },
   'health-check-timeout': {
     kind: 'duration',
-    default: 650,
-    help: 'a backend that does not respond within this time is down',
+    default: 10_000,
+    help: 'a check without a response within this time has failed',
   },
   'unhealthy-threshold': {
     kind: 'integer',
-    default: 2,
+    default: 3,
     min: 1,
     max: 100,
-    help: 'consecutive failed checks that change the state of a backend',
+    help: 'consecutive failed checks that change the state of a backend; a refused connection does so at once',
   },
   'healthy-threshold': {
     kind: 'integer',
@@ -78,7 +86,11 @@ export const flags = {
     max: 1_000_000,
     help: 'maximum number of client connections',
   },
-  'connect-timeout': { kind: 'duration', default: 2_000, help: 'timeout for connecting to a backend' },
+  'connect-timeout': {
+    kind: 'duration',
+    default: 5_000,
+    help: 'timeout for connecting to a backend, if there is another to try',
+  },
   'tcp-keepalive': { kind: 'duration', default: 30_000, help: 'idle time before the first TCP keepalive probe' },
   'shutdown-grace-period': {
     kind: 'duration',

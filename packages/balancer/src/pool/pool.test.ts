@@ -34,14 +34,18 @@ test('clients of an unresponsive backend are sent to another', () => {
   expect(ended()).toEqual([true, false]);
 });
 
-test('when all backends are unresponsive, clients keep their connections until one responds', () => {
+test.each([
+  silent,
+  { kind: 'refused', why: 'nobody listens' } as const,
+])('the last backend keeps its clients when it times out and the other is $kind', (other) => {
   const { pool, backends, ended } = world();
-  pool.observe(backends[0], { kind: 'unready', why: 'slow' });
-  pool.observe(backends[1], silent);
-  expect(ended()).toEqual([false, true]);
+  pool.observe(backends[1], other);
   pool.observe(backends[0], silent);
   expect(ended()).toEqual([false, true]);
+  expect(pool.choose(new Set())).toBe(backends[0]);
+  expect(pool.problem).toContain('127.0.0.1:1 is unready: no answer');
   pool.observe(backends[1], { kind: 'ready' });
+  pool.observe(backends[0], silent);
   expect(ended()).toEqual([true, true]);
 });
 

@@ -24,8 +24,8 @@ export interface Backend {
   readonly address: HostPort;
   readonly streams: Set<PooledStream>;
   health: BackendHealth;
-  /** Whether it is down because of a timeout, in which case it may only be slow. */
-  silent: boolean;
+  /** Whether it responded to its latest check. */
+  responds: boolean;
 }
 
 export interface PoolOptions {
@@ -49,7 +49,7 @@ export class Pool {
       address,
       streams: new Set(),
       health: unknownHealth,
-      silent: false,
+      responds: false,
     }));
     for (const { address } of this.backends) {
       options.metrics.up.set({ backend: address.text }, 0);
@@ -82,32 +82,22 @@ export class Pool {
   }
 
   observe(backend: Backend, result: CheckResult): void {
-    const { thresholds, logger, metrics } = this.#options;
+    const { thresholds, endStreamsWhenDown, logger, metrics } = this.#options;
     const before = backend.health.state;
-    backend.health = nextHealth(backend.health, result, thresholds);
+    backend.responds = result.kind === 'ready' || result.kind === 'unready';
+    // It may only be slow, and its clients have no better backend: reconnecting would add to the load.
+    const isKept = result.kind === 'silent' && before !== 'down' && !this.#anyResponds();
+    backend.health = nextHealth(backend.health, isKept ? { ...result, kind: 'unready' } : result, thresholds);
     const { state, why } = backend.health;
     if (state === before) return;
     metrics.up.set({ backend: backend.address.text }, state === 'ready' ? 1 : 0);
     const fields = { backend: backend.address.text, from: before, to: state, streams: backend.streams.size };
     if (state === 'ready') logger.info(fields, 'backend is ready');
     else logger.warn({ ...fields, why }, `backend is ${state}`);
-    if (state === 'down') {
-      backend.silent = result.kind === 'silent';
-      this.#evictStreams(backend);
-    } else {
-      // Connections that were kept on a timed-out backend can move to this one now.
-      for (const other of this.backends)
-        if (other !== backend && other.health.state === 'down') this.#evictStreams(other);
-    }
+    if (state === 'down') for (const stream of [...backend.streams]) stream.backendDied(endStreamsWhenDown);
   }
 
-  /**
-   * Moves clients off a backend that is down. If all backends timed out, the machine is probably overloaded.
-   * Connections are kept then, because reconnecting would add to the load.
-   */
-  #evictStreams(backend: Backend): void {
-    const hasAlternative = this.backends.some(({ health }) => health.state === 'ready' || health.state === 'unready');
-    const end = this.#options.endStreamsWhenDown && (!backend.silent || hasAlternative);
-    for (const stream of [...backend.streams]) stream.backendDied(end);
+  #anyResponds(): boolean {
+    return this.backends.some(({ responds, health }) => responds && health.state !== 'down');
   }
 }

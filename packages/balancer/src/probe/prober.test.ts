@@ -11,6 +11,7 @@ it('checks at its interval, and sooner after a suspected failure, but with a min
     name: 'b',
     clock,
     intervalMs: 250,
+    isHealthy: () => true,
     check: async () => {
       starts.push(clock.now());
       await clock.sleep(10);

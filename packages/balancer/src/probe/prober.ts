@@ -3,11 +3,15 @@ import type { CheckResult } from '../health/backend-health.ts';
 
 /** The least time between the starts of two checks, however often `suspect` is called. */
 const INTERVAL_MS_MIN = 50;
+/** As HAProxy's `fastinter` and `downinter`. A backend that starts is used soon, however long the usual interval is. */
+const UNHEALTHY_INTERVAL_MS_MAX = 250;
 
 export interface ProberOptions {
   readonly name: string;
   readonly clock: Clock;
   readonly intervalMs: number;
+  /** Whether the backend is ready and passed its latest check. */
+  readonly isHealthy: () => boolean;
   readonly check: (signal: AbortSignal) => Promise<CheckResult>;
   readonly onResult: (result: CheckResult) => void;
 }
@@ -49,8 +53,9 @@ export class Prober {
   }
 
   #remainingMs(): number {
-    const { clock, intervalMs } = this.#options;
-    const gapMs = this.#suspected ? Math.min(INTERVAL_MS_MIN, intervalMs) : intervalMs;
+    const { clock, intervalMs, isHealthy } = this.#options;
+    const usualMs = isHealthy() ? intervalMs : Math.min(UNHEALTHY_INTERVAL_MS_MAX, intervalMs);
+    const gapMs = this.#suspected ? Math.min(INTERVAL_MS_MIN, usualMs) : usualMs;
     return Math.max(0, this.#startedMs + gapMs - clock.monotonicMs());
   }
 

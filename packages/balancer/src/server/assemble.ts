@@ -55,6 +55,7 @@ export function assemble(
       name: backend.address.text,
       clock,
       intervalMs,
+      isHealthy: () => backend.health.state === 'ready' && backend.health.run === undefined,
       check: (signal) => check(options, signal),
       onResult: (result) => pool.observe(backend, result),
     });

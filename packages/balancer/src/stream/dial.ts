@@ -7,7 +7,8 @@ import { socketOptions } from './relay.ts';
 export interface DialOptions {
   readonly address: HostPort;
   readonly clock: Clock;
-  readonly timeoutMs: number;
+  /** Undefined leaves the timeout to the kernel. */
+  readonly timeoutMs: number | undefined;
   readonly keepAliveMs: number;
 }
 
@@ -23,7 +24,7 @@ export function dial(options: DialOptions, onEnd: (dialed: Dialed) => void): () 
   const { address, clock, timeoutMs, keepAliveMs } = options;
   const socket = connect({ host: address.host, port: address.port, ...socketOptions(keepAliveMs) });
   const release = () => {
-    timer.cancel();
+    timer?.cancel();
     socket.off('connect', onConnect);
     socket.off('error', onError);
   };
@@ -42,7 +43,10 @@ export function dial(options: DialOptions, onEnd: (dialed: Dialed) => void): () 
     onEnd({ kind: 'connected', socket });
   };
   const onError = (error: Error & { readonly code?: string }) => fail(error.code ?? 'unknown', error.message);
-  const timer = setDeadline(clock, timeoutMs, () => fail('ETIMEDOUT', `no connection within ${timeoutMs} ms`));
+  const timer =
+    timeoutMs === undefined
+      ? undefined
+      : setDeadline(clock, timeoutMs, () => fail('ETIMEDOUT', `no connection within ${timeoutMs} ms`));
   socket.once('connect', onConnect);
   socket.once('error', onError);
   return abandon;

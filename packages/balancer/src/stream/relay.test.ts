@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { createMetrics, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { createMetrics, seededRandom, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createBalancerMetrics } from '../pool/balancer-metrics.ts';
 import { Pool } from '../pool/pool.ts';
@@ -9,6 +9,7 @@ import { Balancer } from '../server/balancer.ts';
 /** A plain TCP backend behind a balancer, to test how data and closes are relayed. */
 describe('a relayed connection', () => {
   let target: Server;
+  let clock: VirtualClock;
   let pool: Pool;
   let balancer: Balancer;
   let arrivals: Socket[];
@@ -16,6 +17,7 @@ describe('a relayed connection', () => {
   const clients: Socket[] = [];
 
   beforeEach(async () => {
+    clock = new VirtualClock(0);
     arrivals = [];
     suspected = [];
     target = createServer({ allowHalfOpen: true }, (socket) => {
@@ -39,7 +41,7 @@ describe('a relayed connection', () => {
     balancer = new Balancer({
       listen: [{ host: '127.0.0.1', port: 0, text: '127.0.0.1:0' }],
       pool,
-      clock: systemClock,
+      clock,
       logger: silentLogger,
       metrics,
       connectionsMax: 3,
@@ -51,7 +53,7 @@ describe('a relayed connection', () => {
   });
   afterEach(async () => {
     for (const socket of [...clients.splice(0), ...arrivals]) socket.destroy();
-    await balancer.close(0);
+    await Promise.all([balancer.close(0), clock.advance(0)]);
     await new Promise((resolve) => target.close(resolve));
   });
 
@@ -139,7 +141,7 @@ describe('a relayed connection', () => {
       received += data.length;
     });
     client.resume();
-    await expect.poll(() => received, { timeout: 10_000 }).toBeGreaterThan((total - 2) << 20);
+    await expect.poll(() => received).toBeGreaterThan((total - 2) << 20);
   });
 
   it('is refused only beyond the connection limit', async () => {
@@ -170,11 +172,13 @@ describe('a relayed connection', () => {
     const [port = 0] = balancer.ports;
     const closed = balancer.close(300);
     const end = ending(client);
+    await clock.advance(299);
     server.write('more');
     const [data] = await once(client, 'data');
     expect(String(data)).toBe('more');
     const late = connect(port, '127.0.0.1');
     expect(await ending(late)).toBe('ECONNREFUSED');
+    await clock.advance(1);
     await closed;
     expect(await end).toBe('ECONNRESET');
   });

@@ -31,6 +31,8 @@ type Phase =
 export class Stream implements PooledStream {
   readonly #options: StreamOptions;
   readonly #tried = new Set<Backend>();
+  /** Backends that exceeded the connect timeout. They are tried again when no other is left. */
+  readonly #slow: Backend[] = [];
   #phase: Phase = { kind: 'new' };
   /** The bytes to replay, because the backends that received them did not respond. */
   #greeting: Buffer = Buffer.alloc(0);
@@ -72,7 +74,7 @@ export class Stream implements PooledStream {
 
   #dialNext(): void {
     const { pool, client, clock, metrics, connectTimeoutMs, keepAliveMs } = this.#options;
-    const backend = pool.choose(this.#tried);
+    const backend = pool.choose(this.#tried) ?? this.#slow.splice(0).find(({ health }) => health.state !== 'down');
     if (backend === undefined) {
       this.#phase = { kind: 'new' };
       metrics.refused.inc({ reason: 'no-backend' });
@@ -80,8 +82,12 @@ export class Stream implements PooledStream {
       return;
     }
     this.#tried.add(backend);
-    const settings = { address: backend.address, clock, timeoutMs: connectTimeoutMs, keepAliveMs };
-    const cancel = dial(settings, (dialed) => this.#dialed(backend, dialed));
+    const isLast = pool.choose(this.#tried) === undefined;
+    const settings = { address: backend.address, clock, timeoutMs: isLast ? undefined : connectTimeoutMs, keepAliveMs };
+    const cancel = dial(settings, (dialed) => {
+      if (!isLast && dialed.kind === 'failed' && dialed.code === 'ETIMEDOUT') this.#slow.push(backend);
+      this.#dialed(backend, dialed);
+    });
     this.#phase = { kind: 'dialing', backend, cancel };
     pool.join(backend, this);
   }
@@ -97,7 +103,7 @@ export class Stream implements PooledStream {
     logger.debug({ backend: backend.address.text, code }, 'cannot connect to a backend');
     this.#leave(backend);
     if (code === 'ECONNREFUSED') pool.observe(backend, { kind: 'refused', why: message });
-    else onSuspicion(backend);
+    onSuspicion(backend);
     this.#dialNext();
   }
 

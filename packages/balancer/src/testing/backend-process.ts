@@ -6,8 +6,6 @@ import { systemClock } from '@wherry/daemon';
 
 /** The interval between the chunks of an endless response. */
 const CHUNK_MS = 20;
-/** The delay of a slow /readyz, which is still below the balancer's timeouts. */
-const SLOW_MS = 180;
 
 export interface BackendSettings {
   readonly name: string;
@@ -22,7 +20,7 @@ export type BackendOrder = { readonly kind: 'start'; readonly settings: BackendS
 /** How /readyz responds. `hang` never does, like a server that waits for its store. */
 export interface BackendBehaviour {
   readonly kind: 'behave';
-  readonly readyz: 'ok' | 'slow' | 'fail' | 'hang';
+  readonly readyz: 'ok' | 'fail' | 'hang';
 }
 
 let readyz: BackendBehaviour['readyz'] = 'ok';
@@ -44,7 +42,6 @@ function start({ name, port, cert, key, ca }: BackendSettings): void {
         return;
       case '/readyz':
         if (readyz === 'ok') response.end('ok');
-        else if (readyz === 'slow') systemClock.setTimer(SLOW_MS, () => response.end('ok'));
         else if (readyz === 'fail')
           response.writeHead(500).end('[+]ping ok\n[-]etcd failed: no leader\nreadyz failed\n');
         return;
@@ -63,6 +60,8 @@ function start({ name, port, cert, key, ca }: BackendSettings): void {
       }
     }
   });
+  // A closed connection would start a check at a time that the test did not choose.
+  server.keepAliveTimeout = 0;
   server.on('clientError', (_error, socket) => {
     if (socket instanceof Socket) socket.destroy();
   });

@@ -54,6 +54,12 @@ export function publisherSpecs(config: ClusterConfig): readonly DaemonSpec[] {
         ...backends.map((address) => `--backend=${address}:${target}`),
         // Check the proxy's health port, as a cloud load balancer does; checking the NodePort would reach the pods.
         `--health-check-tcp-port=${isNodePort ? PROXY_HEALTH_PORT : target}`,
+        // The kernel answers these checks however busy a daemon is, and a failed one ends no connection. So they can
+        // be short, and new clients avoid a dead node within a second.
+        '--health-check-interval=250ms',
+        '--health-check-timeout=650ms',
+        '--connect-timeout=2s',
+        '--unhealthy-threshold=1',
         '--healthy-threshold=1',
         '--end-streams-when-down=false',
         `--healthz-bind-address=${LOOPBACK}:${health}`,

@@ -171,18 +171,11 @@ function storeFlags({ servers, ...others }: ExternalEtcd): readonly string[] {
   ];
 }
 
-/**
- * From so many hollow nodes on, an API server is often busy for longer than the balancer's 650 ms: with 1,000 nodes on
- * two cores the balancer reset the connections of a working server 7 times in 45 s.
- */
-const MANY_NODES = 100;
-
 function balancer(config: ClusterConfig, layout: ClusterLayout, servers: readonly string[]): DaemonSpec {
   const { ports } = config;
   const authority = join(layout.pki, 'ca.crt');
   const client = healthClient(config, layout);
   const gateway = nodeNetwork(config)?.gateway;
-  const isLarge = (config.hollowNodes ?? 0) >= MANY_NODES;
   return {
     name: 'balancer',
     kind: 'balancer',
@@ -194,7 +187,6 @@ function balancer(config: ClusterConfig, layout: ClusterLayout, servers: readonl
       ...servers.map((address) => `--backend=${address}:${ports.balanced}`),
       `--backend-ca-file=${authority}`,
       ...(client ? [`--health-check-cert-file=${client.cert}`, `--health-check-key-file=${client.key}`] : []),
-      ...(isLarge ? timings[config.profile].largeClusterBalancer : []),
       `--healthz-bind-address=${LOOPBACK}:${ports.balancerHealth}`,
     ],
     files: [authority, ...(client ? [client.cert] : [])],

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type ClusterConfig, defaultPorts } from '../state/config.ts';
+import { changeExtraFlags } from '../state/extra-flags.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { clusterCertificates } from './certificates.ts';
 import { surplusNodes } from './hollow-nodes.ts';
@@ -265,13 +266,16 @@ describe('a replicated control plane', () => {
   });
 
   test.each([
-    ['upstream', 1_000, ['5s']],
-    ['upstream', 2, []],
-    ['fast', 1_000, []],
-  ] as const)('the balancer’s timeout with the profile %s and %i hollow nodes is %j', (profile, hollowNodes, timeout) => {
-    const ports = { ...several.ports, hollowProcess: 2500 };
-    const balancer = specsOf({ ...several, ports, profile, hollowNodes }).find(({ kind }) => kind === 'balancer');
-    expect(flag('health-check-timeout', balancer?.flags ?? [])).toEqual(timeout);
+    'upstream',
+    'fast',
+  ] as const)('only --balancer-arg sets the balancer’s timers in the profile %s', (profile) => {
+    const large = { ...several, ports: { ...several.ports, hollowProcess: 2500 }, profile, hollowNodes: 1_000 };
+    const timers = (balancerArg) =>
+      specsOf({ ...large, extraFlags: changeExtraFlags(undefined, { balancerArg }) })
+        .find(({ kind }) => kind === 'balancer')
+        ?.flags.filter((text) => /interval|timeout|threshold/.test(text));
+    expect(timers([])).toEqual([]);
+    expect(timers(['health-check-timeout=1s'])).toEqual(['--health-check-timeout=1s']);
   });
 
   test.each([

@@ -8,8 +8,6 @@ export interface Timings {
   readonly controllerManager: readonly string[];
   readonly kubelet: readonly string[];
   readonly hollowNodes: readonly string[];
-  /** For the balancer of a cluster with many nodes. A leader must still have time to renew its Lease elsewhere. */
-  readonly largeClusterBalancer: readonly string[];
   readonly metricsServer: readonly string[];
   readonly verticalPodAutoscaler: readonly string[];
 }
@@ -27,7 +25,6 @@ export const timings: Readonly<Record<Profile, Timings>> = {
     controllerManager: [],
     kubelet: [],
     hollowNodes: [],
-    largeClusterBalancer: ['--health-check-timeout=5s'],
     metricsServer: [],
     verticalPodAutoscaler: [],
   },
@@ -48,7 +45,6 @@ export const timings: Readonly<Record<Profile, Timings>> = {
     ],
     kubelet: ['--node-status-update-frequency=1s', '--node-lease-duration-seconds=4'],
     hollowNodes: ['--node-lease-duration-seconds=4'],
-    largeClusterBalancer: [],
     metricsServer: ['--metric-resolution=2s'],
     verticalPodAutoscaler: ['--recommender-interval=2s', '--updater-interval=2s'],
   },

@@ -5,7 +5,7 @@ import type { DaemonKind, DaemonSpec } from './daemon-spec.ts';
 /** Flags that the user set for all daemons of a kind: by kind, then by flag name without dashes. */
 export type ExtraFlags = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-/** The options of `up` that set them, named as in k3s. */
+/** The options of `up` that set them, named as in k3s, which has no balancer. */
 export const extraFlagOptions = [
   { option: 'etcd-arg', key: 'etcdArg', kind: 'store' },
   { option: 'kube-apiserver-arg', key: 'kubeApiserverArg', kind: 'apiserver' },
@@ -13,6 +13,7 @@ export const extraFlagOptions = [
   { option: 'kube-controller-manager-arg', key: 'kubeControllerManagerArg', kind: 'controller-manager' },
   { option: 'kubelet-arg', key: 'kubeletArg', kind: 'kubelet' },
   { option: 'kube-proxy-arg', key: 'kubeProxyArg', kind: 'proxy' },
+  { option: 'balancer-arg', key: 'balancerArg', kind: 'balancer' },
 ] as const satisfies readonly { option: string; key: string; kind: DaemonKind }[];
 
 /** Each entry is `name=value`, or `name-` to remove a flag. */
