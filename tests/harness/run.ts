@@ -1,4 +1,6 @@
 import { spawn } from 'node:child_process';
+import { findSystemProgram } from '@wherry/daemon';
+import { DEADLINE_MS } from './deadline.ts';
 
 export interface Finished {
   readonly code: number | null;
@@ -17,7 +19,7 @@ export interface RunOptions {
 
 /** Runs a program until it exits, with any exit code; kills it after `timeoutMs`. */
 export function run(program: string, args: readonly string[], options: RunOptions = {}): Promise<Finished> {
-  const { input, environment, timeoutMs = 120_000, cwd, signal } = options;
+  const { input, environment, timeoutMs = DEADLINE_MS, cwd, signal } = options;
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, {
       stdio: ['pipe', 'pipe', 'pipe'],
@@ -52,7 +54,5 @@ export async function succeed(program: string, args: readonly string[], options:
 
 /** Finds a program on the PATH or in the sbin folders. */
 export async function pathOf(program: string): Promise<string | undefined> {
-  const environment = { PATH: `${process.env['PATH']}:/usr/sbin:/sbin` };
-  const { code, stdout } = await run('sh', ['-c', 'command -v "$0"', program], { environment });
-  return code === 0 ? stdout.trim() : undefined;
+  return findSystemProgram(program);
 }

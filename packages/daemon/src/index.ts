@@ -21,6 +21,7 @@ export {
   type StringFlag,
 } from './flags/flags.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
+export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
 export { closeOnReset } from './host/http2-reset.ts';
 export { createLogger } from './host/pino-logger.ts';
 export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';

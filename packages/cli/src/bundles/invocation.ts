@@ -1,5 +1,6 @@
-import { existsSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { delimiter, join, relative, sep } from 'node:path';
+import { findProgram } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
 
 type Installation = Pick<Context, 'root' | 'environment'>;
@@ -10,7 +11,7 @@ export function typedCommand({ root, environment }: Installation, cwd = process.
   if (cwd === root) return './wherry';
   // npm puts `.bin` folders on PATH only for the command that it runs.
   const folders = (environment['PATH'] ?? '').split(delimiter).filter((folder) => !folder.endsWith('/.bin'));
-  const onPath = folders.map((folder) => join(folder, 'wherry')).find((path) => existsSync(path));
+  const onPath = findProgram('wherry', { PATH: folders.join(delimiter) });
   if (onPath !== undefined && realpathSync(onPath) === launcher) return 'wherry';
   const project = /^(.*?)\/node_modules\//.exec(root)?.[1];
   if (project !== undefined && `${cwd}/`.startsWith(`${project}/`)) return 'npx wherry';

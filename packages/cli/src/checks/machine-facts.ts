@@ -1,8 +1,8 @@
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statfsSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { findSystemProgram } from '@wherry/daemon';
 import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { findProgram } from '../engine/host-facts.ts';
 import { runProgram } from '../host/run-program.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import type { Cgroups, Disk, Firewall, PacketFilters, Resolver } from './machine-checks.ts';
@@ -44,12 +44,12 @@ export async function readPacketFilters(context: Context): Promise<PacketFilters
   const [nft, iptables] = await Promise.all(
     ['nft', 'iptables'].map((name) => tryProgram(context, name, ['--version'])),
   );
-  return { nft, iptables, hasConntrack: findProgram('conntrack', context.environment['PATH']) !== undefined };
+  return { nft, iptables, hasConntrack: findSystemProgram('conntrack', context.environment) !== undefined };
 }
 
 /** @returns undefined if the program is missing; its error message if it fails */
 async function tryProgram(context: Context, name: string, args: readonly string[]): Promise<string | undefined> {
-  const program = findProgram(name, context.environment['PATH']);
+  const program = findSystemProgram(name, context.environment);
   if (program === undefined) return undefined;
   try {
     return (await runProgram(program, args, context)).trim();

@@ -84,7 +84,10 @@ export const upCommand: CommandDefinition = (parent, context) => {
     )
     .option('--in-container', 'run the cluster inside a container (default: only if it cannot run on the host)')
     .option('-y, --yes', 'install missing packages without asking')
-    .option('--timeout <duration>', 'how long to wait for each step (default: 30s to 60s, env: WHERRY_TIMEOUT)')
+    .option(
+      '--timeout <duration>',
+      'time limit for each step (default: wait while there is progress, up to 10m; env: WHERRY_TIMEOUT)',
+    )
     .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
     .action(async ({ name, timeout, ...flags }: ClusterFlag & UpFlags & { readonly timeout?: string }) => {
       const { runUp } = await import('../operations/up.ts');

@@ -17,7 +17,7 @@ export interface ExecOptions {
 }
 
 const EXIT_POLL_MS = 20;
-const EXIT_MS_MAX = 10_000;
+const EXIT_MS_MAX = 60_000;
 /** A longer line of standard error is split. */
 const LINE_CHARACTERS_MAX = 1 << 16;
 

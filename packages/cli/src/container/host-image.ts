@@ -1,11 +1,12 @@
 // A base image built from this machine's programs. It needs no registry, package mirror or root.
+
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { findSystemProgram } from '@wherry/daemon';
 import type { ImageSource, LayerEntry } from '@wherry/images';
 import type { Context } from '../context/context.ts';
-import { findProgram } from '../engine/host-facts.ts';
 import { linkedLibraries } from '../images/linked-libraries.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
@@ -40,7 +41,7 @@ export function hostImage(context: Pick<Context, 'environment' | 'node' | 'signa
   const path = `${SYSTEM_PATH}:${context.environment['PATH'] ?? ''}`;
   const programs = new Map([['node', context.node]]);
   for (const name of [...required, ...recommended, ...optional]) {
-    const found = findProgram(name, path);
+    const found = findSystemProgram(name, { PATH: path });
     if (found !== undefined) programs.set(name, realpathSync(found));
   }
   return {

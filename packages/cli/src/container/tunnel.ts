@@ -1,13 +1,14 @@
 // Forwards ports of 127.0.0.1 into a cluster's container through the Docker API, for remote engines.
 
 import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { commandLineFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
-import { waitLimitMs } from '../context/wait-limit.ts';
+import { waitWhileProgressing } from '../daemons/wait-for-progress.ts';
 import { identify, type ProcessIdentity, stateOf } from '../host/process-identity.ts';
 import { spawnDetached } from '../host/spawn-detached.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
@@ -16,8 +17,7 @@ import { dialIn } from './exec.ts';
 
 /** Per port. Each connection costs one process in the container. */
 const CONNECTIONS_MAX = 100;
-const START_MS_MAX = 30_000;
-const POLL_MS = 50;
+const START_IDLE_MS_MAX = 30_000;
 
 /** Forwards these ports to the same ports in the container. @returns a function that closes the tunnel */
 export async function openTunnel(
@@ -66,13 +66,21 @@ export async function startTunnel(context: Context, { layout, record }: ClusterC
   const env = { ...context.environment, WHERRY_HOME: context.home };
   const child = await spawnDetached(command, { cwd: '/', env }, { path, flags: 'w' });
   const identity = identify(child.pid ?? 0);
-  const deadlineMs = context.clock.monotonicMs() + waitLimitMs(context, START_MS_MAX);
-  while (identity !== undefined && stateOf(identity) !== 'gone' && context.clock.monotonicMs() < deadlineMs) {
-    if (await accepts(record.port)) return identity;
-    await context.clock.sleep(POLL_MS);
+  try {
+    if (identity === undefined) throw new Failure('the tunnel ended at once');
+    const watched = () => [{ name: 'the tunnel', process: identity, log: path }];
+    await waitWhileProgressing(context, { what: 'the tunnel', watched, idleMsMax: START_IDLE_MS_MAX }, async () => {
+      if (stateOf(identity) === 'gone') throw new Failure('the tunnel ended');
+      return { done: await accepts(record.port), detail: '' };
+    });
+    return identity;
+  } catch (error) {
+    child.kill('SIGKILL');
+    if (!(error instanceof Failure)) throw error;
+    // The rollback of a new cluster removes the log.
+    const lastLine = (await readFile(path, 'utf8')).trim().split('\n').at(-1) || 'it wrote nothing';
+    throw new Failure(`Cannot forward the cluster's ports to this machine: ${error.message}; ${lastLine}`);
   }
-  child.kill('SIGKILL');
-  throw new Failure(`Cannot forward the cluster's ports to this machine: see ${path}`);
 }
 
 /** Whether something listens on this port of 127.0.0.1. */

@@ -2,6 +2,9 @@ import { parseDuration } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from './context.ts';
 
+/** Without `--timeout`, a step ends after this long even if it is making progress. */
+export const STEP_MS_MAX = 600_000;
+
 /** The time limit for one step of a cluster's start: `up --timeout` or $WHERRY_TIMEOUT, otherwise `defaultMs`. */
 export function waitLimitMs({ environment }: Pick<Context, 'environment'>, defaultMs: number): number {
   const text = environment['WHERRY_TIMEOUT'];

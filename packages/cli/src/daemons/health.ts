@@ -43,11 +43,11 @@ export function daemonStatuses(
 }
 
 /** @returns undefined on a connection error or timeout, or if the probe's certificate cannot be read */
-export async function requestHealth(probe: Probe, timeoutMs?: number): Promise<ProbeResponse | undefined> {
+export async function requestHealth(probe: Probe, limit?: number | AbortSignal): Promise<ProbeResponse | undefined> {
   const path = probe.path ?? '/healthz';
-  if (probe.client === undefined) return requestProbe(probe, path, timeoutMs);
+  if (probe.client === undefined) return requestProbe(probe, path, limit);
   return Promise.all([readFile(probe.client.cert, 'utf8'), readFile(probe.client.key, 'utf8')]).then(
-    ([cert, key]) => requestProbe(probe, path, timeoutMs, { cert, key }),
+    ([cert, key]) => requestProbe(probe, path, limit, { cert, key }),
     () => undefined,
   );
 }
@@ -71,11 +71,15 @@ interface ProbeResponse {
   readonly body: string;
 }
 
-/** Sends a GET to a daemon's health port. @returns undefined on a connection error or timeout */
+/**
+ * Sends a GET to a daemon's health port.
+ * @param limit a timeout in milliseconds, or the signal of a wait that has its own limits
+ * @returns undefined on a connection error or timeout
+ */
 export function requestProbe(
   probe: Probe,
   path: string,
-  timeoutMs = PROBE_TIMEOUT_MS,
+  limit: number | AbortSignal = PROBE_TIMEOUT_MS,
   client: { cert?: string; key?: string } = {},
 ): Promise<ProbeResponse | undefined> {
   // The certificate is not verified, because a health check sends nothing secret.
@@ -86,7 +90,7 @@ export function requestProbe(
     path,
     agent: false as const,
     rejectUnauthorized: false,
-    signal: AbortSignal.timeout(timeoutMs),
+    signal: typeof limit === 'number' ? AbortSignal.timeout(limit) : limit,
   };
   return new Promise((resolve) => {
     const send = probe.scheme === 'https' ? httpsRequest : httpRequest;

@@ -1,9 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { clusterLayout } from '../state/layout.ts';
-import { lastLogMessage, lastWarning, logPath } from './logs.ts';
+import { LogFollower, lastLogMessage, lastWarning, logPath, withoutLogPaths } from './logs.ts';
 
 function withLog(text) {
   const home = mkdtempSync(join(tmpdir(), 'last-log-'));
@@ -32,4 +32,21 @@ test.each([
   [['{"level":30,"msg":"idle"}', 'null', 'not a record'], undefined],
 ])('the last warning of %j is %j', async (lines, warning) => {
   expect(await lastWarning(withLog(lines.join('\n')), 'store-1')).toBe(warning);
+});
+
+test.each([
+  ['', 'store-1 ended: it wrote nothing'],
+  ['cannot write to /data', 'store-1 ended: cannot write to /data'],
+])('the error about the removed log %j does not name it', async (text, message) => {
+  const layout = withLog(text);
+  expect(withoutLogPaths(layout, `store-1 ended: ${await lastLogMessage(layout, 'store-1')}`)).toBe(message);
+});
+
+test('a follower reads only whole lines that are new', () => {
+  const path = logPath(withLog('of an earlier run\n'), 'store-1');
+  const follower = new LogFollower();
+  expect(follower.read(path)).toEqual([]);
+  appendFileSync(path, `${'x'.repeat(10_000)}\n{"level":40,"msg":"refused"}\n`);
+  expect(follower.read(path)).toEqual([{ message: 'refused', isWarning: true }]);
+  expect(follower.read(path)).toEqual([]);
 });

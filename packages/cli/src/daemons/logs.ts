@@ -1,7 +1,10 @@
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { open, rename, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '@wherry/kubectl/failure';
+import { unlessCode } from '../host/unless-code.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import type { DaemonSample } from './progress.ts';
 
 /** A larger log is rotated when its daemon starts; one older log is kept. */
 const LOG_BYTES_MAX = 64 << 20;
@@ -31,6 +34,38 @@ export async function lastLogMessage(layout: ClusterLayout, daemon: string): Pro
   const { level = ERROR_LEVEL, message } = parseLine(line);
   // The last message of a daemon that was killed is not the reason.
   return `${level < ERROR_LEVEL ? 'it logged no error; last message: ' : ''}${message} (see ${path})`;
+}
+
+/** Removes from a text the paths that `lastLogMessage` has put there, for logs that no longer exist. */
+export function withoutLogPaths(layout: ClusterLayout, text: string): string {
+  const path = `${layout.logs.replace(/\W/g, '\\$&')}/\\S+\\.jsonl`;
+  return text.replace(new RegExp(` \\(see ${path}\\)| to ${path}`, 'g'), '');
+}
+
+/** Reads what is appended to logs. */
+export class LogFollower {
+  readonly #sizes = new Map<string, number>();
+
+  /** The last whole lines that were appended since the previous call; none at the first call. */
+  read(path: string): DaemonSample['logged'] {
+    const file = unlessCode(['ENOENT'], () => openSync(path, 'r'));
+    if (file === undefined) return [];
+    try {
+      const { size } = fstatSync(file);
+      const appended = Math.max(0, size - (this.#sizes.get(path) ?? size));
+      this.#sizes.set(path, size);
+      const buffer = Buffer.alloc(Math.min(appended, TAIL_BYTES));
+      readSync(file, buffer, 0, buffer.length, size - buffer.length);
+      // A part of a line would look like a new message.
+      const lines = buffer
+        .toString('utf8')
+        .split('\n')
+        .slice(appended > TAIL_BYTES ? 1 : 0, -1);
+      return lines.map(parseLine).map(({ level = 0, message }) => ({ message, isWarning: level >= WARNING_LEVEL }));
+    } finally {
+      closeSync(file);
+    }
+  }
 }
 
 /** The last warning or error near the end of the log of one of Wherry's daemons. */

@@ -5,8 +5,11 @@ import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
+import { withTimeout } from '@wherry/client';
 import { describeError, Failure, hasCode, isUnreachable } from '@wherry/kubectl/failure';
 import Docker from 'dockerode';
+import type { Context } from '../context/context.ts';
+import { waitLimitMs } from '../context/wait-limit.ts';
 import type { Endpoint } from './endpoint.ts';
 
 const SOCKET = 'unix://';
@@ -138,12 +141,23 @@ export async function probeEngine(endpoint: Endpoint, signal: AbortSignal): Prom
 }
 
 const VERSION_MS_MAX = 3000;
+/** For a command that cannot go on without the engine. It may hold a cluster's lock meanwhile. */
+const NEEDED_VERSION_MS_MAX = 20_000;
+
+/** Like `engineVersion`, with time for a busy machine. */
+export function waitForEngineVersion(context: Context, host: string): Promise<string | undefined> {
+  return withTimeout(context.clock, waitLimitMs(context, NEEDED_VERSION_MS_MAX), (signal) =>
+    engineVersion(host, signal),
+  );
+}
 
 /** The version of a local engine; undefined if it does not respond, or is remote. */
-export async function engineVersion(host: string): Promise<string | undefined> {
+export async function engineVersion(
+  host: string,
+  signal = AbortSignal.timeout(VERSION_MS_MAX),
+): Promise<string | undefined> {
   if (!isLocalSocket(host)) return undefined;
   try {
-    const signal = AbortSignal.timeout(VERSION_MS_MAX);
     return (await getJson<Docker.DockerVersion>(dockerAt(host), '/version', signal)).Version;
   } catch (error) {
     if (isUnreachable(error) || hasCode(error, 'ENOENT', 'EACCES', 'ABORT_ERR')) return undefined;

@@ -1,8 +1,7 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { hostname, release } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { findSystemProgram } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import { type Capability, capabilityNames, missingCapabilities } from './capabilities.ts';
 
 /** The facts about this machine that decide how it can run a Docker engine. */
@@ -41,19 +40,7 @@ export function readHostFacts(context: Context): HostFacts {
     hasApt: existsSync('/usr/bin/apt-get'),
     hasSystemd: existsSync('/run/systemd/system'),
     missingPrograms: Object.keys(nodePrograms).filter(
-      (name) => findProgram(name, context.environment['PATH']) === undefined,
+      (name) => findSystemProgram(name, context.environment) === undefined,
     ),
   };
-}
-
-/** System folders that a user's PATH often lacks. */
-const systemFolders = ['/usr/local/sbin', '/usr/sbin', '/sbin'];
-
-export function findProgram(name: string, path = ''): string | undefined {
-  return [...path.split(delimiter), ...systemFolders].map((folder) => join(folder, name)).find(isExecutable);
-}
-
-export function isExecutable(path: string): boolean {
-  const found = unlessCode(['ENOTDIR', 'EACCES'], () => statSync(path, { throwIfNoEntry: false }));
-  return found?.isFile() === true && (found.mode & 0o111) !== 0;
 }

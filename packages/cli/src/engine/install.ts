@@ -1,7 +1,7 @@
+import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
-import { findProgram } from './host-facts.ts';
 
 export interface InstallOptions {
   /** Reports each action before it starts. */
@@ -23,7 +23,7 @@ export async function installPackages(
   const environment = { ...context.environment, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1', LC_ALL: 'C' };
   const run = (program: string, ...args: string[]): Promise<string> =>
     runProgram(program, args, { environment, signal: context.signal });
-  const lacks = (program: string): boolean => findProgram(program, context.environment['PATH']) === undefined;
+  const lacks = (program: string): boolean => findSystemProgram(program, context.environment) === undefined;
   // Nodes do not need busybox, but the sample images get their shell from it.
   const packages = [...wanted, ...(lacks('busybox') ? ['busybox-static'] : [])];
   const wantsCommand = wanted.includes('docker.io') && lacks('docker');

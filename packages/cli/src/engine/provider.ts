@@ -2,7 +2,7 @@ import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { decideEngine, missingRequiredPrograms } from './decide.ts';
-import { engineVersion, probeEngine } from './docker.ts';
+import { probeEngine, waitForEngineVersion } from './docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from './endpoint.ts';
 import { readHostFacts } from './host-facts.ts';
 import { type InstallOptions, installPackages } from './install.ts';
@@ -73,7 +73,7 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
   }
   options.say('starting the Docker engine');
   await startEngine(context, facts);
-  const version = await engineVersion(endpoint.host);
+  const version = await waitForEngineVersion(context, endpoint.host);
   if (version === undefined)
     throw new Failure(`The Docker engine at ${endpoint.host} stopped answering right after its start`);
   return { kind: 'ready', engine: { ...endpoint, version, startedByUs: true } };

@@ -1,11 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
-import { waitLimitMs } from '../context/wait-limit.ts';
 import { waitForExit } from '../daemons/stop.ts';
+import { waitWhileProgressing } from '../daemons/wait-for-progress.ts';
 import { identify, type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
 import { runProgram } from '../host/run-program.ts';
 import { spawnDetached } from '../host/spawn-detached.ts';
@@ -13,7 +14,7 @@ import { unlessCode } from '../host/unless-code.ts';
 import { engineFolderName } from '../state/layout.ts';
 import { engineVersion } from './docker.ts';
 import { defaultDockerHost } from './endpoint.ts';
-import { findProgram, type HostFacts } from './host-facts.ts';
+import type { HostFacts } from './host-facts.ts';
 import { runtimeWrapper } from './runtime-wrapper.ts';
 
 /**
@@ -23,9 +24,8 @@ import { runtimeWrapper } from './runtime-wrapper.ts';
 const WRAPPER = '/var/lib/wherry/runtime';
 export const runtimeName = 'wherry';
 
-const START_MS_MAX = 60_000;
+const START_IDLE_MS_MAX = 60_000;
 const STOP_MS_MAX = 20_000;
-const POLL_MS = 50;
 
 const engineFolder = (context: Context): string => join(context.home, engineFolderName);
 const recordPath = (context: Context): string => join(engineFolder(context), 'dockerd.json');
@@ -71,7 +71,7 @@ export function readStarted(context: Context): ProcessIdentity | undefined {
 }
 
 async function spawnDockerd(context: Context, facts: HostFacts): Promise<ProcessIdentity> {
-  const dockerd = findProgram('dockerd', context.environment['PATH']);
+  const dockerd = findSystemProgram('dockerd', context.environment);
   if (dockerd === undefined) throw new Failure('Cannot start the Docker engine: dockerd is not installed');
   const command = [dockerd, `--host=${defaultDockerHost}`, '--live-restore', ...(await runtimeFlags(facts))];
   const env = { ...context.environment, PATH: `${context.environment['PATH'] ?? ''}:/usr/sbin:/sbin` };
@@ -88,17 +88,14 @@ export async function runtimeFlags({ missingCapabilities }: HostFacts): Promise<
   return [`--add-runtime=${runtimeName}=${WRAPPER}`, `--default-runtime=${runtimeName}`];
 }
 
-async function waitForEngine(context: Context, identity: ProcessIdentity | undefined): Promise<void> {
-  const limitMs = waitLimitMs(context, START_MS_MAX);
-  const deadlineMs = context.clock.monotonicMs() + limitMs;
-  while ((await engineVersion(defaultDockerHost)) === undefined) {
-    if (identity !== undefined && stateOf(identity) === 'gone') {
+function waitForEngine(context: Context, identity: ProcessIdentity | undefined): Promise<void> {
+  const watched = () => (identity === undefined ? [] : [{ name: 'dockerd', process: identity, log: logPath(context) }]);
+  const wait = { what: 'the Docker engine', watched, idleMsMax: START_IDLE_MS_MAX };
+  return waitWhileProgressing(context, wait, async (signal) => {
+    if (identity !== undefined && stateOf(identity) === 'gone')
       throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)} (see ${logPath(context)})`);
-    }
-    if (context.clock.monotonicMs() > deadlineMs)
-      throw new Failure(`Cannot start the Docker engine: no answer within ${limitMs / 1000} s`);
-    await context.clock.sleep(POLL_MS, context.signal);
-  }
+    return { done: (await engineVersion(defaultDockerHost, signal)) !== undefined, detail: '' };
+  });
 }
 
 async function lastLogLine(context: Context): Promise<string> {

@@ -2,27 +2,40 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { identify, type ProcessIdentity, signalProcess, stateOf } from './process-identity.ts';
-
-const eventually = async (check: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 100 && !check(); tries++) await new Promise((resolve) => setTimeout(resolve, 10));
-  expect(check()).toBe(true);
-};
+import { activityOf, identify, type ProcessIdentity, signalProcess, stateOf } from './process-identity.ts';
 
 test('a process is followed through pause, resume and end', async () => {
-  const child = spawn('sleep', ['60']);
+  const child = spawn('sleep', ['600']);
+  onTestFinished(() => void child.kill('SIGKILL'));
   await once(child, 'spawn');
   const identity = identify(child.pid ?? 0) as ProcessIdentity;
   expect(stateOf(identity)).toBe('running');
   signalProcess(identity, 'SIGSTOP');
-  await eventually(() => stateOf(identity) === 'paused');
+  await expect.poll(() => stateOf(identity)).toBe('paused');
   signalProcess(identity, 'SIGCONT');
-  await eventually(() => stateOf(identity) === 'running');
+  await expect.poll(() => stateOf(identity)).toBe('running');
   expect(signalProcess(identity, 'SIGKILL')).toBe(true);
   await once(child, 'exit');
   expect(stateOf(identity)).toBe('gone');
   expect(signalProcess(identity, 'SIGKILL')).toBe(false);
   expect(identify(child.pid ?? 0)).toBeUndefined();
+});
+
+test.each([
+  ...new Set([process.platform, 'darwin']),
+])('the activity of a process is read as on %s', async (platform) => {
+  const child = spawn('sh', ['-c', 'read line; while :; do :; done']);
+  onTestFinished(() => void child.kill('SIGKILL'));
+  await once(child, 'spawn');
+  const identity = identify(child.pid);
+  const state = () => activityOf(identity, platform)?.state;
+  await expect.poll(state).toBe('sleeping');
+  child.stdin.write('\n');
+  await expect.poll(state).toBe('busy');
+  child.kill('SIGSTOP');
+  await expect.poll(state).toBe('paused');
+  child.kill('SIGKILL');
+  await expect.poll(state).toBeUndefined();
 });
 
 // The memory makes the exit slow. Which thread frees it varies, hence the repeats.

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { psEnvironment } from './process-list.ts';
 import { unlessCode } from './unless-code.ts';
 
@@ -23,7 +23,7 @@ export function identify(pid: number): ProcessIdentity | undefined {
 export function stateOf(identity: ProcessIdentity): ProcessState {
   const found = readProcess(identity.pid);
   if (found === undefined || found.startTime !== identity.startTime || bootId() !== identity.bootId) return 'gone';
-  return found.paused ? 'paused' : 'running';
+  return isPaused(found) ? 'paused' : 'running';
 }
 
 /**
@@ -35,36 +35,66 @@ export function signalProcess(identity: ProcessIdentity, signal: NodeJS.Signals)
   return unlessCode(['ESRCH'], () => process.kill(identity.pid, signal)) ?? false;
 }
 
+export interface ProcessActivity {
+  /** `busy`: one of its threads runs, or waits for a core or for the disk. */
+  readonly state: 'busy' | 'sleeping' | 'paused';
+  /** In an OS-specific unit; only compared for equality. */
+  readonly cpuTime: string;
+}
+
+/** @returns undefined if the process has exited */
+export function activityOf(identity: ProcessIdentity, platform = process.platform): ProcessActivity | undefined {
+  const { pid } = identity;
+  const found = platform === 'linux' ? readProc(pid) : readPs(pid);
+  if (found === undefined || stateOf(identity) === 'gone') return undefined;
+  const states = platform === 'linux' ? threadStates(pid) : found.state;
+  // Uninterruptible sleep is D on Linux and U on macOS.
+  return { state: isPaused(found) ? 'paused' : /[RDU]/.test(states) ? 'busy' : 'sleeping', cpuTime: found.cpuTime };
+}
+
 interface ProcessInfo {
   readonly startTime: string;
-  readonly paused: boolean;
+  /** The letter that `ps` shows. */
+  readonly state: string;
+  readonly cpuTime: string;
 }
+
+const isPaused = ({ state }: ProcessInfo): boolean => state === 'T' || state === 't';
 
 function readProcess(pid: number): ProcessInfo | undefined {
   return process.platform === 'linux' ? readProc(pid) : readPs(pid);
 }
 
-function readProc(pid: number): ProcessInfo | undefined {
-  const text = unlessCode(['ENOENT', 'ESRCH'], () => readFileSync(`/proc/${pid}/stat`, 'utf8'));
-  if (text === undefined) return undefined;
+function readStat(folder: string): readonly string[] | undefined {
+  const text = unlessCode(['ENOENT', 'ESRCH'], () => readFileSync(`${folder}/stat`, 'utf8'));
   // The second field is the command name in parentheses and may contain anything, so parse after the last `)`.
-  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
+  return text?.slice(text.lastIndexOf(')') + 2).split(' ');
+}
+
+function threadStates(pid: number): string {
+  const threads = unlessCode(['ENOENT', 'ESRCH'], () => readdirSync(`/proc/${pid}/task`)) ?? [];
+  return threads.map((thread) => readStat(`/proc/${pid}/task/${thread}`)?.[0]).join('');
+}
+
+function readProc(pid: number): ProcessInfo | undefined {
+  const fields = readStat(`/proc/${pid}`);
+  if (fields === undefined) return undefined;
   const state = fields[0] ?? '';
   const startTime = fields[19] ?? '';
   const threads = Number(fields[17]);
   // The state is the main thread's. The process keeps its sockets and locks until the other threads have exited too.
   const hasExited = (state === 'Z' || state === 'X') && threads <= 1;
-  return hasExited ? undefined : { startTime, paused: state === 'T' || state === 't' };
+  return hasExited ? undefined : { startTime, state, cpuTime: `${fields[11]}+${fields[12]}` };
 }
 
 function readPs(pid: number): ProcessInfo | undefined {
   try {
-    const text = execFileSync('ps', ['-o', 'stat=', '-o', 'lstart=', '-p', String(pid)], {
+    const text = execFileSync('ps', ['-o', 'stat=', '-o', 'time=', '-o', 'lstart=', '-p', String(pid)], {
       encoding: 'utf8',
       env: psEnvironment,
     }).trim();
-    if (text === '' || text.startsWith('Z')) return undefined;
-    return { startTime: text.replace(/^\S+\s+/, ''), paused: text.startsWith('T') };
+    const [, state = 'Z', cpuTime = '', startTime = ''] = /^(\S)\S*\s+(\S+)\s+(.*)$/.exec(text) ?? [];
+    return state === 'Z' ? undefined : { startTime, state, cpuTime };
   } catch (error) {
     if (error instanceof Error && 'status' in error && error.status === 1) return undefined;
     throw error;

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { requireProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 
 /** How much of a failed program's output appears in the error. */
@@ -20,7 +21,8 @@ export async function runProgram(
     readonly detached?: true;
   },
 ): Promise<string> {
-  const child = spawn(command, args, {
+  const child = spawn(requireProgram(command, options.environment), args, {
+    argv0: command,
     env: { ...options.environment },
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: options.detached === true,

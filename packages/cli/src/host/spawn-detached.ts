@@ -1,6 +1,7 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { open } from 'node:fs/promises';
+import { requireProgram } from '@wherry/daemon';
 
 /**
  * Starts a program in its own session, so that it outlives this process and its terminal.
@@ -13,7 +14,12 @@ export async function spawnDetached(
 ): Promise<ChildProcess> {
   const file = await open(log.path, log.flags, 0o600);
   try {
-    const child = spawn(program, args, { ...options, detached: true, stdio: ['ignore', file.fd, file.fd] });
+    const child = spawn(requireProgram(program, options.env), args, {
+      ...options,
+      argv0: program,
+      detached: true,
+      stdio: ['ignore', file.fd, file.fd],
+    });
     await once(child, 'spawn');
     child.unref();
     return child;

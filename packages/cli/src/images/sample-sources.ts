@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { findSystemProgram } from '@wherry/daemon';
 import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { findProgram } from '../engine/host-facts.ts';
 import { linkedLibraries } from './linked-libraries.ts';
 
 /** Each runs one file of examples/. Echo has two versions to demonstrate a rollout, which differ only in their response. */
@@ -76,7 +76,7 @@ interface FileToPack {
 async function filesToPack(context: Context): Promise<readonly FileToPack[]> {
   if (context.platform !== 'linux')
     throw new Failure(`this is ${context.platform}, and the image needs a Node for Linux`);
-  const busybox = findProgram('busybox', context.environment['PATH']);
+  const busybox = findSystemProgram('busybox', context.environment);
   const libraries = await linkedLibraries(context, [context.node, ...(busybox === undefined ? [] : [busybox])]);
   return [
     { from: context.node, to: 'bin/node' },

@@ -10,7 +10,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
-import { engineVersion } from '../engine/docker.ts';
+import { waitForEngineVersion } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { type JoinedNode, joinedFiles, readJoined, writeJoined } from '../specs/joined-node.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
@@ -150,7 +150,7 @@ async function checkEngine(context: Context, flags: JoinFlags): Promise<string> 
     throw new Failure(
       'Only root on Linux can be a node: kubelet and proxy change routes, rules and mounts of this host',
     );
-  if ((await engineVersion(engine)) === undefined)
+  if ((await waitForEngineVersion(context, engine)) === undefined)
     throw new Failure(
       `No Docker engine answers at ${engine}: ${shippedPath(context, 'docs/three-hosts.md')} says how to set one up`,
     );

@@ -1,19 +1,20 @@
 import { isConditionTrue, resources } from '@wherry/api';
 import { createClient, readConnection } from '@wherry/client';
 import type { Progress } from '@wherry/kubectl';
-import { describeError, Failure } from '@wherry/kubectl/failure';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
-import { findDaemon } from '../daemons/records.ts';
+import { TimedOut } from '../daemons/wait-for-progress.ts';
 import { startDaemons } from '../lifecycle/start-daemons.ts';
 import { Undo } from '../lifecycle/undo.ts';
+import { waitUntil } from '../lifecycle/wait.ts';
 import { type JoinedNode, joinedFiles, joinedSpecs } from '../specs/joined-node.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { hasCertificate } from './bootstrap-files.ts';
 
 /** As in kubeadm; the request may need manual approval. */
-const BOOTSTRAP_MS_MAX = 5 * 60_000;
-const READY_MS_MAX = 60_000;
+const BOOTSTRAP_IDLE_MS_MAX = 5 * 60_000;
+const READY_IDLE_MS_MAX = 60_000;
 const POLL_MS = 200;
 
 /**
@@ -33,7 +34,7 @@ export async function runJoinedNode(
   await progress.step(
     'waiting for the kubelet to perform the TLS Bootstrap',
     () =>
-      pollWhileKubeletRuns(context, layout, node, BOOTSTRAP_MS_MAX, 'its certificate', () =>
+      pollWhileKubeletRuns(context, layout, node, BOOTSTRAP_IDLE_MS_MAX, 'its certificate', () =>
         hasCertificate(context, certificate),
       ),
     () => `certificate of system:node:${node.name}`,
@@ -42,17 +43,17 @@ export async function runJoinedNode(
   await progress.step(
     'waiting for the node',
     () =>
-      pollWhileKubeletRuns(context, layout, node, READY_MS_MAX, 'the node to be Ready', () =>
-        isReady(context, layout, node),
+      pollWhileKubeletRuns(context, layout, node, READY_IDLE_MS_MAX, 'the node to be Ready', (signal) =>
+        isReady(layout, node, signal),
       ),
     () => `node ${node.name} is Ready`,
   );
 }
 
-async function isReady(context: Context, layout: ClusterLayout, { name }: JoinedNode): Promise<boolean> {
+async function isReady(layout: ClusterLayout, { name }: JoinedNode, signal: AbortSignal): Promise<boolean> {
   const client = createClient(readConnection(joinedFiles(layout).kubeconfig));
   try {
-    const { status } = await client.get(resources.nodes, name, { signal: context.signal });
+    const { status } = await client.get(resources.nodes, name, { signal });
     return isConditionTrue(status?.conditions, 'Ready');
   } finally {
     await client.close();
@@ -64,28 +65,18 @@ async function pollWhileKubeletRuns(
   context: Context,
   layout: ClusterLayout,
   node: JoinedNode,
-  msMax: number,
+  idleMsMax: number,
   what: string,
-  done: () => Promise<boolean>,
+  isDone: (signal: AbortSignal) => Promise<boolean>,
 ): Promise<void> {
-  const { clock, signal } = context;
-  const deadlineMs = clock.monotonicMs() + msMax;
   const kubelet = `kubelet-${node.name}`;
-  let problem = '';
-  for (;;) {
-    try {
-      if (await done()) return;
-    } catch (error) {
-      signal.throwIfAborted();
-      problem = `: ${describeError(error)}`;
-    }
-    const found = findDaemon(layout, kubelet);
-    if (found === undefined || found.state === 'gone')
-      throw new Failure(`${kubelet} ended: ${await lastLogMessage(layout, kubelet)}`);
-    if (clock.monotonicMs() > deadlineMs) {
-      const lastMessage = await lastLogMessage(layout, kubelet);
-      throw new Failure(`Waited ${msMax / 1000} s for ${what}${problem}. The kubelet says: ${lastMessage}`);
-    }
-    await clock.sleep(POLL_MS, signal);
+  try {
+    await waitUntil(
+      { context, layout, needed: ({ name }) => name === kubelet, idleMsMax, everyMs: POLL_MS, what },
+      async (signal) => ({ done: await isDone(signal), detail: 'not yet' }),
+    );
+  } catch (error) {
+    if (!(error instanceof TimedOut)) throw error;
+    throw new Failure(`${error.message}. The kubelet says: ${await lastLogMessage(layout, kubelet)}`);
   }
 }

@@ -2,6 +2,7 @@ import { resources } from '@wherry/api';
 import { Failure } from '@wherry/kubectl/failure';
 import { deleteIfExists } from '../addons/manifests.ts';
 import type { Context } from '../context/context.ts';
+import { STEP_MS_MAX } from '../context/wait-limit.ts';
 import { requestProbe } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { surplusNodes } from '../specs/hollow-nodes.ts';
@@ -11,8 +12,8 @@ import type { ClusterLayout } from '../state/layout.ts';
 import { waitUntil, withAdminClient } from './wait.ts';
 
 const POLL_MS = 200;
-/** The time limit is this plus `READY_MS_PER_NODE` for each node. */
-const READY_MS_MAX = 60_000;
+/** The limit on the time without progress. Both limits grow by `READY_MS_PER_NODE` for each node. */
+const IDLE_MS_MAX = 60_000;
 const READY_MS_PER_NODE = 50;
 /** The most concurrent deletions. */
 const CONCURRENCY = 16;
@@ -48,9 +49,10 @@ export async function waitForHollowNodes(
   const needed = ({ kind }: DaemonSpec): boolean => kind === 'hollow-nodes';
   const probe = observeDaemons(layout).find(({ record }) => needed(record.spec))?.record.spec.probe;
   if (probe === undefined) throw new Failure('hollow-nodes has not been started');
-  const msMax = READY_MS_MAX + READY_MS_PER_NODE * count;
-  await waitUntil({ context, layout, needed, msMax, everyMs: POLL_MS, what: 'hollow nodes' }, async () => {
-    const response = await requestProbe(probe, '/readyz');
+  const extraMs = READY_MS_PER_NODE * count;
+  const limits = { idleMsMax: IDLE_MS_MAX + extraMs, msMax: STEP_MS_MAX + extraMs };
+  await waitUntil({ context, layout, needed, ...limits, everyMs: POLL_MS, what: 'hollow nodes' }, async (signal) => {
+    const response = await requestProbe(probe, '/readyz', signal);
     const detail = /hollow-nodes failed: (.*)/.exec(response?.body ?? '')?.[1] ?? '';
     if (detail !== '') report(detail);
     return { done: response?.status === 200, detail };

@@ -1,11 +1,12 @@
 // What `up --runtime containerd` and `up --cni` need besides daemons: Debian's packages, and a CNI configuration.
+
 import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
-import { findProgram } from '../engine/host-facts.ts';
 import { type InstallOptions, installPackages } from '../engine/install.ts';
 import { type ClusterConfig, nodeNetwork, type UpFlags } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -19,7 +20,7 @@ export async function ensureNodePrograms(
 ): Promise<void> {
   if (cni !== 'none' && nodeNetwork(config) === undefined)
     throw new Failure(`Cannot use --cni ${cni}: no node of cluster "${config.name}" runs containers`);
-  const lacks = (program: string) => findProgram(program, context.environment['PATH']) === undefined;
+  const lacks = (program: string) => findSystemProgram(program, context.environment) === undefined;
   const hasPlugin = ['/opt/cni/bin', '/usr/lib/cni'].some((folder) => existsSync(join(folder, cni)));
   const packages = [
     ...(config.runtime === 'containerd' && ['containerd', 'ctr'].some(lacks) ? ['containerd'] : []),

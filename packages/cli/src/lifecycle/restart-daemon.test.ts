@@ -3,8 +3,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
-import type { Context } from '../context/context.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { restartDaemon } from './restart-daemon.ts';
@@ -15,13 +15,15 @@ test('restartDaemon does not wait for an engine that hangs', async () => {
   const silent = createServer(() => {}).listen(socket);
   await once(silent, 'listening');
   try {
-    const given: Pick<Context, 'environment'> = { environment: { DOCKER_HOST: `unix://${socket}` } };
+    const clock = new VirtualClock();
+    silent.on('connection', () => clock.advance(20_000));
+    const given = { clock, environment: { DOCKER_HOST: `unix://${socket}` } };
     const spec: Pick<DaemonSpec, 'name' | 'kind' | 'namespace'> = {
       name: 'proxy-node-1',
       kind: 'proxy',
       namespace: 'node-1',
     };
-    await expect(restartDaemon(given as Context, clusterLayout(folder, 'test'), spec as DaemonSpec)).rejects.toThrow(
+    await expect(restartDaemon(given, clusterLayout(folder, 'test'), spec as DaemonSpec)).rejects.toThrow(
       `Cannot enter node node-1: no Docker engine answers at unix://${socket}`,
     );
   } finally {

@@ -20,11 +20,11 @@ export async function restartDaemon(context: Context, layout: ClusterLayout, spe
 
 async function findAnchorPid(context: Context, layout: ClusterLayout, node: string): Promise<number> {
   const { anchorPid } = await import('../nodes/anchors.ts');
-  const { dockerAt, engineVersion } = await import('../engine/docker.ts');
+  const { dockerAt, waitForEngineVersion } = await import('../engine/docker.ts');
   const { dockerHost } = await import('../engine/provider.ts');
   const host = dockerHost(context);
   // Check with a timeout first: a hung engine must not block this command while it holds the cluster's lock.
-  if ((await engineVersion(host)) === undefined)
+  if ((await waitForEngineVersion(context, host)) === undefined)
     throw new Failure(`Cannot enter node ${node}: no Docker engine answers at ${host}. Try again when it is back`);
   const pid = await anchorPid(dockerAt(host), layout.name, node);
   if (pid === undefined) throw new Failure(`Node ${node} is not running: start it with "wherry node start ${node}"`);

@@ -18,7 +18,7 @@ import { checkApiReachable, preflight } from '../checks/preflight.ts';
 import type { Context } from '../context/context.ts';
 import { tryFlags } from '../daemons/check-flags.ts';
 import { configPaths } from '../daemons/config-files.ts';
-import { lastWarning } from '../daemons/logs.ts';
+import { lastWarning, withoutLogPaths } from '../daemons/logs.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { specProgram } from '../daemons/start.ts';
@@ -88,6 +88,7 @@ export async function up(
     if (error instanceof Unhealthy) throw error;
     if (isNew && !context.signal.aborted) undo.add('the logs', () => showLastWarnings(layout, progress));
     await undo.run((problem) => context.terminal.err(problem));
+    if (error instanceof Failure && !existsSync(layout.logs)) error.message = withoutLogPaths(layout, error.message);
     throw error;
   }
 }

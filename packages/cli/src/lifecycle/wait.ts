@@ -1,26 +1,28 @@
 import { isConditionTrue, type Lease, type Node, resources } from '@wherry/api';
-import { type ApiClient, createClient, readConnection, withTimeout } from '@wherry/client';
+import { type ApiClient, createClient, readConnection } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { waitLimitMs } from '../context/wait-limit.ts';
 import { requestHealth } from '../daemons/health.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
-import { stateOf } from '../host/process-identity.ts';
+import {
+  type Attempt,
+  TimedOut,
+  type Wait,
+  waitWhileProgressing,
+  watchedDaemons,
+} from '../daemons/wait-for-progress.ts';
 import { isServer } from '../specs/specs.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
-const POLL_MS = 40;
-/** The last attempt gets this long, so that its result is reported and not just its timeout. */
-const ATTEMPT_MS_MIN = 2_000;
 /** A TLS handshake costs as much as ten requests, and `up` sends some thirty requests at once. */
 const CONNECTIONS_MAX = 3;
-const API_MS_MAX = 30_000;
-const NODES_MS_MAX = 60_000;
-const HEALTH_MS_MAX = 30_000;
-/** Upstream's programs take several times as long to start. */
-const OFFICIAL_MS_MAX = 120_000;
+/** These limit the time without progress. */
+const IDLE_MS_MAX = 30_000;
+const NODES_IDLE_MS_MAX = 60_000;
+/** Upstream's programs sleep on longer timers. */
+const OFFICIAL_IDLE_MS_MAX = 120_000;
 
 /** Runs `work` with an admin client, and closes the client. */
 export async function withAdminClient<T>(layout: ClusterLayout, work: (client: ApiClient) => Promise<T>): Promise<T> {
@@ -31,8 +33,8 @@ export async function withAdminClient<T>(layout: ClusterLayout, work: (client: A
 /** Waits until /readyz succeeds. @throws Failure on timeout, or when a store or API server exits */
 export async function waitForApi(context: Context, layout: ClusterLayout, client: ApiClient): Promise<void> {
   const isOfficial = observeDaemons(layout).some(({ record }) => record.spec.official !== undefined);
-  const pace = isOfficial ? { msMax: OFFICIAL_MS_MAX, everyMs: 250 } : { msMax: API_MS_MAX };
-  const wait: Wait = { context, layout, needed: isServer, ...pace, what: 'the API server' };
+  const pace = isOfficial ? { idleMsMax: OFFICIAL_IDLE_MS_MAX, everyMs: 250 } : { idleMsMax: IDLE_MS_MAX };
+  const wait: DaemonWait = { context, layout, needed: isServer, ...pace, what: 'the API server' };
   await waitUntil(wait, async (signal) => {
     const response = await client.raw({ method: 'GET', path: '/readyz', whole: true, signal });
     return { done: response.status === 200, detail: '' };
@@ -42,7 +44,14 @@ export async function waitForApi(context: Context, layout: ClusterLayout, client
 /** kube-controller-manager is healthy some seconds before its controllers run. Until then no pod is admitted. */
 export function waitForControllers(context: Context, layout: ClusterLayout): Promise<void> {
   const needed = ({ official }: DaemonSpec) => official !== undefined;
-  const wait: Wait = { context, layout, needed, msMax: OFFICIAL_MS_MAX, everyMs: 250, what: 'kube-controller-manager' };
+  const wait: DaemonWait = {
+    context,
+    layout,
+    needed,
+    idleMsMax: OFFICIAL_IDLE_MS_MAX,
+    everyMs: 250,
+    what: 'kube-controller-manager',
+  };
   return withAdminClient(layout, (client) =>
     waitUntil(wait, async (signal) => {
       await client.get(resources.serviceaccounts, 'default', { namespace: 'default', signal });
@@ -60,10 +69,13 @@ export function retryUntilDone(
   what: string,
   work: (signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
-  return waitUntil({ context, layout, needed: isServer, msMax: API_MS_MAX, everyMs: 500, what }, async (signal) => {
-    await work(signal);
-    return { done: true, detail: '' };
-  });
+  return waitUntil(
+    { context, layout, needed: isServer, idleMsMax: IDLE_MS_MAX, everyMs: 500, what },
+    async (signal) => {
+      await work(signal);
+      return { done: true, detail: '' };
+    },
+  );
 }
 
 /** Waits until these nodes are registered and Ready. @returns the nodes */
@@ -75,7 +87,13 @@ export async function waitForNodes(
   report: (detail: string) => void,
 ): Promise<readonly Node[]> {
   let nodes: readonly Node[] = [];
-  const wait: Wait = { context, layout, needed: () => true, msMax: NODES_MS_MAX, what: `nodes ${names.join(', ')}` };
+  const wait: DaemonWait = {
+    context,
+    layout,
+    needed: () => true,
+    idleMsMax: NODES_IDLE_MS_MAX,
+    what: `nodes ${names.join(', ')}`,
+  };
   await waitUntil(wait, async (signal) => {
     const found = await client.list(resources.nodes, { signal });
     nodes = found.items.filter(({ metadata }) => names.includes(metadata.name));
@@ -108,36 +126,47 @@ export class Unhealthy extends Failure {
 /** The NOSPACE alarm is part of the store's data: neither waiting nor other flags end it. */
 export const isStoreAlarm = ({ problem }: DaemonProblem): boolean => problem === '[-]space failed: NOSPACE alarm';
 
-/** Waits until every daemon is healthy or has exited, or the time limit passes. @returns the unhealthy daemons */
+/** Waits until every daemon is healthy or has exited, or progress ends. @returns the unhealthy daemons */
 export async function waitForHealth(context: Context, layout: ClusterLayout): Promise<readonly DaemonProblem[]> {
-  const deadlineMs = context.clock.monotonicMs() + waitLimitMs(context, HEALTH_MS_MAX);
   const healthy = new Set<string>();
-  for (;;) {
+  const diagnose = async (signal?: AbortSignal) => {
     const pending = observeDaemons(layout).filter(
       ({ record, state }) => state === 'gone' || !healthy.has(record.spec.name),
     );
-    const problems = await Promise.all(pending.map((daemon) => diagnoseDaemon(layout, daemon)));
-    for (const [index, { record }] of pending.entries())
-      if (problems[index] === undefined) healthy.add(record.spec.name);
-    const isSettled = pending.every(({ state }, index) => {
-      const problem = problems[index];
-      return state === 'gone' || problem === undefined || isStoreAlarm(problem);
+    const found = pending.map(async (daemon) => {
+      const problem = await diagnoseDaemon(layout, daemon, signal);
+      if (problem === undefined) healthy.add(daemon.record.spec.name);
+      return problem === undefined ? [] : [{ problem, isFinal: daemon.state === 'gone' || isStoreAlarm(problem) }];
     });
-    if (isSettled || context.clock.monotonicMs() > deadlineMs)
-      return problems.filter((problem) => problem !== undefined);
-    await context.clock.sleep(POLL_MS, context.signal);
+    return (await Promise.all(found)).flat();
+  };
+  const watched = watchedDaemons(layout, (spec) => isServer(spec) || !healthy.has(spec.name));
+  let found: Awaited<ReturnType<typeof diagnose>> = [];
+  try {
+    await waitWhileProgressing(context, { what: 'the daemons', watched, idleMsMax: IDLE_MS_MAX }, async (signal) => {
+      found = await diagnose(signal);
+      const names = found.filter(({ isFinal }) => !isFinal).map(({ problem }) => problem.name);
+      return { done: names.length === 0, detail: `${names.join(', ')} not healthy` };
+    });
+  } catch (error) {
+    if (!(error instanceof TimedOut)) throw error;
+    context.terminal.err(`  · ${error.message}`);
+    // The last probes were aborted, so they do not say what is wrong.
+    found = await diagnose();
   }
+  return found.map(({ problem }) => problem);
 }
 
 /** Why a daemon is unhealthy, from its /healthz or its log; undefined if it is healthy. */
 export async function diagnoseDaemon(
   layout: ClusterLayout,
   { record, state }: ObservedDaemon,
+  signal?: AbortSignal,
 ): Promise<DaemonProblem | undefined> {
   const { name, probe } = record.spec;
   if (state === 'gone') return { name, problem: `ended: ${await lastLogMessage(layout, name)}` };
   if (state === 'paused') return { name, problem: 'paused' };
-  const response = await requestHealth(probe);
+  const response = await requestHealth(probe, signal);
   if (response?.status === 200) return undefined;
   if (response === undefined) return { name, problem: `does not answer: ${await lastLogMessage(layout, name)}` };
   const lines = response.body.trim().split('\n');
@@ -161,47 +190,41 @@ export function isReady(node: Node): boolean {
 export const notReadyReason = (node: Node): string | undefined =>
   isReady(node) ? undefined : (node.status?.conditions?.find(({ type }) => type === 'Ready')?.message ?? 'no status');
 
-interface Wait {
+interface DaemonWait extends Omit<Wait, 'watched'> {
   readonly context: Context;
   readonly layout: ClusterLayout;
-  /** Selects the daemons whose exit ends the wait. */
+  /** Selects the daemons whose exit ends the wait. Their progress prolongs it, as does that of the servers. */
   readonly needed: (spec: DaemonSpec) => boolean;
-  readonly msMax: number;
-  readonly what: string;
-  readonly everyMs?: number;
 }
 
 /**
- * Polls `check`, whose signal aborts at the time limit.
- * @throws Failure with the last detail on timeout, or when a needed daemon exits
+ * Polls `check` while the daemons make progress. An error of `check` is an attempt that failed.
+ * @throws TimedOut with the last detail; Failure when a needed daemon exits
  */
 export async function waitUntil(
-  { context, layout, needed, msMax, what, everyMs = POLL_MS }: Wait,
-  check: (signal: AbortSignal) => Promise<{ readonly done: boolean; readonly detail: string }>,
+  { context, layout, needed, ...wait }: DaemonWait,
+  check: (signal: AbortSignal) => Promise<Attempt>,
 ): Promise<void> {
-  const limitMs = waitLimitMs(context, msMax);
-  const deadlineMs = context.clock.monotonicMs() + limitMs;
-  let reason = 'no answer';
-  for (;;) {
-    try {
-      const leftMs = Math.max(ATTEMPT_MS_MIN, deadlineMs - context.clock.monotonicMs());
-      const { done, detail } = await withTimeout(context.clock, leftMs, (timeout) =>
-        check(AbortSignal.any([context.signal, timeout])),
-      );
-      if (done) return;
-      if (detail !== '') reason = detail;
-    } catch (error) {
-      context.signal.throwIfAborted();
+  const findExited = () =>
+    observeDaemons(layout).find(({ record, state }) => needed(record.spec) && state === 'gone')?.record.spec.name;
+  const exited = new AbortController();
+  const daemons = watchedDaemons(layout, (spec) => needed(spec) || isServer(spec));
+  const watched = () => {
+    // A request that depends on a daemon which has exited may never be answered.
+    if (findExited() !== undefined) exited.abort();
+    return daemons();
+  };
+  await waitWhileProgressing(context, { ...wait, watched }, async (signal) => {
+    const attempt = await check(AbortSignal.any([signal, exited.signal])).catch((error: unknown) => {
+      signal.throwIfAborted();
       // A server that is starting refuses connections or responds with 503.
-      reason = error instanceof Error ? error.message : String(error);
-    }
-    for (const { record } of observeDaemons(layout)) {
-      if (needed(record.spec) && stateOf(record.process) === 'gone') {
-        throw new Failure(`${record.spec.name} ended: ${await lastLogMessage(layout, record.spec.name)}`);
-      }
-    }
-    if (context.clock.monotonicMs() >= deadlineMs)
-      throw new Failure(`Waited ${limitMs / 1000} s (--timeout) for ${what}: ${reason}`);
-    await context.clock.sleep(everyMs, context.signal);
-  }
+      return { done: false, detail: firstProblem(error instanceof Error ? error.message : String(error)) };
+    });
+    const name = attempt.done ? undefined : findExited();
+    if (name !== undefined) throw new Failure(`${name} ended: ${await lastLogMessage(layout, name)}`);
+    return attempt;
+  });
 }
+
+/** Shortens an error to one line. That of /readyz lists every check, with `[+]` before those that pass. */
+const firstProblem = (text: string): string => text.replace(/\[\+\].*\n?/g, '').replace(/\n.*/s, '');

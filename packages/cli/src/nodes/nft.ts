@@ -1,6 +1,6 @@
+import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { findProgram } from '../engine/host-facts.ts';
 import { runProgram } from '../host/run-program.ts';
 
 /**
@@ -8,7 +8,7 @@ import { runProgram } from '../host/run-program.ts';
  * @param pid the process in whose network namespace it runs; this one by default
  */
 export async function runNft({ environment, userId }: Context, script: string, pid?: number): Promise<void> {
-  const nft = findProgram('nft', environment['PATH']);
+  const nft = findSystemProgram('nft', environment);
   if (nft === undefined) throw new Failure('Network faults on a host need nft: install the package nftables');
   if (userId !== 0) throw new Failure('Network faults on a host need root');
   const options = { environment, detached: true } as const;

@@ -1,9 +1,10 @@
 import { statSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
+import { findSystemProgram, isExecutable } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../bundles/cache-folders.ts';
 import type { Context } from '../context/context.ts';
-import { findProgram, isExecutable } from '../engine/host-facts.ts';
+import { STEP_MS_MAX } from '../context/wait-limit.ts';
 import { confirmInstall, type InstallOptions } from '../engine/install.ts';
 import { runProgram } from '../host/run-program.ts';
 import {
@@ -15,7 +16,6 @@ import {
 } from '../state/official.ts';
 import { installFromConda } from './conda.ts';
 
-const VERSION_MS_MAX = 60_000;
 /** The first etcd with pre-vote and a log in JSON. */
 const ETCD_VERSION_MIN = '3.4';
 
@@ -70,7 +70,7 @@ async function install(
   options: InstallOptions,
 ): Promise<void> {
   if (missing.length === 0) return;
-  const micromamba = findProgram('micromamba', context.environment['PATH']);
+  const micromamba = findSystemProgram('micromamba', context.environment);
   const programs = missing.map((component) => officialComponents[component].program).join(', ');
   const advice = 'on PATH or in the folder of --official-dir (downloads: kubernetes.io/releases/download, etcd.io)';
   if (micromamba === undefined)
@@ -89,7 +89,7 @@ async function install(
 }
 
 async function readVersion(context: Context, component: OfficialComponent, file: string): Promise<string> {
-  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(VERSION_MS_MAX)]);
+  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(STEP_MS_MAX)]);
   const output = await runProgram(file, ['--version'], { environment: context.environment, signal });
   const version = (component === 'etcd' ? /^etcd Version: (\d\S+)/m : /^Kubernetes v(\d\S+)/m).exec(output)?.[1];
   if (version === undefined)

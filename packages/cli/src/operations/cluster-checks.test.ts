@@ -1,14 +1,23 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { setTimeout } from 'node:timers/promises';
-import { expect, onTestFinished, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { daemonStatuses } from '../daemons/health.ts';
 import { checkDaemons } from './cluster-checks.ts';
 
+/** A probe times out if its limit is below this, and never by the real time. */
+let answerMs = 0;
+
+beforeEach(() => {
+  answerMs = 0;
+  const timeout = vi
+    .spyOn(AbortSignal, 'timeout')
+    .mockImplementation((ms) => (ms < answerMs ? AbortSignal.abort() : new AbortController().signal));
+  return () => timeout.mockRestore();
+});
+
 /** @param values of its leader metric, one for each request; the last one stays */
-async function daemon(kind, values, { problem, delayMs = 0 } = {}) {
-  const server = createServer(async ({ url }, response) => {
-    await setTimeout(delayMs);
+async function daemon(kind, values, { problem } = {}) {
+  const server = createServer(({ url }, response) => {
     if (url === '/metrics') response.end(`leads ${values.length > 1 ? values.shift() : values[0]}`);
     else response.writeHead(problem === undefined ? 200 : 500).end(problem);
   }).listen(0, '127.0.0.1');
@@ -46,7 +55,8 @@ test('the remedy for a NOSPACE alarm is to disarm it', async () => {
 });
 
 test('doctor and status wait for a daemon that is slow, as on a busy machine', async () => {
-  const slow = await daemon('store', [1], { delayMs: 1200 });
+  answerMs = 1200;
+  const slow = await daemon('store', [1]);
   const [doctor, status] = await Promise.all([check(slow), daemonStatuses([slow])]);
   expect(doctor).toMatchObject({ verdict: 'ok' });
   expect(status).toMatchObject([{ healthy: true, leader: true }]);

@@ -17,7 +17,7 @@ export async function waitForPublishedAuthority(
   inPods: boolean,
 ): Promise<void> {
   const authority = readFileSync(join(layout.pki, 'ca.crt'), 'utf8');
-  const wait = { context, layout, needed: () => true, msMax: PUBLISHED_MS_MAX, everyMs: 500, what: NAME };
+  const wait = { context, layout, needed: () => true, idleMsMax: PUBLISHED_MS_MAX, everyMs: 500, what: NAME };
   const check = async (client: ApiClient, signal: AbortSignal) => {
     const namespace = await findStaleNamespace(client, authority, signal);
     if (namespace !== undefined) return { done: false, detail: `namespace ${namespace} has an outdated one` };

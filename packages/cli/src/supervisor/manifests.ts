@@ -1,5 +1,6 @@
+import { existsSync } from 'node:fs';
 import { type ApiObject, isConditionTrue, resources } from '@wherry/api';
-import { pollUntil, unlessNotFound } from '@wherry/client';
+import { unlessNotFound } from '@wherry/client';
 import { CommandError, errorText, isServerError } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import {
@@ -13,10 +14,11 @@ import {
   withSession,
 } from '@wherry/kubectl/lazy';
 import type { Context } from '../context/context.ts';
+import { waitWhileProgressing, watchedDaemons } from '../daemons/wait-for-progress.ts';
 import type { ManifestSource } from '../library/protocol.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 
-const USABLE_MS_MAX = 60_000;
-const POLL_MS = 50;
+const IDLE_MS_MAX = 60_000;
 
 interface Definition {
   readonly spec?: { readonly versions?: readonly { readonly name: string; readonly served: boolean }[] };
@@ -40,20 +42,27 @@ export async function loadManifests(sources: readonly ManifestSource[]): Promise
  * ServiceAccount `default`, without which pods are rejected.
  * @throws Failure at the first object that is rejected
  */
-export function applyManifests(context: Context, manifests: readonly Manifest[]): Promise<void> {
+export function applyManifests(context: Context, layout: ClusterLayout, manifests: readonly Manifest[]): Promise<void> {
   const namespaces = manifests.filter(({ object }) => object.apiVersion === 'v1' && object.kind === 'Namespace');
   const definitions = manifests.filter(
     ({ object }) => object.apiVersion === 'apiextensions.k8s.io/v1' && object.kind === 'CustomResourceDefinition',
   );
   const first = new Set([...namespaces, ...definitions]);
   return withSession(context, {}, async (session) => {
+    // The daemons of a cluster inside a container are not this machine's processes.
+    const watched = existsSync(layout.config) ? watchedDaemons(layout, () => true) : () => [];
+    const waitFor = (what: string, isDone: (session: Session) => Promise<boolean>): Promise<void> =>
+      waitWhileProgressing(context, { what, watched, idleMsMax: IDLE_MS_MAX }, async (signal) => ({
+        done: await isDone({ ...session, signal }),
+        detail: 'not yet',
+      }));
     const names = ['default'];
     for (const manifest of namespaces) names.push(nameOf(await send(session, manifest)));
     for (const manifest of definitions) await send(session, manifest);
     for (const name of names)
-      await waitFor(context, `ServiceAccount "default" in namespace "${name}"`, () => hasAccount(session, name));
+      await waitFor(`ServiceAccount "default" in namespace "${name}"`, (each) => hasAccount(each, name));
     for (const { object } of definitions)
-      await waitFor(context, `CustomResourceDefinition "${nameOf(object)}"`, () => isServed(session, object));
+      await waitFor(`CustomResourceDefinition "${nameOf(object)}"`, (each) => isServed(each, object));
     const withNewKinds = { ...session, discovery: new Discovery(session.client) };
     for (const manifest of manifests) if (!first.has(manifest)) await send(withNewKinds, manifest);
   });
@@ -91,16 +100,6 @@ async function isServed({ client, signal }: Session, definition: ApiObject): Pro
   if (!isConditionTrue(status?.conditions, 'Established')) return false;
   const found = (await new Discovery(client).all()).filter(({ resource, group }) => `${resource}.${group}` === name);
   return (spec?.versions ?? []).every((each) => !each.served || found.some(({ version }) => version === each.name));
-}
-
-async function waitFor({ clock, signal }: Context, what: string, isDone: () => Promise<boolean>): Promise<void> {
-  const deadlineMs = clock.monotonicMs() + USABLE_MS_MAX;
-  await pollUntil(clock, POLL_MS, signal, async () => {
-    if (await isDone()) return true;
-    if (clock.monotonicMs() > deadlineMs) throw new Failure(`Waited ${USABLE_MS_MAX / 1000} s for ${what}`);
-    return false;
-  });
-  signal.throwIfAborted();
 }
 
 const nameOf = (object: ApiObject): string => object.metadata?.name ?? '';

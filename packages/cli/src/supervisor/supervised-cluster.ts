@@ -48,7 +48,7 @@ export class SupervisedCluster {
         await this.#start(request);
         return this.#layout.kubeconfig;
       case 'apply':
-        await applyManifests(this.#context, await loadManifests(request.manifests));
+        await applyManifests(this.#context, this.#layout, await loadManifests(request.manifests));
         return '';
       case 'run':
         return runCommand(this.#context, request.args, request.cwd);
@@ -114,7 +114,7 @@ export class SupervisedCluster {
     this.#isUp = true;
     // Held for the cluster's lifetime, so that a daemon killed by a fault gets its port back.
     await reservePorts(readConfig(this.#layout)?.ports);
-    await applyManifests(this.#context, manifests);
+    await applyManifests(this.#context, this.#layout, manifests);
   }
 
   async #up({ upArgs, cwd }: StartRequest): Promise<void> {

@@ -7,6 +7,8 @@ const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 const COMMAND_MS_MAX = 120_000;
 /** The exit code of a shell that cannot find a program. */
 const NOT_FOUND = 127;
+/** For a missing program `exec` exits with 126 if a folder on the PATH cannot be searched. */
+const LOOK_UP = `command -v "$1" >/dev/null || { echo "$1: not found" >&2; exit ${NOT_FOUND}; }`;
 
 export interface CommandResult {
   readonly code: number;
@@ -24,7 +26,7 @@ export type RunCommand = (argv: readonly string[], input?: string) => Promise<Co
  */
 export function commandRunner(prefix: readonly string[] = []): RunCommand {
   return async (argv, input) => {
-    const script = input === undefined ? 'exec "$@" </dev/null' : 'cat | "$@"';
+    const script = `${LOOK_UP}; ${input === undefined ? 'exec "$@" </dev/null' : 'cat | "$@"'}`;
     const [command = '', ...rest] = [...prefix, '/bin/sh', '-c', script, 'sh', ...argv];
     // Use a separate process group, so that the whole pipeline can be killed.
     const child = spawn(command, rest, { stdio: 'pipe', detached: true });

@@ -1,8 +1,9 @@
 // Kustomizations and Go templates, which are handed to the programs that implement them. Neither contacts a cluster.
+
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
+import { findProgram } from '@wherry/daemon';
 import { CommandError } from '../errors/command-error.ts';
-import { hasCode } from '../errors/failure.ts';
 
 const OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
 const NO_KUBECTL = 'Go templates need kubectl, which is not on the PATH: install it, or use -o jsonpath';
@@ -18,7 +19,7 @@ export function buildKustomization(target: string): Buffer {
 
 /** For a check before a command writes anything. */
 export function requireKubectl(): void {
-  if (spawnSync('/bin/sh', ['-c', 'command -v kubectl']).status !== 0) throw new CommandError(NO_KUBECTL);
+  if (findProgram('kubectl') === undefined) throw new CommandError(NO_KUBECTL);
 }
 
 /** Prints a document with `kubectl patch --local`. That would split a list, so the patch puts the items in place. */
@@ -37,8 +38,9 @@ export function fillGoTemplate(template: string, document: object): string {
 
 /** @returns undefined if the program is not installed */
 function run(program: string, args: readonly string[], input = ''): Buffer | undefined {
-  const { error, status, stdout, stderr } = spawnSync(program, args, { input, maxBuffer: OUTPUT_BYTES_MAX });
-  if (hasCode(error, 'ENOENT')) return undefined;
+  const file = findProgram(program);
+  if (file === undefined) return undefined;
+  const { error, status, stdout, stderr } = spawnSync(file, args, { input, maxBuffer: OUTPUT_BYTES_MAX });
   if (status === 0) return stdout;
   const message = stderr
     ?.toString('utf8')

@@ -3,11 +3,10 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { readYaml, type ServerConnection, type Transport, undiciTransport } from '@wherry/client';
-import { readAtMost } from '@wherry/daemon';
+import { findProgram, readAtMost } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import { CommandError } from '../errors/command-error.ts';
-import { hasCode } from '../errors/failure.ts';
 import type { ResolvedKubeconfig } from './kubeconfig.ts';
 
 const API_VERSIONS = ['client.authentication.k8s.io/v1', 'client.authentication.k8s.io/v1beta1'];
@@ -117,7 +116,13 @@ async function runPlugin({ environment, signal }: Context, connection: ServerCon
   const cluster = provideClusterInfo === true ? clusterInfo(connection, plugin) : undefined;
   const info = JSON.stringify({ kind: 'ExecCredential', apiVersion, spec: { cluster, interactive } });
   const variables = Object.fromEntries((env ?? []).map(({ name, value }) => [name, value]));
-  const child = spawn(command.includes('/') ? resolve(plugin.folder, command) : command, args ?? [], {
+  const file = findProgram(command.includes('/') ? resolve(plugin.folder, command) : command, {
+    ...environment,
+    ...variables,
+  });
+  if (file === undefined)
+    throw new Error(`exec: executable ${command} not found${installHint ? `\n\n${installHint}` : ''}`);
+  const child = spawn(file, args ?? [], {
     env: { ...environment, ...variables, KUBERNETES_EXEC_INFO: info },
     stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
     signal,
@@ -127,8 +132,7 @@ async function runPlugin({ environment, signal }: Context, connection: ServerCon
     once(child, 'close'),
   ]).catch((cause: unknown) => {
     child.kill();
-    if (!hasCode(cause, 'ENOENT')) throw cause;
-    throw new Error(`exec: executable ${command} not found${installHint ? `\n\n${installHint}` : ''}`, { cause });
+    throw cause;
   });
   if (code !== 0) throw new Error(`exec: executable ${command} failed with exit code ${code ?? -1}`);
   return parseCredential(output, apiVersion);

@@ -1,10 +1,12 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/diff/diff.go.
+
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ApiObject, facts } from '@wherry/api';
 import { unlessNotFound, withoutManagedFields } from '@wherry/client';
+import { findProgram } from '@wherry/daemon';
 import { structuredPatch } from 'diff';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -131,6 +133,8 @@ function unified({ name, live, merged }: Comparison): string {
 /** Runs the user's program on two folders. @returns its exit code */
 function runExternal(commandLine: string, comparisons: readonly Comparison[]): number {
   const [program = '', ...args] = commandLine.split(/\s+/);
+  const file = findProgram(program);
+  if (file === undefined) throw new CommandError(`failed to run "${program}": executable file not found in $PATH`);
   const root = mkdtempSync(join(tmpdir(), 'wherry-diff-'));
   try {
     const folders = (['live', 'merged'] as const).map((side) => {
@@ -139,7 +143,7 @@ function runExternal(commandLine: string, comparisons: readonly Comparison[]): n
       for (const one of comparisons) writeFileSync(join(folder, one.name.replaceAll('/', '_')), one[side]);
       return folder;
     });
-    const { status, error } = spawnSync(program, [...args, ...folders], { stdio: 'inherit' });
+    const { status, error } = spawnSync(file, [...args, ...folders], { stdio: 'inherit' });
     if (error !== undefined) throw new CommandError(`failed to run "${program}": ${error.message}`, { cause: error });
     return status ?? 2;
   } finally {
