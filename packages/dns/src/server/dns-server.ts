@@ -52,7 +52,10 @@ export async function startDnsServer(options: DnsServerOptions): Promise<DnsServ
     udp.bind(port, host);
     await bound;
   } catch (cause) {
+    udp.close();
     await closeTcp();
+    // The kernel chose the port for TCP alone.
+    if (options.port === 0 && (cause as NodeJS.ErrnoException).code === 'EADDRINUSE') return startDnsServer(options);
     throw new Error(`Cannot listen on ${host}:${port} (UDP): ${messageOf(cause)}`, { cause });
   }
   const closeUdp = serveDatagrams(options, udp);

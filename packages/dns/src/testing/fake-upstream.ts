@@ -1,5 +1,7 @@
 // A resolver on loopback that answers from a function; for tests of this package.
+
 import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { type DecodedPacket, decode, encode, type Packet } from 'dns-packet';
 import { firstMessage, framed } from '../forward/exchange.ts';
@@ -38,7 +40,15 @@ export async function startFakeUpstream(answer: UpstreamAnswer): Promise<FakeUps
     const response = respond(bytes, 'udp');
     if (response !== undefined) udp.send(response, from.port, from.address);
   });
-  await new Promise<void>((resolve) => udp.bind(port, '127.0.0.1', () => resolve()));
+  try {
+    await once(udp.bind(port, '127.0.0.1'), 'listening');
+  } catch (error) {
+    udp.close();
+    tcp.close();
+    // The kernel chose the port for TCP alone.
+    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return startFakeUpstream(answer);
+    throw error;
+  }
   const upstream: FakeUpstream = {
     address: '127.0.0.1',
     port,
