@@ -126,7 +126,7 @@ describe('a leader that dies after any of its writes does not change the final s
     ['rollout', rollout],
     ['StatefulSet update', statefulUpdate],
     ['indexed Job', indexed],
-  ])('of a %s', { timeout: 120_000 }, async (_, scenario) => {
+  ])('of a %s', async (_, scenario) => {
     const { end: expected } = await endAfter(scenario, Number.POSITIVE_INFINITY);
     let writes = 1;
     for (; ; writes++) {

@@ -23,7 +23,8 @@ test('tarPieces is read by tar, with parents, links and modes', () =>
     ];
     await writeFile(join(folder, 'a.tar'), Buffer.concat(tarPieces(entries)));
     const listing = execFileSync('tar', ['-tvf', 'a.tar'], { cwd: folder, encoding: 'utf8' }).trim().split('\n');
-    expect(listing.map((line) => `${line.slice(0, 10)} ${line.split(/\s+/).slice(5).join(' ')}`)).toEqual([
+    // GNU's and BSD's tar show different columns between the mode and the name.
+    expect(listing.map((line) => `${line.slice(0, 10)} ${/ (\S+(?: -> \S+)?)$/.exec(line)?.[1]}`)).toEqual([
       'drwxr-xr-x usr/',
       'drwxr-xr-x usr/bin/',
       '-rwxr-xr-x usr/bin/tool',

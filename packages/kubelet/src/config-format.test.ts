@@ -27,7 +27,7 @@ it.each([
   expect(kubeletConfigFormat.complete(file, { evictionHard: defaults })).toEqual({ evictionHard });
 });
 
-it('the kubelet takes a required flag from its file, and names what has no effect', { timeout: 60_000 }, async () => {
+it('the kubelet takes a required flag from its file, and names what has no effect', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'kubelet-config-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const lines = [

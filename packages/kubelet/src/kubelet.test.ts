@@ -2,13 +2,14 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Lease, Node } from '@wherry/api';
-import { systemClock, systemRandom } from '@wherry/daemon';
+import { seededRandom } from '@wherry/daemon';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { runCommand } from './host/commands.ts';
 import { FakeApi } from './testing/fake-api.ts';
 import {
   containerOf,
+  hollowClock,
   isReady,
   podOf,
   putPod,
@@ -29,15 +30,12 @@ async function start(options: Partial<TestKubeletOptions> & { readonly runtime: 
 }
 
 const newRuntime = () =>
-  new HollowRuntime({ clock: systemClock, random: systemRandom, missingImages: new Set(['gone:1']) });
+  new HollowRuntime({ clock: hollowClock, random: seededRandom(1), missingImages: new Set(['gone:1']) });
 const reasons = (api: FakeApi) => api.list('events').map((event) => String(event['reason']));
 
 /** `until` for an asynchronous condition. */
 async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
-  for (let tries = 0; !(await holds()); tries++) {
-    if (tries > 2_000) throw new Error(`timed out waiting until ${what}`);
-    await systemClock.sleep(10);
-  }
+  await expect.poll(holds, { message: what, interval: 10 }).toBe(true);
 }
 
 async function onlyContainer(runtime: HollowRuntime) {
@@ -141,21 +139,21 @@ describe('kubelet', () => {
     // A restarted kubelet continues the back-off.
     await running[0]?.stop();
     await start({ runtime, api });
-    await systemClock.sleep(300);
+    await hollowClock.sleep(300);
     expect((await onlyContainer(runtime)).attempt).toBe(1);
     expect(containerOf(api, 'a')?.state?.waiting?.reason).toBe('CrashLoopBackOff');
   });
 
   it('gives a container that fails its liveness probe the probe’s grace period, not the pod’s', async () => {
     const { api } = await start({ runtime: newRuntime() });
-    const annotations = { 'hollow.wherry.io/unhealthy-after': '0s', 'hollow.wherry.io/stop-time': '50s' };
+    const annotations = { 'hollow.wherry.io/unhealthy-after': '0s', 'hollow.wherry.io/stop-time': '500s' };
     const livenessProbe = {
       exec: { command: ['x'] },
       periodSeconds: 1,
       failureThreshold: 1,
       terminationGracePeriodSeconds: 1,
     };
-    putPod(api, { name: 'a', annotations, spec: { terminationGracePeriodSeconds: 60 }, container: { livenessProbe } });
+    putPod(api, { name: 'a', annotations, spec: { terminationGracePeriodSeconds: 600 }, container: { livenessProbe } });
     await until('it was killed and runs again', () => containerOf(api, 'a')?.restartCount === 1);
     expect(containerOf(api, 'a')?.lastState?.terminated?.exitCode).toBe(137);
   });
@@ -170,7 +168,7 @@ describe('kubelet', () => {
     await first.stop();
     api.requests.length = 0;
     await start({ runtime, api });
-    await systemClock.sleep(300);
+    await hollowClock.sleep(300);
     expect(await onlyContainer(runtime)).toEqual(before);
     expect(isReady(api, 'a')).toBe(true);
     expect(api.requests.filter((line) => line.startsWith('PATCH') && line.includes('/pods/'))).toEqual([]);
@@ -186,18 +184,10 @@ describe('kubelet', () => {
     api.delete('pods', 'default', 'a', 0);
     api.away = true;
     await start({ runtime, api });
-    await systemClock.sleep(300);
+    await hollowClock.sleep(300);
     expect(await runtime.list()).toHaveLength(1);
     api.away = false;
-    const left = { count: 1 };
-    const watch = async () => {
-      while (left.count > 0) {
-        left.count = (await runtime.list()).length;
-        await systemClock.sleep(20);
-      }
-    };
-    await watch();
-    expect(left.count).toBe(0);
+    await expect.poll(() => runtime.list()).toEqual([]);
   });
 
   it('restarts by policy while the API server is down, and catches up', async () => {
@@ -207,11 +197,9 @@ describe('kubelet', () => {
     await until('the pod runs', () => isReady(api, 'a'));
     api.away = true;
     runtime.exit((await onlyContainer(runtime)).id, 1);
-    for (let tries = 0; tries < 100 && (await onlyContainer(runtime)).attempt === 0; tries++)
-      await systemClock.sleep(20);
-    expect((await onlyContainer(runtime)).attempt).toBe(1);
+    await expect.poll(async () => (await onlyContainer(runtime)).attempt).toBe(1);
     api.away = false;
-    await until('the API knows', () => containerOf(api, 'a')?.restartCount === 1 && isReady(api, 'a'), 15_000);
+    await until('the API knows', () => containerOf(api, 'a')?.restartCount === 1 && isReady(api, 'a'));
   });
 
   it('shows images that cannot be pulled as upstream does', async () => {
@@ -227,24 +215,27 @@ describe('kubelet', () => {
     await until('the name is bad', () => containerOf(api, 'c')?.state?.waiting?.reason === 'InvalidImageName');
   });
 
-  it('reports missing pull secrets and resolver settings beyond the limits', async () => {
-    const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { stubs: undefined } });
-    const nameservers = ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4'];
-    const spec = { imagePullSecrets: [{ name: 'later' }], dnsConfig: { nameservers } };
-    putPod(api, { name: 'a', spec, container: { imagePullPolicy: 'Always' } });
-    await until('the pod is ready', () => isReady(api, 'a'));
-    const words = api.list('events').map(({ reason, message }) => `${String(reason)}: ${String(message)}`);
-    expect(words).toContain(
-      'FailedToRetrieveImagePullSecret: Unable to retrieve some image pull secrets (later); attempting to pull the image may not succeed.',
-    );
-    expect(words).toContainEqual(
-      expect.stringMatching(/^DNSConfigForming: Nameserver limits were exceeded, .* 192.0.2.2$/),
-    );
-    await stop();
-    await unmountBelow(runCommand, rootDirectory);
-  });
+  it.runIf(process.platform === 'linux')(
+    'reports missing pull secrets and resolver settings beyond the limits',
+    async () => {
+      const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { stubs: undefined } });
+      const nameservers = ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4'];
+      const spec = { imagePullSecrets: [{ name: 'later' }], dnsConfig: { nameservers } };
+      putPod(api, { name: 'a', spec, container: { imagePullPolicy: 'Always' } });
+      await until('the pod is ready', () => isReady(api, 'a'));
+      const words = api.list('events').map(({ reason, message }) => `${String(reason)}: ${String(message)}`);
+      expect(words).toContain(
+        'FailedToRetrieveImagePullSecret: Unable to retrieve some image pull secrets (later); attempting to pull the image may not succeed.',
+      );
+      expect(words).toContainEqual(
+        expect.stringMatching(/^DNSConfigForming: Nameserver limits were exceeded, .* 192.0.2.2$/),
+      );
+      await stop();
+      await unmountBelow(runCommand, rootDirectory);
+    },
+  );
 
-  it('waits for the objects that the environment refers to', async () => {
+  it.runIf(process.platform === 'linux')('waits for the objects that the environment refers to', async () => {
     const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { stubs: undefined } });
     const env = [{ name: 'X', valueFrom: { configMapKeyRef: { name: 'later', key: 'k' } } }];
     putPod(api, { name: 'a', container: { env } });
@@ -359,7 +350,7 @@ describe('kubelet', () => {
     const images = async () => (await runtime.list()).flatMap((pod) => pod.containers.map(({ image }) => image));
     await eventually('it runs', async () => (await images()).join() === 'x:1');
     api.away = false;
-    await until('its mirror is ready', () => isReady(api, 'a-n1'), 20_000);
+    await until('its mirror is ready', () => isReady(api, 'a-n1'));
     const mirror = podOf(api, 'a-n1');
     expect(mirror?.metadata?.annotations).toMatchObject({ 'kubernetes.io/config.source': 'file' });
     expect(mirror?.metadata?.ownerReferences?.[0]).toMatchObject({ kind: 'Node', name: 'n1', controller: true });
@@ -370,15 +361,14 @@ describe('kubelet', () => {
     await running[0]?.stop();
     await start({ runtime, api, config: { manifestPath: folder } });
     await until('a new kubelet has looked', () => api.requests.some((line) => line.includes('/leases/')));
-    await systemClock.sleep(300);
+    await hollowClock.sleep(300);
     expect((await onlyContainer(runtime)).id).toBe(before);
     await writeFile(file, manifest('x:2'));
     await eventually('the new one runs alone', async () => (await images()).join() === 'x:2');
     await rm(folder, { recursive: true });
     await eventually('it has ended', async () => (await images()).length === 0);
     await until('nothing is shown any more', () => podOf(api, 'a-n1') === undefined);
-    // Clients that found no API server retry with back-off.
-  }, 60_000);
+  });
 
   it('starts ephemeral containers in a running pod', async () => {
     const runtime = newRuntime();

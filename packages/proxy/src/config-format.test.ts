@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 
-it("the proxy's file wins over its flags, except for the node's name", { timeout: 60_000 }, async () => {
+it("the proxy's file wins over its flags, except for the node's name", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'proxy-config-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const lines = [

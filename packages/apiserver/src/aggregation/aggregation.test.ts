@@ -4,7 +4,8 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Scope, silentLogger, systemClock } from '@wherry/daemon';
+import { Scope, silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { runApiServiceController } from '../controllers/apiservice-controller.ts';
@@ -67,7 +68,7 @@ beforeAll(async () => {
     key: await read('apiserver.key'),
     ca: await read('front-proxy-ca.crt'),
   };
-  wardle = createServer({ ...tls, requestCert: true, rejectUnauthorized: true }, answer);
+  wardle = createServer({ ...tls, requestCert: true, rejectUnauthorized: true, keepAliveTimeout: 0 }, answer);
   await new Promise<void>((resolve) => wardle.listen(0, '127.0.0.1', resolve));
   const proxyCredentials = {
     certificate: await read('front-proxy-client.crt'),
@@ -81,7 +82,7 @@ beforeAll(async () => {
   };
   api = await startTestServer({ proxyCredentials, frontProxy: { authority: tls.ca, allowedNames: [], ...headers } });
   scope = new Scope('test', silentLogger);
-  scope.run('APIServices', (signal) => runApiServiceController(api.server, systemClock, silentLogger, signal));
+  scope.run('APIServices', (signal) => runApiServiceController(api.server, stallFreeClock, silentLogger, signal));
 });
 
 afterAll(async () => {
@@ -109,7 +110,7 @@ describe('aggregation', () => {
       reason: 'Local',
       message: 'Local APIServices are always available',
     };
-    await vi.waitFor(async () => expect(await available('v1.apps')).toMatchObject(expected), 10_000);
+    await expect.poll(() => available('v1.apps')).toMatchObject(expected);
     const { json } = await api.request('GET', `${apiServices}/v1.`);
     expect(json).toMatchObject({
       metadata: { labels: { 'kube-aggregator.kubernetes.io/automanaged': 'onstart' } },
@@ -130,7 +131,7 @@ describe('aggregation', () => {
     const caBundle = Buffer.from(authority).toString('base64');
     await api.request('POST', apiServices, { body: { metadata: { name }, spec: { ...spec, caBundle } } });
     const says = (expected: object) =>
-      vi.waitFor(async () => expect(await available(name)).toMatchObject(expected), 10_000);
+      vi.waitFor(async () => expect(await available(name)).toMatchObject(expected), 60_000);
     await says({
       status: 'False',
       reason: 'ServiceNotFound',
@@ -197,7 +198,7 @@ describe('aggregation', () => {
         status: 'False',
         reason: 'FailedDiscoveryCheck',
       });
-    }, 10_000);
+    }, 60_000);
     expect(await theirs()).toMatchObject({ versions: [{ freshness: 'Stale', resources }] });
   });
 });

@@ -3,11 +3,8 @@ import { json } from 'node:stream/consumers';
 import { VirtualClock } from '@wherry/daemon';
 import { decodeJwt, SignJWT, UnsecuredJWT } from 'jose';
 import Provider from 'oidc-provider';
-import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import { startLoginSite } from '../testing/login-server.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
-const eventually = (read) => expect.poll(read, { timeout: 60_000 });
 
 let serve = (_request, response) => response.end();
 let keyFetches = 0;
@@ -156,10 +153,10 @@ describe('--authentication-config', () => {
       200, 403, 401,
     ]);
     await file({ jwt: [] });
-    await eventually(() => api.logs.join()).toContain('anonymous: Forbidden: changed from initial configuration file');
+    await expect.poll(() => api.logs.join()).toContain('anonymous: Forbidden: changed from initial configuration file');
     expect((await as({})).user.username).toBe('j:external');
     await file({ jwt: [{ issuer, claimMappings: { username } }], anonymous });
-    await eventually(async () => (await as({})).user.username).toBe('jane');
+    await expect.poll(async () => (await as({})).user.username).toBe('jane');
     expect(await api.metrics.registry.metrics()).toMatch(/reload_last_timestamp_seconds\{status="success"} \d{10}/);
   });
 

@@ -1,9 +1,6 @@
 import { json } from 'node:stream/consumers';
-import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import { startLoginSite } from '../testing/login-server.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
-const eventually = (read) => expect.poll(read, { timeout: 60_000 });
 
 /** Returns a review's status, an HTTP status, or a promise of either. */
 let answer = () => Promise.resolve(500);
@@ -82,10 +79,10 @@ describe('authorization webhooks', () => {
     answer = () => ({ denied: true });
     expect(await status('/apis')).toBe(403);
     await file(hook({}));
-    await eventually(() => api.logs.join()).toContain('non-webhook authorizer types must stay [RBAC]');
+    await expect.poll(() => api.logs.join()).toContain('non-webhook authorizer types must stay [RBAC]');
     answer = () => new Promise(() => {});
     await file(hook({ failurePolicy: 'NoOpinion', timeout: '50ms' }), rbac);
-    await eventually(() => status('/apis')).toBe(200);
+    await expect.poll(() => status('/apis')).toBe(200);
     expect((await api.request('GET', maps, { user })).text).toContain('context deadline exceeded');
   });
 
@@ -132,9 +129,9 @@ describe('authorization webhooks', () => {
     await api.request('POST', `${policies}ybindings`, {
       body: { metadata, spec: { policyName: 'p', validationActions: ['Deny'] } },
     });
-    await eventually(() => needs(['create', 'bless'], 'POST', `${maps}?dryRun=All`, { body: map('b') })).toEqual([
-      422, 201,
-    ]);
+    await expect
+      .poll(() => needs(['create', 'bless'], 'POST', `${maps}?dryRun=All`, { body: map('b') }))
+      .toEqual([422, 201]);
   });
 
   test.each([
@@ -178,13 +175,13 @@ describe('the audit webhook', async () => {
     {
       await using api = await start('batch-max-size=2', 'batch-buffer-size=3', 'batch-max-wait=1h');
       for (const name of 'ab') await api.request('GET', `${maps}/${name}`);
-      await eventually(batches).toEqual(['ab']);
+      await expect.poll(batches).toEqual(['ab']);
       for (const name of 'cdefg') await api.request('GET', `${maps}/${name}`);
       expect(await api.metrics.registry.metrics()).toContain('apiserver_audit_error_total{plugin="webhook"} 2');
       held.resolve(200);
-      await eventually(batches).toEqual(['ab', 'cd']);
+      await expect.poll(batches).toEqual(['ab', 'cd']);
     }
-    await eventually(batches).toEqual(['ab', 'cd', 'e']);
+    await expect.poll(batches).toEqual(['ab', 'cd', 'e']);
     expect(seen[0]).toMatchObject({ kind: 'EventList', apiVersion: 'audit.k8s.io/v1' });
   });
 
@@ -192,7 +189,7 @@ describe('the audit webhook', async () => {
     answer = () => (seen.length === 1 ? 503 : 200);
     await using api = await start('batch-max-wait=10ms', 'truncate-enabled', 'truncate-max-event-size=2000');
     await api.request('POST', maps, { body: { metadata: { name: 'a' }, data: { a: 'x'.repeat(2000) } } });
-    await eventually(batches).toEqual(['a', 'a']);
+    await expect.poll(batches).toEqual(['a', 'a']);
     expect(seen[1].items[0].annotations['audit.k8s.io/truncated']).toBe('true');
     expect(seen[1].items[0].requestObject).toBeUndefined();
   });

@@ -1,4 +1,4 @@
-import { systemClock } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { createMemoryStore } from '@wherry/store/client';
 import { expect, test } from 'vitest';
 import { ClientStorage } from '../storage/client-storage.ts';
@@ -55,7 +55,7 @@ test('upstream’s priority levels exist, and are restored at start unless they 
 });
 
 test('servers that bootstrap a cluster concurrently do not fail on each other’s writes', async () => {
-  const store = () => new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
+  const store = () => new ClientStorage(createMemoryStore({ clock: stallFreeClock }), stallFreeClock);
   for (let round = 0; round < 5; round += 1) {
     const storage = store();
     const servers = await Promise.all([1, 2, 3].map(() => startTestServer({ storage })));

@@ -1,4 +1,4 @@
-import { systemClock } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { describe, expect, it } from 'vitest';
 import { encodingOf } from './encoding.ts';
 import type { Entry } from './entry.ts';
@@ -15,7 +15,7 @@ const resource = {
 };
 
 function fill(messages: ProtobufMessages, count: number): { cache: ResourceCache; entries: readonly Entry[] } {
-  const cache = new ResourceCache(resource, systemClock, messages);
+  const cache = new ResourceCache(resource, stallFreeClock, messages);
   cache.reset(
     Array.from({ length: count }, (_, index) => stored(`n${index}`, index + 1)),
     count,

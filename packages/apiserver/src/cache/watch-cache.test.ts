@@ -1,4 +1,5 @@
-import { Scope, silentLogger, systemClock } from '@wherry/daemon';
+import { Scope, silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { expect, it } from 'vitest';
 import {
   type Storage,
@@ -40,7 +41,7 @@ class EmptyStorage implements Pick<Storage, 'list' | 'watch' | 'currentRevision'
       async *[Symbol.asyncIterator](): AsyncIterator<StorageBatch> {
         onWatch();
         yield { revision, events: [] };
-        await systemClock.sleep(60_000, signal).catch(() => undefined);
+        await stallFreeClock.sleep(60_000, signal).catch(() => undefined);
       },
     };
   }
@@ -51,7 +52,7 @@ const failures: unknown[] = [];
 const cacheOf = (storage: EmptyStorage): WatchCache =>
   new WatchCache({
     storage: storage as Pick<Storage, keyof EmptyStorage & keyof Storage> as Storage,
-    clock: systemClock,
+    clock: stallFreeClock,
     logger: silentLogger,
     defer: setImmediate,
   });

@@ -1,5 +1,5 @@
 import type { EndpointSlice } from '@wherry/api';
-import { systemClock } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { expect, test } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
 import { EndpointReconciler } from './endpoint-reconciler.ts';
@@ -8,7 +8,7 @@ const target = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kube
 
 test('the API servers’ EndpointSlice has the IP family of their addresses, also after it changes', async () => {
   await using api = await startTestServer();
-  const own = (address: string) => new EndpointReconciler(api.server, systemClock, address, 6443);
+  const own = (address: string) => new EndpointReconciler(api.server, stallFreeClock, address, 6443);
   const told = async () => {
     const { addressType, endpoints } = (await api.request('GET', target)).json as unknown as EndpointSlice;
     return [addressType, ...endpoints.flatMap(({ addresses }) => addresses)];

@@ -6,7 +6,7 @@ import { startTestServer } from '../testing/test-server.ts';
 const RUNS = 1_500;
 
 /** A bug shows as a 500, a missing response, or a JSON response that does not parse. */
-it('no generated request causes an internal error', { timeout: 120_000 }, async () => {
+it('no generated request causes an internal error', async () => {
   await using api = await startTestServer();
   await fc.assert(
     fc.asyncProperty(anyRequest, async ({ method, target, options }) => {

@@ -4,7 +4,7 @@ import { Agent } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
 import { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { systemClock } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { pump, sendRequest } from './send-request.ts';
 
@@ -13,7 +13,7 @@ it.each([
   ['POST', expect.stringContaining('error dialing backend')],
 ])('only a GET is retried when its reused connection is reset: %s', async (method, outcome) => {
   const used = new Set();
-  const server = createServer(({ socket }, response) => {
+  const server = createServer({ keepAliveTimeout: 0 }, ({ socket }, response) => {
     if (used.has(socket)) socket.resetAndDestroy();
     else response.end('ok');
     used.add(socket);
@@ -23,7 +23,7 @@ it.each([
   const { address: host, port } = server.address() as AddressInfo;
   const agent = Object.assign(new Agent({ keepAlive: true }), { createConnection: () => connect(port, host) });
   const request = { agent, host, port, method, path: '/', headers: {}, signal: new AbortController().signal };
-  const send = () => sendRequest(request, undefined, systemClock).then(text, (error) => error.message);
+  const send = () => sendRequest(request, undefined, stallFreeClock).then(text, (error) => error.message);
   await Promise.all([once(agent, 'free'), send()]);
   expect(await send()).toEqual(outcome);
 });

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { systemClock } from '@wherry/daemon';
 import { dataHead, FrameReader, HeaderReader, reset, synReply } from '@wherry/daemon/spdy';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { afterEach, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { Http1Request } from '../transport/http1.ts';
@@ -38,7 +38,10 @@ async function inFrontOf(kubelet: Upgraded, kind: 'exec' | 'portforward', path: 
     Object.assign(socket, { getPeerCertificate: () => ({}) });
     const request = new Http1Request(message);
     const target = { host: '127.0.0.1', port, path, tls: undefined, translation: spdyTranslation(request, kind, path) };
-    upgradeTo(request, target, new Dialer(undefined), systemClock, (error) => failures.push(error)).join(socket, head);
+    upgradeTo(request, target, new Dialer(undefined), stallFreeClock, (error) => failures.push(error)).join(
+      socket,
+      head,
+    );
   });
 }
 

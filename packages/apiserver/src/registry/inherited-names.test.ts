@@ -1,6 +1,6 @@
 // Names that Object.prototype has are keys like any other.
 import { silentLogger, systemClock } from '@wherry/daemon';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runCrdController } from '../controllers/crd-controller.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 
@@ -61,7 +61,7 @@ describe.each([
     const group = `${name}.example`;
     expect((await post(definitions, definition(group, { type: 'object', properties }))).status).toBe(201);
     const things = `/apis/${group}/v1/things`;
-    await vi.waitFor(async () => expect((await api.request('GET', things)).status).toBe(200));
+    await expect.poll(async () => (await api.request('GET', things)).status).toBe(200);
     const thing = (spec: object) => ({ apiVersion: `${group}/v1`, kind: 'Thing', metadata: { name }, spec });
     expect((await post(`${things}?dryRun=All`, thing({}))).text).toContain(`"spec":${entry('d')}`);
     expect((await post(`${things}?dryRun=All`, thing({ formed: 'x' }))).status).toBe(201);

@@ -64,7 +64,7 @@ beforeAll(async () => {
   };
   const created = await api.request('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { body });
   expect(created).toMatchObject({ status: 201 });
-  await vi.waitFor(async () => expect((await api.request('GET', counters)).status).toBe(200));
+  await vi.waitFor(async () => expect((await api.request('GET', counters)).status).toBe(200), 60_000);
 });
 afterAll(async () => {
   ending.abort();

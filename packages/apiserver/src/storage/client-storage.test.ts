@@ -1,4 +1,5 @@
-import { createMetrics, systemClock } from '@wherry/daemon';
+import { createMetrics } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { createMemoryStore } from '@wherry/store/client';
 import { afterEach, expect, it } from 'vitest';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
@@ -6,12 +7,12 @@ import { startTestServer } from '../testing/test-server.ts';
 import { ClientStorage } from './client-storage.ts';
 import { MeteredStorage } from './metered-storage.ts';
 
-const client = createMemoryStore({ clock: systemClock });
+const client = createMemoryStore({ clock: stallFreeClock });
 const bytes = (text: string) => Buffer.from(text);
 afterEach(() => client.deleteRange({ key: '\0', rangeEnd: '\0' }));
 
 it('keeps clusters with different prefixes apart', async () => {
-  const [one, two] = ['/one', '/one2'].map((prefix) => new ClientStorage(client, systemClock, prefix));
+  const [one, two] = ['/one', '/one2'].map((prefix) => new ClientStorage(client, stallFreeClock, prefix));
   if (one === undefined || two === undefined) throw new Error('there are two');
   const key = '/registry/pods/default/a';
   const stop = new AbortController();
@@ -49,7 +50,7 @@ it("serves what upstream's API server has stored as protobuf", async () => {
 
 it('records requests in upstream’s metrics', async () => {
   const metrics = createMetrics();
-  const storage = new MeteredStorage(new ClientStorage(client, systemClock), systemClock, metrics);
+  const storage = new MeteredStorage(new ClientStorage(client, stallFreeClock), stallFreeClock, metrics);
   await storage.create('/registry/minions/a', bytes('1'));
   await storage.get('/registry/services/specs/default/a');
   await expect(storage.list('/registry/', { revision: 1e9, limit: 0 })).rejects.toThrow('future revision');

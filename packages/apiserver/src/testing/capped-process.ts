@@ -12,10 +12,8 @@ const starting = startTestServer().then((api) => {
 
 process.on('message', ({ method, target, rawBody, contentType }: CappedRequest) => {
   void starting.then(async (api) => {
-    const before = process.cpuUsage();
     const { status, text } = await api.request(method, target, { rawBody, contentType });
-    const cpuMs = process.cpuUsage(before).user / 1000;
-    process.send?.({ status, text: text.slice(0, SHOWN_LENGTH_MAX), cpuMs } satisfies CappedAnswer);
+    process.send?.({ status, text: text.slice(0, SHOWN_LENGTH_MAX) } satisfies CappedAnswer);
   });
 });
 process.on('disconnect', () => process.exit());

@@ -17,7 +17,6 @@ export interface CappedAnswer {
   readonly status: number;
   /** The beginning of the body. */
   readonly text: string;
-  readonly cpuMs: number;
 }
 
 /** A test server in a process of its own, which is killed when a request takes too much memory or time. */

@@ -4,7 +4,8 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Clock, createMetrics, parseFlags, Scope, silentLogger, systemClock } from '@wherry/daemon';
+import { type Clock, createMetrics, parseFlags, Scope, silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { startAudit } from '../boot/audit.ts';
 import { type ApiserverFlags, flags } from '../boot/flags.ts';
@@ -17,9 +18,11 @@ export async function startLoginSite(listener: RequestListener) {
   const folder = await mkdtemp(join(tmpdir(), 'login-'));
   scope.onClose(() => rm(folder, { recursive: true, force: true }));
   const names = { ipAddresses: [], dnsNames: [], serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
-  await ensureTree(folder, controlPlaneCertificates(names), systemClock.now());
+  await ensureTree(folder, controlPlaneCertificates(names), stallFreeClock.now());
   const read = (name: string) => readFile(join(folder, name), 'utf8');
-  const server = createServer({ cert: await read('apiserver.crt'), key: await read('apiserver.key') }, listener);
+  const tls = { cert: await read('apiserver.crt'), key: await read('apiserver.key') };
+  // Without an idle timeout, which could close a connection just as it is reused after a stall.
+  const server = createServer({ ...tls, keepAliveTimeout: 0 }, listener);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   scope.onClose(() => server.close().closeAllConnections());
   const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -36,7 +39,7 @@ export async function startLoginSite(listener: RequestListener) {
     users: [{ name: 'api', user: { token: 'of-the-api-server' } }],
   });
 
-  async function apiserver(args: readonly string[], clock: Clock = systemClock) {
+  async function apiserver(args: readonly string[], clock: Clock = stallFreeClock) {
     const optional = Object.entries(flags).map(([name, flag]) => [name, { ...flag, optional: true }]);
     const values = parseFlags(Object.fromEntries(optional), args) as ApiserverFlags;
     const logs: string[] = [];

@@ -1,7 +1,8 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
 import type { FaultRegistry } from '@wherry/daemon';
-import { createMetrics, Health, Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { createMetrics, Health, Scope, seededRandom, silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { createMemoryStore } from '@wherry/store/client';
 import { defaultConfiguration } from '../admission/plugins/configuration.ts';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
@@ -94,17 +95,17 @@ export interface TestServerOptions {
 export async function startTestServer(options: TestServerOptions = {}): Promise<TestServer> {
   const { serviceRange = '10.96.0.0/12' } = options;
   const scope = new Scope('test', silentLogger);
-  const storage = options.storage ?? new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
+  const storage = options.storage ?? new ClientStorage(createMemoryStore({ clock: stallFreeClock }), stallFreeClock);
   const server = assemble({
     storage,
-    clock: systemClock,
+    clock: stallFreeClock,
     random: seededRandom(1),
     logger: silentLogger,
     metrics: createMetrics(),
     health: new Health(),
     faults: options.faults,
     disabledGates: options.disabledGates,
-    defer: (fn) => void systemClock.setTimer(0, fn),
+    defer: (fn) => void stallFreeClock.setTimer(0, fn),
     tokens: {
       signingKey: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
       verifyingKeys: [publicKey.export({ type: 'spki', format: 'pem' }).toString()],
@@ -186,7 +187,7 @@ function makeRequest(method: string, target: string, options: RequestOptions): A
           commonName: user.name,
           organizations: user.groups,
           fingerprint: 'f0',
-          expiresAtMs: user.expiresAtMs ?? systemClock.now() + 86_400_000,
+          expiresAtMs: user.expiresAtMs ?? stallFreeClock.now() + 86_400_000,
         };
   return {
     method,

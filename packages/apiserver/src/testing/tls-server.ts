@@ -1,5 +1,5 @@
-import { silentLogger, systemClock } from '@wherry/daemon';
-import { testAuthority } from '@wherry/daemon/testing';
+import { silentLogger } from '@wherry/daemon';
+import { stallFreeClock, testAuthority } from '@wherry/daemon/testing';
 import { HttpServer, type ServerOptions } from '../transport/server.ts';
 
 export interface TlsServer {
@@ -21,7 +21,7 @@ export async function startTlsServer(
     certificate: cert,
     key,
     clientAuthorities: [],
-    clock: systemClock,
+    clock: stallFreeClock,
     logger: silentLogger,
     onHandshakeError: () => undefined,
     ...options,

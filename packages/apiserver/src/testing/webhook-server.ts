@@ -45,7 +45,8 @@ export async function startWebhookServer(dnsNames: readonly string[] = []): Prom
   const answers: WebhookServer['answers'] = new Map();
   const seen: WebhookServer['seen'] = [];
   const tls = { cert: await read('apiserver.crt'), key: await read('apiserver.key') };
-  const server = createServer(tls, async (request, response) => {
+  // Without an idle timeout, which could close a connection just as it is reused after a stall.
+  const server = createServer({ ...tls, keepAliveTimeout: 0 }, async (request, response) => {
     const path = request.url?.split('?')[0] ?? '';
     const review = parseJson(await text(request)) as SeenReview;
     seen.push({ path, review });

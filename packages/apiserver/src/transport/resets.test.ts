@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { stat } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { startTlsServer } from '../testing/tls-server.ts';
 
 // The frames are written by hand, because node:http2 would send them only after the reset.
@@ -26,7 +26,7 @@ it('cancels the requests of an HTTP/2 client whose reset a write has met, which 
   const tls = connectTls({ ...target, socket, ALPNProtocols: ['h2'] });
   await once(tls.resume(), 'secureConnect');
   tls.write(Buffer.concat([preface, request(1), request(3)]));
-  await vi.waitUntil(() => calls.length === 2, 10_000);
+  await expect.poll(() => calls.length).toBe(2);
 
   // After an I/O callback the server writes its response before it reads again.
   await stat('.');
@@ -34,5 +34,5 @@ it('cancels the requests of an HTTP/2 client whose reset a write has met, which 
   socket.resetAndDestroy();
   calls[0].answer();
 
-  await vi.waitFor(() => expect(calls[1].signal.aborted).toBe(true), 10_000);
-}, 30_000);
+  await expect.poll(() => calls[1].signal.aborted).toBe(true);
+});

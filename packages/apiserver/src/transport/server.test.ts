@@ -13,7 +13,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { gzipSync } from 'node:zlib';
-import { silentLogger, systemClock } from '@wherry/daemon';
+import { silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { controlPlaneCertificates, ensureTree, nodeCertificates } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
@@ -67,7 +68,7 @@ beforeAll(async () => {
   kubelet = await fakeKubelet(await pair('nodes/n1/kubelet'));
   const own = await pair('apiserver-kubelet-client');
   const kubelets = new KubeletClient({
-    clock: systemClock,
+    clock: stallFreeClock,
     certificate: own.cert,
     key: own.key,
     authority: ca,
@@ -82,7 +83,7 @@ beforeAll(async () => {
     certificate: serving.cert,
     key: serving.key,
     clientAuthorities: [ca],
-    clock: systemClock,
+    clock: stallFreeClock,
     logger: silentLogger,
     onHandshakeError: () => undefined,
   });

@@ -2,11 +2,12 @@ import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import { silentLogger, systemClock } from '@wherry/daemon';
+import { silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { expect, it, vi } from 'vitest';
 import { startTlsServer } from '../testing/tls-server.ts';
 
-async function start(clock = systemClock) {
+async function start(clock = stallFreeClock) {
   const logger = { ...silentLogger, warn: vi.fn() };
   const [received, answer] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const { server, tls } = await startTlsServer({
@@ -39,7 +40,7 @@ it('lets a request finish, and then closes its keep-alive connection', async () 
   socket.write('GET /api HTTP/1.1\r\nHost: a\r\n\r\n');
   await received;
   const closed = server.close();
-  await systemClock.sleep(50);
+  await stallFreeClock.sleep(50);
   answer();
   expect((await socket.toArray()).join('')).toMatch(/^HTTP\/1.1 200.*done$/s);
   await closed;
@@ -58,7 +59,7 @@ it('closes an HTTP/2 connection whose handshake ends during the shutdown', async
 });
 
 it('closes a silent connection after the grace period', async () => {
-  const started = await start({ ...systemClock, setTimer: (ms, run) => systemClock.setTimer(ms / 20, run) });
+  const started = await start({ ...stallFreeClock, setTimer: (ms, run) => stallFreeClock.setTimer(ms / 20, run) });
   const socket = await accepted(started);
   await Promise.all([started.server.close(), once(socket.resume(), 'close')]);
   expect(started.logger.warn).toHaveBeenCalledWith({}, 'closing the connections that outlasted the grace period');

@@ -1,5 +1,5 @@
 import { createServer } from 'node:http';
-import { systemClock } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { Endpoint } from './endpoint.ts';
 
@@ -15,13 +15,13 @@ test.each([
   [504, {}, 5],
 ])('the status %d with %j leads to %d calls', async (status, headers, expected) => {
   let calls = 0;
-  const server = createServer((_request, response) => {
+  const server = createServer({ keepAliveTimeout: 0 }, (_request, response) => {
     calls++;
     response.writeHead(status, headers).end();
   });
   await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => server.close().closeAllConnections());
-  const endpoint = new Endpoint({ server: `http://127.0.0.1:${server.address().port}` }, systemClock);
+  const endpoint = new Endpoint({ server: `http://127.0.0.1:${server.address().port}` }, stallFreeClock);
   // A pause that Retry-After failed to replace would not fit into the timeout.
   const backoffMs = 'retry-after' in headers ? 60_000 : 1;
   await expect(endpoint.post('{}', { backoffMs })).rejects.toMatchObject({ code: status });

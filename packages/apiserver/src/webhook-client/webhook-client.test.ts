@@ -5,7 +5,8 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { seededRandom, systemClock } from '@wherry/daemon';
+import { seededRandom } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Dialer } from '../proxying/dialer.ts';
@@ -50,7 +51,10 @@ beforeAll(async () => {
   await ensureTree(folder, controlPlaneCertificates(names), Date.now());
   const read = (name: string) => readFile(join(folder, name), 'utf8');
   caBundle = Buffer.from(await read('ca.crt')).toString('base64');
-  hook = createServer({ cert: await read('apiserver.crt'), key: await read('apiserver.key') }, answer);
+  hook = createServer(
+    { cert: await read('apiserver.crt'), key: await read('apiserver.key'), keepAliveTimeout: 0 },
+    answer,
+  );
   hook.on('secureConnection', () => {
     connections += 1;
   });
@@ -58,7 +62,7 @@ beforeAll(async () => {
   port = (hook.address() as AddressInfo).port;
   api = await startTestServer();
   const { reader } = api.server.registry;
-  client = new WebhookClient({ dialer: new Dialer(undefined), reader, clock: systemClock, random: seededRandom(1) });
+  client = new WebhookClient({ dialer: new Dialer(undefined), reader, clock: stallFreeClock, random: seededRandom(1) });
   const services = '/api/v1/namespaces/default/services';
   const outside = { type: 'ExternalName', externalName: 'localhost' };
   await api.request('POST', services, { body: { metadata: { name: 'hook' }, spec: outside } });

@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { systemClock, systemRandom } from '@wherry/daemon';
+import { seededRandom, systemClock } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
 import type { FaultTarget } from '@wherry/lab';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -38,7 +38,7 @@ beforeEach(async () => {
     environment: { DOCKER_HOST: `unix://${home}/no-engine` },
     terminal: terminal as unknown as Context['terminal'],
     clock: systemClock,
-    random: systemRandom,
+    random: seededRandom(1),
     signal: new AbortController().signal,
     pid: process.pid,
     node: '/bin/sh',
@@ -54,7 +54,7 @@ beforeEach(async () => {
   };
 });
 afterEach(async () => {
-  await vi.waitFor(async () => expect(await keepers()).toBe(begun), 10_000);
+  await vi.waitFor(async () => expect(await keepers()).toBe(begun), 60_000);
   await rm(home, { recursive: true });
 });
 

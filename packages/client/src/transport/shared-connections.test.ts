@@ -6,10 +6,9 @@ import {
   type ServerHttp2Stream,
 } from 'node:http2';
 import { createServer as createHttps } from 'node:https';
-import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { setTimeout } from 'node:timers/promises';
+import { type AddressInfo, connect, createServer, type Server, Socket } from 'node:net';
 import { createSecureContext, createServer as createTls } from 'node:tls';
-import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { selfSigned } from '../testing/self-signed.ts';
 import { SharedConnections } from './shared-connections.ts';
 import type { ApiResponse, Transport } from './transport.ts';
@@ -118,8 +117,8 @@ describe('multiplexed requests', () => {
 
   describe('to an unresponsive peer', () => {
     const trusting = () => ({ secureContext: createSecureContext({ ca: pair.cert }) });
-    /** Generous, because a busy machine is slow to complete a handshake and to respond. */
-    const quick = { connectTimeoutMs: 30_000, headersTimeoutMs: 60_000, silentMsMax: 400 };
+    /** None of these expires by itself during a test. */
+    const timeouts = { connectTimeoutMs: 60_000, headersTimeoutMs: 60_000, silentMsMax: 3_600_000 };
     let peers: Socket[];
     let relay: Server;
     let connections: SharedConnections;
@@ -136,7 +135,7 @@ describe('multiplexed requests', () => {
       relay.listen(0, '127.0.0.1');
       await once(relay, 'listening');
       const { port } = relay.address() as AddressInfo;
-      connections = new SharedConnections({ server: `https://127.0.0.1:${port}`, tls: trusting(), ...quick });
+      connections = new SharedConnections({ server: `https://127.0.0.1:${port}`, tls: trusting(), ...timeouts });
     });
     afterEach(() => {
       connections.close();
@@ -148,10 +147,23 @@ describe('multiplexed requests', () => {
     };
 
     it('end, and the next one opens another connection', async () => {
+      const timers = vi.spyOn(Socket.prototype, 'setTimeout');
+      onTestFinished(() => timers.mockRestore());
       const { body } = (await connections.get(watch)) as ApiResponse;
-      await setTimeout(2 * quick.silentMsMax);
+      const socket = timers.mock.contexts[timers.mock.calls.findIndex(([ms]) => ms === timeouts.silentMsMax)];
+      /** Shortens the timer that is running, and waits for it. */
+      const expire = () => {
+        expect([socket.destroyed, socket.timeout]).toEqual([false, timeouts.silentMsMax]);
+        return once(socket.setTimeout(1), 'timeout');
+      };
+      for (let round = 0; round < 2; round++) {
+        await Promise.all([once(sessions[0], 'ping'), expire()]);
+        // The client reads this PING after the acknowledgement of its own.
+        await new Promise((answered) => sessions[0]?.ping(answered));
+      }
       silence();
-      await expect(text(body)).rejects.toThrow('No response to PING in 400 ms');
+      await expire();
+      await Promise.all([expect(text(body)).rejects.toThrow('No response to PING in 3600000 ms'), expire()]);
       const again = (await connections.get(watch)) as ApiResponse;
       expect(await first(again.body)).toBe('one\n');
     });
@@ -179,7 +191,7 @@ describe('multiplexed requests', () => {
       const nowhere = new SharedConnections({
         server: `https://127.0.0.1:${port}`,
         tls: trusting(),
-        ...quick,
+        ...timeouts,
         connectTimeoutMs: 100,
       });
       await expect(nowhere.get(watch)).rejects.toThrow('No connection in 100 ms');

@@ -9,17 +9,19 @@ import { readBody } from './transport.ts';
 import { undiciTransport } from './undici-transport.ts';
 
 /** Sends half of an object, and the rest on demand. */
-const server = createServer((_, response) => {
+const server = createServer({ keepAliveTimeout: 0 }, (_, response) => {
   response.writeHead(200, { 'content-type': 'application/json' });
   response.write('{"metadata":');
   finish = () => response.end('{}}');
 });
 let finish = () => {};
 let transport: ReturnType<typeof undiciTransport>;
-beforeEach(async () => {
+beforeEach(async ({ task }) => {
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
-  transport = undiciTransport({ server: `http://127.0.0.1:${(server.address() as AddressInfo).port}` }, 200);
+  // Short only in the tests of this timeout, because any response may be slow on a busy machine.
+  const timeoutMs = /stalls|pause/.test(task.name) ? 200 : undefined;
+  transport = undiciTransport({ server: `http://127.0.0.1:${(server.address() as AddressInfo).port}` }, timeoutMs);
 });
 afterEach(async () => {
   await transport.close();

@@ -7,7 +7,7 @@ import { undiciTransport } from './undici-transport.ts';
 
 let seen: IncomingMessage[];
 let transport: Transport;
-const server = createServer(async (request, response) => {
+const server = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
   seen.push(request);
   const body = await text(request);
   if (request.url === '/reset') request.socket.destroy();

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { systemClock } from '../host/system-clock.ts';
-import { systemRandom } from '../host/system-random.ts';
 import { silentLogger } from '../logging/logger.ts';
+import { seededRandom } from '../random/random.ts';
 import { createFaultInjector } from './fault-injector.ts';
 import { FaultRegistry } from './fault-registry.ts';
 import { startFaultServer } from './fault-server.ts';
@@ -21,7 +21,7 @@ async function startServer() {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-faults-'));
   ends.push(() => rm(folder, { recursive: true }));
   const socket = join(folder, 'faults.sock');
-  const registry = new FaultRegistry(systemClock, systemRandom);
+  const registry = new FaultRegistry(systemClock, seededRandom(1));
   ends.push(() => registry.clearAll());
   ends.push(
     await startFaultServer({
@@ -51,7 +51,7 @@ test('faults are created, listed, renewed and cleared through a socket that only
   const made = await ask('POST', '/faults', { fault, owner: 'a test', forMs: 60_000 });
   expect(made.status).toBe(201);
   expect((await ask('GET', '/faults')).body).toMatchObject([{ id: made.body.id, fault, owner: 'a test' }]);
-  expect((await ask('PUT', `/faults/${made.body.id}`, { forMs: 1000 })).status).toBe(200);
+  expect((await ask('PUT', `/faults/${made.body.id}`, { forMs: 600_000 })).status).toBe(200);
   expect((await ask('DELETE', `/faults/${made.body.id}`)).status).toBe(200);
   expect((await ask('DELETE', `/faults/${made.body.id}`)).status).toBe(404);
   expect((await ask('GET', '/faults')).body).toEqual([]);
@@ -69,7 +69,7 @@ test('unsupported faults and faults without an end are refused', async () => {
 
 test('a connection stalls while its link is cut, and loses no data afterwards', async () => {
   const { registry, socket: sockets } = await startServer();
-  const faults = createFaultInjector(registry, sockets, systemClock, systemRandom);
+  const faults = createFaultInjector(registry, sockets, systemClock, seededRandom(1));
   const accepted: Socket[] = [];
   const echo = createServer((socket) => {
     accepted.push(socket);

@@ -6,16 +6,17 @@ import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../host/system-clock.ts';
-import { systemRandom } from '../host/system-random.ts';
+import { seededRandom } from '../random/random.ts';
 import { testAuthority } from '../testing/certificates.ts';
+import { stallFreeClock } from '../testing/stall-free-clock.ts';
 import { createFaultInjector } from './fault-injector.ts';
 import { FaultRegistry } from './fault-registry.ts';
 
 test('an HTTP/2 session ends when its link heals after the server has reset the connection', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-relay-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const registry = new FaultRegistry(systemClock, systemRandom);
-  const faults = createFaultInjector(registry, join(folder, 'relay'), systemClock, systemRandom);
+  const registry = new FaultRegistry(systemClock, seededRandom(1));
+  const faults = createFaultInjector(registry, join(folder, 'relay'), systemClock, seededRandom(1));
   const authority = await testAuthority();
   const server = createSecureServer(await authority.issue('server')).listen(0, '127.0.0.1');
   onTestFinished(() => server.close());
@@ -30,9 +31,9 @@ test('an HTTP/2 session ends when its link heals after the server has reset the 
   const peers = [`127.0.0.1:${target.port}`];
   const cut = registry.add({ kind: 'link', peers, directions: ['in'], effect: 'cut' }, 'a test', 60_000);
   session.ping(() => {});
-  await systemClock.sleep(50);
+  await stallFreeClock.sleep(50);
   accepted.resetAndDestroy();
-  await systemClock.sleep(50);
+  await stallFreeClock.sleep(50);
   // After an I/O callback the client writes its request before it reads the PING.
   await stat('.');
   registry.clear(cut);

@@ -1,6 +1,6 @@
 import type { EndpointSlice } from '@wherry/api';
 import { ApiClient, InformerCache, ownSlice } from '@wherry/client';
-import { Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { startFakeUpstream } from '../testing/fake-upstream.ts';
 import { MANAGER, PeerWatch } from './peer-watch.ts';
@@ -11,15 +11,15 @@ const slice = (name: string, port: number): EndpointSlice => {
   return { ...made, metadata: { ...made.metadata, uid: name } };
 };
 
-it('removes only the name server that does not respond', { timeout: 30_000 }, async () => {
+it('removes only the name server that does not respond', async () => {
   const alive = await startFakeUpstream(() => ({}));
   const dead = await startFakeUpstream(() => undefined);
   const slices = new InformerCache<EndpointSlice>({}, (object) => object);
   slices.replace([slice('own', dead.port), slice('alive', alive.port), slice('dead', dead.port)], '1');
-  const removed = Promise.withResolvers<string>();
+  const removed = [];
   const client = new ApiClient({
     request: async ({ method, path }) => {
-      removed.resolve(`${method} ${path.split('/').at(-1)}`);
+      removed.push(`${method} ${path.split('/').at(-1)}`);
       async function* body() {
         yield Buffer.from('{"kind":"Status","status":"Success"}');
       }
@@ -29,10 +29,17 @@ it('removes only the name server that does not respond', { timeout: 30_000 }, as
   });
   const scope = new Scope('test', silentLogger);
   const ownKeys = ['kube-system/own'];
-  new PeerWatch({ client, slices, ownKeys, clock: systemClock, random: systemRandom, logger: silentLogger }).run(scope);
-  expect(await removed.promise).toBe('DELETE dead');
-  expect(dead.asked.length).toBeGreaterThanOrEqual(3);
-  expect(alive.asked.length).toBeGreaterThanOrEqual(2);
+  const clock = new VirtualClock();
+  new PeerWatch({ client, slices, ownKeys, clock, random: seededRandom(1), logger: silentLogger }).run(scope);
+  for (const round of [1, 2, 3]) {
+    expect(removed).toEqual([]);
+    await clock.advance(1_000);
+    // Both have been asked, and only the probe of the dead one still waits.
+    await expect.poll(() => [alive.asked.length, dead.asked.length, clock.pendingTimers]).toEqual([round, round, 1]);
+    await clock.advance(1_000);
+    await expect.poll(() => clock.pendingTimers).toBe(1);
+  }
+  expect(removed).toEqual(['DELETE dead']);
   await scope.close();
   await Promise.all([alive.close(), dead.close()]);
 });

@@ -1,4 +1,4 @@
-import { createMetrics, type Metrics, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { createMetrics, type Metrics, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { decode } from 'dns-packet';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createForwardMetrics } from '../forward/forward-metrics.ts';
@@ -32,10 +32,12 @@ describe('DNS over sockets', () => {
   let upstreams: readonly Upstream[];
   let server: DnsServer;
   let metrics: Metrics;
+  let clock: VirtualClock;
 
   async function start(inFlightMax = 1000): Promise<void> {
     metrics = createMetrics();
-    const common = { clock: systemClock, random: seededRandom(1), logger: silentLogger };
+    clock = new VirtualClock();
+    const common = { clock, random: seededRandom(1), logger: silentLogger };
     const forwarder = new Forwarder({
       ...common,
       upstreams: () => upstreams,
@@ -55,7 +57,7 @@ describe('DNS over sockets', () => {
       host: '127.0.0.1',
       port: 0,
       handle: (request, protocol) => handler.handle(request, protocol),
-      clock: systemClock,
+      clock,
       logger: silentLogger,
     });
   }
@@ -72,6 +74,11 @@ describe('DNS over sockets', () => {
   });
 
   const ask = async (...asked: Parameters<typeof question>) => summary(await askUdp(server.port, question(...asked)));
+  /** Lets the forwarder's timeout expire once `asked` has been sent a query. */
+  async function timeOut(asked: FakeUpstream): Promise<void> {
+    await expect.poll(() => asked.asked.length).toBe(1);
+    await clock.advance(100);
+  }
 
   describe('cluster names', () => {
     it('answers over UDP, preserving the letter case of the query', async () => {
@@ -174,7 +181,9 @@ describe('DNS over sockets', () => {
     it('falls back to the next upstream, and then tries the unresponsive one last', async () => {
       const silent = await startFakeUpstream(() => undefined);
       upstreams = [silent, upstream];
-      expect(await ask('A', 'a.example.com')).toBe('NOERROR rd ra | A 20 192.0.2.1 | ');
+      const first = ask('A', 'a.example.com');
+      await timeOut(silent);
+      expect(await first).toBe('NOERROR rd ra | A 20 192.0.2.1 | ');
       expect(await ask('A', 'b.example.com')).toBe('NOERROR rd ra | A 20 192.0.2.1 | ');
       expect(silent.asked).toEqual(['udp A a.example.com']);
       await silent.close();
@@ -198,15 +207,22 @@ describe('DNS over sockets', () => {
 
     it('ignores responses to other queries', async () => {
       upstream.answer = (packet, protocol) => ({ ...answerA(packet, protocol), id: ((packet.id ?? 0) + 1) & 0xffff });
-      expect(await ask('A', 'example.com')).toBe('SERVFAIL rd ra |  | ');
+      const answer = ask('A', 'example.com');
+      await expect.poll(() => upstream.asked.length).toBe(1);
+      // The wrong response was sent before this query, so the server has read it by the time it answers.
+      await ask('A', WEB);
+      await timeOut(upstream);
+      expect(await answer).toBe('SERVFAIL rd ra |  | ');
     });
 
     it('refuses queries beyond its concurrency limit', async () => {
       await server.close();
       await start(1);
       upstream.answer = () => undefined;
-      const both = await Promise.all([ask('A', 'a.example.com'), ask('A', 'b.example.com')]);
-      expect(both.sort()).toEqual(['REFUSED rd ra |  | ', 'SERVFAIL rd ra |  | ']);
+      const both = [ask('A', 'a.example.com'), ask('A', 'b.example.com')];
+      await Promise.race(both);
+      await timeOut(upstream);
+      expect((await Promise.all(both)).sort()).toEqual(['REFUSED rd ra |  | ', 'SERVFAIL rd ra |  | ']);
     });
 
     it('chases an ExternalName', async () => {
@@ -237,7 +253,7 @@ describe('DNS over sockets', () => {
       host: '127.0.0.1',
       port: server.port,
       handle: async () => undefined,
-      clock: systemClock,
+      clock,
       logger: silentLogger,
     });
     await expect(again).rejects.toThrow(`Cannot listen on 127.0.0.1:${server.port}`);

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type RequestListener, request, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { createMetrics, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { type AddressInfo, Socket } from 'node:net';
+import { createMetrics, seededRandom, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { openConnections } from '../forward/connections.ts';
 import type { Destination } from '../routing/endpoints.ts';
@@ -15,12 +15,15 @@ let backends: Server[];
 let connections: ReturnType<typeof openConnections>;
 let listeners: Listeners;
 let destination: Destination;
+let clock: VirtualClock;
 const metrics = createMetrics();
+const IDLE_MS_MAX = 3_600_000;
 
 beforeEach(async ({ task }) => {
   backends = [];
+  clock = new VirtualClock();
   // Short only in the test that waits for this timeout, because any response may be slow on a busy machine.
-  connections = openConnections(task.name === 'no answer' ? 300 : 30_000);
+  connections = openConnections(task.name === 'no answer' ? 300 : 60_000);
   const limits = { requestMs: 300, attemptMs: Number.POSITIVE_INFINITY };
   const handling = {
     redirect: undefined,
@@ -51,8 +54,8 @@ beforeEach(async ({ task }) => {
     table: () => table,
     destinationOf: () => destination,
     connections,
-    clock: systemClock,
-    random: systemRandom,
+    clock,
+    random: seededRandom(1),
     logger: silentLogger,
     metrics: createRequestMetrics(metrics, () => listeners.connections),
     accessLog: false,
@@ -67,7 +70,7 @@ beforeEach(async ({ task }) => {
     unnamedCertificate: () => undefined,
     router,
     clock: systemClock,
-    ...(task.name.includes('silence') ? { idleMsMax: 100 } : {}),
+    idleMsMax: IDLE_MS_MAX,
   });
   await listeners.listen();
 });
@@ -82,7 +85,7 @@ afterEach(async () => {
 });
 
 async function backend(listener: RequestListener): Promise<string> {
-  const server = createServer(listener).listen(0, '127.0.0.1');
+  const server = createServer({ keepAliveTimeout: 0 }, listener).listen(0, '127.0.0.1');
   backends.push(server);
   await once(server, 'listening');
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -163,14 +166,17 @@ describe('requests', () => {
     const origin = await backend((incoming) => void incoming.resume());
     destination = { kind: 'endpoints', origins: [origin, origin] };
     const body = method === 'POST' ? 'hello' : undefined;
-    expect(await ask('/', { host: 'limited.test', method, ...(body !== undefined && { body }) })).toMatchObject({
-      status: 504,
-    });
+    const answer = ask('/', { host: 'limited.test', method, ...(body !== undefined && { body }) });
+    await once(backends[0], 'request');
+    await clock.advance(300);
+    expect(await answer).toMatchObject({ status: 504 });
   });
 
   it('a response that exceeds its route’s timeout is aborted', async () => {
     destination = { kind: 'endpoints', origins: [await backend((_, response) => void response.write('half'))] };
-    await expect(ask('/', { host: 'limited.test' })).rejects.toThrow();
+    const outgoing = request({ port: listeners.ports[0], host: '127.0.0.1', headers: { host: 'limited.test' } }).end();
+    const [response] = await once(outgoing, 'response');
+    await Promise.all([expect(response.toArray()).rejects.toThrow('aborted'), clock.advance(300)]);
   });
 
   it('a response that the backend aborts is aborted for the client too', async () => {
@@ -198,6 +204,8 @@ describe('requests', () => {
 });
 
 it('after a silence a request times out, but a WebSocket stays open', async () => {
+  const timers = vi.spyOn(Socket.prototype, 'setTimeout');
+  onTestFinished(() => timers.mockRestore());
   const origin = await backend((incoming) => incoming.resume());
   const sockets = new WebSocketServer({ noServer: true });
   backends[0]?.on('upgrade', (incoming, socket, head) => {
@@ -215,6 +223,9 @@ it('after a silence a request times out, but a WebSocket stays open', async () =
     headers: { host: 'a.test', 'content-length': 10 },
   });
   upload.write('half');
+  await once(backends[0], 'request');
+  // The idle timers that are running are shortened only now, so that none expires before its request is read.
+  for (const socket of new Set(timers.mock.contexts)) if (socket.timeout === IDLE_MS_MAX) socket.setTimeout(1);
   await once(upload, 'error');
   talk.send('still here');
   expect(String((await once(talk, 'message'))[0])).toBe('still here');

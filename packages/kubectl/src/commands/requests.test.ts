@@ -30,7 +30,7 @@ const stored = {
 };
 
 let requests: { readonly message: IncomingMessage; readonly body: string }[] = [];
-const server = createServer(async (message, response) => {
+const server = createServer({ keepAliveTimeout: 0 }, async (message, response) => {
   requests.push({ message, body: await text(message) });
   const isDiscovery = message.url === '/api' || message.url === '/apis';
   response.end(JSON.stringify(isDiscovery ? { items: [{ versions: [{ version: 'v1', resources }] }] } : stored));

@@ -11,7 +11,7 @@ import { readKubeconfigFile, resolveKubeconfig } from './kubeconfig.ts';
 import { withSession } from './session.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-kubeconfig-'));
-const server = createServer(({ url, headers }, response) => {
+const server = createServer({ keepAliveTimeout: 0 }, ({ url, headers }, response) => {
   if (url.startsWith('/silent')) return;
   response.writeHead(url === '/expired' ? 401 : 200).end(headers.authorization);
 });

@@ -59,12 +59,12 @@ function start(current?: ParsedKeyPair): CertificateManager {
   return manager;
 }
 
-/** Key generation takes real time, which the virtual clock does not cover. */
+/** The clock moves only while the manager waits for it, and not during key generation, which takes real time. */
 async function until(what: string, holds: () => boolean, stepMs = 100): Promise<void> {
-  const deadlineMs = systemClock.monotonicMs() + 10_000;
+  const deadlineMs = systemClock.monotonicMs() + 60_000;
   while (!holds()) {
     if (systemClock.monotonicMs() > deadlineMs) throw new Error(`timed out waiting until ${what}`);
-    await clock.advance(stepMs);
+    if (clock.pendingTimers > 0) await clock.advance(stepMs);
     await systemClock.sleep(2);
   }
 }

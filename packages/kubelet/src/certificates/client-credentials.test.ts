@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { TLSSocket } from 'node:tls';
 import { resources } from '@wherry/api';
 import { loadKubeconfig, readBody } from '@wherry/client';
-import { createMetrics, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { createMetrics, Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { type TestAuthority, testAuthority } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { SigningApi } from '../testing/signing-api.ts';
@@ -29,7 +29,7 @@ beforeEach(async () => {
   calls = [];
   const { cert, key } = await authority.issue('apiserver');
   server = createServer(
-    { cert, key, ca: authority.cert, requestCert: true, rejectUnauthorized: false },
+    { cert, key, ca: authority.cert, requestCert: true, rejectUnauthorized: false, keepAliveTimeout: 0 },
     async (request, response) => {
       const { subject, fingerprint256 } = (request.socket as TLSSocket).getPeerCertificate();
       const who = String(subject?.CN ?? request.headers.authorization);
@@ -66,7 +66,7 @@ function kubeconfigText(user: string): string {
   ].join('\n');
 }
 
-const connect = (more: { readonly rotate?: boolean; readonly bootstrapKubeconfig?: string | undefined } = {}) =>
+const connect = (more = {}) =>
   connectToApi({
     nodeName: 'n1',
     kubeconfig: kubeconfigFile(),
@@ -74,7 +74,7 @@ const connect = (more: { readonly rotate?: boolean; readonly bootstrapKubeconfig
     certificateDirectory: join(folder, 'pki'),
     rotate: true,
     clock: systemClock,
-    random: systemRandom,
+    random: seededRandom(1),
     logger: silentLogger,
     metrics: createMetrics(),
     scope,
@@ -90,7 +90,10 @@ it('bootstraps with the token once and then uses its certificate, also after a r
   expect(await asNode(await connect())).toBe('system:node:n1');
   expect(calls[0]).toMatchObject({ who: 'Bearer abcdef.0123456789abcdef', method: 'POST' });
   const text = await readFile(kubeconfigFile(), 'utf8');
-  expect(text).toContain(`client-certificate: ${join(folder, 'pki', 'kubelet-client-current.pem')}`);
+  // A long path is folded onto a line of its own.
+  expect(text.replaceAll(/>-\n +/g, '')).toContain(
+    `client-certificate: ${join(folder, 'pki', 'kubelet-client-current.pem')}`,
+  );
   const { connection } = loadKubeconfig(text, () => 'pem');
   expect([connection.ca, connection.token]).toEqual([authority.cert, undefined]);
   const posts = () => calls.filter(({ method }) => method === 'POST').length;
@@ -103,12 +106,11 @@ it('bootstraps with the token once and then uses its certificate, also after a r
 });
 
 it('bootstraps again when its certificate has expired', async () => {
-  api.lifeMs = 1_000;
   const before = await connect({ rotate: false });
   expect(await asNode(before)).toBe('system:node:n1');
-  await systemClock.sleep(1_200);
-  api.lifeMs = 1_000_000;
-  await connect();
+  const laterMs = systemClock.now() + api.lifeMs + 1_000;
+  api.lifeMs *= 10;
+  await connect({ clock: { ...systemClock, now: () => laterMs } });
   expect(calls.filter(({ method }) => method === 'POST').map(({ who }) => who)).toEqual([
     'Bearer abcdef.0123456789abcdef',
     'Bearer abcdef.0123456789abcdef',
@@ -122,7 +124,7 @@ it('rotates the certificate of a kubeconfig, and prefers the rotated one', async
   const template = { commonName: 'system:node:n1', organization: 'system:nodes', ipAddresses: [] };
   const { request, key } = await newRequest(template);
   // Nine tenths of its lifetime have passed.
-  const cert = await authority.sign(request, nowMs - 95_000, nowMs + 5_000);
+  const cert = await authority.sign(request, nowMs - 9_500_000, nowMs + 500_000);
   const data = (text: string) => Buffer.from(text).toString('base64');
   await mkdir(join(folder, 'conf'));
   await writeFile(
@@ -131,8 +133,7 @@ it('rotates the certificate of a kubeconfig, and prefers the rotated one', async
   );
   await connect({ bootstrapKubeconfig: undefined });
   const stored = () => readFile(join(folder, 'pki', 'kubelet-client-current.pem'), 'utf8').catch(() => '');
-  for (let turn = 0; turn < 500 && (await stored()) === ''; turn++) await systemClock.sleep(10);
-  expect(await stored()).toContain('BEGIN CERTIFICATE');
+  await expect.poll(stored).toContain('BEGIN CERTIFICATE');
   expect(calls[0]?.who).toBe('system:node:n1');
   // After a restart, though the kubeconfig still holds the old one.
   await asNode(await connect({ bootstrapKubeconfig: undefined }));

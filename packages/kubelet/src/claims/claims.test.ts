@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ApiClient } from '@wherry/client';
-import { Scope, silentLogger, systemRandom, VirtualClock } from '@wherry/daemon';
+import { Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { FakeApi } from '../testing/fake-api.ts';
@@ -106,7 +106,7 @@ describe('ClaimManager', () => {
 it('a pod starts once its claim is reserved, and reports its end only after the claim is unprepared', async () => {
   const clock = new VirtualClock();
   const kubelet = await startTestKubelet({
-    runtime: new HollowRuntime({ clock, random: systemRandom }),
+    runtime: new HollowRuntime({ clock, random: seededRandom(1) }),
     adapters: { clock },
   });
   onTestFinished(async () => void (await Promise.all([kubelet[Symbol.asyncDispose](), clock.advance(1_000)])));

@@ -2,7 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Container, Pod } from '@wherry/api';
-import { Scope, silentLogger, systemClock } from '@wherry/daemon';
+import { Scope, silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type DevicePlugin, startDevicePlugin } from '../testing/device-plugin.ts';
 import { DeviceManager } from './device-manager.ts';
@@ -15,7 +16,7 @@ let over: Set<string>;
 let plugins: DevicePlugin[];
 
 beforeEach(async () => {
-  rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-devices-'));
+  rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-'));
   scope = new Scope('test', silentLogger);
   over = new Set();
   plugins = [];
@@ -28,7 +29,7 @@ afterEach(async () => {
 
 async function manager(): Promise<DeviceManager> {
   const isOver = (uid: string) => over.has(uid);
-  const made = new DeviceManager({ rootDirectory, isOver, clock: systemClock, logger: silentLogger, scope });
+  const made = new DeviceManager({ rootDirectory, isOver, clock: stallFreeClock, logger: silentLogger, scope });
   await made.start();
   return made;
 }
@@ -111,7 +112,7 @@ it('rejects plugins of another version with upstream’s message', async () => {
 
 it('disables plugins when the path is too long for a socket', async () => {
   const folder = join(rootDirectory, 'x'.repeat(120));
-  const options = { isOver: () => false, clock: systemClock, logger: silentLogger, scope };
+  const options = { isOver: () => false, clock: stallFreeClock, logger: silentLogger, scope };
   const devices = new DeviceManager({ ...options, rootDirectory: folder });
   await devices.start();
   expect(devices.amounts).toEqual({});

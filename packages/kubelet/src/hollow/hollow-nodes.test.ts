@@ -1,10 +1,10 @@
 import type { Lease, Node } from '@wherry/api';
 import type { Transport } from '@wherry/client';
-import { createMetrics, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { createMetrics, type Random, Scope, seededRandom, silentLogger } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { systemInfo } from '../host/machine-info.ts';
 import { FakeApi } from '../testing/fake-api.ts';
-import { containerOf, isReady, podOf, putPod, statusOf, until } from '../testing/test-kubelet.ts';
+import { containerOf, hollowClock, isReady, podOf, putPod, statusOf, until } from '../testing/test-kubelet.ts';
 import { type HollowNodes, type HollowNodesConfig, startHollowNodes } from './hollow-nodes.ts';
 
 const three = ['hollow-1', 'hollow-2', 'hollow-3'];
@@ -27,14 +27,15 @@ const config: HollowNodesConfig = {
 describe('startHollowNodes', () => {
   let api: FakeApi;
   let scope: Scope;
+  let random: Random;
 
   const start = (more: Partial<HollowNodesConfig> = {}, transport: Transport = api): HollowNodes =>
     startHollowNodes(
       { ...config, ...more },
       {
         transport,
-        clock: systemClock,
-        random: systemRandom,
+        clock: hollowClock,
+        random,
         logger: silentLogger,
         metrics: createMetrics(),
         scope,
@@ -56,6 +57,7 @@ describe('startHollowNodes', () => {
 
   beforeEach(() => {
     api = new FakeApi();
+    random = seededRandom(1);
     scope = new Scope('test', silentLogger);
   });
   afterEach(() => scope.close());

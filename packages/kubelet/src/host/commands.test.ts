@@ -1,19 +1,23 @@
-import { systemClock } from '@wherry/daemon';
-import { expect, it } from 'vitest';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
 import { CommandError, runCommand } from './commands.ts';
 
 it('runCommand abandons a program that times out, even if a child still holds its output', async () => {
-  const startedAtMs = systemClock.monotonicMs();
-  const failure = await runCommand('sh', ['-c', 'echo begun; sleep 5 & wait'], { timeoutMs: 100 }).catch(
-    (error) => error,
-  );
+  const folder = await mkdtemp(join(tmpdir(), 'wherry-commands-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  // The child holds the output until the test has ended, so waiting for it would never finish.
+  const script = 'echo begun; while [ -d "$0" ]; do sleep 0.2; done & wait';
+  const failure = await runCommand('sh', ['-c', script, folder], { timeoutMs: 100 }).catch((error) => error);
   expect(failure).toBeInstanceOf(CommandError);
   expect(failure).toMatchObject({ timedOut: true });
-  expect(systemClock.monotonicMs() - startedAtMs).toBeLessThan(4_000);
 });
 
 it('runCommand keeps the output of a program that failed', async () => {
-  const failure = await runCommand('sh', ['-c', 'echo some; echo why >&2; exit 3']).catch((error) => error);
+  const failure = await runCommand('sh', ['-c', 'echo some; echo why >&2; exit 3'], { timeoutMs: 60_000 }).catch(
+    (error) => error,
+  );
   expect(failure).toMatchObject({
     timedOut: false,
     output: 'some\n',

@@ -1,11 +1,11 @@
-import { silentLogger, systemRandom, VirtualClock } from '@wherry/daemon';
+import { seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { ImageGcManager } from './image-gc-manager.ts';
 
 it('ImageGcManager removes unused images when the disk is full, and only where it may', async () => {
   const clock = new VirtualClock();
-  const runtime = new HollowRuntime({ clock, random: systemRandom });
+  const runtime = new HollowRuntime({ clock, random: seededRandom(1) });
   for (const name of ['a:1', 'b:1']) await runtime.pullImage(name);
   const disk = { usedBytes: 50, capacityBytes: 100 };
   const events: string[] = [];

@@ -1,6 +1,6 @@
 import { type Node, resources } from '@wherry/api';
 import { ApiClient, InformerFactory } from '@wherry/client';
-import { Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { FakeApi } from '../testing/fake-api.ts';
 import { until } from '../testing/test-kubelet.ts';
@@ -11,7 +11,7 @@ it('syncRoutes changes no route before the first node list', async () => {
   const api = new FakeApi();
   api.away = true;
   const scope = new Scope('test', silentLogger);
-  const adapters = { clock: systemClock, random: systemRandom, logger: silentLogger, scope };
+  const adapters = { clock: systemClock, random: seededRandom(1), logger: silentLogger, scope };
   const nodes = new InformerFactory({ client: new ApiClient(api), ...adapters }).informer(resources.nodes);
   const told: number[] = [];
   const networkPlugin = {

@@ -1,5 +1,5 @@
 // Hooks, restarts and the end of a pod, on a virtual clock.
-import { silentLogger, systemRandom, VirtualClock } from '@wherry/daemon';
+import { seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import {
@@ -13,7 +13,7 @@ import {
 
 async function run(options: Omit<TestPodOptions, 'name'>, logger = silentLogger) {
   const clock = new VirtualClock();
-  const runtime = new HollowRuntime({ clock, random: systemRandom });
+  const runtime = new HollowRuntime({ clock, random: seededRandom(1) });
   const kubelet = await startTestKubelet({ runtime, logger, adapters: { clock } });
   onTestFinished(async () => void (await Promise.all([kubelet[Symbol.asyncDispose](), clock.advance(1_000)])));
   const { api } = kubelet;

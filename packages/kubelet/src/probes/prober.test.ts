@@ -3,8 +3,8 @@ import { createServer, type Http2Server, type ServerHttp2Stream } from 'node:htt
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Probe } from '@wherry/api';
-import { systemClock, systemRandom } from '@wherry/daemon';
-import { testAuthority } from '@wherry/daemon/testing';
+import { seededRandom } from '@wherry/daemon';
+import { stallFreeClock, testAuthority } from '@wherry/daemon/testing';
 import { afterEach, describe, expect, it } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { realProber } from './prober.ts';
@@ -28,7 +28,7 @@ function serve(answer: readonly number[], status: number, message = ''): Promise
 }
 
 function run(probe: Probe) {
-  const prober = realProber(new HollowRuntime({ clock: systemClock, random: systemRandom }), systemClock);
+  const prober = realProber(new HollowRuntime({ clock: stallFreeClock, random: seededRandom(1) }), stallFreeClock);
   const target = { kind: 'liveness', container: { name: 'c' }, containerId: 'id', podIp: '127.0.0.1' } as const;
   return prober({ timeoutSeconds: 5, ...probe }, target, new AbortController().signal);
 }
@@ -69,7 +69,7 @@ it('an exec probe expands the literal variables of its container', async () => {
   ];
   const target = { kind: 'liveness', container: { name: 'c', env }, containerId: 'id', podIp: '' } as const;
   const exec = { command: ['$(A)', '$(B)', '$(IP)', '$(constructor)', '$$(A)'] };
-  const result = await realProber(runtime as never, systemClock)({ exec }, target, new AbortController().signal);
+  const result = await realProber(runtime as never, stallFreeClock)({ exec }, target, new AbortController().signal);
   expect(result).toEqual({ kind: 'success', output: '1|$(A)||$(constructor)|$(A)' });
 });
 

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import type { Pod, Status } from '@wherry/api';
 import type { Access } from '@wherry/client';
-import { createMetrics, Health, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
-import { type TestAuthority, type TestPair, testAuthority } from '@wherry/daemon/testing';
+import { createMetrics, Health, seededRandom, silentLogger } from '@wherry/daemon';
+import { stallFreeClock, type TestAuthority, type TestPair, testAuthority } from '@wherry/daemon/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
@@ -55,7 +55,7 @@ class EchoRuntime extends HollowRuntime {
   }
 }
 
-const runtime = new EchoRuntime({ clock: systemClock, random: systemRandom });
+const runtime = new EchoRuntime({ clock: stallFreeClock, random: seededRandom(1) });
 const pod: Pod = {
   metadata: { name: 'web', namespace: 'default', uid: 'u' },
   spec: {
@@ -250,13 +250,13 @@ beforeAll(async () => {
       runtime,
       configuration: { maxPods: 1 },
       logFolder,
-      stats: nodeStats({ description, directory, runtime, clock: systemClock, probes: () => [], place: undefined }),
+      stats: nodeStats({ description, directory, runtime, clock: stallFreeClock, probes: () => [], place: undefined }),
       isHollow: false,
     }),
     access,
     health: new Health(),
     metrics: createMetrics(),
-    clock: systemClock,
+    clock: stallFreeClock,
     logger,
   });
   await server.listen();

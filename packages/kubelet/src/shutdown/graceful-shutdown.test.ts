@@ -1,8 +1,16 @@
 import type { Node } from '@wherry/api';
-import { systemClock, systemRandom } from '@wherry/daemon';
+import { seededRandom } from '@wherry/daemon';
 import { afterEach, expect, it } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
-import { isReady, putPod, startTestKubelet, statusOf, type TestKubelet, until } from '../testing/test-kubelet.ts';
+import {
+  hollowClock,
+  isReady,
+  putPod,
+  startTestKubelet,
+  statusOf,
+  type TestKubelet,
+  until,
+} from '../testing/test-kubelet.ts';
 import type { ShutdownInhibitor } from './graceful-shutdown.ts';
 
 const running: TestKubelet[] = [];
@@ -30,7 +38,7 @@ class FakeMachine implements ShutdownInhibitor {
 
 it('terminates pods before a shutdown, critical ones last, and admits no others', async () => {
   const inhibitor = new FakeMachine();
-  const runtime = new HollowRuntime({ clock: systemClock, random: systemRandom });
+  const runtime = new HollowRuntime({ clock: hollowClock, random: seededRandom(1) });
   const kubelet = await startTestKubelet({ runtime, adapters: { inhibitor } });
   running.push(kubelet);
   const { api } = kubelet;

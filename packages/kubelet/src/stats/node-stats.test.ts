@@ -137,7 +137,7 @@ describe('NodeStats', () => {
     runtime.told.set('a', usage(2_000, 5, 100, 150)).set('b', usage(2_000, 7, 200, 250));
   });
 
-  it('serves the summary in the shape of stats/v1alpha1', async () => {
+  it.runIf(process.platform === 'linux')('serves the summary in the shape of stats/v1alpha1', async () => {
     const summary = JSON.parse((await answer('/stats/summary')) ?? '') as object;
     const disk = { capacityBytes: expect.any(Number), usedBytes: 0, inodesUsed: 0 };
     expect(summary).toMatchObject({
@@ -194,7 +194,7 @@ describe('NodeStats', () => {
     expect(text.match(/^# TYPE/gm)).toHaveLength(6);
   });
 
-  it('leaves out volumes that are removed during the measurement', async () => {
+  it.runIf(process.platform === 'linux')('leaves out volumes that are removed during the measurement', async () => {
     volumePath = '/not/there';
     const summary = JSON.parse((await answer('/stats/summary')) ?? '') as object;
     expect(summary).toMatchObject({ pods: [{ podRef: { name: 'web' }, 'ephemeral-storage': {} }] });

@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
-import { systemClock, systemRandom } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { deviceMessages as messages, methods } from '../devices/messages.ts';
 import { PluginClient } from '../plugins/plugin-client.ts';
 
 const register = { path: 'v1beta1.Registration/Register', request: 'RegisterRequest', response: 'Nothing' };
+
+let started = 0;
 
 export interface DevicePlugin {
   list(devices: Readonly<Record<string, string>>): void;
@@ -57,13 +59,14 @@ export async function startDevicePlugin(
     }),
   );
   server.addService(definition, handlers);
-  const endpoint = `${systemRandom.uuid()}.sock`;
+  // Short, because the path of a socket has at most 103 bytes on macOS.
+  const endpoint = `${++started}.sock`;
   const folder = join(rootDirectory, 'device-plugins');
   await new Promise<void>((resolve, reject) => {
     const address = `unix://${join(folder, endpoint)}`;
     server.bindAsync(address, ServerCredentials.createInsecure(), (error) => (error ? reject(error) : resolve()));
   });
-  using client = new PluginClient(join(folder, 'kubelet.sock'), messages, systemClock);
+  using client = new PluginClient(join(folder, 'kubelet.sock'), messages, stallFreeClock);
   const options = { getPreferredAllocationAvailable: true };
   await client.call(register, { version, endpoint, resourceName, options }, 5_000);
   return { list: (now) => tell(now), stop: () => server.forceShutdown() };

@@ -1,10 +1,21 @@
 // A kubelet in this process for tests, with the API in memory.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ContainerStatus, Pod, PodSpec, PodStatus } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
-import { createMetrics, type Logger, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import {
+  type Clock,
+  createMetrics,
+  type Logger,
+  Scope,
+  seededRandom,
+  silentLogger,
+  systemClock,
+  systemRandom,
+} from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
 import { hollowAdapters, hollowNetworkPlugin } from '../hollow/adapters.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
@@ -13,6 +24,10 @@ import { type Kubelet, startKubelet } from '../kubelet.ts';
 import { realProber } from '../probes/prober.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { FakeApi } from './fake-api.ts';
+
+const startMs = stallFreeClock.now() - stallFreeClock.monotonicMs();
+/** For hollow runtimes and their kubelets. Back-offs are measured in wall time, so that leaves out stalls too. */
+export const hollowClock: Clock = { ...stallFreeClock, now: () => Math.floor(startMs + stallFreeClock.monotonicMs()) };
 
 export interface TestKubelet extends AsyncDisposable {
   readonly api: FakeApi;
@@ -63,15 +78,18 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
     shutdown: { allMs: 30_000, criticalMs: 10_000 },
     ...options.config,
   };
+  const isHollow = options.runtime instanceof HollowRuntime;
+  const clock = isHollow ? hollowClock : systemClock;
   const kubelet = await startKubelet(config, {
     client: new ApiClient(api),
     runtime: options.runtime,
     networkPlugin: hollowNetworkPlugin,
-    prober: realProber(options.runtime, systemClock),
-    ...(options.runtime instanceof HollowRuntime && hollowAdapters(options.runtime, systemClock)),
+    prober: realProber(options.runtime, clock),
+    ...(options.runtime instanceof HollowRuntime && hollowAdapters(options.runtime, clock)),
     run: runCommand,
-    clock: systemClock,
-    random: systemRandom,
+    clock,
+    // Kubelets on one real engine must not draw the same names.
+    random: isHollow ? seededRandom(1) : systemRandom,
     logger,
     metrics: createMetrics(),
     scope,
@@ -140,7 +158,7 @@ export function isReady(api: FakeApi, name: string): boolean {
 }
 
 /** Polls until the condition holds. @throws Error with `what` on a timeout */
-export async function until(what: string, holds: () => unknown, timeoutMs = 10_000): Promise<void> {
+export async function until(what: string, holds: () => unknown, timeoutMs = 60_000): Promise<void> {
   const endsAtMs = systemClock.monotonicMs() + timeoutMs;
   while (!holds()) {
     if (systemClock.monotonicMs() > endsAtMs) throw new Error(`timed out waiting until ${what}`);

@@ -21,7 +21,7 @@ it.each([
   expect(await localVolume(volume, false, mounter)).toMatchObject({ path, readOnly });
 });
 
-it('bindWithOptions sets the options by a remount', async () => {
+it.runIf(process.platform === 'linux')('bindWithOptions sets the options by a remount', async () => {
   const target = mkdtempSync(join(tmpdir(), 'wherry-local-'));
   onTestFinished(() => rmSync(target, { recursive: true }));
   const commands = [];

@@ -5,7 +5,7 @@ import type { NFSVolumeSource } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { nfsVolume } from './nfs-volume.ts';
 
-it.each<readonly [NFSVolumeSource, readonly string[], string]>([
+it.runIf(process.platform === 'linux').each<readonly [NFSVolumeSource, readonly string[], string]>([
   [{ server: 'nas', path: '/data' }, [], '-t nfs nas:/data'],
   [{ server: 'fd00::1', path: '/', readOnly: true }, ['nfsvers=4.1'], '-t nfs -o nfsvers=4.1,ro [fd00::1]:/'],
 ])('mounts %o with %o', async (source, options, expected) => {

@@ -52,7 +52,7 @@ it.each([
   ).toBe(group);
 });
 
-it.runIf(process.getuid?.() === 0).each([
+it.runIf(process.platform === 'linux' && process.getuid?.() === 0).each([
   { what: 'gets a local volume whose path is a link', name: 'link', readOnly: false, group: 1234 },
   { what: 'leaves a read-only local volume as it is', name: 'disk', readOnly: true, group: 0 },
 ])('fsGroup $what', async ({ name, readOnly, group }) => {

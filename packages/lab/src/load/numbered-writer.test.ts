@@ -51,7 +51,7 @@ async function written(memory: Memory, more: number): Promise<NumberedWriter> {
     everyMs: 1,
   });
   writer.start();
-  await expect.poll(() => writer.acknowledged, { interval: 5, timeout: 10_000 }).toBeGreaterThan(more);
+  await expect.poll(() => writer.acknowledged, { interval: 5 }).toBeGreaterThan(more);
   await writer.stop();
   return writer;
 }
@@ -93,6 +93,6 @@ it('NumberedWriter goes on writing while a stale update waits for its answer', a
   const writer = new NumberedWriter({ client: memory.client, clock: systemClock, namespace: 'x', everyMs: 1, history });
   onTestFinished(() => Promise.all([writer.stop(), answer.resolve()]));
   writer.start();
-  await vi.waitFor(() => expect(memory.beforeConflict).toHaveBeenCalled(), 4000);
-  await vi.waitFor(() => expect(writer.acknowledged).toBeGreaterThan(60), 4000);
+  await expect.poll(() => memory.beforeConflict.mock.calls.length).toBeGreaterThan(0);
+  await expect.poll(() => writer.acknowledged).toBeGreaterThan(60);
 });

@@ -2,10 +2,13 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { systemClock } from '@wherry/daemon';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Traffic } from './traffic.ts';
 
 test('traffic counts errors and broken answers as failures, and forgets them after twenty good ones', async () => {
+  // A stall of this process must not count as a fourth failure.
+  const timeouts = vi.spyOn(AbortSignal, 'timeout').mockImplementation(() => new AbortController().signal);
+  onTestFinished(() => timeouts.mockRestore());
   const bad: RequestListener[] = [
     (_, response) => response.writeHead(503).end(),
     (request) => request.socket.destroy(),

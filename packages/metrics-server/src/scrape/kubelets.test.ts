@@ -1,8 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { systemClock } from '@wherry/daemon';
-import { testAuthority } from '@wherry/daemon/testing';
+import { stallFreeClock, testAuthority } from '@wherry/daemon/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { Kubelets } from './kubelets.ts';
 
@@ -15,7 +14,7 @@ async function ask(address: string, authority: string | undefined): Promise<stri
   await once(server.listen(0, address), 'listening');
   onTestFinished(() => void server.close());
   const credentials = { ...(await ours.issue('metrics-server')), token: undefined, authority };
-  const kubelets = new Kubelets({ credentials, addressTypes: ['InternalIP'], timeoutMs: 5_000, clock: systemClock });
+  const kubelets = new Kubelets({ credentials, addressTypes: ['InternalIP'], timeoutMs: 5_000, clock: stallFreeClock });
   const daemonEndpoints = { kubeletEndpoint: { Port: (server.address() as AddressInfo).port } };
   const status = { addresses: [{ type: 'InternalIP', address }], daemonEndpoints };
   return kubelets.resourceMetrics({ status }, new AbortController().signal);

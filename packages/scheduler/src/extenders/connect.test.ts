@@ -18,7 +18,7 @@ const { signal } = new AbortController();
 beforeEach(async () => {
   asked = {};
   answers = {};
-  server = createServer(async (request, response) => {
+  server = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
     const path = request.url ?? '';
     asked[path] = await json(request);
     if (answers[path] === undefined) response.writeHead(500).end();
@@ -35,7 +35,7 @@ afterEach(async () => {
 
 const connect = (more = {}) => {
   const verbs = { filterVerb: 'filter', prioritizeVerb: 'rank', preemptVerb: 'preempt', bindVerb: 'bind', weight: 3 };
-  const connected = connectExtender({ urlPrefix, ...verbs, ...more });
+  const connected = connectExtender({ urlPrefix, httpTimeout: '1m', ...verbs, ...more });
   close = connected.close;
   return connected.extender;
 };

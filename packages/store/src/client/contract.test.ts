@@ -1,4 +1,5 @@
-import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { seededRandom, silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { afterEach, describe, expect, it } from 'vitest';
 import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
 import { all, type StoreUnderTest, storeContract, take } from '../testing/contract.ts';
@@ -19,7 +20,7 @@ function clientOf(member: Member, protocol: Protocol, requestTimeoutMs = 5000): 
   const client = createStoreClient({
     endpoints: ['http://member'],
     connector: async () => ({ stream: member.connect(protocol), protocol }),
-    clock: systemClock,
+    clock: stallFreeClock,
     random: seededRandom(3),
     logger: silentLogger,
     requestTimeoutMs,
@@ -36,7 +37,11 @@ async function running(): Promise<Member> {
 }
 
 const implementations: readonly StoreUnderTest[] = [
-  { name: 'in this process', make: async () => createMemoryStore({ clock: systemClock }), tellsCompactRevision: true },
+  {
+    name: 'in this process',
+    make: async () => createMemoryStore({ clock: stallFreeClock }),
+    tellsCompactRevision: true,
+  },
   { name: 'over our frames', make: async () => clientOf(await running(), 'frames'), tellsCompactRevision: true },
   { name: "over etcd's gRPC", make: async () => clientOf(await running(), 'grpc'), tellsCompactRevision: false },
 ];
@@ -65,14 +70,21 @@ describe.each<Protocol>(['frames', 'grpc'])('a client over %s', (protocol) => {
     const store = clientOf(member, protocol);
     const watch = store.watch(all);
     await store.put({ key: '/0', value: '' });
-    const seen = take(watch, 4);
-    // Wait until the watch is created; only then is "from now on" a revision.
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    // Only once the watch is created is "from now on" a revision.
+    const batches = watch[Symbol.asyncIterator]();
+    const first = await batches.next();
+    const seen = take(
+      (async function* () {
+        yield first.value;
+        yield* watch;
+      })(),
+      4,
+    );
     member.breakConnections();
-    await new Promise((resolve) => setTimeout(resolve, 5));
+    await stallFreeClock.sleep(5);
     await store.put({ key: '/1', value: '' });
     await member.stop();
-    await new Promise((resolve) => setTimeout(resolve, 5));
+    await stallFreeClock.sleep(5);
     await member.start();
     await store.put({ key: '/2', value: '' });
     await store.put({ key: '/3', value: '' });
@@ -132,12 +144,8 @@ describe('the framed protocol', () => {
     stranger.write(frame(5, 99, Buffer.alloc(0)));
     stranger.write(frame(5 + REQUEST_BYTES_MAX + 1, 2, Buffer.alloc(REQUEST_BYTES_MAX + 1)));
     stranger.write(frame(5, 10, Buffer.alloc(0)));
-    await new Promise((resolve) => setTimeout(resolve, 50));
-    const text = Buffer.concat(heard).toString('latin1');
-    expect(text).toContain('invalidArgument');
-    expect(text).toContain('unknown request 99');
-    expect(text).toContain('requestTooLarge');
-    expect(text).toContain('0.1.0');
+    for (const answer of ['invalidArgument', 'unknown request 99', 'requestTooLarge', '0.1.0'])
+      await expect.poll(() => Buffer.concat(heard).toString('latin1')).toContain(answer);
     expect(member.replica?.mvcc.revision).toBe(1);
   });
 });

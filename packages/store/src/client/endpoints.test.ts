@@ -1,12 +1,10 @@
 import { type Duplex, duplexPair, Transform } from 'node:stream';
-import { type Logger, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { type Logger, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Member } from '../testing/member.ts';
 import { createStoreClient } from './store-client.ts';
 import type { StoreClient } from './types.ts';
-
-/** Below the connect timeout, so waiting for a silent member fails the test. */
-const SOON_MS = 2_500;
 
 describe('a store client with several endpoints', () => {
   let member: Member;
@@ -20,7 +18,7 @@ describe('a store client with several endpoints', () => {
     await member.stop();
   });
 
-  function connectTo(streams: Readonly<Record<string, () => Duplex>>, logger: Logger = silentLogger): StoreClient {
+  function connectTo(streams: Readonly<Record<string, () => Duplex>>, more = {}): StoreClient {
     client = createStoreClient({
       endpoints: Object.keys(streams),
       connector: async (endpoint) => {
@@ -28,9 +26,10 @@ describe('a store client with several endpoints', () => {
         if (stream === undefined) throw new Error('connection refused');
         return { stream, protocol: 'frames' };
       },
-      clock: systemClock,
+      clock: stallFreeClock,
       random: seededRandom(1),
-      logger,
+      logger: silentLogger,
+      ...more,
     });
     return client;
   }
@@ -51,16 +50,16 @@ describe('a store client with several endpoints', () => {
       if (tries < 5) throw new Error('connection refused');
       return member.connect();
     };
-    await connectTo({ late }, logger).put({ key: '/a', value: 'x' });
+    await connectTo({ late }, { logger }).put({ key: '/a', value: 'x' });
     expect(tries).toBeGreaterThanOrEqual(5);
     expect(told).toEqual(['store endpoint not usable', 'store endpoint is usable again']);
   });
 
   it('does not wait for a member that accepts but never responds', async () => {
-    const store = connectTo({ paused: silent, alive: () => member.connect() });
-    const startMs = Date.now();
-    await store.put({ key: '/a', value: 'x' });
-    expect(Date.now() - startMs).toBeLessThan(SOON_MS);
+    await member.replica?.leaderKnown();
+    // This clock does not move, so a client that waited for a timeout would never finish.
+    const store = connectTo({ paused: silent, alive: () => member.connect() }, { clock: new VirtualClock() });
+    expect(await store.put({ key: '/a', value: 'x' })).toEqual({ revision: 2 });
   });
 
   it('says that it found no leader when a request times out before it is sent', async () => {
@@ -94,14 +93,14 @@ describe('a store client with several endpoints', () => {
     const watching = (async () => {
       for await (const { events } of watch) for (const { kv } of events) seen.push(kv.key.toString());
     })();
-    while (seen.length < 1) await systemClock.sleep(5);
+    while (seen.length < 1) await stallFreeClock.sleep(5);
     expect([connections, others]).toEqual([1, 1]);
     muted = true;
     // In flight when the member went silent: its outcome is unknown.
     const lost = store.put({ key: '/a/lost', value: '' });
     await expect(lost).rejects.toMatchObject({ kind: 'connectionLost', outcome: 'unknown' });
     await store.put({ key: '/a/1', value: '' });
-    while (seen.length < 2) await systemClock.sleep(5);
+    while (seen.length < 2) await stallFreeClock.sleep(5);
     watch.close();
     await watching;
     expect(seen).toEqual(['/a/0', '/a/1']);
@@ -120,7 +119,7 @@ describe('a store client with several endpoints', () => {
       },
     });
     await store.status();
-    await systemClock.sleep(2_200);
+    await stallFreeClock.sleep(2_200);
     await store.status();
     expect(connections).toBe(1);
   });

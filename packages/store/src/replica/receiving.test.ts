@@ -1,4 +1,5 @@
-import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { seededRandom, silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
@@ -38,7 +39,7 @@ beforeEach(async () => {
   const onFatal = (error: unknown) => failures.push(error);
   replica = await startReplica(
     { ...replicaDefaults, clusterId: 1, memberId, voters },
-    { disk, files, clock: systemClock, peers, random: seededRandom(1), logger: silentLogger, onFatal },
+    { disk, files, clock: stallFreeClock, peers, random: seededRandom(1), logger: silentLogger, onFatal },
   );
 });
 

@@ -1,5 +1,6 @@
 import { type Duplex, duplexPair } from 'node:stream';
-import { createMetrics, Health, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { createMetrics, Health, seededRandom, silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import type { Dialed } from '../client/connector.ts';
 import { createEtcdApi } from '../etcd/server/etcd-api.ts';
 import { serveGrpc } from '../etcd/server/grpc-server.ts';
@@ -26,7 +27,7 @@ export class Member {
       throw error;
     };
     const random = seededRandom(1);
-    const parts = { disk: this.disk, peers: noPeers, clock: systemClock, random, logger: silentLogger, onFatal };
+    const parts = { disk: this.disk, peers: noPeers, clock: stallFreeClock, random, logger: silentLogger, onFatal };
     this.replica = await startReplica({ ...replicaDefaults, clusterId: 7, memberId, voters: [memberId] }, parts);
   }
 
@@ -39,7 +40,7 @@ export class Member {
     there.on('close', () => here.destroy());
     this.streams.add(here);
     const requests = new Requests(replica, seededRandom(2));
-    const parts = { replica, requests, clock: systemClock, logger: silentLogger, onRequest: () => undefined };
+    const parts = { replica, requests, clock: stallFreeClock, logger: silentLogger, onRequest: () => undefined };
     if (protocol === 'frames') new FramedSession(there, parts);
     else {
       const pages = clientPages(replica, new Health(), createMetrics());

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdtemp, readFile, readlink, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { lockDirectory } from './data-lock.ts';
 
 let folder: string;
@@ -11,6 +11,8 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
+/** Only Linux has /proc, which tells a process's start time and whether it is a zombie. */
+const isLinux = process.platform === 'linux';
 const holder = async (): Promise<string> => readlink(join(folder, 'LOCK'));
 
 test('a running holder excludes others, and can release the lock', async () => {
@@ -18,25 +20,26 @@ test('a running holder excludes others, and can release the lock', async () => {
   await expect(lockDirectory(folder, process.pid)).rejects.toThrow(`process ${process.ppid} is using it`);
   await release();
   await lockDirectory(folder, process.pid);
-  expect(await holder()).toMatch(new RegExp(`^${process.pid} \\d+$`));
+  expect(await holder()).toMatch(new RegExp(`^${process.pid} ${isLinux ? '\\d+' : ''}$`));
 });
 
-test('a holder that has exited is replaced, even as a zombie', async () => {
+test.runIf(isLinux)('a holder that has exited is replaced, even as a zombie', async () => {
   // The shell execs a program that never reaps its child, which stays a zombie.
-  const parent = spawn('sh', ['-c', 'sleep 0.3 & echo $!; exec sleep 60']);
+  const parent = spawn('sh', ['-c', 'sleep 600 & echo $!; exec sleep 600'], { detached: true });
+  onTestFinished(() => void process.kill(-parent.pid, 'SIGKILL'));
   const child = Number(
     await new Promise<string>((resolve) => parent.stdout.once('data', (text) => resolve(String(text)))),
   );
   await lockDirectory(folder, child);
   await expect(lockDirectory(folder, process.pid)).rejects.toThrow(`process ${child} is using it`);
-  while (!/\) Z /.test(await readFile(`/proc/${child}/stat`, 'utf8')))
-    await new Promise((resolve) => setTimeout(resolve, 20));
+  await expect.poll(() => readFile(`/proc/${parent.pid}/comm`, 'utf8')).toBe('sleep\n');
+  process.kill(child, 'SIGKILL');
+  await expect.poll(() => readFile(`/proc/${child}/stat`, 'utf8')).toContain(') Z ');
   await lockDirectory(folder, process.pid);
   expect(await holder()).toMatch(new RegExp(`^${process.pid} `));
-  parent.kill('SIGKILL');
 });
 
-test('a lock from an earlier version is honoured', async () => {
+test.runIf(isLinux)('a lock from an earlier version is honoured', async () => {
   const stat = await readFile(`/proc/${process.ppid}/stat`, 'utf8');
   const startTime = stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19];
   await writeFile(join(folder, 'LOCK'), `${process.ppid} ${startTime}`);

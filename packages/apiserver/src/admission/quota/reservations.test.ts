@@ -1,5 +1,5 @@
 import { isConflict, quotaEvaluatorOf, type ResourceQuota } from '@wherry/api';
-import { systemClock } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { expect, it } from 'vitest';
 import { startTestServer } from '../../testing/test-server.ts';
 import type { QuotaRequest } from './charge.ts';
@@ -26,7 +26,7 @@ it('several servers together reserve no more than the hard limit', async () => {
   await api.request('PUT', `${base}/q/status`, { body: { ...quota, status } });
   await objects.fresh();
   const servers = [1, 2, 3].map(
-    () => new QuotaReservations({ reader, objects, quotas, clock: systemClock, limitedResources: [] }),
+    () => new QuotaReservations({ reader, objects, quotas, clock: stallFreeClock, limitedResources: [] }),
   );
   const outcomes = await Promise.all(
     servers.flatMap((ledger) =>

@@ -1,6 +1,6 @@
 import type { MutatingWebhook } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { Auditor } from '../../audit/auditor.ts';
 import { runCrdController } from '../../controllers/crd-controller.ts';
 import { startTestServer, type TestResponse, type TestServer } from '../../testing/test-server.ts';
@@ -176,8 +176,13 @@ describe('validating webhooks', () => {
 
   it('are called in parallel', async () => {
     await configure('validating', { one: {}, other: {} });
-    const bothAsked = () => vi.waitFor(() => expect(hooks.seen).toHaveLength(2), 5_000);
-    for (const path of ['one', 'other']) say(path, () => bothAsked().then(() => ({ allowed: true })));
+    const bothAsked = Promise.withResolvers();
+    for (const path of ['one', 'other']) {
+      say(path, () => {
+        if (hooks.seen.length === 2) bothAsked.resolve({ allowed: true });
+        return bothAsked.promise;
+      });
+    }
     expect((await make({ metadata: { name: 'c' } })).status).toBe(201);
   });
 
@@ -288,7 +293,7 @@ describe('matching', () => {
     say('hook', patching(add('/size', 7), { op: 'remove', path: '/shape' }));
     const body = { apiVersion: 'stones.example.com/v2', kind: 'Stone', metadata: { name: 's' } };
     const stones = '/apis/stones.example.com/v2/namespaces/default/stones';
-    await vi.waitFor(async () => expect((await api.request('GET', stones)).status).toBe(200), 5_000);
+    await expect.poll(async () => (await api.request('GET', stones)).status).toBe(200);
     const { json } = await api.request('POST', stones, { body });
     expect(json).toMatchObject({ apiVersion: 'stones.example.com/v2', size: 7, shape: 'round' });
     expect(hooks.seen[0]?.review.request.object).toMatchObject({ apiVersion: 'stones.example.com/v1', shape: 'round' });

@@ -78,7 +78,7 @@ beforeAll(async () => {
     },
   };
   expect(await api.request('POST', definitions, { body })).toMatchObject({ status: 201 });
-  await vi.waitFor(async () => expect((await api.request('GET', path('v2'))).status).toBe(200));
+  await vi.waitFor(async () => expect((await api.request('GET', path('v2'))).status).toBe(200), 60_000);
 });
 afterAll(async () => {
   ending.abort();

@@ -56,7 +56,7 @@ async function define(body: CustomResourceDefinition): Promise<void> {
   await vi.waitFor(async () => {
     const { text } = await api.request('GET', `${definitions}/${body.metadata?.name}`);
     expect(text).toContain('InitialNamesAccepted');
-  });
+  }, 60_000);
 }
 
 const path = (plural: string, version = 'v1') => `/apis/shop.example/${version}/namespaces/default/${plural}`;

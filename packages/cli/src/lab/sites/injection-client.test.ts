@@ -5,8 +5,14 @@ import { createServer as createSocketServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '@wherry/daemon';
-import { expect, onTestFinished, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { injectFault, withdrawFault } from './injection-client.ts';
+
+// No test here waits for a request's timeout, and a stall of this process must not reach it.
+beforeEach(() => {
+  const timeouts = vi.spyOn(AbortSignal, 'timeout').mockImplementation(() => new AbortController().signal);
+  return () => timeouts.mockRestore();
+});
 
 test('a partial response rejects instead of crashing', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-injection-'));
@@ -26,7 +32,7 @@ test('an injection waits for a daemon that is starting, and names one that has e
   // It refuses connections, as the socket of a killed process does.
   await writeFile(socket, '');
   const sleep = () => rm(socket).then(() => once(server.listen(socket), 'listening'));
-  const context = { clock: { monotonicMs: () => systemClock.monotonicMs(), sleep } };
+  const context = { clock: { monotonicMs: () => 0, sleep } };
   const inject = (isAlive) => injectFault(context, { name: 'dns', socket, isInjectable: true, isAlive }, {});
   await expect(inject(() => false)).rejects.toThrow('Cannot break dns: it has exited');
   expect(await inject(() => true)).toBe('x');

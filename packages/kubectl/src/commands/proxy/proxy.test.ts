@@ -10,7 +10,7 @@ import { WebSocket, WebSocketServer } from 'ws';
 import { proxyCommand } from './command.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-proxy-'));
-const api = createServer(async (message, response) =>
+const api = createServer({ keepAliveTimeout: 0 }, async (message, response) =>
   response.end(`${message.method} ${message.url} ${message.headers.authorization} ${await text(message)}`),
 );
 new WebSocketServer({ server: api }).on('connection', (socket) => socket.on('message', (data) => socket.send(data)));

@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 import { expect, it } from 'vitest';
 import { setUpPodCgroups } from './cgroup-setup.ts';
 
-it.each([
+it.runIf(process.platform === 'linux').each([
   {
     why: 'the engine has none',
     info: { CgroupDriver: 'none' },

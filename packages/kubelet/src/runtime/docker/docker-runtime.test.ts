@@ -15,7 +15,7 @@ type Answer = object | ((response: ServerResponse, url: URL) => void);
 /** @param answers by method and path */
 async function runtimeOn(answers: Record<string, Answer>) {
   const requests: { line: string; headers: IncomingHttpHeaders; body: string }[] = [];
-  const server = createServer(async (request, response) => {
+  const server = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
     requests.push({ line: `${request.method} ${request.url}`, headers: request.headers, body: await text(request) });
     const url = new URL(request.url ?? '', 'http://engine');
     const answer = answers[`${request.method} ${url.pathname}`];

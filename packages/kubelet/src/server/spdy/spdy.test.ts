@@ -13,7 +13,7 @@ import {
   synStream,
 } from '@wherry/daemon/spdy';
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { SpdyTestClient } from '../../testing/spdy-client.ts';
 import { SpdyConnection, type SpdyStream } from './connection.ts';
 
@@ -132,7 +132,7 @@ describe('a connection', () => {
     const answer: Buffer[] = [];
     client.on('data', (chunk: Buffer) => answer.push(chunk));
     client.write(synStream(1, await new HeaderWriter().write(new Map())));
-    await vi.waitFor(() => expect(Buffer.concat(answer).toString('latin1')).toContain('at once'), 15_000);
+    await expect.poll(() => Buffer.concat(answer).toString('latin1')).toContain('at once');
     // Version 3, type 2: SYN_REPLY.
     expect(Buffer.concat(answer).subarray(0, 4).toString('hex')).toBe('80030002');
     client.end();
@@ -155,7 +155,7 @@ describe('a connection', () => {
     const id = await client.open({});
     const megabyte = 'x'.repeat(1 << 20);
     for (let count = 0; count < 8; count++) client.send(id, megabyte, count === 7);
-    await vi.waitFor(() => expect(streams[0]?.readableLength).toBeGreaterThanOrEqual(1 << 20), 15_000);
+    await expect.poll(() => streams[0]?.readableLength).toBeGreaterThanOrEqual(1 << 20);
     const [stream] = streams;
     expect(stream?.readableLength).toBeLessThanOrEqual(3 << 20);
     expect(transport.writableLength).toBeGreaterThan(3 << 20);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { CSIDriver, PersistentVolume, Pod } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
-import { silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { pathForPlugin, realPath } from '../../plugins/node-paths.ts';
 import { FakeApi } from '../../testing/fake-api.ts';
@@ -17,7 +17,7 @@ import type { ExpandRequest, PublishRequest } from './messages.ts';
 
 const nothing = () => Promise.resolve(undefined);
 
-describe('CsiVolumes', () => {
+describe.runIf(process.platform === 'linux')('CsiVolumes', () => {
   let rootDirectory: string;
   let told: string[];
   let published: PublishRequest | undefined;
@@ -39,7 +39,7 @@ describe('CsiVolumes', () => {
     unpublish: async (volumeId: string) => void told.push(`unpublish ${volumeId}`),
   } as unknown as CsiDriver;
 
-  const volumes = (tokens = new ServiceAccountTokens(new ApiClient(new FakeApi()), systemClock, systemRandom)) => {
+  const volumes = (tokens = new ServiceAccountTokens(new ApiClient(new FakeApi()), systemClock, seededRandom(1))) => {
     const info = { nodeId: 'n', maxVolumesPerNode: 0 };
     const registered = { name: 'd', driver, info, driverPath: (path: string) => path };
     return new CsiVolumes({
@@ -151,7 +151,7 @@ describe('CsiVolumes', () => {
 
   it('republishes with fresh tokens where the driver requires it', async () => {
     const api = new FakeApi();
-    const own = volumes(new ServiceAccountTokens(new ApiClient(api), systemClock, systemRandom));
+    const own = volumes(new ServiceAccountTokens(new ApiClient(api), systemClock, seededRandom(1)));
     const tokenRequests = [{ audience: 'vault', expirationSeconds: 600 }];
     description = { metadata: { name: 'd' }, spec: { attachRequired: false, tokenRequests } };
     const { path } = (await own.persistent(pod('p1'), claimed, 0)) as { path: string };

@@ -2,7 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
-import { Scope, silentLogger, systemClock } from '@wherry/daemon';
+import { Scope, silentLogger } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { until } from '../../testing/test-kubelet.ts';
 import { csiMessages } from './messages.ts';
@@ -57,13 +58,13 @@ async function add(
 }
 
 beforeEach(async () => {
-  rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-plugins-'));
+  rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-'));
   scope = new Scope('test', silentLogger);
   published = [];
   registry = new PluginRegistry({
     rootDirectory,
     publish: async (drivers) => void published.push(drivers.map(({ name }) => name).join()),
-    clock: systemClock,
+    clock: stallFreeClock,
     logger: silentLogger,
     scope,
   });
@@ -109,17 +110,17 @@ it('registers a driver, notifies it, and notices its removal', async () => {
     return server;
   };
   const first = await register();
-  await until('the driver is registered', () => told.length === 1 && registry.find('d') !== undefined, 30_000);
+  await until('the driver is registered', () => told.length === 1 && registry.find('d') !== undefined);
   expect(told).toEqual([{ pluginRegistered: true, error: '' }]);
   expect(registry.find('d')?.info).toMatchObject({ nodeId: 'id', accessibleTopology: { segments: { rack: '1' } } });
   // A new socket often reuses the inode number of the removed one.
   first.forceShutdown();
   await rm(socket, { force: true });
   const second = await register();
-  await until('the driver that has begun again is told too', () => told.length === 2, 30_000);
+  await until('the driver that has begun again is told too', () => told.length === 2);
   second.forceShutdown();
   await rm(socket, { force: true });
-  await until('the driver is gone', () => registry.find('d') === undefined, 30_000);
-  await until('the API was told', () => published.at(-1) === '', 30_000);
+  await until('the driver is gone', () => registry.find('d') === undefined);
+  await until('the API was told', () => published.at(-1) === '');
   expect(new Set(published)).toEqual(new Set(['', 'd']));
-}, 60_000);
+});

@@ -12,7 +12,7 @@ import { applyFsGroup } from './ownership.ts';
 const options = { group: 1234, policy: undefined, readOnly: false, logger: silentLogger };
 
 /** Only root may change ownership. */
-describe.runIf(process.getuid?.() === 0)('applyFsGroup', () => {
+describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('applyFsGroup', () => {
   let root: string;
   let volume: string;
   let outside: string;

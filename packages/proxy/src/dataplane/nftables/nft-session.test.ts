@@ -1,4 +1,4 @@
-import { silentLogger, systemClock } from '@wherry/daemon';
+import { silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, onTestFinished, test } from 'vitest';
 import { NftSession } from './nft-session.ts';
 
@@ -9,7 +9,12 @@ while read -r line; do [ "$line" = good ] || printf 'Error: syntax error\\n%s\\n
 
 test("the line editor's warning is no error of the first transaction", async () => {
   const run = () => Promise.reject(new Error('not used'));
-  const session = new NftSession({ prefix: ['sh', '-c', script], run, clock: systemClock, logger: silentLogger });
+  const session = new NftSession({
+    prefix: ['sh', '-c', script],
+    run,
+    clock: new VirtualClock(),
+    logger: silentLogger,
+  });
   onTestFinished(() => session.close());
   await session.transaction(['good']);
   await expect(session.transaction(['bad'])).rejects.toThrow('the first "bad": Error: syntax error');

@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { systemClock, systemRandom } from '@wherry/daemon';
+import { seededRandom, VirtualClock } from '@wherry/daemon';
 import { afterEach, expect, it } from 'vitest';
 import { ruleTo } from '../../testing/service-rule.ts';
 import { EndpointChooser } from './endpoint-chooser.ts';
@@ -30,8 +30,8 @@ async function openDoor(endpointPort: number): Promise<number> {
     address: '127.0.0.1',
     port,
     kind: 'internal',
-    chooser: new EndpointChooser(rule, systemClock, systemRandom, () => true),
-    clock: systemClock,
+    chooser: new EndpointChooser(rule, new VirtualClock(), seededRandom(1), () => true),
+    clock: new VirtualClock(),
     load: new ActiveClients(100),
     memory: new ReadMemory(),
     admits: () => true,

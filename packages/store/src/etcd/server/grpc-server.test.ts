@@ -1,9 +1,10 @@
 import { type ClientHttp2Session, connect, type OutgoingHttpHeaders } from 'node:http2';
 import { duplexPair } from 'node:stream';
-import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
+import { stallFreeClock } from '@wherry/daemon/testing';
 import { ByteReader, GrpcMessageReader } from '@wherry/formats';
 import fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { encode } from '../../schema/codec.ts';
 import { putRequest, rangeRequest, rangeResponse, txnRequest } from '../../schema/kv-codecs.ts';
 import { REQUEST_BYTES_MAX, REQUEST_FRAME_BYTES_MAX } from '../../schema/limits.ts';
@@ -27,7 +28,7 @@ beforeAll(async () => {
   const cluster = testCluster(requests);
   const logger = silentLogger;
   const pages = async (path: string) => ({ status: 200, type: 'text/plain', body: path.repeat(10_000) });
-  api = createEtcdApi({ replica, requests, cluster, clock: systemClock, logger, onRequest: () => undefined, pages });
+  api = createEtcdApi({ replica, requests, cluster, clock: stallFreeClock, logger, onRequest: () => undefined, pages });
   session = connected();
 });
 
@@ -36,9 +37,9 @@ afterAll(async () => {
   await member.stop();
 });
 
-function connected(): ClientHttp2Session {
+function connected(parts = api): ClientHttp2Session {
   const [here, there] = duplexPair();
-  serveGrpc(there, api);
+  serveGrpc(there, parts);
   return connect('http://member', { createConnection: () => here });
 }
 
@@ -57,9 +58,9 @@ interface Outcome {
 }
 
 /** Sends bytes to a method and collects the whole response. */
-function call(path: string, body: Uint8Array, headers: OutgoingHttpHeaders = {}): Promise<Outcome> {
+function call(path: string, body: Uint8Array, headers: OutgoingHttpHeaders = {}, over = session): Promise<Outcome> {
   return new Promise((resolve, reject) => {
-    const stream = session.request({
+    const stream = over.request({
       ':method': 'POST',
       ':path': `/etcdserverpb.${path}`,
       'content-type': 'application/grpc',
@@ -186,9 +187,15 @@ describe('the gRPC server', () => {
   });
 
   it('ends a call at its deadline', async () => {
-    const startedMs = performance.now();
-    expect(await call('Watch/Watch', Buffer.alloc(0), { 'grpc-timeout': '50m' })).toMatchObject({ code: 4 });
-    expect(performance.now() - startedMs).toBeGreaterThan(45);
+    const clock = new VirtualClock();
+    const own = connected({ ...api, clock });
+    onTestFinished(() => own.destroy());
+    const outcome = call('Watch/Watch', Buffer.alloc(0), { 'grpc-timeout': '50m' }, own);
+    await expect.poll(() => clock.pendingTimers).toBe(1);
+    await clock.advance(49);
+    expect(clock.pendingTimers).toBe(1);
+    await clock.advance(1);
+    expect(await outcome).toMatchObject({ code: 4 });
   });
 
   it('reports an etcd version followed by its own', async () => {

@@ -1,6 +1,6 @@
 import type { MutatingAdmissionPolicySpec, Mutation } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { runCrdController } from '../../../controllers/crd-controller.ts';
 import { startTestServer, type TestResponse, type TestServer } from '../../../testing/test-server.ts';
 
@@ -165,7 +165,7 @@ it('custom resources are changed by their schemas', async () => {
   const definition = { metadata: { name: `stones.${group}` }, spec: { group, scope: 'Cluster', names, versions } };
   await api.request('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { body: definition });
   const stones = `/apis/${group}/v1/stones`;
-  await vi.waitFor(async () => expect((await api.request('GET', stones)).status).toBe(200), 5_000);
+  await expect.poll(async () => (await api.request('GET', stones)).status).toBe(200);
   const resourceRules = [{ operations: ['*'], apiGroups: [group], apiVersions: ['v1'], resources: ['stones'] }];
   const changes = '[JSONPatch{op: "add", path: "/colour", value: "red"}, JSONPatch{op: "remove", path: "/shape"}]';
   await enforce([apply('Object{size: object.size + 1}'), patch(changes)], { matchConstraints: { resourceRules } });
