@@ -11,15 +11,14 @@ import { requestProbe } from '../daemons/health.ts';
 import { lastLogMessage } from '../daemons/logs.ts';
 import { findDaemon } from '../daemons/records.ts';
 import { killProcess, waitForExit } from '../daemons/stop.ts';
+import { waitWhileProgressing, watchedDaemons } from '../daemons/wait-for-progress.ts';
 import { identify, signalProcess } from '../host/process-identity.ts';
 import { listProcesses } from '../host/process-list.ts';
 import { runProgram } from '../host/run-program.ts';
 import { unlessCode } from '../host/unless-code.ts';
-import type { Probe } from '../state/daemon-spec.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 
-const START_MS_MAX = 60_000;
-const POLL_MS = 50;
+const START_IDLE_MS_MAX = 60_000;
 
 function ctr(context: Context, layout: ClusterLayout, node: string, ...args: readonly string[]): Promise<string> {
   return runProgram(
@@ -29,23 +28,20 @@ function ctr(context: Context, layout: ClusterLayout, node: string, ...args: rea
   );
 }
 
-/** @throws Failure if it exits, or does not listen in time */
-export async function waitForContainerd(context: Context, layout: ClusterLayout, node: string): Promise<void> {
-  const { clock, signal } = context;
+/** @throws Failure if it exits, or makes no progress */
+export function waitForContainerd(context: Context, layout: ClusterLayout, node: string): Promise<void> {
   const name = `containerd-${node}`;
-  const endMs = clock.monotonicMs() + START_MS_MAX;
-  const daemon = () => findDaemon(layout, name);
-  // It opens its metrics port and its sockets last.
-  while (!(existsSync(containerdFiles(layout, node).socket) && (await isServing(daemon()?.record.spec.probe)))) {
-    if (daemon()?.state !== 'running' || clock.monotonicMs() > endMs)
+  const watched = watchedDaemons(layout, (spec) => spec.name === name);
+  return waitWhileProgressing(context, { what: name, watched, idleMsMax: START_IDLE_MS_MAX }, async (signal) => {
+    const daemon = findDaemon(layout, name);
+    if (daemon === undefined || daemon.state === 'gone')
       throw new Failure(`${name} does not start: ${await lastLogMessage(layout, name)}`);
-    signal.throwIfAborted();
-    await clock.sleep(POLL_MS);
-  }
+    // It opens its metrics port and its sockets last.
+    const hasSocket = existsSync(containerdFiles(layout, node).socket);
+    const done = hasSocket && (await requestProbe(daemon.record.spec.probe, '/', signal)) !== undefined;
+    return { done, detail: 'it does not listen' };
+  });
 }
-
-const isServing = async (probe: Probe | undefined): Promise<boolean> =>
-  probe !== undefined && (await requestProbe(probe, '/')) !== undefined;
 
 /** Imports a `docker save` or OCI archive on each node. @returns the names of its images */
 export async function importArchive(
