@@ -1,4 +1,4 @@
-// npm test, test:system and test:long, from a fresh clone and under any Node 20: see runner/main.ts.
+// npm test, test:system, test:full and test:long, from a fresh clone and under any Node 20: see runner/main.ts.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { ensureInstalled } from './install.mjs';

@@ -1,49 +1,53 @@
 import { parseArgs } from 'node:util';
-import { commandOf, type Group, type Suite } from './suite.ts';
+import { commandOf, type Group, isGate, type Queue, type Sets, suitesOf } from './suite.ts';
 
-export type Choice =
-  | {
-      readonly kind: 'run';
-      readonly group: Group;
-      readonly suites: readonly Suite[];
-      /** Whether the user named the suites. */
-      readonly isNamed: boolean;
-      readonly isSerial: boolean;
-    }
-  | { readonly kind: 'help' | 'refused'; readonly text: string };
+export interface Run {
+  readonly kind: 'run';
+  readonly group: Group;
+  readonly queues: readonly Queue[];
+  /** Whether the user named the suites. */
+  readonly isNamed: boolean;
+}
+
+export type Choice = Run | { readonly kind: 'help' | 'refused'; readonly text: string };
 
 const options = {
   system: { type: 'boolean' },
+  full: { type: 'boolean' },
   long: { type: 'boolean' },
   serial: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
 
 /** Parses the command line into the suites to run. */
-export function choose(args: readonly string[], all: readonly Suite[]): Choice {
-  const refused = (why: string): Choice => ({ kind: 'refused', text: `${why}\n\n${usage(all)}` });
+export function choose(args: readonly string[], sets: Sets): Choice {
+  const refused = (why: string): Choice => ({ kind: 'refused', text: `${why}\n\n${usage(sets)}` });
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true, strict: false });
   const unknown = Object.keys(values).find((flag) => !Object.hasOwn(options, flag));
   if (unknown !== undefined) return refused(`There is no flag --${unknown}.`);
-  if (values.help) return { kind: 'help', text: usage(all) };
-  if (values.system && values.long) return refused('Give --system or --long, not both.');
-  const group = values.system ? 'system' : values.long ? 'long' : 'test';
-  for (const name of positionals) {
-    const suite = all.find((each) => each.name === name);
-    if (suite === undefined) return refused(`There is no suite ${JSON.stringify(name)}.`);
-    if (suite.group !== group) return refused(`Run the suite ${name} with: ${commandOf[suite.group]} -- ${name}`);
-  }
+  if (values.help) return { kind: 'help', text: usage(sets) };
+  const [group = 'test', ...others] = (['system', 'full', 'long'] as const).filter((flag) => values[flag]);
+  if (others.length > 0) return refused('Give only one of --system, --full and --long.');
+  const missing = positionals.find((name) => !suitesOf(sets).some((suite) => suite.name === name));
+  if (missing !== undefined) return refused(`There is no suite ${JSON.stringify(missing)}.`);
+
   const isNamed = positionals.length > 0;
-  const suites = all.filter((suite) => (isNamed ? positionals.includes(suite.name) : suite.group === group));
-  return { kind: 'run', group, suites, isNamed, isSerial: values.serial === true };
+  const named = suitesOf(sets).filter(({ name }) => positionals.includes(name));
+  const isOwn = named.every((suite) => sets[group].flat().includes(suite));
+  const own = sets[group].map((queue) => queue.filter((suite) => !isNamed || named.includes(suite)));
+  // Suites from outside the gate may fail beside others.
+  const queues = !isOwn ? [named] : values.serial || !isGate(group) ? [own.flat()] : own;
+  return { kind: 'run', group, queues: queues.filter((queue) => queue.length > 0), isNamed };
 }
 
-export const namesIn = (group: string, all: readonly Suite[]): string =>
-  all.flatMap((suite) => (suite.group === group ? [suite.name] : [])).join(', ');
-
-function usage(all: readonly Suite[]): string {
-  const lines = Object.entries(commandOf).map(
-    ([group, command]) => `${command} -- [--serial] [suite…]\n  ${namesIn(group, all)}\n`,
-  );
-  return `${lines.join('')}\nWithout a name all suites of the command run, side by side; with --serial one at a time.\n`;
+function usage(sets: Sets): string {
+  const lines = (Object.keys(commandOf) as Group[]).map((group) => {
+    const names = sets[group].flat().map(({ name }) => name);
+    return `${commandOf[group]} -- [--serial] [suite…]\n  ${names.join(', ')}\n`;
+  });
+  return `${lines.join('')}
+Without a name, all suites of the command run. Every command takes the name of any suite.
+The first two run suites side by side, unless --serial is given, and with a fixed seed.
+The others run one at a time, with a new seed. WHERRY_TEST_SEED=<number> sets the seed.
+`;
 }

@@ -1,68 +1,79 @@
-// Runs the suites of suites.ts side by side, and ends with "N passed, N failed". Started by scripts/test.mjs.
+// Runs the suites of suites.ts, and ends with "N passed, N failed". Started by scripts/test.mjs.
+import { randomInt } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isCi } from '../../tests/harness/left-out.ts';
-import { type Choice, choose, namesIn } from './choose.ts';
-import { buildCommonBundles, provideFor, thisMachine, withEngine } from './machine.ts';
+import { GATE_SEED, SEED_MAX, seedIn } from '../../tests/harness/seed.ts';
+import { choose, type Run } from './choose.ts';
+import { buildCommonBundles, Machine } from './machine.ts';
 import { type Outcome, summaryOf } from './outcome.ts';
 import { resultsFolder, runSuite } from './run-suite.ts';
-import { runAll } from './schedule.ts';
-import { commandOf, type Suite } from './suite.ts';
-import { suites } from './suites.ts';
+import { commandOf, isGate, type Queue, type Suite } from './suite.ts';
+import { sets } from './suites.ts';
 
 const USAGE_ERROR = 2;
 const isRoot = process.getuid?.() === 0;
 
 async function main(): Promise<number> {
-  const choice = choose(process.argv.slice(2), suites);
+  const choice = choose(process.argv.slice(2), sets);
   if (choice.kind !== 'run') {
     (choice.kind === 'help' ? process.stdout : process.stderr).write(choice.text);
     return choice.kind === 'help' ? 0 : USAGE_ERROR;
   }
-  if (choice.group === 'system' && !(isRoot && process.platform === 'linux')) {
-    process.stderr.write(`${commandOf.system} needs root on Linux: it makes network namespaces and runs containers.\n`);
+  const forRoot = choice.queues.flat().flatMap(({ name, packages }) => (packages === undefined ? [] : [name]));
+  if (forRoot.length > 0 && !(isRoot && process.platform === 'linux')) {
+    process.stderr.write(`These suites need root on Linux: ${forRoot.join(', ')}. The others can be run by name.\n`);
     return USAGE_ERROR;
   }
+  const seed = seedIn(process.env) ?? (isGate(choice.group) ? GATE_SEED : randomInt(SEED_MAX));
+  if (seed !== GATE_SEED) process.stdout.write(`Seed: ${seed}\n`);
   const startMs = performance.now();
-  const outcomes = await run(choice);
-  const summary = summaryOf(outcomes, (performance.now() - startMs) / 1000, elsewhere(choice));
+  const outcomes = await run(choice, seed);
+  const summary = summaryOf(outcomes, {
+    seconds: (performance.now() - startMs) / 1000,
+    elsewhere: elsewhere(choice),
+    seed: seed === GATE_SEED ? undefined : seed,
+  });
   mkdirSync(resultsFolder, { recursive: true });
   writeFileSync(join(resultsFolder, `${choice.group}.summary`), summary);
   process.stdout.write(summary);
   return outcomes.some(({ failures }) => failures.length > 0) ? 1 : 0;
 }
 
-type Run = Extract<Choice, { kind: 'run' }>;
-
-async function run({ suites: chosen, isSerial }: Run): Promise<readonly Outcome[]> {
-  const outcomes = new Map<Suite, Outcome>();
-  const notRun = { seconds: 0, passed: 0, failures: [], leftOut: [] };
-  const obstacles = await provideFor(chosen);
+async function run({ queues }: Run, seed: number): Promise<readonly Outcome[]> {
   await buildCommonBundles();
-  for (const [suite, why] of obstacles)
-    outcomes.set(suite, { ...notRun, name: suite.name, [isCi ? 'failures' : 'leftOut']: [why] });
-
   const interruption = new AbortController();
   const { signal } = interruption;
-  for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => interruption.abort());
-  const possible = chosen.filter((suite) => !obstacles.has(suite));
-  const isAlone = isSerial || possible.length === 1;
-  const runOne = async (suite: Suite): Promise<void> => {
-    outcomes.set(suite, await runSuite(suite, { isAlone, signal }));
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => interruption.abort());
+  const machine = new Machine(queues.flat());
+
+  const runOne = async (suite: Suite): Promise<Outcome> => {
+    const notRun = { name: suite.name, seconds: 0, passed: 0, failures: [], leftOut: [] };
+    const failed = (text: string): Outcome => ({ ...notRun, failures: [{ text, atMs: Date.now() }] });
+    const obstacle = signal.aborted ? undefined : await machine.prepare(suite).catch((error: Error) => error);
+    if (signal.aborted) return failed('interrupted');
+    if (obstacle instanceof Error) return failed(obstacle.message);
+    if (obstacle !== undefined) return isCi ? failed(obstacle) : { ...notRun, leftOut: [obstacle] };
+    return runSuite(suite, { isAlone: queues.length === 1, seed, signal });
   };
-  await withEngine(possible, async () => {
-    if (!isAlone) return runAll(possible, thisMachine, runOne, signal);
-    for (const suite of possible) if (!signal.aborted) await runOne(suite);
-  });
-  return chosen.map((suite) => outcomes.get(suite) ?? { ...notRun, name: suite.name, failures: ['interrupted'] });
+  const runQueue = async (queue: Queue): Promise<readonly Outcome[]> => {
+    const outcomes: Outcome[] = [];
+    for (const suite of queue) outcomes.push(await runOne(suite));
+    return outcomes;
+  };
+  try {
+    return (await Promise.all(queues.map(runQueue))).flat();
+  } finally {
+    await machine.close();
+  }
 }
 
 function elsewhere({ group, isNamed }: Run): readonly string[] {
   if (group !== 'test' || isNamed) return [];
   return [
     ...(isRoot ? [] : ['skipped tests in packages/kubelet/src/volumes: only root may mount, or give files away']),
-    `${namesIn('system', suites)}: they need root and a Docker engine, Debian's packages or large downloads (${commandOf.system})`,
-    `the long random runs: a seeded sample of them ran (${commandOf.long})`,
+    ...(process.platform === 'linux' ? [] : ['other skipped tests: they need Linux']),
+    `the suites of "${commandOf.system}" and "${commandOf.full}": see CONTRIBUTING.md`,
   ];
 }
 

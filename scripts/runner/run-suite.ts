@@ -1,63 +1,73 @@
 import { spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { DAEMON_LOGS_FILE, daemonLogFailures } from '../../tests/harness/daemon-logs.ts';
+import { join, relative } from 'node:path';
+import { DAEMON_LOGS_FOLDER, daemonLogFailures, REPORT_FILE } from '../../tests/harness/daemon-logs.ts';
+import { hasCode } from '../../tests/harness/error-code.ts';
 import { LEFT_OUT_FILE } from '../../tests/harness/left-out.ts';
 import { repository } from '../../tests/harness/repository.ts';
+import { SEED_VARIABLE } from '../../tests/harness/seed.ts';
 import { countsOf, countsOfProgram, duration, type Outcome } from './outcome.ts';
-import { configOf, filesOfOthers, type Suite } from './suite.ts';
-import { suites } from './suites.ts';
+import { configOf, filesOfOthers, type Suite, suitesOf } from './suite.ts';
+import { sets } from './suites.ts';
 
 /** Each suite's latest output and report, and each command's summary. */
 export const resultsFolder = join(repository, '.cache', 'test-results');
 
-/** A suite counts as hung after `factor` times its usual duration, but not before `secondsMin`. */
-const LIMIT = { factor: 6, secondsMin: 1_200 } as const;
+/** After this time a suite counts as hung. The long one has no limit. */
+const LIMIT_SECONDS = 2_400;
 /** How long a suite has to exit before it is killed. */
 const GRACE_MS = 30_000;
+const FOLLOW_MS = 250;
 
 export interface RunSettings {
-  /** Whether it runs alone, and so may write to the terminal as it goes. Else its output is shown when it has ended. */
+  /** Whether it runs alone, and so its output is shown as it comes. Else that is shown when it has ended. */
   readonly isAlone: boolean;
+  readonly seed: number;
   readonly signal: AbortSignal;
 }
 
-export async function runSuite(suite: Suite, { isAlone, signal }: RunSettings): Promise<Outcome> {
+export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSettings): Promise<Outcome> {
   const { name } = suite;
   const file = (extension: string): string => join(resultsFolder, `${name}.${extension}`);
-  const files = { log: file('log'), report: file('json'), leftOut: file('left-out'), daemonLogs: file('daemon-logs') };
+  const files = { log: file('log'), report: file('json'), leftOut: file('left-out'), daemons: file('daemons') };
   mkdirSync(resultsFolder, { recursive: true });
-  for (const path of Object.values(files)) rmSync(path, { force: true });
+  for (const path of Object.values(files)) rmSync(path, { recursive: true, force: true });
 
   process.stdout.write(`=== ${name}: started\n`);
   const startMs = performance.now();
-  const output = isAlone ? 'inherit' : openSync(files.log, 'w');
-  const priority = suite.cores === 'spare' && !isAlone ? ['nice', '-n', '10'] : [];
-  const problem = await runToEnd([...priority, ...commandLine(suite, files.report)], {
+  const output = openSync(files.log, 'w');
+  const reader = openSync(files.log, 'r');
+  const showOutput = (): void => void process.stdout.write(readFileSync(reader));
+  const following = isAlone ? setInterval(showOutput, FOLLOW_MS) : undefined;
+  const problem = await runToEnd(commandLine(suite, files.report), {
     output,
-    environment: { [LEFT_OUT_FILE]: files.leftOut, [DAEMON_LOGS_FILE]: files.daemonLogs },
-    limitSeconds: Math.max(LIMIT.secondsMin, LIMIT.factor * suite.seconds),
+    environment: { [LEFT_OUT_FILE]: files.leftOut, [DAEMON_LOGS_FOLDER]: files.daemons, [SEED_VARIABLE]: `${seed}` },
+    limitSeconds: name === 'long' ? undefined : LIMIT_SECONDS,
     signal,
   });
-  const seconds = (performance.now() - startMs) / 1000;
-  const printed = output === 'inherit' ? '' : readFileSync(files.log, 'utf8');
-  if (output !== 'inherit') {
-    closeSync(output);
-    process.stdout.write(`\n=== ${name}: output\n${printed}`);
-  }
+  const [seconds, endMs] = [(performance.now() - startMs) / 1000, Date.now()];
+  clearInterval(following);
+  if (!isAlone) process.stdout.write(`\n=== ${name}: output\n`);
+  showOutput();
+  for (const descriptor of [output, reader]) closeSync(descriptor);
 
-  const report = existsSync(files.report) ? JSON.parse(readFileSync(files.report, 'utf8')) : undefined;
-  const counts = suite.program === undefined ? countsOf(report, problem, printed) : countsOfProgram(problem, printed);
-  const reasons = existsSync(files.leftOut) ? readFileSync(files.leftOut, 'utf8').trim().split('\n') : [];
-  const logged = existsSync(files.daemonLogs) ? daemonLogFailures(readFileSync(files.daemonLogs, 'utf8')) : [];
-  const failures = [...counts.failures, ...logged];
+  const read = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+  const [printed, report, logged] = [read(files.log), read(files.report), read(join(files.daemons, REPORT_FILE))];
+  const counts =
+    suite.program === undefined
+      ? countsOf(report === '' ? undefined : JSON.parse(report), problem, printed)
+      : countsOfProgram(problem, printed);
+  const failures = [...counts.failures, ...daemonLogFailures(logged)].map(({ text, atMs = endMs }) => ({ text, atMs }));
+  if (failures.length === 0) rmSync(files.daemons, { recursive: true, force: true });
+  else if (logged !== '') process.stdout.write(`=== ${name}: the daemons' warnings and errors\n${logged}`);
   process.stdout.write(`=== ${name}: ${failures.length === 0 ? 'ok' : 'FAILED'} in ${duration(seconds)}\n\n`);
-  return { name, seconds, ...counts, failures, leftOut: [...new Set(reasons), ...counts.leftOut] };
+  const reasons = new Set(read(files.leftOut).match(/.+/g));
+  const logs = [files.log, files.daemons].filter(existsSync).map((path) => relative(repository, path));
+  return { name, seconds, passed: counts.passed, failures, leftOut: [...reasons, ...counts.leftOut], logs };
 }
 
 function commandLine(suite: Suite, report: string): readonly string[] {
   if (suite.program !== undefined) return suite.program;
-  const excluded = [...filesOfOthers(suite, suites), ...(suite.group === 'long' ? [] : ['**/*.long.test.ts'])];
   return [
     process.execPath,
     ...(suite.inside ?? []),
@@ -67,16 +77,16 @@ function commandLine(suite: Suite, report: string): readonly string[] {
     '--reporter=default',
     '--reporter=json',
     `--outputFile.json=${report}`,
-    ...excluded.map((pattern) => `--exclude=${pattern}`),
+    ...filesOfOthers(suite, suitesOf(sets)).map((path) => `--exclude=${path}`),
     ...(suite.files ?? []),
   ];
 }
 
 interface ProcessSettings {
   /** A file, not a pipe: a daemon that outlives the suite would keep a pipe open. */
-  readonly output: number | 'inherit';
+  readonly output: number;
   readonly environment: Readonly<Record<string, string>>;
-  readonly limitSeconds: number;
+  readonly limitSeconds: number | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -87,21 +97,32 @@ function runToEnd([program = '', ...args]: readonly string[], settings: ProcessS
     cwd: repository,
     stdio: ['ignore', output, output],
     env: { ...process.env, ...environment },
+    // A process group of its own: vitest's workers outlive a signal to vitest alone.
+    detached: true,
   });
+  const signalGroup = (name: NodeJS.Signals): void => {
+    try {
+      if (child.pid !== undefined) process.kill(-child.pid, name);
+    } catch (error) {
+      if (!hasCode(error, 'ESRCH')) throw error;
+    }
+  };
   let endedBecause: string | undefined;
+  const timers: NodeJS.Timeout[] = [];
   const end = (why: string): void => {
     endedBecause ??= why;
-    child.kill('SIGTERM');
-    setTimeout(() => child.kill('SIGKILL'), GRACE_MS).unref();
+    signalGroup('SIGTERM');
+    timers.push(setTimeout(() => signalGroup('SIGKILL'), GRACE_MS));
   };
   const interrupt = (): void => end('interrupted');
   signal.addEventListener('abort', interrupt);
-  const limit = setTimeout(() => end(`did not end within ${duration(limitSeconds)}`), limitSeconds * 1000);
+  if (limitSeconds !== undefined)
+    timers.push(setTimeout(() => end(`did not end within ${duration(limitSeconds)}`), limitSeconds * 1000));
   return new Promise<string | undefined>((resolve) => {
     child.once('error', (error) => resolve(`cannot run ${program}: ${error.message}`));
     child.once('exit', (code, killer) => resolve(endedBecause ?? (code === 0 ? undefined : `exit ${code ?? killer}`)));
   }).finally(() => {
-    clearTimeout(limit);
+    for (const timer of timers) clearTimeout(timer);
     signal.removeEventListener('abort', interrupt);
   });
 }

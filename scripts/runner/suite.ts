@@ -1,15 +1,17 @@
-/** Which command runs a suite: `npm test`, `npm run test:system` or `npm run test:long`. */
-export type Group = 'test' | 'system' | 'long';
+/** Which command runs a suite. The gate is `test` and `system`. */
+export type Group = 'test' | 'system' | 'full' | 'long';
 
 export const commandOf: Readonly<Record<Group, string>> = {
   test: 'npm test',
   system: 'npm run test:system',
+  full: 'npm run test:full',
   long: 'npm run test:long',
 };
 
+export const isGate = (group: Group): boolean => group === 'test' || group === 'system';
+
 export interface Suite {
   readonly name: string;
-  readonly group: Group;
   /** Its vitest configuration. @default tests/<name>/vitest.config.ts */
   readonly config?: string;
   /** Only these files of the configuration. A suite without the list runs the files that no other suite lists. */
@@ -18,20 +20,19 @@ export interface Suite {
   readonly program?: readonly string[];
   /** A script and its first arguments. It runs vitest, given as the others, in namespaces that it makes and removes. */
   readonly inside?: readonly string[];
-  /** Its usual duration on two cores. */
-  readonly seconds: number;
-  /**
-   * Cores to keep free for it; suites run side by side while the sum fits the machine. `spare` is for pure computation
-   * that no clock can fail: such suites run one after another, at a low priority, beside the others.
-   */
-  readonly cores: number | 'spare';
-  /** Suites that share a lock never run at the same time. */
-  readonly locks?: readonly string[];
   /** The suite is skipped where kubectl is unavailable. */
   readonly needsKubectl?: boolean;
-  /** Debian packages that `test:system` installs for it. With `docker.io` among them it starts the engine, too. */
+  /** Debian packages that are installed for it, as root. With `docker.io` among them the engine is started, too. */
   readonly packages?: readonly string[];
 }
+
+/** Suites that run one after another. The queues of a command run side by side. */
+export type Queue = readonly Suite[];
+
+export type Sets = Readonly<Record<Group, readonly Queue[]>>;
+
+/** Each suite once: `test:full` repeats some of the gate's. */
+export const suitesOf = (sets: Sets): readonly Suite[] => [...new Set(Object.values(sets).flat(2))];
 
 export const configOf = ({ name, config }: Suite): string => config ?? `tests/${name}/vitest.config.ts`;
 

@@ -1,10 +1,13 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Node, NodeList } from '@wherry/api';
+import { type Node, type Pod, resources } from '@wherry/api';
 import { DockerComposeEnvironment, type StartedDockerComposeEnvironment, Wait } from 'testcontainers';
+import { expect } from 'vitest';
+import { echoPods, everyPodAnswers, fetchText, isReady } from '../docker/echo-app.ts';
 import { condaPrograms } from '../harness/conda-programs.ts';
 import { ENGINE_IS_DOWN, logsOfPrefixedLines, reportDaemonLogs } from '../harness/daemon-logs.ts';
+import { eventually } from '../harness/eventually.ts';
 import { KubectlUser } from '../harness/kubectl-user.ts';
 import { repository } from '../harness/repository.ts';
 import { run, succeed } from '../harness/run.ts';
@@ -18,6 +21,9 @@ const PORT = 17643;
 const ECHO_PORT = 17680;
 const SLOW = { timeoutMs: 600_000 };
 
+export const workers = ['worker-1', 'worker-2', 'worker-3'];
+export const nameOf = (pod: Pod | undefined): string => pod?.metadata?.name ?? '';
+
 /** The cluster of docker-compose.yml, started as a user would, without disturbing other containers on this machine. */
 export class ComposeCluster extends KubectlUser {
   readonly home = join(tmpdir(), PROJECT);
@@ -27,14 +33,20 @@ export class ComposeCluster extends KubectlUser {
   #images: BaseImages | undefined;
   #started: StartedDockerComposeEnvironment | undefined;
   readonly #program: string;
+  readonly #flags: Readonly<Record<string, readonly string[]>>;
 
-  /** @param program see `composeProgram` */
-  constructor(program: string) {
+  /**
+   * @param program see `composeProgram`
+   * @param flags further flags, by kind of daemon
+   */
+  constructor(program: string, flags = {}) {
     super();
     this.#program = program;
+    this.#flags = flags;
   }
 
-  async prepare(): Promise<void> {
+  /** Builds the image, starts a new cluster and waits for its nodes. */
+  async start(): Promise<void> {
     await succeed('sh', [join(repository, 'wherry'), 'engine', 'start'], {
       ...SLOW,
       environment: { WHERRY_HOME: this.home },
@@ -45,10 +57,12 @@ export class ComposeCluster extends KubectlUser {
     await this.compose(['build']);
     // Removes old untagged images. Recent layers stay, to speed up the next build.
     await succeed('docker', ['image', 'prune', '-f', '--filter', 'label=io.wherry.image', '--filter', 'until=1h']);
+    await this.up();
+    await this.nodesReady();
   }
 
   async up(): Promise<void> {
-    this.#started = await new DockerComposeEnvironment(repository, [FILE, await this.#ownCpuShares()])
+    this.#started = await new DockerComposeEnvironment(repository, [FILE, await this.#overrides()])
       .withProjectName(PROJECT)
       .withEnvironment(this.#variables())
       .withClientOptions({ executable: { standalone: true, executablePath: this.#program } })
@@ -86,8 +100,10 @@ export class ComposeCluster extends KubectlUser {
     rmSync(this.home, { recursive: true, force: true });
   }
 
-  /** Ends only an engine that `prepare` started. */
+  /** Removes the cluster. Ends only an engine that `start` started. */
   async close(): Promise<void> {
+    await this.reportLogs();
+    await this.remove();
     mkdirSync(this.home, { recursive: true });
     await succeed('sh', [join(repository, 'wherry'), 'engine', 'stop'], { environment: { WHERRY_HOME: this.home } });
     rmSync(this.home, { recursive: true, force: true });
@@ -100,16 +116,22 @@ export class ComposeCluster extends KubectlUser {
   }
 
   /**
-   * Below the engine's cgroup all containers together get the CPU share of one process, and beside other suites the API
-   * servers miss the balancer's health checks. At the root each has a share of its own.
-   * @returns a Compose file that overrides nothing else
+   * Below the engine's cgroup all containers together get the CPU share of one process, which is little beside other
+   * suites. At the root each has a share of its own.
+   * @returns a Compose file that sets this and the further flags
    */
-  async #ownCpuShares(): Promise<string> {
+  async #overrides(): Promise<string> {
     const driver = (await succeed('docker', ['info', '--format', '{{.CgroupDriver}}'])).trim();
-    const names = driver === 'cgroupfs' ? (await this.compose(['config', '--services'])).trim().split('\n') : [];
-    const services = Object.fromEntries(names.map((name) => [name, { cgroup_parent: '/' }]));
-    const file = join(this.home, 'cpu-shares.json');
-    writeFileSync(file, JSON.stringify({ services }));
+    const { services } = JSON.parse(await this.compose(['config', '--format', 'json']));
+    const overrides = Object.entries(services).map(([name, { command }]) => [
+      name,
+      {
+        command: [...command, ...(this.#flags[command[0]] ?? [])],
+        ...(driver === 'cgroupfs' && { cgroup_parent: '/' }),
+      },
+    ]);
+    const file = join(this.home, 'overrides.json');
+    writeFileSync(file, JSON.stringify({ services: Object.fromEntries(overrides) }));
     return file;
   }
 
@@ -130,11 +152,6 @@ export class ComposeCluster extends KubectlUser {
     return succeed('sh', [join(repository, 'wherry'), 'fault', ...words, `--compose=${PROJECT}`], { environment });
   }
 
-  /** The end of each service's log, for a failed test. */
-  async logTails(): Promise<string> {
-    return `${await this.compose(['ps'])}\n${await this.compose(['logs', '--no-color', '--tail', '15'])}`;
-  }
-
   /** Runs a shell command in a service's container. */
   async inside(service: string, line: string): Promise<string> {
     const labels = [`com.docker.compose.project=${PROJECT}`, `com.docker.compose.service=${service}`];
@@ -143,10 +160,31 @@ export class ComposeCluster extends KubectlUser {
     return succeed('docker', ['exec', container, 'sh', '-c', line]);
   }
 
-  /** Address of each node that is ready. */
+  /** Address of each node that is ready and has no taint. */
   async readyNodes(): Promise<ReadonlyMap<string, string>> {
-    const { items } = await this.get<NodeList>(['nodes']);
-    return new Map(items.filter(isReady).map((node) => [node.metadata?.name ?? '', addressOf(node)]));
+    const { items } = await this.withClient((client) => client.list(resources.nodes));
+    const usable = items.filter((node) => isReady(node) && node.spec?.taints === undefined);
+    return new Map(usable.map((node) => [node.metadata?.name ?? '', addressOf(node)]));
+  }
+
+  /** Three engines, three stores and their dependents start at once, which takes minutes on a busy machine. */
+  nodesReady(): Promise<void> {
+    const areReady = async () => expect([...(await this.readyNodes()).keys()].sort()).toEqual(workers);
+    return eventually('three nodes are Ready', areReady, SLOW);
+  }
+
+  /** The ready pods of examples/echo.yaml. */
+  async readyPods(): Promise<readonly Pod[]> {
+    return (await echoPods(this, 'default')).filter(isReady);
+  }
+
+  /** Waits until this many pods are ready and each answers at the NodePort. */
+  serves(pods: number): Promise<void> {
+    return eventually(`${pods} pods behind the node port`, async () => {
+      const names = (await this.readyPods()).map(nameOf);
+      expect(names).toHaveLength(pods);
+      await everyPodAnswers(() => fetchText(this.echoUrl), names, 30_000);
+    });
   }
 }
 
@@ -154,10 +192,6 @@ export class ComposeCluster extends KubectlUser {
 export async function composeProgram(): Promise<string | undefined> {
   const folder = await condaPrograms(['docker-compose=5.5.1']);
   return folder === undefined ? undefined : join(folder, 'docker-compose');
-}
-
-function isReady({ status }: Node): boolean {
-  return status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') === true;
 }
 
 function addressOf({ status }: Node): string {

@@ -1,107 +1,20 @@
 import type { ConfigMap, Deployment, Endpoints, Lease, Pod } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { echoPods, everyPodAnswers, fetchInPod, fetchText, isReady } from '../docker/echo-app.ts';
 import { eventually } from '../harness/eventually.ts';
 import { echoRequestsIn, PINGS, pingLine } from '../harness/pings.ts';
-import { ComposeCluster, composeProgram } from './compose-cluster.ts';
+import { ComposeCluster, composeProgram, nameOf, workers } from './compose-cluster.ts';
 
 const program = await composeProgram();
 const cluster = new ComposeCluster(program ?? '');
-const workers = ['worker-1', 'worker-2', 'worker-3'];
-const nameOf = (pod: Pod | undefined): string => pod?.metadata?.name ?? '';
-
-const rolledOut = () => cluster.kubectlOk(['rollout', 'status', 'deployment/echo', '--timeout=60s']);
-const readyPods = async () => (await echoPods(cluster, 'default')).filter(isReady);
-
-/** Three engines, three stores and their dependents start at once, which takes minutes on a busy machine. */
-function nodesReady(): Promise<void> {
-  return eventually(
-    'three nodes are Ready',
-    async () => expect([...(await cluster.readyNodes()).keys()].sort()).toEqual(workers),
-    { timeoutMs: 600_000, everyMs: 1_000 },
-  );
-}
-
-/** Waits until the expected number of pods is ready and each answers at the NodePort. */
-function serves(pods: number): Promise<void> {
-  return eventually(`${pods} pods behind the node port`, async () => {
-    const names = (await readyPods()).map(nameOf);
-    expect(names).toHaveLength(pods);
-    await everyPodAnswers(() => fetchText(cluster.echoUrl), names);
-  });
-}
 
 describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () => {
   beforeAll(async () => {
-    await cluster.prepare();
-    try {
-      await cluster.up();
-      await nodesReady();
-    } catch (error) {
-      console.error(await cluster.logTails());
-      throw error;
-    }
-  });
-  afterEach(async ({ task }) => {
-    if (task.result?.state === 'fail') console.error(await cluster.logTails());
-  });
-  afterAll(async () => {
-    await cluster.reportLogs();
-    await cluster.remove();
-    await cluster.close();
-  });
-
-  it.each([
-    'store-1',
-    'apiserver-1',
-    'balancer',
-    'scheduler-1',
-    'controller-manager-2',
-    'dns',
-  ])('lets %s be nobody, who may do nothing and write nowhere but to its volume', async (service) => {
-    const status = await cluster.inside(service, 'cat /proc/1/status');
-    expect(status).toMatch(/^Uid:\t65532\t/m);
-    for (const set of ['CapEff', 'CapPrm', 'CapBnd']) expect(status).toContain(`${set}:\t0000000000000000`);
-    expect(status).toContain('NoNewPrivs:\t1');
-    expect(await cluster.inside(service, 'busybox touch /x /tmp/x /credentials/x 2>&1 || :')).toMatch(
-      /(Read-only file system[\s\S]*){3}/,
-    );
-  });
-
-  it('gives each service the credentials of its own role only', async () => {
-    const files = async (service: string) =>
-      (await cluster.inside(service, 'cd /credentials && ls')).trim().split('\n').sort();
-    expect(await files('store-2')).toEqual(['ca.crt', 'peer.crt', 'peer.key', 'server.crt', 'server.key']);
-    expect(await files('scheduler-1')).toEqual(['ca.crt', 'kubeconfig']);
-    expect(await files('balancer')).toEqual(['ca.crt']);
-    expect(await files('worker-3')).toEqual([
-      'ca.crt',
-      'kubelet.conf',
-      'kubelet.crt',
-      'kubelet.key',
-      'local-path.conf',
-      'proxy.conf',
-    ]);
-    expect(await files('apiserver-2')).not.toContain('ca.key');
-  });
-
-  it('serves the README’s tour', async () => {
+    await cluster.start();
     await cluster.kubectlOk(['apply', '-f', 'examples/echo.yaml']);
-    await rolledOut();
-    expect(new Set((await readyPods()).map(({ spec }) => spec?.nodeName))).toEqual(new Set(workers));
-    await serves(3);
-    const [pod] = await readyPods();
-    expect(await fetchInPod(cluster, 'default', nameOf(pod), 'http://echo')).toMatch(/^Hello from/);
-    expect(await cluster.kubectlOk(['logs', nameOf(pod)])).toContain('listening');
     await cluster.kubectlOk(['scale', 'deployment/echo', '--replicas=5']);
-    await rolledOut();
-    await cluster.kubectlOk(['set', 'image', 'deployment/echo', 'echo=wherry/echo:2']);
-    await rolledOut();
-    await eventually('only the new version answers', async () =>
-      expect(await fetchText(cluster.echoUrl)).toContain('version 2'),
-    );
-    await serves(5);
+    await cluster.serves(5);
   });
+  afterAll(() => cluster.close());
 
   it('reports node metrics', () =>
     eventually('every node has figures', async () => {
@@ -110,7 +23,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     }));
 
   it('starts a killed container again, in its pod', async () => {
-    const [pod] = await readyPods();
+    const [pod] = await cluster.readyPods();
     const line = `docker kill $(docker ps -q --filter label=io.kubernetes.container.name=echo --filter label=io.kubernetes.pod.name=${nameOf(pod)})`;
     await cluster.inside(pod?.spec?.nodeName ?? '', line);
     await eventually('a restart is counted', async () => {
@@ -121,7 +34,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
 
   it('leaves containers alone when an engine dies, and starts the engine again', async () => {
     const containers = async () =>
-      (await readyPods())
+      (await cluster.readyPods())
         .filter(({ spec }) => spec?.nodeName === 'worker-1')
         .map(({ status }) => status?.containerStatuses?.[0]?.containerID?.replace('docker://', ''));
     const before = await containers();
@@ -134,7 +47,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     );
     await cluster.inside('worker-1', 'docker version');
     expect(await containers()).toEqual(before);
-    await nodesReady();
+    await cluster.nodesReady();
   });
 
   describe('wherry fault --compose', () => {
@@ -200,7 +113,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
       await cluster.fault('add', 'kill-node', 'worker-3', '--for', '1s');
       await eventually('it is over', async () => expect(await cluster.fault('list')).toContain('No faults'));
       expect(await cluster.inside('worker-3', 'ls /run')).not.toContain('before');
-      await eventually('its engine and its pods have started', () => serves(5), { timeoutMs: 300_000 });
+      await eventually('its engine and its pods have started', () => cluster.serves(5), { timeoutMs: 300_000 });
     });
   });
 
@@ -215,9 +128,9 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     await cluster.compose(['kill', ...killed]);
     await cluster.kubectlOk(['create', 'configmap', 'written-without', '--from-literal=them=yes']);
     await cluster.kubectlOk(['scale', 'deployment/echo', '--replicas=4']);
-    await serves(4);
+    await cluster.serves(4);
     await cluster.kubectlOk(['scale', 'deployment/echo', '--replicas=6']);
-    await serves(6);
+    await cluster.serves(6);
     await cluster.compose(['start', ...killed]);
   });
 
@@ -225,7 +138,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     const before = {
       nodes: await cluster.readyNodes(),
       deployment: await cluster.get<Deployment>(['deployment', 'echo']),
-      pods: (await readyPods()).map(nameOf).sort(),
+      pods: (await cluster.readyPods()).map(nameOf).sort(),
     };
     const subnet = await cluster.subnet();
     await cluster.down();
@@ -240,8 +153,8 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     expect(data).toEqual({ them: 'yes' });
     const deployment = await cluster.get<Deployment>(['deployment', 'echo']);
     expect(deployment.metadata?.uid).toBe(before.deployment.metadata?.uid);
-    await serves(6);
-    expect((await readyPods()).map(nameOf).sort()).toEqual(before.pods);
+    await cluster.serves(6);
+    expect((await cluster.readyPods()).map(nameOf).sort()).toEqual(before.pods);
     await eventually('the servers that are gone leave the endpoints', async () => {
       const endpoints = await cluster.get<Endpoints>(['endpoints', 'kubernetes']);
       const addresses = endpoints.subsets?.[0]?.addresses?.map(({ ip }) => ip).sort();

@@ -8,15 +8,16 @@ import { type ApiClient, createClient } from '@wherry/client';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { Cluster } from '../harness/cluster.ts';
+import { DEADLINE_MS } from '../harness/deadline.ts';
+import { longTimers } from '../harness/long-timers.ts';
 import { repository } from '../harness/repository.ts';
 
 const cluster = new Cluster({
   name: 'console-test',
   nodes: 0,
   port: 17_591,
-  flags: ['--hollow-nodes', '1', '--stores', '3', '--enable-fault-injection'],
+  flags: ['--hollow-nodes', '1', '--stores', '3', '--enable-fault-injection', ...longTimers],
 });
-const WAIT_MS_MAX = 120_000;
 const MARKUP = '<img src=x onerror=alert(1)>';
 const namespace = 'default';
 const servers = [];
@@ -70,7 +71,7 @@ beforeAll(async () => {
   const link = await serve('console');
   browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--disable-gpu'] });
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
-  context.setDefaultTimeout(WAIT_MS_MAX);
+  context.setDefaultTimeout(DEADLINE_MS);
   context.on('weberror', (event) => mishaps.push(event.error().message));
   context.on('console', (line) => line.text().includes('Content Security Policy') && mishaps.push(line.text()));
   context.on(
@@ -142,6 +143,8 @@ test('runs an experiment, and opens its report', async () => {
 });
 
 test('cuts a member off, says that the quorum is lost, still shows objects, and undoes it all', async () => {
+  // A member notices a cut only by its election timeout. Nothing is written while that is short.
+  await cluster.wherryOk(['up', '--etcd-arg=election-timeout=1000']);
   await select('store-1');
   await press('Cut');
   await shows('[data-id="store-1"]', 'preCandidate');
@@ -153,6 +156,7 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   await shows('.inspector pre', 'nodeName: hollow-node-1');
   for (const fault of ['cut', 'kill']) await press('Undo', page.locator('header .fault', { hasText: fault }));
   await shows('main .notice', 'Select anything');
+  await cluster.wherryOk(['up', ...longTimers]);
   await client.delete(resources.pods, 'web', { namespace, gracePeriodSeconds: 0 });
   await shows('.inspector', 'It has been deleted');
 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { testSeed } from '../harness/seed.ts';
 import { runOnAllCores } from '../simulation/all-cores.ts';
 import { type Outcome, replayCommand } from './outcome.ts';
 import type { Order } from './worker.ts';
@@ -11,11 +12,11 @@ export async function resultsOf<Result>(orders: readonly Order[]): Promise<reado
   return results;
 }
 
-/** Tests seeds 1 to `count`. Sixteen seeds are nearly an hour of simulated time. */
+/** Tests `count` seeds in a row. Sixteen seeds are nearly an hour of simulated time. */
 export function testSeeds(count: number): void {
   it(`the control plane and nodes keep their invariants in ${count} runs, and a run replays deterministically`, async () => {
-    const seeds = Array.from({ length: count }, (_, index) => index + 1);
-    const outcomes = await resultsOf<Outcome>([1, ...seeds]);
+    const seeds = Array.from({ length: count }, (_, index) => testSeed() + index);
+    const outcomes = await resultsOf<Outcome>([testSeed(), ...seeds]);
     for (const { seed, failure } of outcomes) {
       if (failure !== undefined) throw new Error(`Seed ${seed}: ${failure}\nReplay: ${replayCommand(seed)}`);
     }
@@ -23,7 +24,7 @@ export function testSeeds(count: number): void {
     // Runs in which nothing happened would prove nothing.
     expect(sum('faults')).toBeGreaterThan(5 * count);
     expect(sum('requests')).toBeGreaterThan(1_000 * count);
-    const hashes = outcomes.filter(({ seed }) => seed === 1).map(({ hash }) => hash);
+    const hashes = outcomes.filter(({ seed }) => seed === testSeed()).map(({ hash }) => hash);
     expect(hashes).toHaveLength(2);
     expect(new Set(hashes).size).toBe(1);
     expect(new Set(outcomes.map(({ hash }) => hash)).size).toBe(count);

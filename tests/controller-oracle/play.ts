@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DEADLINE_MS } from '../harness/deadline.ts';
 import { compare } from '../oracle/differences.ts';
 import { isAccepted, rewordings } from './accepted.ts';
 import { nextReport, STATE } from './kubelet.ts';
@@ -28,7 +29,6 @@ export interface Step {
   readonly wherry: Snapshot;
 }
 
-const STEP_MS_MAX = 120_000;
 const observing = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet']);
 
 /** One scenario on both clusters: every write goes to both. */
@@ -104,7 +104,7 @@ export class Play {
       const count = this.#sides.reduce((sum, side) => sum + side.contents(this.name).changes, 0);
       if (count !== changes) [changes, changedMs] = [count, Date.now()];
       const quietMs = Date.now() - changedMs;
-      const isLate = Date.now() - startMs > STEP_MS_MAX;
+      const isLate = Date.now() - startMs > DEADLINE_MS;
       if (quietMs < this.#patience.agreedMs && !isLate) continue;
       const step = this.#step(until);
       const isBusy = this.#sides.some((side) => this.#items(side).some(isAwaited));

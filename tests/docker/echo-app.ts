@@ -1,4 +1,4 @@
-import type { Pod, PodList } from '@wherry/api';
+import { type Pod, resources } from '@wherry/api';
 import { eventually } from '../harness/eventually.ts';
 import type { KubectlUser } from '../harness/kubectl-user.ts';
 
@@ -7,10 +7,12 @@ export interface EchoOptions {
   readonly replicas: number;
   readonly image?: string;
   readonly nodePort?: number;
+  readonly graceSeconds?: number;
 }
 
 /** The sample application as a Deployment and a Service; no preStop hook. */
-export function echoManifest({ namespace, replicas, image = 'wherry/echo:1', nodePort }: EchoOptions): string {
+export function echoManifest(options: EchoOptions): string {
+  const { namespace, replicas, image = 'wherry/echo:1', nodePort, graceSeconds = 30 } = options;
   return `
 apiVersion: v1
 kind: Namespace
@@ -25,11 +27,12 @@ spec:
   template:
     metadata: {labels: {app: echo}}
     spec:
+      terminationGracePeriodSeconds: ${graceSeconds}
       containers:
       - name: echo
         image: ${image}
         ports: [{name: http, containerPort: 8080}]
-        readinessProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 1}
+        readinessProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 1, timeoutSeconds: 60}
 ---
 apiVersion: v1
 kind: Service
@@ -44,11 +47,18 @@ spec:
 /** Applies the application and waits until the rollout is complete. */
 export async function deployEcho(cluster: KubectlUser, options: EchoOptions): Promise<void> {
   await cluster.apply(echoManifest(options));
-  await cluster.kubectlOk(['rollout', 'status', 'deployment/echo', '-n', options.namespace, '--timeout=120s']);
+  await rolledOut(cluster, options.namespace);
+}
+
+/** kubectl watches the Deployment until its rollout is complete. */
+export async function rolledOut(cluster: KubectlUser, namespace: string): Promise<void> {
+  await cluster.kubectlOk(['rollout', 'status', 'deployment/echo', '-n', namespace]);
 }
 
 export async function echoPods(cluster: KubectlUser, namespace: string): Promise<readonly Pod[]> {
-  const { items } = await cluster.get<PodList>(['pods', '-n', namespace, '-l', 'app=echo']);
+  const { items } = await cluster.withClient((client) =>
+    client.list(resources.pods, { namespace, labelSelector: 'app=echo' }),
+  );
   return items.filter((pod) => pod.metadata?.deletionTimestamp === undefined);
 }
 
@@ -71,7 +81,11 @@ export async function fetchText(url: string, timeoutMs = 5_000): Promise<string>
 }
 
 /** Repeats the request until each of the pods has answered. */
-export function everyPodAnswers(ask: () => Promise<string>, names: readonly string[]): Promise<void> {
+export function everyPodAnswers(
+  ask: () => Promise<string>,
+  names: readonly string[],
+  timeoutMs?: number,
+): Promise<void> {
   const missing = new Set(names);
   return eventually(
     `an answer of each of ${names.join(', ')}`,
@@ -79,12 +93,18 @@ export function everyPodAnswers(ask: () => Promise<string>, names: readonly stri
       for (let i = 0; i < 10; i++) missing.delete(answeringPod(await ask()));
       if (missing.size > 0) throw new Error(`no answer of ${[...missing].join(', ')}`);
     },
-    { timeoutMs: 30_000, everyMs: 50 },
+    { timeoutMs, everyMs: 50 },
   );
 }
 
 /** Fetches a URL from inside a pod, using the pod's Node.js. */
-export function fetchInPod(cluster: KubectlUser, namespace: string, pod: string, url: string): Promise<string> {
-  const script = `fetch(${JSON.stringify(url)},{signal:AbortSignal.timeout(5000),headers:{connection:'close'}}).then(r=>r.text()).then(t=>process.stdout.write(t))`;
+export function fetchInPod(
+  cluster: KubectlUser,
+  namespace: string,
+  pod: string,
+  url: string,
+  timeoutMs = 5_000,
+): Promise<string> {
+  const script = `fetch(${JSON.stringify(url)},{signal:AbortSignal.timeout(${timeoutMs}),headers:{connection:'close'}}).then(r=>r.text()).then(t=>process.stdout.write(t))`;
   return cluster.kubectlOk(['exec', '-n', namespace, pod, '--', 'node', '-e', script]);
 }

@@ -6,10 +6,13 @@ export class Load {
   requests = 0;
   readonly versions = new Set<string>();
   #running = true;
+  readonly #timeoutMs: number;
   readonly #agents: readonly Agent[];
   readonly #loops: Promise<void>[];
 
-  constructor(url: string, clients: number) {
+  /** @param timeoutMs a request that is not answered within this time has failed */
+  constructor(url: string, clients: number, timeoutMs = 5_000) {
+    this.#timeoutMs = timeoutMs;
     this.#agents = [
       new Agent({ keepAlive: false }),
       new Agent({ keepAlive: true, maxSockets: clients, timeout: 30_000 }),
@@ -26,7 +29,7 @@ export class Load {
   async #loop(url: string, agent: Agent): Promise<void> {
     while (this.#running) {
       try {
-        const text = await once(url, agent);
+        const text = await once(url, agent, this.#timeoutMs);
         this.versions.add(/version (\S+)/.exec(text)?.[1] ?? '');
       } catch (error) {
         this.failures.push(`${new Date().toISOString()} ${error instanceof Error ? error.message : String(error)}`);
@@ -37,10 +40,10 @@ export class Load {
   }
 }
 
-function once(url: string, agent: Agent): Promise<string> {
+function once(url: string, agent: Agent, timeoutMs: number): Promise<string> {
   return new Promise((resolve, reject) => {
     let isOver = false;
-    const sent = request(url, { agent, timeout: 5_000 }, (response) => {
+    const sent = request(url, { agent, timeout: timeoutMs }, (response) => {
       let text = '';
       response.setEncoding('utf8').on('data', (chunk: string) => {
         text += chunk;
@@ -53,7 +56,7 @@ function once(url: string, agent: Agent): Promise<string> {
       response.on('error', reject);
     });
     // This process may have been delayed too: read pending responses before counting a timeout.
-    sent.on('timeout', () => setImmediate(() => isOver || sent.destroy(new Error('no answer in 5 s'))));
+    sent.on('timeout', () => setImmediate(() => isOver || sent.destroy(new Error(`no answer in ${timeoutMs} ms`))));
     sent.on('error', reject);
     sent.end();
   });

@@ -6,7 +6,4 @@ export default suiteConfig({
   // These test the engine's images and leftovers, and not the shared cluster.
   exclude: testRuntime === 'docker' ? [] : ['**/{sample-image,leftovers}.test.ts'],
   globalSetup: 'tests/docker/global-setup.ts',
-  testTimeout: 180_000,
-  hookTimeout: 300_000,
-  expect: { poll: { timeout: 15_000 } },
 });

@@ -6,6 +6,4 @@ export default suiteConfig({
   include: ['tests/engines/*.test.ts'],
   exclude: testRuntime === 'docker' ? [] : ['**/loading.test.ts'],
   globalSetup: 'tests/kubelet/global-setup.ts',
-  testTimeout: 180_000,
-  hookTimeout: 300_000,
 });

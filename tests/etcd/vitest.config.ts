@@ -5,8 +5,8 @@ process.env.WHERRY_TEST_ETCD = 'true';
 
 /** `npm run test:etcd`: tests of other suites again, with clusters that keep their objects in Debian's etcd. */
 export default suiteConfig({
-  include: ['tests/integration/**/*.test.ts', 'tests/clients/**/*.test.ts'],
-  // These test Wherry's own store, or already run against etcd in `npm run test:system`.
+  include: ['tests/{processes,integration,clients}/**/*.test.ts'],
+  // These test Wherry's own store, or already run against etcd in `npm run test:full`.
   exclude: [
     'tests/integration/store-*.test.ts',
     'tests/integration/etcd-*.test.ts',
@@ -14,6 +14,4 @@ export default suiteConfig({
     'tests/integration/official-apiserver.test.ts',
   ],
   globalSetup: 'tests/clients/global-setup.ts',
-  testTimeout: 180_000,
-  hookTimeout: 180_000,
 });

@@ -46,7 +46,12 @@ const holdsUpWrites = (target: FaultTarget): boolean =>
 /** Time for a fault's victim to recover after the fault ends. */
 const RECOVERY_MS = 3_000;
 
-const flags = ['--stores', '3', '--apiservers', '2', '--schedulers', '2', '--controller-managers', '2'];
+/** The clients of a paused API server move to the other one before the fast profile's leases end. */
+const balancerChecks = ['health-check-interval=250ms', 'health-check-timeout=650ms', 'unhealthy-threshold=1'];
+const flags = [
+  ...['--stores', '3', '--apiservers', '2', '--schedulers', '2', '--controller-managers', '2'],
+  ...balancerChecks.map((flag) => `--balancer-arg=${flag}`),
+];
 
 /** A cluster under load and observation, into which faults are injected. */
 export class Experiment {

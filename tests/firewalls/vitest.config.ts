@@ -3,6 +3,4 @@ import { suiteConfig } from '../harness/suite-config.ts';
 /** A real cluster on machines with other versions of nft, and with none. */
 export default suiteConfig({
   include: ['tests/firewalls/*.test.ts'],
-  testTimeout: 300_000,
-  hookTimeout: 300_000,
 });

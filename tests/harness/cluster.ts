@@ -1,7 +1,11 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { daemonStatuses } from '../../packages/cli/src/daemons/health.ts';
+import { observeDaemons } from '../../packages/cli/src/daemons/records.ts';
+import { clusterLayout } from '../../packages/cli/src/state/layout.ts';
 import { logsIn, reportDaemonLogs } from './daemon-logs.ts';
 import { ensureBusybox } from './debian.ts';
+import { eventually } from './eventually.ts';
 import { KubectlUser } from './kubectl-user.ts';
 import { etcdFlags, realEtcd } from './real-etcd.ts';
 import { repository } from './repository.ts';
@@ -96,6 +100,18 @@ export class Cluster extends KubectlUser {
     const { code, stdout, stderr } = await this.wherry(args, options);
     if (code !== 0) throw new Error(`wherry ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);
     return stdout;
+  }
+
+  /** The daemons of `wherry status -o json`, without starting that command. */
+  daemons(): ReturnType<typeof daemonStatuses> {
+    return daemonStatuses(observeDaemons(clusterLayout(this.home, this.name)));
+  }
+
+  allHealthy(): Promise<void> {
+    return eventually('all daemons are healthy', async () => {
+      const names = (await this.daemons()).flatMap(({ name, healthy }) => (healthy ? [] : [name]));
+      if (names.length > 0) throw new Error(`not ${names.join(', ')}`);
+    });
   }
 
   /** Server address and credentials, for requests that kubectl cannot send. */

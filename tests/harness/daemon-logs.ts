@@ -1,8 +1,10 @@
-import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
 
-/** Set by the runner: the file through which a suite reports its daemons' logs. */
-export const DAEMON_LOGS_FILE = 'WHERRY_TEST_DAEMON_LOGS';
+/** Set by the runner: the folder to which a suite copies its daemons' logs. It is kept if the suite fails. */
+export const DAEMON_LOGS_FOLDER = 'WHERRY_TEST_DAEMON_LOGS';
+/** In that folder: the warnings and errors of all logs. */
+export const REPORT_FILE = 'warnings.txt';
 
 /** Logged by a kubelet that starts before its engine, as after a reboot or a power cut. */
 export const ENGINE_IS_DOWN = 'the Docker engine does not answer, trying again';
@@ -44,12 +46,15 @@ export function logsOfPrefixedLines(text: string): DaemonLogs {
 }
 
 /**
- * Reports the warnings and errors in a cluster's logs to the runner.
+ * Gives the runner a cluster's logs, and the warnings and errors in them.
  * @param expected messages that the tests cause on purpose
  */
 export function reportDaemonLogs(cluster: string, logs: DaemonLogs, expected: readonly string[] = []): void {
-  const file = process.env[DAEMON_LOGS_FILE];
-  if (file !== undefined) appendFileSync(file, daemonLogsReport(cluster, logs, expected));
+  const folder = process.env[DAEMON_LOGS_FOLDER];
+  if (folder === undefined) return;
+  mkdirSync(join(folder, cluster), { recursive: true });
+  for (const [daemon, text] of Object.entries(logs)) appendFileSync(join(folder, cluster, `${daemon}.log`), text);
+  appendFileSync(join(folder, REPORT_FILE), daemonLogsReport(cluster, logs, expected));
 }
 
 /** A line for each message of each daemon. Errors and endless warnings are marked as failures. */
@@ -61,8 +66,13 @@ export function daemonLogsReport(cluster: string, logs: DaemonLogs, expected: re
   return lines.join('');
 }
 
-export function daemonLogFailures(report: string): readonly string[] {
-  return report.split('\n').flatMap((line) => (line.startsWith(FAILED) ? [line.slice(FAILED.length + 1)] : []));
+/** @returns each with the time of its first record */
+export function daemonLogFailures(report: string): readonly { text: string; atMs: number | undefined }[] {
+  const failed = report.split('\n').filter((line) => line.startsWith(FAILED));
+  return failed.map((line) => {
+    const time = /"time":(\d+|"[^"]+")/.exec(line)?.[1];
+    return { text: line.slice(FAILED.length + 1), atMs: time === undefined ? undefined : +new Date(JSON.parse(time)) };
+  });
 }
 
 function loggedMessages(logs: DaemonLogs): readonly LoggedMessage[] {

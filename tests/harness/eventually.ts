@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DEADLINE_MS } from './deadline.ts';
 
 /**
  * Retries `attempt` until it does not throw, for at most `timeoutMs`; then fails with the last error.
@@ -8,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 export async function eventually<T>(
   what: string,
   attempt: () => T | Promise<T>,
-  { timeoutMs = 60_000, everyMs }: { readonly timeoutMs?: number; readonly everyMs?: number } = {},
+  { timeoutMs = DEADLINE_MS, everyMs }: { readonly timeoutMs?: number; readonly everyMs?: number } = {},
 ): Promise<T> {
   const startMs = Date.now();
   const deadlineMs = startMs + timeoutMs;

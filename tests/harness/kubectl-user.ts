@@ -1,3 +1,5 @@
+import type { ApiClient } from '@wherry/client';
+import { clientOf } from './acknowledged-writer.ts';
 import { officialKubectl } from './official-kubectl.ts';
 import { type Finished, type RunOptions, run } from './run.ts';
 
@@ -20,6 +22,16 @@ export abstract class KubectlUser {
     const { code, stdout, stderr } = await this.kubectl(args, options);
     if (code !== 0) throw new Error(`kubectl ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);
     return stdout;
+  }
+
+  /** For polling, which should not start kubectl each time. */
+  async withClient<T>(use: (client: ApiClient) => Promise<T>): Promise<T> {
+    const client = clientOf(this.kubeconfig);
+    try {
+      return await use(client);
+    } finally {
+      await client.close();
+    }
   }
 
   async get<T>(args: readonly string[]): Promise<T> {

@@ -1,34 +1,16 @@
 import { rmSync } from 'node:fs';
 import { type EndpointSlice, type Pod, resources } from '@wherry/api';
-import { type ApiClient, createClient } from '@wherry/client';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { ApiClient } from '@wherry/client';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { AcknowledgedWriter, clientOf } from '../harness/acknowledged-writer.ts';
 import { Cluster, onEtcd } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 
-interface DaemonStatus {
-  readonly name: string;
-  readonly kind: string;
-  readonly pid: number;
-  readonly addresses: readonly string[];
-  readonly healthy: boolean;
-  readonly leader: boolean;
-}
-
 const several = ['--stores', '3', '--apiservers', '2', '--schedulers', '2', '--controller-managers', '2'];
-
-async function statusOf(cluster: Cluster): Promise<readonly DaemonStatus[]> {
-  return JSON.parse(await cluster.wherryOk(['status', '-o', 'json'])).daemons;
-}
-
-const allHealthy = (cluster: Cluster): Promise<void> =>
-  eventually('all daemons are healthy', async () => {
-    expect((await statusOf(cluster)).filter(({ healthy }) => !healthy)).toEqual([]);
-  });
 
 const leader = (cluster: Cluster, kind: string): Promise<string> =>
   eventually(`one ${kind} leads`, async () => {
-    const leaders = (await statusOf(cluster)).filter((daemon) => daemon.kind === kind && daemon.leader);
+    const leaders = (await cluster.daemons()).filter((daemon) => daemon.kind === kind && daemon.leader);
     expect(leaders).toHaveLength(1);
     return leaders[0]?.name ?? '';
   });
@@ -90,9 +72,9 @@ describe('three stores, two API servers, two schedulers, two controller-managers
   };
 
   test('status shows the leaders, and an ambiguous daemon name is refused', async () => {
-    await allHealthy(cluster);
+    await cluster.allHealthy();
     for (const kind of [...(onEtcd ? [] : ['store']), 'scheduler', 'controller-manager']) await leader(cluster, kind);
-    const servers = (await statusOf(cluster)).filter(({ kind }) => kind === 'apiserver' || kind === 'balancer');
+    const servers = (await cluster.daemons()).filter(({ kind }) => kind === 'apiserver' || kind === 'balancer');
     expect(servers.map(({ name }) => name)).toEqual(['apiserver-1', 'apiserver-2', 'balancer']);
     expect(servers[2]?.addresses).toContain('0.0.0.0:17472');
     const own = servers.slice(0, 2).map(({ addresses }) => hostOf(addresses[0]));
@@ -108,11 +90,7 @@ describe('three stores, two API servers, two schedulers, two controller-managers
       const { metadata } = await client.list(resources.configmaps, { namespace: 'default' });
       const stop = new AbortController();
       const seen = new Set<string>();
-      // Not through the balancer, which resets the connections of an API server that stalls on a busy machine.
-      const [server] = (await statusOf(cluster)).filter(({ kind }) => kind === 'apiserver');
-      const direct = createClient({ ...cluster.credentials(), server: `https://${server?.addresses[0]}` });
-      onTestFinished(() => direct.close());
-      const watch = direct.watch(resources.configmaps, {
+      const watch = client.watch(resources.configmaps, {
         namespace: 'default',
         resourceVersion: metadata?.resourceVersion ?? '',
         signal: stop.signal,
@@ -133,7 +111,7 @@ describe('three stores, two API servers, two schedulers, two controller-managers
         await writer.progress(50);
         report(`${name} killed, longest gap between acknowledged writes`, writer.takeLongestGapMs());
         await start(cluster, name);
-        await allHealthy(cluster);
+        await cluster.allHealthy();
       }
       await writer.stop();
       expect(await writer.lost()).toEqual([]);
@@ -157,11 +135,11 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     await cluster.wherryOk(['daemon', 'resume', name]);
     await writer.stop();
     expect(await writer.lost()).toEqual([]);
-    await allHealthy(cluster);
+    await cluster.allHealthy();
   });
 
   test('an API server dies: clients continue through the balancer, and it leaves the endpoints', async () => {
-    const [dead] = (await statusOf(cluster)).filter(({ name }) => name === 'apiserver-1');
+    const [dead] = (await cluster.daemons()).filter(({ name }) => name === 'apiserver-1');
     const address = hostOf(dead?.addresses[0]);
     const writer = new AcknowledgedWriter(client, 'server');
     await writer.progress(20);
@@ -198,25 +176,25 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     expect(await leader(cluster, 'scheduler')).not.toBe(names[0]);
     expect(await leader(cluster, 'controller-manager')).not.toBe(names[1]);
     await start(cluster, ...names);
-    await allHealthy(cluster);
+    await cluster.allHealthy();
   });
 
   test.skipIf(onEtcd)(
     'quorum is lost: writes fail and say why, what runs stays; with quorum again all is there',
     async () => {
-      const others = (await statusOf(cluster)).filter(({ kind, leader: leads }) => kind === 'store' && !leads);
+      const others = (await cluster.daemons()).filter(({ kind, leader: leads }) => kind === 'store' && !leads);
       const names = others.map(({ name }) => name);
       await cluster.kubectlOk(['create', 'configmap', 'before']);
       await kill(cluster, ...names);
       const { code, stderr } = await cluster.kubectl(['create', 'configmap', 'without-quorum'], { timeoutMs: 40_000 });
       expect(code).toBe(1);
       expect(stderr).toMatch(/no leader|no endpoint is reachable|request timed out|leader changed/);
-      const pids = (await statusOf(cluster)).filter(({ kind }) => kind === 'apiserver' || kind === 'kubelet');
+      const pids = (await cluster.daemons()).filter(({ kind }) => kind === 'apiserver' || kind === 'kubelet');
       expect(pids.every(({ pid }) => pid > 0)).toBe(true);
       await start(cluster, ...names);
       await eventually('writes go on', () => cluster.kubectlOk(['create', 'configmap', 'after']));
       await cluster.kubectlOk(['get', 'configmap', 'before', 'after']);
-      await allHealthy(cluster);
+      await cluster.allHealthy();
       await isSteady();
     },
   );
@@ -226,7 +204,7 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     await kill(cluster, ...names);
     await start(cluster, ...names);
     await eventually('the cluster answers', () => cluster.kubectlOk(['get', 'configmap', 'before', 'after']));
-    await allHealthy(cluster);
+    await cluster.allHealthy();
     await isSteady();
   });
 });
@@ -239,10 +217,10 @@ test.skipIf(onEtcd)('a cluster with one of each daemon scales up and down, excep
     const refused = await cluster.wherry(['up', '--stores', '3']);
     expect(refused.code).toBe(1);
     expect(refused.stderr).toContain('wherry: Cannot change the store of cluster "growing" from 1 to 3 members');
-    const store = (await statusOf(cluster)).find(({ kind }) => kind === 'store');
+    const store = (await cluster.daemons()).find(({ kind }) => kind === 'store');
     await cluster.wherryOk(['up', '--apiservers', '2', '--schedulers', '2', '--controller-managers', '3']);
-    await allHealthy(cluster);
-    const daemons = await statusOf(cluster);
+    await cluster.allHealthy();
+    const daemons = await cluster.daemons();
     expect(daemons.map(({ name }) => name)).toEqual([
       'store-1',
       'apiserver-1',
@@ -262,8 +240,8 @@ test.skipIf(onEtcd)('a cluster with one of each daemon scales up and down, excep
       expect([...(await endpointsOf(cluster))].sort()).toEqual(own);
     });
     await cluster.wherryOk(['up', '--apiservers', '1']);
-    await allHealthy(cluster);
-    expect((await statusOf(cluster)).map(({ kind }) => kind)).not.toContain('balancer');
+    await cluster.allHealthy();
+    expect((await cluster.daemons()).map(({ kind }) => kind)).not.toContain('balancer');
     await cluster.kubectlOk(['get', 'namespace', 'kept']);
   } finally {
     await cluster.down();

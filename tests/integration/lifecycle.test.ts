@@ -3,132 +3,13 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
 import { Cluster, onEtcd } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 import { repository } from '../harness/repository.ts';
 
-const store = onEtcd ? [] : ['store'];
-
-interface DaemonStatus {
-  readonly name: string;
-  readonly kind: string;
-  readonly pid: number;
-  readonly addresses: readonly string[];
-  readonly healthy: boolean;
-  readonly leader: boolean;
-}
-
-async function statusOf(cluster: Cluster): Promise<readonly DaemonStatus[]> {
-  const { daemons }: { daemons: readonly DaemonStatus[] } = JSON.parse(
-    await cluster.wherryOk(['status', '-o', 'json']),
-  );
-  return daemons;
-}
-
-const pidsOf = async (cluster: Cluster): Promise<Readonly<Record<string, number>>> =>
-  Object.fromEntries((await statusOf(cluster)).map(({ name, pid }) => [name, pid]));
-
-/** Treats zombies as dead: PID 1 of a sandbox may never reap them. */
-const lives = (pid: number): boolean =>
-  existsSync(`/proc/${pid}/stat`) && !/\) [ZX] /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
-
-const allHealthy = (cluster: Cluster): Promise<void> =>
-  eventually('all daemons are healthy', async () => {
-    expect((await statusOf(cluster)).filter(({ healthy }) => !healthy)).toEqual([]);
-  });
-
-describe('a control plane without nodes', () => {
-  const cluster = new Cluster({ name: 'lifecycle', nodes: 0, port: 17443 });
-  beforeAll(async () => {
-    await cluster.up();
-  });
-  afterAll(async () => {
-    await cluster.down();
-    rmSync(cluster.home, { recursive: true });
-  });
-
-  test('status lists every daemon, as text and as JSON', async () => {
-    await allHealthy(cluster);
-    const daemons = await statusOf(cluster);
-    expect(daemons.map(({ kind }) => kind)).toEqual([...store, 'apiserver', 'scheduler', 'controller-manager']);
-    for (const daemon of daemons) {
-      expect(Object.keys(daemon).sort()).toEqual(['addresses', 'healthy', 'kind', 'leader', 'name', 'pid']);
-      expect(lives(daemon.pid), daemon.name).toBe(true);
-    }
-    expect(daemons.find(({ kind }) => kind === 'apiserver')?.addresses).toContain('0.0.0.0:17443');
-    await eventually('leaders are elected', async () => {
-      const leaders = (await statusOf(cluster)).filter(({ leader }) => leader).map(({ kind }) => kind);
-      expect(leaders).toEqual([...store, 'scheduler', 'controller-manager']);
-    });
-    expect(await cluster.wherryOk(['status'])).toMatch(/^NAME +KIND +PID +STATUS +LEADER +ADDRESSES\n/);
-  });
-
-  test('a second up touches nothing', async () => {
-    const before = await pidsOf(cluster);
-    await cluster.wherryOk(['up']);
-    expect(await pidsOf(cluster)).toEqual(before);
-  });
-
-  test('a killed daemon stays dead until it is started', async () => {
-    const before = await pidsOf(cluster);
-    await cluster.wherryOk(['daemon', 'kill', 'scheduler']);
-    await sleep(1000);
-    const scheduler = (await statusOf(cluster)).find(({ kind }) => kind === 'scheduler');
-    expect(scheduler).toMatchObject({ pid: 0, healthy: false, leader: false });
-    expect((await cluster.wherry(['daemon', 'kill', 'scheduler'])).stderr).toContain('scheduler-1 does not run');
-    await cluster.wherryOk(['daemon', 'start', 'scheduler']);
-    await allHealthy(cluster);
-    const after = await pidsOf(cluster);
-    expect(after['scheduler-1']).not.toBe(before['scheduler-1']);
-    expect({ ...after, 'scheduler-1': 0 }).toEqual({ ...before, 'scheduler-1': 0 });
-  });
-
-  test.skipIf(onEtcd)('up starts dead daemons, resumes paused ones and leaves the rest alone', async () => {
-    const before = await pidsOf(cluster);
-    await cluster.wherryOk(['daemon', 'kill', 'store-1']);
-    await cluster.wherryOk(['daemon', 'pause', 'controller-manager']);
-    const paused = (await statusOf(cluster)).find(({ kind }) => kind === 'controller-manager');
-    expect(paused).toMatchObject({ pid: before['controller-manager-1'], healthy: false });
-    await cluster.wherryOk(['up']);
-    await allHealthy(cluster);
-    const after = await pidsOf(cluster);
-    expect(after['store-1']).not.toBe(before['store-1']);
-    expect(after['apiserver-1']).toBe(before['apiserver-1']);
-  });
-
-  test('pause and resume', async () => {
-    await cluster.wherryOk(['daemon', 'pause', 'scheduler']);
-    expect(await cluster.wherryOk(['daemon', 'list'])).toMatch(/^scheduler-1 +scheduler +\d+ +paused /m);
-    await cluster.wherryOk(['daemon', 'resume', 'scheduler']);
-    await allHealthy(cluster);
-  });
-
-  test('logs are JSON lines', async () => {
-    const lines = (await cluster.wherryOk(['daemon', 'logs', 'apiserver', '--tail', '2'])).trim().split('\n');
-    expect(lines).toHaveLength(2);
-    for (const line of lines) expect(JSON.parse(line)).toHaveProperty('msg');
-  });
-
-  test('down keeps data, and up brings it back', async () => {
-    await cluster.kubectlOk(['create', 'namespace', 'kept']);
-    const before = await pidsOf(cluster);
-    await cluster.wherryOk(['down']);
-    expect(Object.values(before).filter(lives)).toEqual([]);
-    expect(await cluster.wherryOk(['status', '-o', 'json'])).toContain('"daemons": []');
-    await cluster.wherryOk(['up']);
-    expect(await cluster.kubectlOk(['get', 'namespace', 'kept', '-o', 'name'])).toBe('namespace/kept\n');
-  });
-
-  test.skipIf(onEtcd)('an unknown name is answered with the valid names', async () => {
-    const { code, stderr } = await cluster.wherry(['daemon', 'kill', 'nonsense']);
-    expect(code).toBe(1);
-    expect(stderr).toContain(
-      'has no daemon "nonsense": it has store-1, apiserver-1, scheduler-1, controller-manager-1',
-    );
-  });
-
+describe('a first up that does not finish', () => {
   test.skipIf(onEtcd)('an interrupted first up leaves nothing', async () => {
     const other = new Cluster({ name: 'interrupted', nodes: 0, port: 17444 });
     const child = spawn('sh', [join(repository, 'wherry'), 'up', '--name', 'interrupted', '--nodes', '0'], {
@@ -144,7 +25,7 @@ describe('a control plane without nodes', () => {
     child.kill('SIGINT');
     const [code] = await once(child, 'exit');
     expect(code).toBe(130);
-    expect(lives(store.pid)).toBe(false);
+    expect(stateOf(store)).toBe('gone');
     expect(existsSync(join(other.home, 'interrupted'))).toBe(false);
     rmSync(other.home, { recursive: true });
   });
@@ -162,6 +43,12 @@ describe('a control plane without nodes', () => {
   });
 
   test.skipIf(onEtcd)('an up that was killed half-way is finished by the next', async () => {
+    const cluster = new Cluster({ name: 'lifecycle', nodes: 0, port: 17443 });
+    onTestFinished(async () => {
+      await cluster.down();
+      rmSync(cluster.home, { recursive: true });
+    });
+    await cluster.up();
     const other = new Cluster({ name: 'half', nodes: 0, port: 17445 });
     const child = spawn('sh', [join(repository, 'wherry'), 'up', '--name', 'half', '--nodes', '0', '--port', '17445'], {
       env: { ...process.env, WHERRY_HOME: other.home },
@@ -176,9 +63,9 @@ describe('a control plane without nodes', () => {
       child.kill('SIGKILL');
       await once(child, 'exit');
       await other.wherryOk(['up']);
-      await allHealthy(other);
+      await other.allHealthy();
       // Both clusters at once: neither took the other's ports.
-      await allHealthy(cluster);
+      await cluster.allHealthy();
     } finally {
       await other.down();
     }

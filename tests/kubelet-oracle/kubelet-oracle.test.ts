@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { condaPrograms } from '../harness/conda-programs.ts';
 import { unaccepted } from './accepted.ts';
@@ -6,7 +6,7 @@ import { groups } from './cases/index.ts';
 import { differencesOf } from './differences.ts';
 import { withNodes } from './nodes.ts';
 import { observe } from './observe.ts';
-import { officialVersion } from './official-node.ts';
+import { officialVersion, place } from './official-node.ts';
 
 /** Pods that run once and end, so that their outcome does not depend on timing. `npm run oracle:kubelet` runs all. */
 const share = [
@@ -34,6 +34,8 @@ test.skipIf(!canRun)(
         return unaccepted(name, differencesOf(theirs, ours)).map((difference) => `${name}: ${difference}`);
       });
       expect((await Promise.all(compared)).flat()).toEqual([]);
+      const sharesOf = (cgroup) => readFileSync(`/sys/fs/cgroup/cpu/${cgroup}/cpu.shares`, 'utf8');
+      expect(sharesOf('wherry'), 'the CPU shares of all pods').toBe(sharesOf(`${place.controlGroup}/kubepods`));
     });
   },
 );

@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
+import { longTimers } from '../harness/long-timers.ts';
 import { testFolder } from '../harness/test-folder.ts';
 import { ApiClient } from '../oracle/api-client.ts';
 import { makeImages, removeImages } from './images.ts';
@@ -18,7 +19,7 @@ const registryPort = 17_792;
 /** Has no images. On the official node, whose loopback is its own, it does not answer. */
 export const emptyRegistry = `127.0.0.1:${registryPort}`;
 
-const cluster = new Cluster({ name: 'kubelet-oracle', nodes: 1, port: 17_791 });
+const cluster = new Cluster({ name: 'kubelet-oracle', nodes: 1, port: 17_791, flags: longTimers });
 
 interface NodeStatus {
   readonly addresses: readonly { readonly type: string; readonly address: string }[];
@@ -85,5 +86,5 @@ async function prepare(side: Side): Promise<NodeStatus> {
     if (ready?.status !== 'True') throw new Error(JSON.stringify(ready));
     return node.status;
   };
-  return eventually(`${side.node} is Ready`, isUsable, { timeoutMs: 120_000 });
+  return eventually(`${side.node} is Ready`, isUsable);
 }

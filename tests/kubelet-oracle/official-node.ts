@@ -13,7 +13,11 @@ import { images } from './images.ts';
 
 export const officialVersion = '1.34.3';
 const nodeName = 'node-2';
-const place = { name: 'the official node', namespace: 'wherry-official-node', controlGroup: '/wherry-official-node' };
+export const place = {
+  name: 'the official node',
+  namespace: 'wherry-official-node',
+  controlGroup: '/wherry-official-node',
+};
 const folder = testFolder('official-node');
 const at = (name: string): string => join(folder, name);
 const sandboxImage = 'wherry/pause:1';

@@ -6,7 +6,4 @@ export default suiteConfig({
   include: ['packages/*/src/**/*.docker.test.ts'],
   exclude: testRuntime === 'docker' ? [] : ['**/image-volumes.docker.test.ts'],
   globalSetup: 'tests/kubelet/global-setup.ts',
-  testTimeout: 180_000,
-  hookTimeout: 300_000,
-  expect: { poll: { timeout: 15_000 } },
 });

@@ -3,7 +3,4 @@ import { suiteConfig } from '../harness/suite-config.ts';
 /** Rules and routes in a real kernel, in network namespaces that each file makes. */
 export default suiteConfig({
   include: ['packages/*/src/**/*.netns.test.ts', 'tests/netns/*.test.ts'],
-  testTimeout: 180_000,
-  hookTimeout: 300_000,
-  expect: { poll: { timeout: 15_000 } },
 });

@@ -1,6 +1,9 @@
 import { once } from 'node:events';
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
+import { DEADLINE_MS } from '../harness/deadline.ts';
+
+const BODY_IDLE_MS_MAX = 20_000;
 
 export interface ApiRequest {
   readonly method: string;
@@ -45,13 +48,14 @@ export class ApiClient {
       ...(bytes === undefined ? {} : { 'content-type': 'application/json', 'content-length': String(bytes.length) }),
       ...headers,
     };
-    const sent = request(`${this.#server}${path}`, { method, headers: all, agent, timeout: 20_000 });
-    sent.on('timeout', () => sent.destroy(new Error(`${method} ${path} was not answered in 20 s`)));
+    const sent = request(`${this.#server}${path}`, { method, headers: all, agent, timeout: DEADLINE_MS });
+    sent.on('timeout', () => sent.destroy(new Error(`${method} ${path} was not answered in time`)));
     // After the response has started, errors reach the reader of its body.
     sent.on('error', () => {});
     sent.end(bytes);
     const [response] = (await once(sent, 'response').catch(failed)) as [IncomingMessage | undefined];
     if (response === undefined) return closed;
+    sent.setTimeout(BODY_IDLE_MS_MAX);
     const { statusCode = 0, headers: answered } = response;
     return { status: statusCode, headers: answered, body: await bodyOf(response) };
   }

@@ -1,12 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DEADLINE_MS } from '../harness/deadline.ts';
 import { newerWords, unaccepted } from './accepted.ts';
 import type { ApiAnswer, ApiClient } from './api-client.ts';
 import type { Case, PatientRequest } from './cases.ts';
 import { differencesOf } from './differences.ts';
 import { normalise, type PlainAnswer } from './normalise.ts';
 import type { Servers } from './servers.ts';
-
-const patienceMs = 10_000;
 
 export interface Finding {
   readonly case: string;
@@ -39,7 +38,7 @@ export async function runCases(servers: Servers, cases: Iterable<Case>, atOnce: 
 }
 
 async function answerOf(server: ApiClient, request: PatientRequest): Promise<ApiAnswer> {
-  const endMs = Date.now() + patienceMs;
+  const endMs = Date.now() + DEADLINE_MS;
   for (;;) {
     const answer = await server.send(request);
     if (request.until === undefined || answer.status === request.until || Date.now() > endMs) return answer;

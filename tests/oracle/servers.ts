@@ -2,6 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
+import { longTimers } from '../harness/long-timers.ts';
 import { ApiClient } from './api-client.ts';
 import { startOfficialApiserver, stopOfficialApiserver } from './official-apiserver.ts';
 
@@ -19,7 +20,7 @@ export interface Servers {
 /** Starts the servers that are not running, from the current code. Only the two API servers act on the objects. */
 export async function startServers(program: string): Promise<Servers> {
   mkdirSync(cluster.home, { recursive: true });
-  await cluster.wherryOk(['up', '--nodes', '0', '--port', String(port)], { timeoutMs: 300_000 });
+  await cluster.wherryOk(['up', '--nodes', '0', '--port', String(port), ...longTimers], { timeoutMs: 300_000 });
   for (const daemon of ['scheduler-1', 'controller-manager-1']) await cluster.wherryOk(['daemon', 'kill', daemon]);
   await startOfficialApiserver({ program, port: officialPort, home });
   const credentials = cluster.credentials();

@@ -3,10 +3,11 @@ import { dirname, join } from 'node:path';
 import { expect, inject, test } from 'vitest';
 import { releaseDigest, writeRelease } from '../../packages/cli/src/bundles/release.ts';
 import { releaseVersion } from '../../packages/cli/src/bundles/release-version.ts';
+import { longTimers } from '../harness/long-timers.ts';
 import { repository } from '../harness/repository.ts';
 import { run, succeed } from '../harness/run.ts';
 import { offline } from './installed-package.ts';
-import { newUser } from './user.ts';
+import { newUser, usersNode } from './user.ts';
 
 const { folder, tarball, project, root, command } = inject('installed');
 
@@ -50,6 +51,8 @@ test('a cluster and an experiment run from the read-only package, and write only
     '1',
     '--bind-address',
     '127.0.0.1',
+    '--enable-fault-injection',
+    ...longTimers,
   );
   expect(next).not.toContain('./wherry');
   expect(next).toContain(`${root}/docs/hollow-nodes.md`);
@@ -58,11 +61,11 @@ test('a cluster and an experiment run from the read-only package, and write only
   await wherry('apply', '-f', join(root, 'examples/echo.yaml'), ...kubeconfig);
   await wherry('rollout', 'status', 'deployment/echo', ...kubeconfig);
   expect(await wherry('store', 'status', '--name', 'one')).toMatch(/store-1 .* leader/);
-  await wherry('down', '--delete', '--name', 'one');
-  expect(user.leftovers()).toEqual([]);
-
-  const report = /^Report: (.*)$/m.exec(await wherry('lab', 'run', 'leader-kill'))?.[1] ?? '';
+  const printed = await wherry('lab', 'run', 'second-binding', '--cluster', 'one');
+  const report = /^Report: (.*)$/m.exec(printed)?.[1] ?? '';
   expect(readFileSync(report, 'utf8')).toContain(readFileSync(join(root, 'packages/lab/page/timeline.js'), 'utf8'));
+  await wherry('down', '--delete', '--name', 'one');
+  expect(user.leftovers()).toEqual(['.lab']);
   expect(filesBelow(project)).toEqual(before);
   expect(readdirSync(user.home).sort()).toEqual(['.cache', '.wherry', 'tmp']);
   expect(readdirSync(join(user.home, '.cache'))).toEqual(['wherry']);
@@ -92,4 +95,14 @@ test('a global installation without the optional Node takes the one on PATH, if 
     expect(code).toBe(1);
   }
   expect(existsSync(join(prefix, 'bin/node'))).toBe(false);
+});
+
+test('the library starts a cluster under the Node of the user, and stop() leaves nothing', async () => {
+  const user = newUser();
+  const text = `import { startCluster } from 'wherry';
+    const cluster = await startCluster({ hollowNodes: 1, upArgs: ${JSON.stringify(longTimers)} });
+    process.stdout.write(await cluster.wherry('get', 'nodes', '-o', 'name'));
+    await cluster.stop();`;
+  expect(await succeed(usersNode, [user.write('script.mjs', text)], user)).toBe('node/hollow-node-1\n');
+  expect(user.leftovers()).toEqual([]);
 });

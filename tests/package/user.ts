@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { inject, onTestFinished } from 'vitest';
+import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { repository } from '../harness/repository.ts';
 import { killProcessesOf, processesOf } from './installed-package.ts';
 
@@ -20,7 +21,12 @@ export function newUser() {
     symlinkSync(target, join(cwd, 'node_modules', name));
   };
   link('wherry', root);
-  onTestFinished(() => killProcessesOf(folder));
+  onTestFinished(() => {
+    // The clusters that a failed test has left.
+    for (const logs of globSync('*/logs', { cwd: clusters }))
+      reportDaemonLogs(dirname(logs), logsIn(join(clusters, logs)));
+    killProcessesOf(folder);
+  });
   const inherited = Object.keys(process.env).filter((name) =>
     /^(WHERRY_|XDG_|NODE_|VITEST|KUBECONFIG|npm_)/.test(name),
   );

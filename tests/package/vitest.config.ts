@@ -4,5 +4,4 @@ import { suiteConfig } from '../harness/suite-config.ts';
 export default suiteConfig({
   include: ['tests/package/**/*.test.ts'],
   globalSetup: ['tests/package/global-setup.ts'],
-  testTimeout: 180_000,
 });

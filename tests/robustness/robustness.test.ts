@@ -1,5 +1,6 @@
 import { seededRandom } from '@wherry/daemon';
 import { afterEach, describe, expect, it } from 'vitest';
+import { testSeed } from '../harness/seed.ts';
 import { Cluster } from './cluster.ts';
 import { Experiment } from './experiment.ts';
 import { faults } from './faults.ts';
@@ -19,11 +20,11 @@ describe('the store is linearizable while', () => {
     [5, faults.slice(3)],
   ])('of %i members some are killed, paused and cut off', async (members, planned) => {
     cluster = await Cluster.start(members);
-    const experiment = await Experiment.start(cluster, members);
+    const experiment = await Experiment.start(cluster, testSeed() + members);
     const { traffic } = experiment;
     for (const fault of planned) {
       await traffic.progress(ANSWERS);
-      await fault.run(cluster, seededRandom(members), () => traffic.progress(ANSWERS));
+      await fault.run(cluster, seededRandom(testSeed() + members), () => traffic.progress(ANSWERS));
       experiment.watch(await cluster.store.client());
     }
     await traffic.progress(ANSWERS);

@@ -4,5 +4,4 @@ export default suiteConfig({
   include: ['tests/simulation/**/*.test.ts'],
   // Injected bugs are removed after each test, so files can share their modules.
   isolate: false,
-  testTimeout: 300_000,
 });

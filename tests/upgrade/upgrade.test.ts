@@ -1,15 +1,19 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { daemonStatuses } from '../../packages/cli/src/daemons/health.ts';
+import { observeDaemons } from '../../packages/cli/src/daemons/records.ts';
 import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
 import { FORMAT_VERSION } from '../../packages/cli/src/state/format-version.ts';
+import { clusterLayout } from '../../packages/cli/src/state/layout.ts';
 import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { eventually } from '../harness/eventually.ts';
+import { longTimers } from '../harness/long-timers.ts';
 import { ReleasedCluster } from './released-cluster.ts';
 import { clientOf, getJson, storedObjects } from './stored-objects.ts';
 
 const commit = '2d6f076';
 const cluster = new ReleasedCluster();
 /** Loopback only: the keys of this cluster are in the repository. */
-const up = ['up', '--bind-address', '127.0.0.1'];
+const up = ['up', '--bind-address', '127.0.0.1', ...longTimers];
 let released = {};
 
 afterAll(() => {
@@ -80,9 +84,11 @@ describe(`the folder of a cluster that ${commit} runs`, () => {
       processes.push(await cluster.startAsReleased(name));
     // Every daemon works with the release's flags.
     await eventually('the daemons', async () => {
-      const { daemons } = JSON.parse(await cluster.wherry('status', '-o', 'json'));
+      const daemons = await daemonStatuses(observeDaemons(clusterLayout(cluster.home, 'default')));
       expect(daemons.filter(({ healthy }) => !healthy)).toEqual([]);
     });
+    const { daemons } = JSON.parse(await cluster.wherry('status', '-o', 'json'));
+    expect(daemons.map(({ pid }) => pid).sort()).toEqual(processes.map(({ pid }) => pid).sort());
     const [authority, config] = [cluster.read('pki/ca.crt'), JSON.parse(cluster.read('cluster.json'))];
     expect(config).not.toHaveProperty('formatVersion');
 

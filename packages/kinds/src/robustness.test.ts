@@ -11,6 +11,7 @@ import {
   resourceTable,
   type SchemaNode,
 } from '@wherry/api';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { strategyFor } from './built-in.ts';
 import { converterBetween } from './conversion/convert.ts';
@@ -107,7 +108,7 @@ describe.each(
   if (node === undefined) throw new Error(`No facts about ${resource.kind}`);
 
   it('neither throws nor mutates its arguments on any well-typed object', () => {
-    const random = randomFrom(resource.resource.length * 7919);
+    const random = randomFrom(resource.resource.length * 7919 * fc.readConfigureGlobal().seed);
     let previous: ApiObject | undefined;
     for (let count = 0; count < objectsPerKind; count++) {
       const object = receivedOf(resource, node, random);

@@ -1,5 +1,6 @@
 import type { Limits } from '@wherry/lab';
 import { describe, expect, it } from 'vitest';
+import { testSeed } from '../../harness/seed.ts';
 import { checkStore } from '../../linearizability/check-store.ts';
 import { clientHistory } from './checkers/client-history.ts';
 import { requestWeights } from './profile.ts';
@@ -14,7 +15,7 @@ const requests = { ...requestWeights, grant: 0, keepAlive: 0, revoke: 0 };
 describe('the history that clients observed', () => {
   it(`is linearizable in ${RUNS} runs`, async () => {
     let orders = 0;
-    for (let seed = 1; seed <= RUNS; seed++) {
+    for (let seed = testSeed(); seed < testSeed() + RUNS; seed++) {
       const simulation = new StoreSimulation(seed, { profile: { requests, seconds: 8, valueBytes: 0 } });
       await simulation.run();
       const events = [...simulation.history.all()].map(({ key, value, revision }) => {

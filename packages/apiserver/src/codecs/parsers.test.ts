@@ -1,3 +1,3 @@
 import { fuzzParsers } from '../testing/parser-fuzzing.ts';
 
-fuzzParsers(1, 1_000);
+fuzzParsers(1_000);

@@ -104,14 +104,15 @@ const expression = fc.letrec<{ part: string }>((tie) => ({
 })).part;
 const environment = kubernetesEnvironment({ x: DYN });
 
-/** Declares a test for each parser. Equal seeds give equal inputs. */
-export function fuzzParsers(seed: number, numRuns: number): void {
+/** Declares a test for each parser. */
+export function fuzzParsers(numRuns: number): void {
   const fuzz = <T>(what: string, input: fc.Arbitrary<T>, check: (given: T) => unknown): void =>
-    it(`${what}, seed ${seed}`, () =>
+    it(what, () =>
       fc.assert(
         fc.property(input, (given) => void check(given)),
-        { seed, numRuns },
-      ));
+        { numRuns },
+      ),
+    );
 
   fuzz('selectors', textOf('a b/c constructor __proto__ = == != ! > < ( ) , in notin 1 \\'), (text) => {
     for (const { operator } of unlessRefused(SelectorError, () => parseLabelSelector(text))?.requirements ?? []) {

@@ -127,7 +127,7 @@ describe('readYaml', () => {
         expect(error.cause).not.toBeInstanceOf(TypeError);
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 2_000 });
+    fc.assert(property, { numRuns: 2_000 });
   });
 
   it('rewrites no value of a block scalar', () => {
@@ -135,7 +135,7 @@ describe('readYaml', () => {
       const document = `- k: |2\n    ${text.replaceAll('\n', '\n    ')}\n`;
       expect(toYaml12(document)).toBe(document);
     });
-    fc.assert(property, { seed: 1, numRuns: 500 });
+    fc.assert(property, { numRuns: 500 });
   });
 });
 

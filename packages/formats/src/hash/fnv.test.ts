@@ -15,5 +15,5 @@ test('fnv1a64 equals the definition in 64-bit arithmetic', () => {
   const property = fc.property(fc.string({ unit: 'binary' }), (text) => {
     expect(BigInt(`0x${fnv1a64(text)}`)).toBe(text.split('').reduce(step, 0xcbf29ce484222325n));
   });
-  fc.assert(property, { seed: 1 });
+  fc.assert(property);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { testSeed } from '../../../harness/seed.ts';
 import { replayCommand, runSeed } from '../run-seed.ts';
 
 /** The long run: 2,000 seeds, more than ten simulated hours. A file each, so that all cores are used. */
@@ -8,7 +9,7 @@ const SEEDS_PER_TEST = 25;
 
 /** @param part 0 … 3 */
 export function describePart(part: number): void {
-  describeSeeds((part * SEEDS) / PARTS + 1, SEEDS / PARTS);
+  describeSeeds(testSeed() + (part * SEEDS) / PARTS, SEEDS / PARTS);
 }
 
 export function describeSeeds(first: number, count: number): void {

@@ -1,3 +1,4 @@
+import { testSeed } from '../../../harness/seed.ts';
 import { describeSeeds } from './batches.ts';
 
-describeSeeds(1, 50);
+describeSeeds(testSeed(), 50);

@@ -1,0 +1,5 @@
+// vitest runs this before each test file.
+import fc from 'fast-check';
+import { testSeed } from './seed.ts';
+
+fc.configureGlobal({ seed: testSeed() });
