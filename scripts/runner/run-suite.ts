@@ -18,6 +18,8 @@ const LIMIT_SECONDS = 2_400;
 /** How long a suite has to exit before it is killed. */
 const GRACE_MS = 30_000;
 const FOLLOW_MS = 250;
+/** Of a failed suite's daemons. On CI only the output is kept. */
+const WARNINGS_SHOWN_MAX = 40;
 
 export interface RunSettings {
   /** Whether it runs alone, and so its output is shown as it comes. Else that is shown when it has ended. */
@@ -59,7 +61,7 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
       : countsOfProgram(problem, printed);
   const failures = [...counts.failures, ...daemonLogFailures(logged)].map(({ text, atMs = endMs }) => ({ text, atMs }));
   if (failures.length === 0) rmSync(files.daemons, { recursive: true, force: true });
-  else if (logged !== '') process.stdout.write(`=== ${name}: the daemons' warnings and errors\n${logged}`);
+  else for (const line of logged.match(/.+\n/g)?.slice(-WARNINGS_SHOWN_MAX) ?? []) process.stdout.write(line);
   process.stdout.write(`=== ${name}: ${failures.length === 0 ? 'ok' : 'FAILED'} in ${duration(seconds)}\n\n`);
   const reasons = new Set(read(files.leftOut).match(/.+/g));
   const logs = [files.log, files.daemons].filter(existsSync).map((path) => relative(repository, path));

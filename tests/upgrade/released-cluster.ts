@@ -5,6 +5,7 @@ import { closeSync, globSync, mkdirSync, openSync, readFileSync, rmSync, writeFi
 import { join } from 'node:path';
 import { identify } from '../../packages/cli/src/host/process-identity.ts';
 import { isFree } from '../../packages/cli/src/specs/ports.ts';
+import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
@@ -30,10 +31,10 @@ export class ReleasedCluster {
   };
 
   /** @returns the objects that the release's API server listed last */
-  async unpack(commit: string) {
+  async unpack(fixture: string) {
     await this.remove();
     mkdirSync(this.home, { mode: 0o700 });
-    const archive = join(import.meta.dirname, 'release', `${commit}.tar.gz`);
+    const archive = join(import.meta.dirname, 'release', `${fixture}.tar.gz`);
     await succeed('tar', ['-xzf', archive, '--no-same-owner', '-C', this.home]);
     await this.#relocate();
     const records = globSync('run/*.json', { cwd: this.folder }).map((file) => JSON.parse(this.read(file)));
@@ -72,6 +73,7 @@ export class ReleasedCluster {
 
   /** Also what a killed run left. */
   async remove(): Promise<void> {
+    if (this.#records.size > 0) reportDaemonLogs('released', logsIn(join(this.folder, 'logs')));
     await this.wherry('down', '--delete');
     rmSync(this.home, { recursive: true, force: true });
   }

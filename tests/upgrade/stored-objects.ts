@@ -1,10 +1,4 @@
-import { readFileSync } from 'node:fs';
-import { type ApiClient, createClient, loadKubeconfig, readBody } from '@wherry/client';
-
-export function clientOf(kubeconfig: string): ApiClient {
-  const read = (path: string) => readFileSync(path, 'utf8');
-  return createClient(loadKubeconfig(read(kubeconfig), read).connection);
-}
+import { type ApiClient, readBody } from '@wherry/client';
 
 export async function getJson(client: ApiClient, path: string) {
   return JSON.parse((await readBody(await client.raw({ method: 'GET', path }))).toString('utf8'));

@@ -1,14 +1,15 @@
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { daemonStatuses } from '../../packages/cli/src/daemons/health.ts';
 import { observeDaemons } from '../../packages/cli/src/daemons/records.ts';
 import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
 import { FORMAT_VERSION } from '../../packages/cli/src/state/format-version.ts';
 import { clusterLayout } from '../../packages/cli/src/state/layout.ts';
-import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
+import { clientOf } from '../harness/acknowledged-writer.ts';
 import { eventually } from '../harness/eventually.ts';
 import { longTimers } from '../harness/long-timers.ts';
 import { ReleasedCluster } from './released-cluster.ts';
-import { clientOf, getJson, storedObjects } from './stored-objects.ts';
+import { getJson, storedObjects } from './stored-objects.ts';
 
 const commit = '2d6f076';
 const cluster = new ReleasedCluster();
@@ -16,10 +17,7 @@ const cluster = new ReleasedCluster();
 const up = ['up', '--bind-address', '127.0.0.1', ...longTimers];
 let released = {};
 
-afterAll(() => {
-  reportDaemonLogs('released', logsIn(`${cluster.folder}/logs`));
-  return cluster.remove();
-});
+afterAll(() => cluster.remove());
 
 async function withClient(work) {
   const client = clientOf(cluster.kubeconfig);
@@ -40,6 +38,10 @@ async function startServers() {
 /** The API server writes its own address and port into these when it starts. */
 const ofApiServer = /^(services|endpoints|endpointslices\.discovery\.k8s\.io)\/default\/kubernetes$/;
 
+/** The API server writes into it whether the metrics-server answers, and `up` that server's port, which is moved here. */
+const metricsApi = 'apiservices.apiregistration.k8s.io//v1beta1.metrics.k8s.io';
+const withoutPort = ({ metadata, spec }) => [metadata.uid, { ...spec, service: { ...spec.service, port: undefined } }];
+
 /** Checks that each object that the release stored exists, and that `view` of it is unchanged. */
 async function expectReleasedObjects(view = (object, _key) => object, expected = Object.entries(released)) {
   const found = await withClient(storedObjects);
@@ -47,6 +49,7 @@ async function expectReleasedObjects(view = (object, _key) => object, expected =
   expect(expected.map(([key]) => key).filter((key) => !(key in found))).toEqual([]);
   for (const [key, object] of expected) {
     if (ofApiServer.test(key)) expect(found[key].metadata.uid, key).toBe(object.metadata.uid);
+    else if (key === metricsApi) expect(withoutPort(found[key])).toEqual(withoutPort(object));
     else expect.soft(view(found[key], key), key).toEqual(view(object, key));
   }
 }
@@ -136,14 +139,25 @@ describe(`the folder of a cluster that ${commit} runs`, () => {
   });
 });
 
-describe(`what ${commit} left when it was killed`, () => {
+describe.each([
+  { fixture: commit, formatVersion: undefined, isEncrypted: false },
+  { fixture: '52e32b72', formatVersion: 1, isEncrypted: false },
+  { fixture: '52e32b72-encrypted', formatVersion: 2, isEncrypted: true },
+])('what $fixture left when it was killed', ({ fixture, formatVersion, isEncrypted }) => {
+  const storedVersion = () => JSON.parse(cluster.read('cluster.json')).formatVersion;
   beforeAll(async () => {
-    released = await cluster.unpack(commit);
+    released = await cluster.unpack(fixture);
+  });
+
+  it('has the format that it stands for', () => {
+    expect(storedVersion()).toBe(formatVersion);
+    expect(readFileSync(cluster.backup).includes('k8s:enc:secretbox:v1:')).toBe(isEncrypted);
   });
 
   it('is resumed by "up"', async () => {
     await cluster.wherry(...up);
     await expectReleasedObjectsAfterUp();
+    expect(storedVersion()).toBe(formatVersion ?? FORMAT_VERSION);
   });
 
   it('is restored from its backup, with every object as it was', async () => {

@@ -1,13 +1,16 @@
-// Makes <commit>.tar.gz with the code of that commit. It needs root, and is run once for a release:
-//   unshare --net --uts node scripts/node24.mjs tests/upgrade/release/make.ts <checkout of the commit> [commit]
+// Makes <name>.tar.gz with the code of a release. It needs root, and is run once for each format that the release writes:
+//   unshare --net --uts node scripts/node24.mjs tests/upgrade/release/make.ts <checkout of the release> <name> [flags of up]
 // The namespaces keep this machine's name and addresses out of the fixture.
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { join, resolve } from 'node:path';
+import { clientOf } from '../../harness/acknowledged-writer.ts';
 import { succeed } from '../../harness/run.ts';
-import { clientOf, storedObjects } from '../stored-objects.ts';
+import { storedObjects } from '../stored-objects.ts';
 
-const [checkout, commit] = [resolve(process.argv[2] ?? ''), process.argv[3] ?? '2d6f076'];
+const [path, fixture, ...upFlags] = process.argv.slice(2);
+if (fixture === undefined) throw new Error('Give the checkout of the release, and a name for the fixture');
+const checkout = resolve(path);
 const home = '/tmp/wherry-release';
 const folder = join(home, 'default');
 if (Object.keys(networkInterfaces()).length > 0) throw new Error('Run this under "unshare --net --uts"');
@@ -24,7 +27,7 @@ const widget = (name: string, spec: object, metadata = {}) =>
 
 /** Authorities that are valid from 2020 for a century; the test renews the other certificates. */
 async function makeAuthorities() {
-  const { authorities } = await import(join(checkout, 'packages/pki/src/wish.ts'));
+  const { authorities } = await import(join(checkout, 'packages/pki/src/certificate-specs.ts'));
   const { issue } = await import(join(checkout, 'packages/pki/src/issue.ts'));
   const { writePair } = await import(join(checkout, 'packages/pki/src/files.ts'));
   for (const spec of authorities) {
@@ -50,7 +53,7 @@ async function fill() {
 mkdirSync(folder, { recursive: true, mode: 0o700 });
 try {
   await makeAuthorities();
-  const flags = '--etcd-arg snapshot-count=300 --kube-apiserver-arg bind-address=127.0.0.1';
+  const flags = ['--etcd-arg snapshot-count=300 --kube-apiserver-arg bind-address=127.0.0.1', ...upFlags].join(' ');
   await wherry(`up --nodes 1 --runtime hollow --hollow-nodes 2 ${flags}`);
   await fill();
   // Nothing may write between the listing and the backup.
@@ -65,7 +68,7 @@ try {
   await wherry(`store snapshot save ${join(home, 'backup.db')}`);
   // Killed, so that the folder has a WAL to replay, and the records of its daemons.
   await wherry('daemon kill store');
-  const archive = join(import.meta.dirname, `${commit}.tar.gz`);
+  const archive = join(import.meta.dirname, `${fixture}.tar.gz`);
   await succeed('tar', ['-czf', archive, '-C', home, '--exclude=default/logs', 'default', 'backup.db', 'objects.json']);
 } finally {
   await wherry('down --delete');
