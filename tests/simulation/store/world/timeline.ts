@@ -8,6 +8,8 @@ interface Pending {
 
 /** Event loop iterations scheduled at once. Between two of them Node.js runs only the pending microtasks. */
 const TURNS = 32;
+/** A shorter delay could be lost in rounding, and code that waits for the rest of a period would then do so forever. */
+const DELAY_MS_MIN = 1e-6;
 
 /**
  * Simulated time. Events run in order of time, then of creation, and all their microtasks finish before the next event.
@@ -21,7 +23,7 @@ export class Timeline {
 
   /** Calls back after `ms`; within the same moment in the order of these calls. */
   after(ms: number, fn: () => void): Timer {
-    const pending: Pending = { atMs: this.nowMs + Math.max(0, ms), order: this.#order++, fn };
+    const pending: Pending = { atMs: this.nowMs + (ms > 0 ? Math.max(DELAY_MS_MIN, ms) : 0), order: this.#order++, fn };
     this.#push(pending);
     return {
       cancel: () => {
