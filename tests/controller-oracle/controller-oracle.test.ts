@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { longTimersOf } from '../harness/long-timers.ts';
+import { testSeed } from '../harness/seed.ts';
 import { officialPrograms, runScenarios } from './run.ts';
 import { scenarios } from './scenarios/index.ts';
 
@@ -21,7 +23,8 @@ test.skipIf(programs === undefined)('the official controllers and scheduler sett
   const reports: Record<string, string> = {};
   await runScenarios({
     programs: programs ?? '',
-    seed: 1,
+    seed: testSeed(),
+    managerFlags: longTimersOf['controller-manager'],
     scenarios: Object.entries(scenarios).filter(([name]) => share.includes(name)),
     patience: { agreedMs: 0, differingMs: Number.POSITIVE_INFINITY, events: false },
     onReport: (name, report) => {

@@ -29,6 +29,8 @@ export interface Run {
   readonly scenarios: readonly (readonly [name: string, Scenario])[];
   readonly seed: number;
   readonly patience: Patience;
+  /** Further flags of both controller-managers. */
+  readonly managerFlags?: readonly string[];
   /** Called with the report of each scenario that has ended: empty when the sides agreed. */
   readonly onReport: (name: string, report: string) => void;
 }
@@ -36,7 +38,11 @@ export interface Run {
 /** Starts both clusters, plays the scenarios and stops the clusters. Logs and snapshots stay in `.cache`. */
 export async function runScenarios(run: Run): Promise<void> {
   mkdirSync(folder, { recursive: true });
-  const starts = [Side.start(join(folder, 'official'), run.programs), Side.start(join(folder, 'wherry'))] as const;
+  const { managerFlags: flags = [] } = run;
+  const starts = [
+    Side.start(join(folder, 'official'), flags, run.programs),
+    Side.start(join(folder, 'wherry'), flags),
+  ] as const;
   const started = (await Promise.allSettled(starts)).flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
   const stops = started.map(startKubelet);
   try {

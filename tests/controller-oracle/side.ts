@@ -46,8 +46,12 @@ export class Side {
   readonly #closing = new AbortController();
   #failure: Error | undefined;
 
-  /** @param logs path prefix of the daemons' logs @param official folder of the official programs; Wherry's without */
-  static async start(logs: string, official?: string): Promise<Side> {
+  /**
+   * @param logs path prefix of the daemons' logs
+   * @param moreFlags of the controller-manager
+   * @param official folder of the official programs; Wherry's without
+   */
+  static async start(logs: string, moreFlags: readonly string[], official?: string): Promise<Side> {
     const plane = await ControlPlane.start([]);
     const side = new Side(plane);
     const common = [`--kubeconfig=${plane.kubeconfig}`, '--leader-elect=false', '--secure-port=0'];
@@ -62,6 +66,7 @@ export class Side {
       '--horizontal-pod-autoscaler-sync-period=3s',
       '--horizontal-pod-autoscaler-downscale-stabilization=5s',
       '--controllers=*,bootstrapsigner,tokencleaner',
+      ...moreFlags,
     ];
     if (official !== undefined) managerFlags.push('--pvclaimbinder-sync-period=3s');
     for (const [daemon, flags] of Object.entries({ 'controller-manager': managerFlags, scheduler: [] })) {

@@ -83,7 +83,7 @@ export class ControlPlane extends KubectlUser {
       'the API server is ready',
       async () => {
         if (this.#running[0]?.exitCode !== null) throw new Error(`it ended:\n${this.#logs['apiserver']?.slice(-8000)}`);
-        await this.kubectlOk(['get', '--raw', '/readyz']);
+        await this.expectServed('/readyz');
       },
       { timeoutMs: 240_000 },
     );

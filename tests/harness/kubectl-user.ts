@@ -34,6 +34,11 @@ export abstract class KubectlUser {
     }
   }
 
+  /** @throws unless a GET of this path succeeds */
+  async expectServed(path: string): Promise<void> {
+    await this.withClient((client) => client.raw({ method: 'GET', path, whole: true }));
+  }
+
   async get<T>(args: readonly string[]): Promise<T> {
     return JSON.parse(await this.kubectlOk(['get', ...args, '-o', 'json'])) as T;
   }

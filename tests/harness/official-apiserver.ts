@@ -44,7 +44,7 @@ export class OfficialApiServer extends KubectlUser {
     const server = new OfficialApiServer(program, folder, port, flags);
     await eventually('the official API server is ready', async () => {
       if (server.#child.exitCode !== null) throw new Error(`it ended:\n${server.#output}`);
-      await server.kubectlOk(['get', '--raw', '/readyz']);
+      await server.expectServed('/readyz');
     });
     return server;
   }

@@ -31,8 +31,6 @@ const urls = {};
 const nameOf = ({ metadata }) => metadata.name;
 const containerOf = ({ status }) => status.containerStatuses[0];
 const pods = () => echoPods(cluster, namespace);
-/** @throws unless the response is a success */
-const get = (path) => cluster.withClient((client) => client.raw({ method: 'GET', path, whole: true }));
 const kubectl = (...args) => cluster.kubectlOk(args);
 
 /** Waits until this many pods are ready, and each of them answers on each of these nodes. @returns the pods */
@@ -126,12 +124,13 @@ async function servesAnotherPod() {
 /** What shows that a daemon works again, beyond its health check. The servers come last, so that the others reconnect. */
 const checks = {
   dns: resolvesInPod,
-  'metrics-server': () => eventually('the metrics API answers', () => get('/apis/metrics.k8s.io/v1beta1/nodes')),
+  'metrics-server': () =>
+    eventually('the metrics API answers', () => cluster.expectServed('/apis/metrics.k8s.io/v1beta1/nodes')),
   ingress: undefined,
   'local-path': undefined,
   kubelet: async () => {
     for (const pod of await pods())
-      await eventually('its log', () => get(`/api/v1/namespaces/default/pods/${nameOf(pod)}/log`));
+      await eventually('its log', () => cluster.expectServed(`/api/v1/namespaces/default/pods/${nameOf(pod)}/log`));
   },
   proxy: servesAnotherPod,
   scheduler: servesAnotherPod,
