@@ -1,10 +1,8 @@
 import { spawn } from 'node:child_process';
-import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { closeSync, globSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { identify } from '../../packages/cli/src/host/process-identity.ts';
-import { isFree } from '../../packages/cli/src/specs/ports.ts';
 import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
@@ -12,9 +10,11 @@ import { testFolder } from '../harness/test-folder.ts';
 
 /** WHERRY_HOME of release/make.ts. */
 const recordedHome = '/tmp/wherry-release';
+/** Of about twenty in a row. They are below the range where `up` looks for ports, so no other cluster takes one meanwhile. */
+const FIRST_PORT = 18_600;
 const launcher = join(repository, 'wherry');
 
-/** The cluster folder and the backup that a release wrote, moved to this machine: its path, free ports, fresh certificates. */
+/** The cluster folder and the backup that a release wrote, moved to this machine: its path, other ports, fresh certificates. */
 export class ReleasedCluster {
   readonly home = testFolder('upgrade');
   readonly folder = join(this.home, 'default');
@@ -36,7 +36,7 @@ export class ReleasedCluster {
     mkdirSync(this.home, { mode: 0o700 });
     const archive = join(import.meta.dirname, 'release', `${fixture}.tar.gz`);
     await succeed('tar', ['-xzf', archive, '--no-same-owner', '-C', this.home]);
-    await this.#relocate();
+    this.#relocate();
     const records = globSync('run/*.json', { cwd: this.folder }).map((file) => JSON.parse(this.read(file)));
     this.#records = new Map(records.map((record) => [record.spec.name, record]));
     // They lasted a year. The authorities that signed them stay.
@@ -78,26 +78,15 @@ export class ReleasedCluster {
     rmSync(this.home, { recursive: true, force: true });
   }
 
-  async #relocate(): Promise<void> {
+  #relocate(): void {
     const { ingress: _, ...used } = JSON.parse(this.read('cluster.json')).ports;
     // Hollow nodes use the next port too.
     const recorded = [...JSON.stringify(used).match(/\d+/g).map(Number), used.hollowNodes + 1, used.hollowProcess + 1];
     const ports = recorded.sort((a, b) => a - b);
-    const first = await freePorts(ports.length);
     const anyPort = new RegExp(`(?<=[:= ])(${ports.join('|')})\\b`, 'g');
     for (const file of globSync(['cluster.json', 'kubeconfig', 'kubeconfigs/*', 'run/*'], { cwd: this.folder })) {
-      const moved = this.read(file).replace(anyPort, (port) => String(first + ports.indexOf(Number(port))));
+      const moved = this.read(file).replace(anyPort, (port) => String(FIRST_PORT + ports.indexOf(Number(port))));
       writeFileSync(join(this.folder, file), moved.replaceAll(recordedHome, this.home));
     }
   }
-}
-
-/** @returns the first of `count` free ports in a row, in the range where `up` looks for them */
-async function freePorts(count: number): Promise<number> {
-  for (let attempt = 0; attempt < 100; attempt++) {
-    const first = randomInt(20_000, 29_000);
-    const free = await Promise.all(Array.from({ length: count }, (_, index) => isFree(first + index)));
-    if (free.every(Boolean)) return first;
-  }
-  throw new Error(`Cannot find ${count} free ports in a row`);
 }
