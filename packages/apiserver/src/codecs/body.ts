@@ -3,7 +3,9 @@
 import {
   badRequest,
   groupVersion,
+  isNestedTooDeeply,
   jsonKind,
+  NESTING_MAX,
   parseGroupVersion,
   type StatusError,
   strictJsonProblems,
@@ -11,7 +13,6 @@ import {
 } from '@wherry/api';
 import { readYaml, yamlProblem } from '@wherry/client';
 import { isObject, type Json, jsonSyntaxProblem, parseJson } from '@wherry/formats';
-import { isNestedTooDeeply, NESTING_MAX } from '../patch/nesting.ts';
 import { mediaTypes } from './negotiate.ts';
 import { decodeProtobuf } from './protobuf/decode.ts';
 import { ProtobufError } from './protobuf/errors.ts';

@@ -1,9 +1,13 @@
 // On any input, a parser must return or throw its own error type. Inputs are sequences of its tokens, which reach
 // deeper than random characters do.
 import {
+  applyJsonPatch,
+  applyStrategicMerge,
   canonicalQuantity,
   JsonPathSyntaxError,
   PATTERN_SIZE_MAX,
+  PatchError,
+  type PatchMeta,
   parseFieldSelector,
   parseJsonPath,
   parseLabelSelector,
@@ -19,9 +23,6 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { ProtobufError } from '../codecs/protobuf/errors.ts';
-import { applyJsonPatch } from '../patch/json-patch.ts';
-import { PatchError } from '../patch/patch-error.ts';
-import { applyStrategicMerge, type PatchMeta } from '../patch/strategic-merge.ts';
 
 /** @param tokens separated by spaces; a space is a token too */
 const textOf = (tokens: string): fc.Arbitrary<string> =>

@@ -1,8 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go.
-import { type ApiObject, internalError, jsonKind } from '@wherry/api';
+import { type ApiObject, applyJsonPatch, internalError, jsonKind, PatchError } from '@wherry/api';
 import { isList, type Json, jsonEqual, jsonSyntaxProblem, parseJson } from '@wherry/formats';
-import { applyJsonPatch } from '../../patch/json-patch.ts';
-import { PatchError } from '../../patch/patch-error.ts';
 import type { Round } from '../chain.ts';
 import { decodeMutated } from '../matching/decode-mutated.ts';
 import type { Reinvocation } from '../matching/reinvocation.ts';

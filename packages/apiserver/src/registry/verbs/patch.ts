@@ -1,15 +1,20 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/patch.go.
 import {
   type ApiObject,
+  applyJsonPatch,
+  applyStrategicMerge,
   badRequest,
   type FieldValidation,
   facts,
   invalid,
   invalidValue,
   jsonKind,
+  PatchError,
+  patchMeta,
   requestEntityTooLarge,
   type StatusError,
   strictJsonProblems,
+  unknownOperationFields,
   unsupportedMediaType,
 } from '@wherry/api';
 import {
@@ -23,9 +28,6 @@ import {
 } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import { BODY_BYTES_MAX, checkNesting, mediaType } from '../../codecs/body.ts';
-import { applyJsonPatch, unknownOperationFields } from '../../patch/json-patch.ts';
-import { PatchError } from '../../patch/patch-error.ts';
-import { applyStrategicMerge } from '../../patch/strategic-merge.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { unknownBodyType, unprocessable } from '../../request/router-errors.ts';
 import { type DecodedBody, decodeValue, type ExpectedKind, expectedOf } from '../../resources/decode.ts';
@@ -38,7 +40,6 @@ import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
 import { entryResponse } from '../responses/object-response.ts';
 import { apply, applyType, isApply } from './apply.ts';
-import { patchMeta } from './patch-meta.ts';
 import { type DesiredObject, writeUpdate } from './update.ts';
 
 type PatchType = 'json' | 'merge' | 'strategic';

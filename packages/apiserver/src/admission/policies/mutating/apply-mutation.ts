@@ -1,5 +1,6 @@
 // Evaluates one mutation of a policy and applies the result to the object.
 import type { ApiObject } from '@wherry/api';
+import { applyJsonPatch, FailedTest, PatchError } from '@wherry/api';
 import { Misnamed, NotJson, OutOfBudget, run, toJson, type Value, type Variables } from '@wherry/cel';
 import { type Json, jsonEqual, parseJson } from '@wherry/formats';
 import { type Authorizer, settled } from '../../../auth/authorizer.ts';
@@ -8,8 +9,6 @@ import { mergeObjects } from '../../../managedfields/merge.ts';
 import { shapeOfKind } from '../../../managedfields/shape.ts';
 import { problemsOf } from '../../../managedfields/validate.ts';
 import type { Fields } from '../../../managedfields/values.ts';
-import { applyJsonPatch, FailedTest } from '../../../patch/json-patch.ts';
-import { PatchError } from '../../../patch/patch-error.ts';
 import type { TargetVersion } from '../../matching/admission-request.ts';
 import { decodeMutated, expectedKindOf } from '../../matching/decode-mutated.ts';
 import type { Subject } from '../../matching/versioned-object.ts';

@@ -1,5 +1,5 @@
-import type { Field, ObjectNode, SchemaNode } from '@wherry/api';
-import type { MergeField, PatchMeta } from '../../patch/strategic-merge.ts';
+import type { Field, ObjectNode, SchemaNode } from '../schema/nodes.ts';
+import type { MergeField, PatchMeta } from './strategic-merge.ts';
 
 const cache = new WeakMap<ObjectNode, PatchMeta>();
 

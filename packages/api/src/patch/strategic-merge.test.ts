@@ -1,7 +1,7 @@
-import { facts } from '@wherry/api';
 import type { Json, JsonObject } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
-import { patchMeta } from '../registry/verbs/patch-meta.ts';
+import { facts } from '../schema/table.ts';
+import { patchMeta } from './patch-meta.ts';
 import { applyStrategicMerge } from './strategic-merge.ts';
 
 const node = facts.ofKind('', 'v1', 'Pod');
