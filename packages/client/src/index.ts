@@ -38,4 +38,5 @@ export { type ApiRequest, type ApiResponse, readBody, type Transport } from './t
 export { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
 export { readDocuments } from './yaml/documents.ts';
 export { decodeText, type Source } from './yaml/encoding.ts';
+export { toYaml } from './yaml/writer.ts';
 export { parseYaml, readYaml, YAML_STRICT_ERRORS, YamlError, yamlProblem } from './yaml/yaml.ts';

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { withoutManagedFields } from '@wherry/client';
+import { toYaml, withoutManagedFields } from '@wherry/client';
 import { goJson, goText } from '@wherry/formats';
 import { fillGoTemplate } from '../command-line/installed-programs.ts';
 import type { OutputFormat } from '../command-line/output-format.ts';
@@ -7,10 +7,9 @@ import type { DiscoveredResource } from '../session/discovery.ts';
 import { escapeControls } from '../terminal/escape.ts';
 import { alignColumns } from './columns.ts';
 import { fillTemplate, valuesAt } from './json-path.ts';
-import { toYaml } from './yaml.ts';
 
 export { type OutputFormat, parseOutput } from '../command-line/output-format.ts';
-export { toYaml } from './yaml.ts';
+export { toYaml };
 
 /** `pod/web`, `deployment.apps/web`. */
 export function displayName(resource: DiscoveredResource, name: string): string {

@@ -1,6 +1,6 @@
 import { renameSync, writeFileSync } from 'node:fs';
 import { CommandError } from '../../errors/command-error.ts';
-import { toYaml } from '../../printers/yaml.ts';
+import { toYaml } from '../../printers/printer.ts';
 import type { KubeconfigFile } from '../../session/kubeconfig.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

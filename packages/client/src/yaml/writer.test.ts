@@ -1,6 +1,6 @@
-import { readDocuments } from '@wherry/client';
 import { describe, expect, it } from 'vitest';
-import { toYaml } from './yaml.ts';
+import { readDocuments } from './documents.ts';
+import { toYaml } from './writer.ts';
 
 /** Texts and how kubectl 1.32 wrote them, tried on an annotation. */
 const scalars: readonly (readonly [string, string])[] = [
