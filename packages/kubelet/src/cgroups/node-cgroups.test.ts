@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { prepareNodeCgroups } from './node-cgroups.ts';
 
 const virtualNode = { cluster: 'lab', node: 'node-1' };
@@ -9,20 +9,22 @@ const virtualNode = { cluster: 'lab', node: 'node-1' };
 const machineShares = String(1024 * cpus().length);
 
 /** Plain files stand in for those of cgroup v1. */
-async function prepare(options) {
+async function prepare(options, unwritable) {
   const folder = mkdtempSync(join(tmpdir(), 'wherry-groups-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const mounts = ['cpu', 'memory'].map((name) => ({ controllers: [name], root: '/', path: join(folder, name) }));
   for (const { path } of mounts) mkdirSync(path);
+  if (unwritable !== undefined) mkdirSync(join(folder, unwritable), { recursive: true });
+  const logger = { warn: vi.fn() };
   const calls = [];
   const run = async (_, args) => String(calls.push(args.join(' ')));
   const node = { cpuShares: 512, cpuQuotaMicros: 0, memoryBytes: 0 };
-  await prepareNodeCgroups({ mounts, podPidsMax: 0, node, isSystemd: false, ancestors: [], run, ...options });
+  await prepareNodeCgroups({ mounts, podPidsMax: 0, node, isSystemd: false, ancestors: [], run, logger, ...options });
   const sharesOf = (cgroup) => {
     const file = join(folder, 'cpu', cgroup, 'cpu.shares');
     return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
   };
-  return { sharesOf, calls };
+  return { sharesOf, calls, logger };
 }
 
 it.runIf(process.platform === 'linux').each([
@@ -42,4 +44,10 @@ it.runIf(process.platform === 'linux')('tells systemd of those shares, which wou
 it.runIf(process.platform === 'linux')('makes only kubepods for a node that is the machine', async () => {
   const { sharesOf } = await prepare({ virtualNode: undefined });
   expect([sharesOf('kubepods'), sharesOf('wherry')]).toEqual(['512', undefined]);
+});
+
+it.runIf(process.platform === 'linux')('only warns if the shares of that parent cannot be written', async () => {
+  const { sharesOf, logger } = await prepare({ virtualNode }, 'cpu/wherry/cpu.shares');
+  expect(sharesOf('wherry/lab/node-1/kubepods')).toBe('512');
+  expect(logger.warn).toHaveBeenCalledOnce();
 });

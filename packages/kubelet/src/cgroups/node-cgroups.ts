@@ -1,4 +1,5 @@
 // Decides where a node's pod cgroups are, and creates them.
+import type { Logger } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import { machineCpuMillis } from '../host/machine-info.ts';
 import { pageBytes } from './cgroup-files.ts';
@@ -17,11 +18,12 @@ export interface NodeCgroupsOptions extends Pick<PodCgroupsOptions, 'mounts' | '
   /** Virtual nodes share a machine, so each gets its own subtree. Undefined for a node that is the machine. */
   readonly virtualNode: { readonly cluster: string; readonly node: string } | undefined;
   readonly run: RunCommand;
+  readonly logger: Logger;
 }
 
 /** @throws when the cgroups cannot be written */
 export async function prepareNodeCgroups(options: NodeCgroupsOptions): Promise<PodCgroups> {
-  const { mounts, podPidsMax, node, isSystemd, ancestors, virtualNode, run } = options;
+  const { mounts, podPidsMax, node, isSystemd, ancestors, virtualNode, run, logger } = options;
   const namesBelow = (own: readonly string[]) =>
     isSystemd ? sliceNames([...ancestors, ...own]) : folderNames(['', ...ancestors, ...own].join('/'));
   const names = namesBelow(
@@ -31,7 +33,10 @@ export async function prepareNodeCgroups(options: NodeCgroupsOptions): Promise<P
   const groups = new PodCgroups({ mounts, names, slices, podPidsMax, node, pageBytes: pageBytes() });
   await groups.prepare();
   // That parent competes with the machine's other processes, as upstream's kubepods does, and so gets the same weight.
-  if (virtualNode !== undefined)
-    await groups.limit(namesBelow([]).name(virtualNodesCgroup), { cpuShares: cpuShares(machineCpuMillis()) });
+  if (virtualNode !== undefined) {
+    await groups
+      .limit(namesBelow([]).name(virtualNodesCgroup), { cpuShares: cpuShares(machineCpuMillis()) })
+      .catch((err: unknown) => logger.warn({ err }, 'cannot set the CPU weight of all virtual nodes together'));
+  }
   return groups;
 }

@@ -38,6 +38,7 @@ export async function connectCri(options: CriOptions): Promise<CriRuntime> {
       ancestors: [],
       virtualNode: nodeContainer === undefined ? undefined : owner,
       run: runCommand,
+      logger,
     }).catch((error: unknown) => {
       const why = messageOf(error);
       logger.warn({ why }, 'pods get no cgroups of their own: pod limits apply to each container separately');

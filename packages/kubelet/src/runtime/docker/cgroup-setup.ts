@@ -37,7 +37,7 @@ export async function setUpPodCgroups(
     // The slice `/a.slice/a-b.slice` is `b` below `a`.
     const ancestors = (isSystemd ? basename(top, '.slice').split('-') : top.split('/')).filter((part) => part !== '');
     const virtualNode = anchor === undefined ? undefined : owner;
-    return await prepareNodeCgroups({ mounts, podPidsMax, node, isSystemd, ancestors, virtualNode, run });
+    return await prepareNodeCgroups({ mounts, podPidsMax, node, isSystemd, ancestors, virtualNode, run, logger });
   } catch (error) {
     const why = messageOf(error);
     logger.warn({ why }, 'pods get no cgroups of their own: pod limits apply to each container separately');
