@@ -46,6 +46,7 @@ export { createMetrics, type Metrics } from './ops/metrics.ts';
 export { type OpsServer, type OpsServerOptions, startOpsServer } from './ops/ops-server.ts';
 export { type Count, QuickCounter } from './ops/quick-counter.ts';
 export { type Observer, QuickHistogram } from './ops/quick-histogram.ts';
+export { shortSocketPath } from './ops/socket-path.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
 export { type OnFailure, Scope, ScopeClosed } from './scope/scope.ts';
 export { readAtMost } from './streams/read-at-most.ts';

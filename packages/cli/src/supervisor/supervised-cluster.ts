@@ -24,7 +24,7 @@ const STARTS_MAX = 5;
 const REMOVAL_MS_MAX = 60_000;
 const REMOVAL_RETRY_MS = 500;
 
-/** `sun_path` holds 104 bytes on macOS and 108 on Linux, including the terminating zero. */
+/** `sun_path` holds 104 bytes on macOS, including the terminating zero. On Linux `shortSocketPath` lifts the limit. */
 const SOCKET_PATH_BYTES_MAX = 103;
 
 /** Manages a cluster for the library by running the same commands that a user would. */
@@ -119,7 +119,8 @@ export class SupervisedCluster {
 
   async #up({ upArgs, cwd }: StartRequest): Promise<void> {
     // Injected faults use Unix sockets, so they are disabled if the home's path is too long for one.
-    const hasRoom = Buffer.byteLength(faultSocket(this.#layout, 'vertical-pod-autoscaler')) <= SOCKET_PATH_BYTES_MAX;
+    const longest = faultSocket(this.#layout, 'vertical-pod-autoscaler');
+    const hasRoom = this.#context.platform === 'linux' || Buffer.byteLength(longest) <= SOCKET_PATH_BYTES_MAX;
     const args = ['up', `--name=${this.#layout.name}`, ...(hasRoom ? ['--enable-fault-injection'] : []), ...upArgs];
     for (let starts = 1; ; starts++) {
       try {

@@ -1,5 +1,6 @@
 import type { AddressInfo, ListenOptions, Server, Socket } from 'node:net';
 import { formatHostPort, type HostPort, parseHostPort } from '@wherry/formats';
+import { shortSocketPath } from './socket-path.ts';
 
 /** @param where names the address in the error @throws Error when the address cannot be bound */
 export function listenOn(
@@ -8,8 +9,14 @@ export function listenOn(
   where = options.path ?? formatHostPort(options.host ?? '', options.port ?? 0),
 ): Promise<AddressInfo> {
   return new Promise((resolve, reject) => {
-    server.once('error', (cause) => reject(new Error(`Cannot listen on ${where}: ${cause.message}`, { cause })));
-    server.listen(options, () => resolve(server.address() as AddressInfo));
+    const short = options.path === undefined ? undefined : shortSocketPath(options.path);
+    // The server removes its socket by this path when it closes.
+    server.once('close', () => short?.[Symbol.dispose]());
+    server.once('error', (cause) => {
+      if (!server.listening) short?.[Symbol.dispose]();
+      reject(new Error(`Cannot listen on ${where}: ${cause.message}`, { cause }));
+    });
+    server.listen({ ...options, ...(short && { path: short.path }) }, () => resolve(server.address() as AddressInfo));
   });
 }
 

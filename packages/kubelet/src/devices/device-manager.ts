@@ -69,7 +69,7 @@ export class DeviceManager {
       const socketPath = join(this.#folder, 'kubelet.sock');
       scope.onClose(await serveRegistration(socketPath, (message) => this.#register(message)));
     } catch (error) {
-      // A socket path is limited to 107 bytes. A long root directory must not keep the node from running pods.
+      // Some file systems hold no sockets. That must not keep the node from running pods.
       logger.warn({ err: error, folder: this.#folder }, 'device plugins cannot register on this node');
     }
   }

@@ -1,6 +1,6 @@
 // A gRPC client for a plugin's Unix socket.
 import { type ChannelOptions, Client, connectivityState, credentials } from '@grpc/grpc-js';
-import type { Clock } from '@wherry/daemon';
+import { type Clock, shortSocketPath } from '@wherry/daemon';
 import type { MessageSet } from './message-set.ts';
 import { rpcErrorMessage } from './rpc-error.ts';
 
@@ -18,13 +18,16 @@ export function methodsOf(service: string): (name: string, request: string, resp
 
 export class PluginClient implements Disposable {
   readonly #client: Client;
+  readonly #socket: Disposable;
   readonly #messages: MessageSet;
   readonly #clock: Clock;
 
   constructor(socketPath: string, messages: MessageSet, clock: Clock, options?: ChannelOptions) {
     this.#messages = messages;
     this.#clock = clock;
-    this.#client = new Client(`unix://${socketPath}`, credentials.createInsecure(), options);
+    const socket = shortSocketPath(socketPath);
+    this.#socket = socket;
+    this.#client = new Client(`unix://${socket.path}`, credentials.createInsecure(), options);
   }
 
   /** Also starts to connect, if there is no connection. */
@@ -77,5 +80,6 @@ export class PluginClient implements Disposable {
 
   [Symbol.dispose](): void {
     this.#client.close();
+    this.#socket[Symbol.dispose]();
   }
 }

@@ -81,7 +81,7 @@ export class StaticPods {
     try {
       for await (const _ of watch(this.#options.path, { signal })) return;
     } catch {
-      // The path does not exist yet, or the wait was aborted.
+      // The path does not exist yet, inotify is used up, or the wait was aborted.
       await pause(this.#options.clock, missingCheckMs, signal);
     }
   }

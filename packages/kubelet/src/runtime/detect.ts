@@ -1,4 +1,5 @@
 import { connect } from 'node:net';
+import { shortSocketPath } from '@wherry/daemon';
 
 const answerMsMax = 10_000;
 
@@ -8,7 +9,8 @@ const answerMsMax = 10_000;
  */
 export async function speaksCri(endpoint: string): Promise<boolean> {
   if (!endpoint.startsWith('unix://') && !endpoint.startsWith('/')) return false;
-  const socket = connect({ path: endpoint.replace(/^unix:\/\//, ''), signal: AbortSignal.timeout(answerMsMax) });
+  using short = shortSocketPath(endpoint.replace(/^unix:\/\//, ''));
+  const socket = connect({ path: short.path, signal: AbortSignal.timeout(answerMsMax) });
   socket.write('GET /_ping HTTP/1.0\r\n\r\n');
   for await (const chunk of socket as AsyncIterable<Buffer>) return !chunk.toString('latin1').startsWith('HTTP/');
   throw new Error(`${endpoint} closed the connection without an answer`);

@@ -1,5 +1,5 @@
 import { request } from 'node:http';
-import type { Fault } from '@wherry/daemon';
+import { type Fault, shortSocketPath } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../../context/context.ts';
 
@@ -63,10 +63,11 @@ export async function withdrawFault(socket: string, id: string): Promise<void> {
   }
 }
 
-function send(socketPath: string, method: string, path: string, body?: unknown): Promise<FaultResponse> {
-  return new Promise((resolve, reject) => {
+async function send(socket: string, method: string, path: string, body?: unknown): Promise<FaultResponse> {
+  using short = shortSocketPath(socket);
+  return await new Promise((resolve, reject) => {
     const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
-    const sent = request({ socketPath, method, path, signal }, (response) => {
+    const sent = request({ socketPath: short.path, method, path, signal }, (response) => {
       let text = '';
       response.setEncoding('utf8').on('data', (chunk: string) => {
         text += chunk;

@@ -3,7 +3,7 @@
 import { globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { Agent } from 'node:http';
-import type { Clock, FaultInjector, Logger } from '@wherry/daemon';
+import { type Clock, type FaultInjector, type Logger, shortSocketPath } from '@wherry/daemon';
 import { sandboxImageReference } from '@wherry/images';
 import Docker from 'dockerode';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
@@ -28,7 +28,8 @@ export interface ConnectOptions {
 function engineAt({ endpoint, faults }: ConnectOptions): Docker {
   const url = new URL(endpoint);
   if (url.protocol === 'unix:') {
-    const path = url.pathname;
+    // Used for the life of the process. The URL's `pathname` would be percent-encoded.
+    const { path } = shortSocketPath(endpoint.replace(/^unix:(\/\/)?/, ''));
     const agent = faults && Object.assign(new Agent(), { createConnection: () => faults.connect({ path }) });
     return new Docker({ socketPath: path, ...(agent && { agent }) });
   }

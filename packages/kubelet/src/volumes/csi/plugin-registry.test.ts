@@ -1,10 +1,10 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
-import { Scope, silentLogger } from '@wherry/daemon';
+import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { until } from '../../testing/test-kubelet.ts';
 import { csiMessages } from './messages.ts';
 import { PluginRegistry } from './plugin-registry.ts';
@@ -123,4 +123,43 @@ it('registers a driver, notifies it, and notices its removal', async () => {
   await until('the driver is gone', () => registry.find('d') === undefined);
   await until('the API was told', () => published.at(-1) === '');
   expect(new Set(published)).toEqual(new Set(['', 'd']));
+});
+
+/** A DRA driver that sees the root directory under a short name, as in its container. */
+async function startDraDriver(root) {
+  await symlink(root, join(rootDirectory, 'own'));
+  const info = () => ({ type: 'DRAPlugin', name: 'dra', supportedVersions: ['v1.DRAPlugin'] });
+  const service = 'pluginregistration.Registration';
+  const server = await serve('own/plugins_registry/d.sock', `${service}/GetInfo`, ['Nothing', 'PluginInfo'], info);
+  await add(server, `${service}/NotifyRegistrationStatus`, ['RegistrationStatus', 'Nothing'], () => ({}));
+}
+
+async function startRegistry(folder, options) {
+  const root = join(rootDirectory, folder);
+  await mkdir(root);
+  const registerDra = vi.fn(async () => new DisposableStack());
+  const given = { rootDirectory: root, publish: async () => {}, registerDra, clock: stallFreeClock, scope };
+  await new PluginRegistry({ ...given, logger: silentLogger, ...options }).start();
+  return { root, registerDra };
+}
+
+it.runIf(process.platform === 'linux')('registers a driver whose socket has a path of over 107 bytes', async () => {
+  const { root, registerDra } = await startRegistry('a'.repeat(100));
+  await startDraDriver(root);
+  await until('the driver is registered', () => registerDra.mock.calls.length > 0);
+  expect(registerDra.mock.calls[0][1]).toBe(join(root, 'plugins_registry/d.sock'));
+});
+
+it('finds drivers by its periodic scan when no inotify instance is left', async () => {
+  const watch = () => {
+    throw Object.assign(new Error('too many open files'), { code: 'EMFILE' });
+  };
+  const logger = { ...silentLogger, warn: vi.fn() };
+  const timers = new VirtualClock();
+  // gRPC's deadlines are in real time.
+  const clock = { now: stallFreeClock.now, sleep: timers.sleep.bind(timers), setTimer: timers.setTimer.bind(timers) };
+  const { root, registerDra } = await startRegistry('b', { watch, logger, clock });
+  expect(logger.warn.mock.calls).toMatchObject([[{ err: { code: 'EMFILE' } }, expect.stringContaining('inotify')]]);
+  await startDraDriver(root);
+  await expect.poll(() => timers.advance(10_000).then(() => registerDra.mock.calls.length)).toBe(1);
 });

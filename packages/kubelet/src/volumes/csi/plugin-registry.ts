@@ -1,6 +1,6 @@
 // Discovers CSI and DRA drivers by their sockets in the registration directory.
 // Upstream: pkg/kubelet/pluginmanager/pluginwatcher/plugin_watcher.go.
-import { watch } from 'node:fs';
+import { type FSWatcher, watch } from 'node:fs';
 import { mkdir, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isNotFound } from '@wherry/api';
@@ -24,6 +24,8 @@ export interface PluginRegistryOptions {
   readonly publish: (drivers: readonly RegisteredDriver[]) => Promise<void>;
   /** Takes a plugin of the type DRAPlugin. @returns what deregisters it */
   readonly registerDra?: (name: string, socketPath: string, services: readonly string[]) => Promise<Disposable>;
+  /** @default that of node:fs */
+  readonly watch?: (folder: string, onChange: () => void) => FSWatcher;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
@@ -58,11 +60,15 @@ export class PluginRegistry {
   async start(): Promise<void> {
     const { scope, logger } = this.#options;
     await mkdir(this.#folder, { recursive: true, mode: 0o750 });
-    const watcher = watch(this.#folder, () => this.#hint.abort());
-    watcher.on('error', (error) =>
-      logger.warn({ err: error }, 'cannot watch the plugin directory, relying on periodic scans'),
-    );
-    scope.onClose(() => watcher.close());
+    const warn = (error: unknown): void =>
+      logger.warn({ err: error }, 'cannot watch the plugin directory with inotify, relying on periodic scans');
+    try {
+      const watcher = (this.#options.watch ?? watch)(this.#folder, () => this.#hint.abort()).on('error', warn);
+      scope.onClose(() => watcher.close());
+    } catch (error) {
+      // EMFILE or ENOSPC: the user's inotify instances or watches are used up.
+      warn(error);
+    }
     scope.run('plugins', (signal) => this.#follow(signal));
   }
 
