@@ -94,7 +94,7 @@ export class PersistentVolumes {
     const { run, rootDirectory } = this.#options;
     const { uid } = pod.metadata;
     const place = volume.spec?.local?.path ?? volume.spec?.hostPath?.path;
-    if (place !== undefined) await assertResponsive(run, place);
+    if (place !== undefined) await assertResponsive(run, [place]);
     const target = podPaths(rootDirectory, uid).volume('local-volume', volume.metadata.name);
     const found = await localVolume(volume, readOnly, {
       device: (device) => this.#mutex.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),

@@ -141,7 +141,7 @@ export class DiskVolumes implements PodVolumes {
     if (volume.hostPath !== undefined) {
       // Maps /var/lib/kubelet, which plugin manifests assume, to this node's root directory.
       const path = realPath(volume.hostPath.path, rootDirectory);
-      await assertResponsive(run, path);
+      await assertResponsive(run, [path]);
       return files(await hostPath({ ...volume.hostPath, path }));
     }
     if (volume.emptyDir !== undefined) {

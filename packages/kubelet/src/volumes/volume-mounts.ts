@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import type { Container, Pod, VolumeMount } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
-import { mountAt } from '../host/plan/mount-table.ts';
+import { type MountEntry, mountAt } from '../host/plan/mount-table.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import { expand } from '../podspec/expand.ts';
 import type { Device, Mount } from '../runtime/runtime.ts';
@@ -26,12 +26,24 @@ export interface MountInputs {
   readonly lookUp: (name: string) => string | undefined;
 }
 
-/** Sequential, because subPath directories are created on the way and may be nested. */
+interface Prepared extends MountInputs {
+  /** Read once for all mounts of the container. */
+  readonly table: Promise<readonly MountEntry[]>;
+}
+
 export async function volumeMounts(inputs: MountInputs): Promise<readonly Mount[]> {
+  const wanted = inputs.container.volumeMounts ?? [];
+  if (wanted.length === 0) return [];
+  const used = wanted.map(({ name }) => volumeNamed(inputs.volumes, name, inputs.container));
+  const foreignPaths = new Set(used.flatMap(({ hasPayload, path }) => (hasPayload ? [] : path)));
+  const table = mountTable();
+  // The engine would also hang on an unresponsive file system, and block other containers' starts.
+  await assertResponsive(inputs.run, [...foreignPaths], table).catch((cause: unknown) => {
+    throw cause instanceof VolumeError ? new ContainerConfigError(cause.message, { cause }) : cause;
+  });
   const mounts: Mount[] = [];
-  for (const [index, mount] of (inputs.container.volumeMounts ?? []).entries()) {
-    mounts.push(await volumeMount(mount, index, inputs));
-  }
+  // Sequential, because subPath directories are created on the way and may be nested.
+  for (const [index, mount] of wanted.entries()) mounts.push(await volumeMount(mount, index, { ...inputs, table }));
   const visible = visibleMounts(mounts);
   for (const outer of visible) {
     const isWhole = [...inputs.volumes.values()].some(({ path, hasPayload }) => hasPayload && path === outer.hostPath);
@@ -56,7 +68,7 @@ function volumeNamed(volumes: HostVolumes, name: string, container: Container): 
   throw new ContainerConfigError(`cannot find volume "${name}" to mount into container "${container.name}"`);
 }
 
-async function volumeMount(mount: VolumeMount, index: number, inputs: MountInputs): Promise<Mount> {
+async function volumeMount(mount: VolumeMount, index: number, inputs: Prepared): Promise<Mount> {
   const { container, volumes } = inputs;
   const volume = volumeNamed(volumes, mount.name, container);
   if (volume.kind === 'device') {
@@ -67,25 +79,21 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: MountInput
     const problem = `volume "${mount.name}" requested recursive read-only mode, but it is not supported by the runtime`;
     throw new ContainerConfigError(`failed to resolve recursive read-only mode: ${problem}`);
   }
-  // The engine would also hang on an unresponsive file system, and block other containers' starts.
-  await assertResponsive(inputs.run, volume.path).catch((cause: unknown) => {
-    throw cause instanceof VolumeError ? new ContainerConfigError(cause.message, { cause }) : cause;
-  });
   return {
     hostPath: await hostPathOf(volume, mount, index, inputs),
     containerPath: resolve('/', mount.mountPath),
     readOnly: volume.keepsOptions !== true && (mount.readOnly === true || volume.readOnly),
-    propagation: await propagationOf(mount, volume.path),
+    propagation: propagationOf(mount, volume.path, await inputs.table),
     relabel: volume.relabel === true,
   };
 }
 
-async function hostPathOf(volume: HostVolume, mount: VolumeMount, index: number, inputs: MountInputs): Promise<string> {
-  const { container, paths, run, lookUp } = inputs;
+async function hostPathOf(volume: HostVolume, mount: VolumeMount, index: number, inputs: Prepared): Promise<string> {
+  const { container, paths, run, lookUp, table } = inputs;
   const sub = subPathOf(mount, lookUp);
   if (!sub) return volume.path;
   try {
-    return await mountSubPath(run, volume.path, sub, paths.subPath(mount.name, container.name, index));
+    return await mountSubPath(run, volume.path, sub, paths.subPath(mount.name, container.name, index), table);
   } catch (error) {
     if (error instanceof ContainerConfigError) throw error;
     throw new ContainerConfigError(`failed to prepare subPath for volumeMount "${mount.name}": ${messageOf(error)}`, {
@@ -116,10 +124,14 @@ export function subPathOf(
   return sub;
 }
 
-async function propagationOf({ mountPropagation }: VolumeMount, path: string): Promise<Mount['propagation']> {
+function propagationOf(
+  { mountPropagation }: VolumeMount,
+  path: string,
+  table: readonly MountEntry[],
+): Mount['propagation'] {
   if (mountPropagation === 'Bidirectional') return 'rshared';
   if (mountPropagation !== 'HostToContainer') return 'private';
   // On a private mount there is nothing to propagate, and Docker would reject `rslave`.
-  const mount = mountAt(await mountTable(), path);
+  const mount = mountAt(table, path);
   return mount?.shared === true || mount?.follows === true ? 'rslave' : 'private';
 }

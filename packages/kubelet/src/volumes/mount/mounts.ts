@@ -1,15 +1,26 @@
 // Mounts and unmounts. The mount table is read from the kernel each time, so there is no state to lose.
-import { readFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
+import { endOfTurn } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../../host/commands.ts';
 import { type MountEntry, mountAt, parseMountTable } from '../../host/plan/mount-table.ts';
 
-export async function mountTable(): Promise<readonly MountEntry[]> {
-  return parseMountTable(await readFile('/proc/self/mountinfo', 'utf8'));
+let nextTable: Promise<readonly MountEntry[]> | undefined;
+
+/**
+ * The table as of some moment after the call. Callers in one turn of the event loop share a read. It is synchronous
+ * because the kernel gives one page at a time, and each would otherwise wait for a turn of a busy event loop.
+ */
+export function mountTable(): Promise<readonly MountEntry[]> {
+  nextTable ??= endOfTurn().then(() => {
+    nextTable = undefined;
+    return parseMountTable(readFileSync('/proc/self/mountinfo', 'utf8'));
+  });
+  return nextTable;
 }
 
 /** Mount points at or below a path, deepest first. A point with stacked mounts appears once for each. */
-export async function mountsBelow(path: string): Promise<readonly string[]> {
-  return (await mountTable())
+export async function mountsBelow(path: string, table = mountTable()): Promise<readonly string[]> {
+  return (await table)
     .map(({ point }) => point)
     .filter((point) => point === path || point.startsWith(`${path}/`))
     .sort((left, right) => right.length - left.length);
@@ -30,8 +41,8 @@ export async function shareMounts(run: RunCommand, path: string): Promise<void> 
   await run('mount', ['--make-rshared', path]);
 }
 
-export async function unmountBelow(run: RunCommand, path: string): Promise<void> {
-  for (const point of await mountsBelow(path)) await unmount(run, point);
+export async function unmountBelow(run: RunCommand, path: string, table = mountTable()): Promise<void> {
+  for (const point of await mountsBelow(path, table)) await unmount(run, point);
 }
 
 /** Retries with --force if the unmount hangs on an unresponsive server. */

@@ -11,17 +11,18 @@ const timeoutMs = 5_000;
 export const isNetworkFilesystem = ({ type }: MountEntry): boolean => types.test(type);
 
 /**
- * Await this before touching a path that may be on such a file system. It spawns nothing if none is mounted.
- * @throws VolumeError when the file system does not respond
+ * Await this before touching paths that may be on such a file system. It spawns nothing if none is mounted.
+ * @throws VolumeError when a file system does not respond
  */
-export async function assertResponsive(run: RunCommand, path: string): Promise<void> {
+export async function assertResponsive(run: RunCommand, paths: readonly string[], table = mountTable()): Promise<void> {
   // All mounts count, because a symlink may lead to any of them.
-  if (!(await mountTable()).some(isNetworkFilesystem)) return;
+  if (!(await table).some(isNetworkFilesystem) || paths.length === 0) return;
   try {
-    await run('stat', ['--file-system', '--format=%T', '--', path], { timeoutMs: timeoutMs });
+    await run('stat', ['--file-system', '--format=%T', '--', ...paths], { timeoutMs });
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     // Any other failure is left to the next access, which reports it better.
-    if (error.timedOut) throw new VolumeError(`the file system of ${path} does not answer`, { cause: error });
+    if (error.timedOut)
+      throw new VolumeError(`the file system of ${paths.join(' or ')} does not answer`, { cause: error });
   }
 }

@@ -23,7 +23,7 @@ export interface OwnershipOptions {
 
 /** The group gets ownership of every file and read access, and write access unless the volume is read-only. */
 export async function applyFsGroup(run: RunCommand, path: string, options: OwnershipOptions): Promise<void> {
-  await assertResponsive(run, path);
+  await assertResponsive(run, [path]);
   const access = options.readOnly ? groupReads : groupWrites;
   if (options.policy === 'OnRootMismatch' && (await hasOwnership(path, options.group, access))) return;
   // As upstream, a file that cannot be changed does not fail the mount: a file server may refuse root.

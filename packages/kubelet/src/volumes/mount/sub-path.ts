@@ -7,7 +7,7 @@ import { dirname, join, sep } from 'node:path';
 import type { RunCommand } from '../../host/commands.ts';
 import { hasCode } from '../../host/errors.ts';
 import { ContainerConfigError } from '../../podspec/environment.ts';
-import { unmountBelow } from './mounts.ts';
+import { mountTable, unmountBelow } from './mounts.ts';
 
 /** Linux's O_PATH, which Node does not export. It opens a file without read permission or side effects. */
 export const openPath = 0o10000000;
@@ -15,14 +15,23 @@ export const openPath = 0o10000000;
 /**
  * Bind-mounts a path within the volume at `target`, which only the kubelet can change, and returns `target`. Missing
  * directories are created with the mode of the volume's root.
+ * @param table read since `target` was last mounted
  * @throws ContainerConfigError when the path leads out of the volume
  */
-export async function mountSubPath(run: RunCommand, volume: string, sub: string, target: string): Promise<string> {
+export async function mountSubPath(
+  run: RunCommand,
+  volume: string,
+  sub: string,
+  target: string,
+  table = mountTable(),
+): Promise<string> {
   const root = await realpath(volume);
   const wanted = await resolveInside(root, sub);
   await using part = await openInside(root, namesOf(wanted, root), sub);
   const isFolder = (await part.stat()).isDirectory();
-  await clear(run, target);
+  // The previous container's mount, whose source may have been deleted from the volume.
+  await unmountBelow(run, target, table);
+  await rm(target, { recursive: true, force: true });
   if (isFolder) await mkdir(target, { recursive: true });
   else {
     await mkdir(dirname(target), { recursive: true });
@@ -31,12 +40,6 @@ export async function mountSubPath(run: RunCommand, volume: string, sub: string,
   // Mounts the open descriptor. Without --no-canonicalize, mount(8) would resolve it to a name again.
   await run('mount', ['--no-canonicalize', '--bind', `/proc/${process.pid}/fd/${part.fd}`, target]);
   return target;
-}
-
-/** Removes the previous container's mount, whose source may have been deleted from the volume. */
-async function clear(run: RunCommand, target: string): Promise<void> {
-  await unmountBelow(run, target);
-  await rm(target, { recursive: true, force: true });
 }
 
 const leavesVolume = (sub: string): ContainerConfigError =>
