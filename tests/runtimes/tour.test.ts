@@ -23,6 +23,22 @@ const served = (restarts) =>
     { timeoutMs: 180_000, everyMs: 2_000 },
   );
 
+it('gives a pod with hostNetwork the name of its node, and runs a privileged debug container in it', async () => {
+  const image = 'wherry/echo:1';
+  const spec = { hostNetwork: true, terminationGracePeriodSeconds: 1, containers: [{ name: 'echo', image }] };
+  await cluster.apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'host' }, spec }));
+  await cluster.kubectlOk(['wait', '--for=condition=Ready', 'pod/host', '--timeout=3m']);
+  expect(await cluster.kubectlOk(['exec', 'host', '--', 'cat', '/proc/sys/kernel/hostname', '/etc/hostname'])).toBe(
+    'node-1\nnode-1\n',
+  );
+  await cluster.kubectlOk(['debug', 'host', `--image=${image}`, '--profile=sysadmin', '--', 'cat', '/etc/hostname']);
+  await eventually('the debug container has run', async () => {
+    const { status } = await cluster.get(['pod', 'host']);
+    expect(status.ephemeralContainerStatuses[0].state).toMatchObject({ terminated: { reason: 'Completed' } });
+  });
+  await cluster.kubectlOk(['delete', 'pod', 'host']);
+});
+
 it('runs a pod through the deaths of its kubelet, its containerd and its node, and leaves nothing behind', async () => {
   const ports = [{ containerPort: 8080, hostPort: 18_766 }];
   const spec = { containers: [{ name: 'echo', image: 'wherry/echo:1', ports }] };

@@ -44,7 +44,9 @@ export async function desiredDaemon(
   program: string,
   namespace: number | undefined,
 ): Promise<DesiredDaemon> {
-  const enter = namespace === undefined ? [] : ['nsenter', `--net=/proc/${namespace}/ns/net`, '--'];
+  // containerd gives its own host name to pods with hostNetwork.
+  const hostName = spec.kind === 'containerd' ? [`--uts=/proc/${namespace}/ns/uts`] : [];
+  const enter = namespace === undefined ? [] : ['nsenter', `--net=/proc/${namespace}/ns/net`, ...hostName, '--'];
   const isBundle = spec.official === undefined && spec.kind !== 'containerd';
   const node = isBundle ? [context.node, ...nodeFlags(spec.kind)] : [];
   const command = [...enter, ...node, program, ...spec.flags];

@@ -224,5 +224,6 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
     runtimeHandler: await sources.runtimeHandler(pod),
     processes: processNamespace(inputs),
     hostIpc: pod.spec?.hostIPC === true,
+    podAnnotations: pod.metadata.annotations,
   };
 }

@@ -95,6 +95,8 @@ export interface ContainerSpec {
   readonly runtimeHandler: string | undefined;
   readonly processes: ProcessNamespace;
   readonly hostIpc: boolean;
+  /** A CRI runtime may pass them on to the OCI runtime. */
+  readonly podAnnotations?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface ImageInfo {

@@ -67,6 +67,16 @@ export function sandboxConfig(settings: CriSettings, spec: SandboxSpec, cgroupPa
   };
 }
 
+/**
+ * The sandbox's configuration for CreateContainer. Upstream derives it from the pod as it is now, and runtimes check a
+ * container against that: so a privileged ephemeral container runs in a sandbox that was made without privileges.
+ */
+export function sandboxConfigFor(spec: ContainerSpec, created: SandboxConfig) {
+  const { linux } = created;
+  const security = { ...linux.security, privileged: linux.security.privileged === true || spec.security.privileged };
+  return { ...created, annotations: spec.podAnnotations, linux: { ...linux, security } };
+}
+
 export function resourcesOf({ isCgroupV2 }: CriSettings, cgroup: CgroupSettings): object {
   // Equal values disable swap.
   return { ...cgroup, memorySwapBytes: cgroup.memoryBytes, unified: isCgroupV2 ? { 'memory.oom.group': '1' } : {} };

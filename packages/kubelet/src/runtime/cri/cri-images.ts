@@ -38,8 +38,9 @@ export class CriImages {
   }
 
   async removeImage(id: string): Promise<void> {
-    // CRI removes an image even if it is in use.
-    const user = (await this.client.call('ListContainers')).items.find(({ imageRef }) => imageRef === id);
+    // CRI removes an image even if it is in use. CRI-O's `image_ref` is a digest, and containerd 1.6 has no `image_id`.
+    const { items } = await this.client.call('ListContainers');
+    const user = items.find(({ imageId, imageRef }) => (imageId || imageRef) === id);
     if (user !== undefined) throw new RuntimeError('refused', `container ${user.id} uses image ${id}`);
     await this.client.call('RemoveImage', { image: { image: id } });
   }

@@ -28,7 +28,14 @@ import {
   type SandboxSpec,
   type Session,
 } from '../runtime.ts';
-import { type CriSettings, containerConfig, podLogDirectory, resourcesOf, sandboxConfig } from './configs.ts';
+import {
+  type CriSettings,
+  containerConfig,
+  podLogDirectory,
+  resourcesOf,
+  sandboxConfig,
+  sandboxConfigFor,
+} from './configs.ts';
 import { type CriClient, unlessNotFound } from './cri-client.ts';
 import { CriImages } from './cri-images.ts';
 import { Hints } from './hints.ts';
@@ -109,7 +116,9 @@ export class CriRuntime extends CriImages implements Runtime {
       const { sandbox, config } = entry;
       this.#groups.note(sandbox.id, config.linux.cgroupParent);
       const cgroup = sandbox.ready ? this.#groups.state(sandbox.id) : undefined;
-      return { ...sandbox, ...(cgroup && { cgroup }) };
+      const isInside = (other: Entry) => 'container' in other && other.container.sandboxId === sandbox.id;
+      const pid = sandbox.pid ?? entries.find((other) => other.pid > 0 && isInside(other))?.pid;
+      return { ...sandbox, ...(cgroup && { cgroup }), ...(pid !== undefined && { pid }) };
     });
     const { quotaStepMicros } = this.#groups;
     const containers = entries.flatMap((entry) =>
@@ -164,7 +173,13 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async startSandbox(id: string): Promise<number> {
-    return (await this.#sandbox(id)).pid;
+    const { pid, sandbox } = await this.#sandbox(id);
+    if (pid === 0 && !sandbox.hostNetwork)
+      throw new RuntimeError(
+        'refused',
+        `cannot connect sandbox ${id}: ${this.name} reports neither an address nor a process`,
+      );
+    return pid;
   }
 
   async wiredAddresses(id: string): Promise<readonly string[] | undefined> {
@@ -187,7 +202,7 @@ export class CriRuntime extends CriImages implements Runtime {
     if (spec.security.strictGroups === true && !this.#options.hasGroupsPolicy)
       throw new RuntimeError('refused', 'SupplementalGroupsPolicy=Strict is not supported in this node');
     const { sandboxId } = spec;
-    const { config: sandboxConfig } = await this.#sandbox(sandboxId);
+    const sandboxConfig = sandboxConfigFor(spec, (await this.#sandbox(sandboxId)).config);
     await mkdir(join(sandboxConfig.logDirectory, spec.name), { recursive: true, mode: 0o755 });
     const cgroup = roundedQuota(spec.cgroup, this.#groups.quotaStepMicros);
     const config = containerConfig(this.#options, { ...spec, cgroup }, sandboxConfig);

@@ -113,7 +113,13 @@ export const criMessages = new MessageSet({
   UpdateContainer: { id: [1, 'string'], resources: [2, 'Resources'] },
   ContainerFilter: { sandboxId: [3, 'string'], labels: [4, 'text-map'] },
   ListContainers: { filter: [1, 'ContainerFilter'] },
-  Container: { id: [1, 'string'], imageRef: [5, 'string'], state: [6, 'int32'], labels: [8, 'text-map'] },
+  Container: {
+    id: [1, 'string'],
+    imageRef: [5, 'string'],
+    state: [6, 'int32'],
+    labels: [8, 'text-map'],
+    imageId: [10, 'string'],
+  },
   Containers: { items: [1, 'Container[]'] },
   ContainerResources: { linux: [1, 'Resources'] },
   ContainerStatus: {
@@ -210,7 +216,7 @@ interface Responses {
   RuntimeConfig: { readonly linux: { readonly value: number } | null };
   Sandboxes: { readonly items: readonly Listed[] };
   SandboxStatusResponse: { readonly status: SandboxStatus; readonly info: Texts };
-  Containers: { readonly items: readonly (Listed & { readonly imageRef: string })[] };
+  Containers: { readonly items: readonly (Listed & { readonly imageRef: string; readonly imageId: string })[] };
   ContainerStatusResponse: { readonly status: ContainerStatus; readonly info: Texts };
   ExecResult: { readonly stdout: Uint8Array; readonly stderr: Uint8Array; readonly exitCode: number };
   Images: { readonly items: readonly Image[] };

@@ -21,8 +21,9 @@ export type SandboxEntry = Common & { readonly sandbox: RuntimeSandbox; readonly
 export type ContainerEntry = Common & { readonly container: RuntimeContainer; readonly logPath: string };
 export type Entry = SandboxEntry | ContainerEntry;
 
-/** The verbose part of a status. CRI leaves its form open; containerd and CRI-O agree on these fields. */
+/** The verbose part of a status. CRI leaves its form open; containerd and CRI-O use these names. */
 interface Info {
+  /** By default a sandbox of CRI-O has no process. */
   readonly pid?: number;
   readonly runtimeSpec?: {
     process?: { user?: { uid: number; gid: number; additionalGids?: readonly number[] } };

@@ -49,6 +49,7 @@ export interface RuntimeSandbox {
   /** Whether CNI plugins connected it, and so own its addresses, links and host ports. */
   readonly isWiredByOthers?: boolean;
   readonly hostNetwork: boolean;
+  /** A process in its network namespace. */
   readonly pid?: number;
   /** The limits of the pod's cgroup; undefined if it has none. */
   readonly cgroup?: CgroupState;
