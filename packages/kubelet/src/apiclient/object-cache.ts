@@ -56,7 +56,7 @@ export class ObjectCache<T extends ApiObject> {
     return entry.response;
   }
 
-  /** Falls back to the last response while the API server is unreachable, so that containers can still restart. */
+  /** Falls back to the last response while the API server is unreachable or failing, so that containers can still restart. */
   async #fetch(
     namespace: string,
     name: string,
@@ -68,7 +68,7 @@ export class ObjectCache<T extends ApiObject> {
       );
     } catch (error) {
       if (isNotFound(error)) return undefined;
-      if (error instanceof StatusError || last === undefined) throw error;
+      if (last === undefined || (error instanceof StatusError && error.code === 403)) throw error;
       return last;
     }
   }

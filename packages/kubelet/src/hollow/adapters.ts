@@ -50,7 +50,7 @@ export const hollowNetworkPlugin: NetworkPlugin = {
 const noPaths: HostVolumes = new Map();
 
 export const hollowVolumes: PodVolumes = {
-  setUp: () => Promise.resolve(noPaths),
+  setUp: () => Promise.resolve({ ready: noPaths, failures: [] }),
   tearDown: () => Promise.resolve(),
   pods: () => Promise.resolve([]),
   release: () => Promise.resolve(),

@@ -194,7 +194,11 @@ export class NodeStatusManager {
     const { status: next, patch } = withExtendedResources(await this.#status(), known?.status);
     const due = clock.monotonicMs() - this.#reportedAtMs >= reportMs;
     const conditions = next.conditions ?? [];
+    // As upstream, these two are restored whenever they are removed or changed.
+    const labels = { 'kubernetes.io/arch': description.architecture, 'kubernetes.io/os': 'linux' };
+    const hasLabels = Object.entries(labels).every(([key, value]) => known?.metadata?.labels?.[key] === value);
     const unchanged =
+      hasLabels &&
       sameConditions(
         known?.status?.conditions?.filter(({ type }) => conditions.some((condition) => condition.type === type)),
         conditions,
@@ -209,9 +213,8 @@ export class NodeStatusManager {
     const addresses = [...(next.addresses ?? []), { $patch: 'replace' }];
     try {
       const options = { subresource: 'status', type: 'strategic' } as const;
-      this.#registered = await this.#limited(() =>
-        client.patch(resources.nodes, description.name, { status: { ...patch, addresses } }, options),
-      );
+      const body = { ...(!hasLabels && { metadata: { labels } }), status: { ...patch, addresses } };
+      this.#registered = await this.#limited(() => client.patch(resources.nodes, description.name, body, options));
     } catch (error) {
       if (!isNotFound(error) || !this.#options.register) throw error;
       // The Node was deleted while its kubelet runs, so it registers again.

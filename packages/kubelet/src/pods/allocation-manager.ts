@@ -6,7 +6,14 @@ import { isCriticalPod } from '../podspec/pod-kind.ts';
 import { type Reservation, reservationOf } from './plan/admission.ts';
 import { rejectedStatus, type TerminationReason } from './plan/pod-status.ts';
 import { podsToPreempt } from './plan/preemption.ts';
-import { allocatedPod, decideResize, knownAllocation } from './plan/resize.ts';
+import {
+  allocatedPod,
+  byPrecedence,
+  decideResize,
+  knownAllocation,
+  resizeMessage,
+  stillPending,
+} from './plan/resize.ts';
 import type { PodEnvironment, PodState } from './pod-environment.ts';
 
 export interface AllocationHooks {
@@ -54,32 +61,51 @@ export class AllocationManager {
 
   /** Allocates a pending resize if it fits, and returns the pod with its allocated resources. */
   allocated(state: PodState, pod: BoundPod): BoundPod {
-    const { admission, events } = this.#environment;
-    if (admission === undefined) return pod;
+    // The resize may have freed resources that other pods wait for.
+    if (this.#resize(state, pod)) this.retryDeferredResizes();
+    return state.allocation === undefined ? pod : allocatedPod(pod, state.allocation);
+  }
+
+  /** Retries the deferred resizes in upstream's order, after a pod has terminated or shrunk. */
+  retryDeferredResizes(): void {
+    const deferred = [...this.#states.values()]
+      .flatMap((state) => {
+        const { phase, pod, pendingResize: pending } = state;
+        return phase === 'running' && pod !== undefined && pending?.reason === 'Deferred'
+          ? { state, pod, pending }
+          : [];
+      })
+      .sort((left, right) => byPrecedence(left.pending, right.pending));
+    // One that is granted may give up another resource.
+    if (deferred.filter(({ state, pod }) => this.#resize(state, pod)).length > 0) this.retryDeferredResizes();
+    for (const { state } of deferred) this.#hooks.wake(state.identity.uid);
+  }
+
+  /** @returns whether other resources were allocated */
+  #resize(state: PodState, pod: BoundPod): boolean {
+    const { admission, events, clock } = this.#environment;
+    if (admission === undefined) return false;
     state.allocation ??= knownAllocation(pod);
     const before = state.pendingResize;
     const outcome = decideResize(pod, state.allocation, () => this.#reservations(state), admission.node);
-    state.pendingResize = outcome?.pending;
-    if (outcome === undefined) return pod;
+    const pending = outcome?.pending && stillPending(before, outcome.pending, pod, clock.monotonicMs());
+    state.pendingResize = pending;
+    if (outcome === undefined) return false;
+    state.reservation = outcome.reservation;
+    const { generation } = pod.metadata;
+    if (pending !== undefined) {
+      const { reason, message: error, asked } = pending;
+      if (reason !== before?.reason || asked !== before.asked)
+        events.pod(pod, 'Warning', `Resize${reason}`, resizeMessage(reason, pod, { generation, error }));
+      return false;
+    }
     for (const [name, resources] of outcome.allocation) {
       if (!jsonEqual(resources, state.allocation.get(name))) state.resized.add(name);
     }
     state.allocation = outcome.allocation;
-    state.reservation = outcome.reservation;
-    const { pending } = outcome;
-    if (pending !== undefined && !jsonEqual(pending, before)) {
-      events.pod(pod, 'Warning', `Resize${pending.reason}`, pending.message);
-    }
-    // The resize may have freed resources that other pods wait for.
-    if (pending === undefined) this.retryDeferredResizes(state);
-    return allocatedPod(pod, state.allocation);
-  }
-
-  /** Retries the deferred resizes of other pods, after a pod has terminated or shrunk. */
-  retryDeferredResizes(except: PodState): void {
-    for (const state of this.#states.values()) {
-      if (state !== except && state.pendingResize?.reason === 'Deferred') this.#hooks.wake(state.identity.uid);
-    }
+    state.resizeInProgress = { generation };
+    events.pod(pod, 'Normal', 'ResizeStarted', resizeMessage('started', pod, { generation }));
+    return true;
   }
 
   /** A pod is admitted once. Later changes of the node do not affect pods that run. */

@@ -99,8 +99,7 @@ export async function startContainer(
   const resolved = { volumes: volumes.volumes, image: image.image, imageReference: image.reference };
   let created: string;
   try {
-    // Referenced objects must have been read after the pod arrived, or on a retry after the failure.
-    const notOlderThanMs = state.startFailures.has(name) ? clock.monotonicMs() : state.knownAtMs;
+    const notOlderThanMs = state.changedAtMs;
     const spec = await environment.makeSpec({ ...inputs, ...resolved, attempt, backoffMs, notOlderThanMs });
     signal.throwIfAborted();
     created = await environment.runtime.createContainer(spec, signal);

@@ -15,7 +15,7 @@ import type { PodVolumes } from '../volumes/pod-volumes.ts';
 import type { ContainerInputs, NodeHost } from './container-spec.ts';
 import type { Reservation } from './plan/admission.ts';
 import { type PodStatusInputs, podStatus, type TerminationReason, withReported } from './plan/pod-status.ts';
-import type { Allocation, PendingResize } from './plan/resize.ts';
+import type { Allocation, PendingResize, ResizeInProgress } from './plan/resize.ts';
 import type { Pleg } from './pleg.ts';
 import type { PodAdmission } from './pod-admission.ts';
 import type { RuntimeHandlerOf } from './runtime-handlers.ts';
@@ -59,7 +59,7 @@ export interface PodState {
   /** The resources allocated to its containers. */
   allocation: Allocation | undefined;
   pendingResize: PendingResize | undefined;
-  resizeError: string | undefined;
+  resizeInProgress: ResizeInProgress | undefined;
   /** Containers that were resized since their creation. Their crash back-off is reset. */
   readonly resized: Set<string>;
   /** The newest spec; undefined for pods that only the runtime knows. */
@@ -77,12 +77,15 @@ export interface PodState {
   termination: TerminationReason | undefined;
   /** Upper limit of its grace period, set by an eviction. */
   graceMsMax: number;
-  /** When the worker first saw the pod, on the monotonic clock. Referenced objects must be read after this. */
-  readonly knownAtMs: number;
+  /**
+   * When the pod last changed, or a container of it was due to start after the first ones, on the monotonic clock.
+   * Referenced objects must be read after this.
+   */
+  changedAtMs: number;
   /** Its volumes once they are set up. From then on a failed refresh does not block containers. */
   volumePaths: HostVolumes | undefined;
   volumeFailures: number;
-  /** The last volume failure was a VolumePending. */
+  /** The last volume failures were all VolumePending. */
   volumesPending: boolean;
   /** Failed attempts in a row to prepare its ResourceClaims. */
   claimFailures: number;
@@ -102,7 +105,7 @@ export function newPodState(identity: PodIdentity, pod: BoundPod | undefined, no
     reservation: undefined,
     allocation: undefined,
     pendingResize: undefined,
-    resizeError: undefined,
+    resizeInProgress: undefined,
     resized: new Set(),
     pod,
     removed: pod === undefined,
@@ -112,7 +115,7 @@ export function newPodState(identity: PodIdentity, pod: BoundPod | undefined, no
     cleaned: false,
     termination: undefined,
     graceMsMax: Number.POSITIVE_INFINITY,
-    knownAtMs: nowMonotonicMs,
+    changedAtMs: nowMonotonicMs,
     volumePaths: undefined,
     volumeFailures: 0,
     volumesPending: false,

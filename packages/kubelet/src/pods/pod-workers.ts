@@ -199,7 +199,9 @@ export class PodWorkers {
     // Mostly the echo of our own status update. After an outage, though, the node controller has marked the pod as not
     // ready.
     this.#environment.status.seen(pod);
-    if (!statusOnly) this.wake(uid);
+    if (statusOnly) return;
+    state.changedAtMs = this.#environment.clock.monotonicMs();
+    this.wake(uid);
   }
 
   #removed(pod: BoundPod): void {
@@ -286,7 +288,7 @@ export class PodWorkers {
   }
 
   async #syncTerminatedPod(state: PodState): Promise<void> {
-    this.#allocations.retryDeferredResizes(state);
+    this.#allocations.retryDeferredResizes();
     const { uid } = state.identity;
     const deleting = state.pod?.metadata.deletionTimestamp !== undefined;
     if (!state.removed && !deleting) return releaseVolumes(state, this.#environment);

@@ -1,6 +1,6 @@
 // One sync of a pod that should be running: read the runtime, report the status, compute the actions, execute them.
 // Upstream: pkg/kubelet/kubelet.go and pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod.
-import { type BoundPod, isPodTerminal, isSidecar, resources } from '@wherry/api';
+import { type BoundPod, type Container, isPodTerminal, isSidecar, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
 import { exponentialBackoffMs, messageOf, parseApiTime, rfc3339 } from '@wherry/formats';
 import type { CgroupLimits } from '../cgroups/plan/container-cgroup.ts';
@@ -10,11 +10,11 @@ import { probeOf } from '../probes/plan/probe-state.ts';
 import { type RuntimePod, readySandbox } from '../runtime/plan/runtime-state.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
-import { VolumeError, VolumePending } from '../volumes/plan/volume-payload.ts';
+import { VolumePending } from '../volumes/plan/volume-payload.ts';
 import { type StartInputs, startContainer } from './container-starter.ts';
 import { computePodActions, type PodActions } from './plan/pod-actions.ts';
 import { withReported } from './plan/pod-status.ts';
-import { memoryLimitError } from './plan/resize.ts';
+import { allocatedPod, memoryLimitError, resizeMessage } from './plan/resize.ts';
 import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
 import { computeStatus, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer, readRuntimeState, stopAllContainers } from './pod-termination.ts';
@@ -80,8 +80,8 @@ function reportStatus(
   runtime: RuntimePod,
   environment: PodEnvironment,
 ): string | undefined {
-  const { startFailures, pendingResize, resizeError } = state;
-  const next = computeStatus(pod, runtime, environment, { startFailures, pendingResize, resizeError });
+  const { startFailures, pendingResize, resizeInProgress } = state;
+  const next = computeStatus(pod, runtime, environment, { startFailures, pendingResize, resizeInProgress });
   // A terminal phase releases the pod's claims, so it is reported only after they are unprepared.
   const holdsClaims = pod.spec?.resourceClaims !== undefined && isPodTerminal({ status: next });
   if (!holdsClaims) environment.status.set(pod, next);
@@ -177,13 +177,16 @@ async function executeActions(
     if (!actions.createSandbox) return 0;
   }
   const now = await killContainers(state, pod, runtime, actions, environment, signal);
-  // Step 5: Set up or refresh the volumes.
+  // Step 5: Set up or refresh the volumes. A container that starts later than the pod gets current ConfigMaps and Secrets.
+  const isLater = runtime.containers.length > 0 || state.startFailures.size > 0;
+  if (isLater && containersToStart(actions).length > 0) state.changedAtMs = environment.clock.monotonicMs();
   const volumes = await setUpVolumes(state, pod, environment);
   if (volumes === undefined) return volumeRetryMs(state);
   // Step 6: Resize the pod and its running containers.
+  const isResizing = state.resizeInProgress !== undefined || actions.update.length > 0;
   const resizeWaitMs = await resize(state, pod, actions, environment);
   if (!actions.createSandbox && containersToStart(actions).length === 0) {
-    if (actions.update.length > 0) reportStatus(state, pod, await readRuntimeState(state, environment), environment);
+    if (isResizing) reportStatus(state, pod, await readRuntimeState(state, environment), environment);
     await pruneContainers(runtime, environment);
     return resizeWaitMs;
   }
@@ -235,6 +238,15 @@ async function startContainers(
     signal.throwIfAborted();
     const container = containerNamed(pod, name);
     if (container === undefined) continue;
+    // An ephemeral container may use a volume that no other has needed.
+    if (
+      actions.startEphemeral.includes(name) &&
+      state.volumeFailures > 0 &&
+      lacksVolume(pod, container, inputs.volumes)
+    ) {
+      waits.push(volumeRetryMs(state));
+      continue;
+    }
     const inSandbox = { sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs };
     const outcome = await startContainer(state, { ...inputs, ...inSandbox, pod, container }, environment, signal);
     if (!(await sandbox.runs)) break;
@@ -244,6 +256,15 @@ async function startContainers(
     if (outcome.kind === 'failed' && actions.startInit.includes(name) && !isSidecar(container)) break;
   }
   return Math.min(...waits);
+}
+
+function lacksVolume(
+  pod: BoundPod,
+  { volumeMounts = [], volumeDevices = [] }: Container,
+  volumes: HostVolumes,
+): boolean {
+  const isImage = (name: string) => pod.spec?.volumes?.some((volume) => volume.name === name && volume.image);
+  return [...volumeMounts, ...volumeDevices].some(({ name }) => !volumes.has(name) && !isImage(name));
 }
 
 /** @returns the runtime state after the kills, since a restart depends on how the container exited */
@@ -274,22 +295,23 @@ async function resize(
   environment: PodEnvironment,
 ): Promise<number> {
   const { events, resyncMs } = environment;
-  state.resizeError = undefined;
+  // A resize that was allocated since this sync began is left to the next.
+  const isCurrent = () => state.allocation === undefined || allocatedPod(pod, state.allocation) === pod;
   try {
     await resizeInOrder(actions, environment.runtime);
   } catch (error) {
     if (!(error instanceof RuntimeError)) throw error;
-    state.resizeError = error.message;
-  }
-  if (state.resizeError !== undefined) {
-    events.pod(pod, 'Warning', 'ResizeError', state.resizeError);
+    if (!isCurrent()) return 0;
+    const known = state.resizeInProgress;
+    state.resizeInProgress = { generation: known?.generation ?? pod.metadata.generation, error: error.message };
+    if (known?.error !== error.message)
+      events.pod(pod, 'Warning', 'ResizeError', resizeMessage('error', pod, state.resizeInProgress));
     return resizeRetryMs;
   }
-  const { generation } = pod.metadata;
-  const resized = [...actions.update, ...actions.kill.filter(({ reason }) => reason === 'resize')];
-  if (resized.length > 0) {
-    const containers = resized.map(({ name }) => ({ name, resources: containerNamed(pod, name)?.resources ?? {} }));
-    events.pod(pod, 'Normal', 'ResizeCompleted', `Pod resize completed: ${JSON.stringify({ containers, generation })}`);
+  if (state.resizeInProgress !== undefined && isCurrent()) {
+    const { generation } = state.resizeInProgress;
+    events.pod(pod, 'Normal', 'ResizeCompleted', resizeMessage('completed', pod, { generation }));
+    state.resizeInProgress = undefined;
   }
   return resyncMs;
 }
@@ -326,20 +348,19 @@ async function setUpVolumes(
   environment: PodEnvironment,
 ): Promise<HostVolumes | undefined> {
   const { clock, volumes, events, logger } = environment;
-  const nowMs = clock.monotonicMs();
-  const first = state.volumePaths === undefined && state.volumeFailures === 0;
-  try {
-    state.volumePaths = await volumes.setUp(pod, first ? state.knownAtMs : Math.max(state.knownAtMs, nowMs - shareMs));
-    state.volumeFailures = 0;
-  } catch (error) {
-    if (!(error instanceof VolumeError)) throw error;
-    state.volumesPending = error instanceof VolumePending;
-    const isEventDue = !state.volumesPending || state.volumeFailures >= silentPendingAttempts;
+  const isFirst = state.volumePaths === undefined && state.volumeFailures === 0;
+  const notOlderThanMs = Math.max(state.changedAtMs, isFirst ? 0 : clock.monotonicMs() - shareMs);
+  const { ready, failures } = await volumes.setUp(pod, notOlderThanMs);
+  for (const error of failures) {
+    const isEventDue = !(error instanceof VolumePending) || state.volumeFailures >= silentPendingAttempts;
     const message = 'cannot bring the volumes of a pod up to date';
     logger[isEventDue ? 'warn' : 'info']({ err: error, pod: state.identity }, message);
     if (isEventDue) events.pod(pod, 'Warning', 'FailedMount', error.message);
-    if (state.volumePaths === undefined) state.volumeFailures++;
   }
+  state.volumesPending = failures.every((error) => error instanceof VolumePending);
+  state.volumeFailures = failures.length === 0 ? 0 : state.volumeFailures + 1;
+  if (failures.length === 0) state.volumePaths = ready;
+  else if (state.volumePaths !== undefined) state.volumePaths = new Map([...state.volumePaths, ...ready]);
   return state.volumePaths;
 }
 

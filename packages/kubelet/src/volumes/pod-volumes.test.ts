@@ -36,12 +36,15 @@ it('DiskVolumes leaves no work behind when one of several volumes cannot be made
   const made = volumes.setUp(pod, 0).finally(() => {
     isSettled = true;
   });
-  made.catch(() => undefined);
   await asked.promise;
   await new Promise((later) => setTimeout(later, 50));
   expect(isSettled).toBe(false);
   slow.resolve({ path: '/v', kind: 'files', readOnly: false });
-  await expect(made).rejects.toThrow('MountVolume.SetUp failed for volume "bad" : unknown storage medium "Stone"');
+  const { ready, failures } = await made;
+  expect([...ready.keys()]).toEqual(['slow']);
+  expect(failures.map(({ message }) => message)).toEqual([
+    'MountVolume.SetUp failed for volume "bad" : unknown storage medium "Stone"',
+  ]);
   await rm(rootDirectory, { recursive: true });
 });
 
@@ -74,6 +77,6 @@ it('DiskVolumes completes the symlinks of a write that was interrupted after the
 
 it('DiskVolumes keeps nothing of a write that fails', async () => {
   const { setUp, path } = await configMapVolume(['x', 'x/y'].map((path) => ({ key: 'a', path })));
-  await expect(setUp()).rejects.toThrow('EISDIR');
+  expect((await setUp()).failures[0].message).toContain('EISDIR');
   expect(await readdir(path)).toEqual([]);
 });

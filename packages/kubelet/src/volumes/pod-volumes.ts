@@ -24,10 +24,16 @@ import type { PersistentVolumes } from './persistent-volumes.ts';
 import { type Payload, type PayloadFile, samePayload, VolumeError, VolumePending } from './plan/volume-payload.ts';
 import { volumeUse } from './plan/volume-use.ts';
 
+export interface VolumesOutcome {
+  readonly ready: HostVolumes;
+  /** Each names its volume. */
+  readonly failures: readonly VolumeError[];
+}
+
 /** The volume operations of the pod workers. Hollow nodes implement them with no-ops. */
 export interface PodVolumes {
-  /** Sets up or refreshes all volumes. @throws VolumeError that names the failed volume */
-  setUp(pod: BoundPod, notOlderThanMs: number): Promise<HostVolumes>;
+  /** Sets up or refreshes all volumes. One that fails does not stop the others. */
+  setUp(pod: BoundPod, notOlderThanMs: number): Promise<VolumesOutcome>;
   /** Releases the volumes of a terminated pod, since other pods may be waiting for them or their space. */
   release(podUid: string): Promise<void>;
   /** Unmounts and removes everything of the pod. */
@@ -86,7 +92,7 @@ export class DiskVolumes implements PodVolumes {
     return this.#options.persistentVolumes.ofPod(podUid);
   }
 
-  async setUp(pod: BoundPod, notOlderThanMs: number): Promise<HostVolumes> {
+  async setUp(pod: BoundPod, notOlderThanMs: number): Promise<VolumesOutcome> {
     const { uid } = pod.metadata;
     await mkdir(podPaths(this.#options.rootDirectory, uid).root, { recursive: true, mode: 0o750 });
     const use = volumeUse(pod);
@@ -94,11 +100,12 @@ export class DiskVolumes implements PodVolumes {
     const volumes = (pod.spec?.volumes ?? []).filter(
       ({ name, image }) => image === undefined && (use.asFiles.has(name) || use.asDevice.has(name)),
     );
+    // Waits for all. A setup still in progress could outlast the pod, or overlap with a retry.
     const made = await Promise.allSettled(volumes.map((volume) => this.#setUpOne(pod, volume, notOlderThanMs)));
-    // Fails only after all have settled. A setup still in progress could outlast the pod, or overlap with a retry.
-    const failed = made.find((outcome) => outcome.status === 'rejected');
-    if (failed !== undefined) throw failed.reason;
-    return new Map(made.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : [])));
+    return {
+      ready: new Map(made.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))),
+      failures: made.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason] : [])),
+    };
   }
 
   image(pod: BoundPod, name: string): Promise<HostVolume | undefined> {

@@ -56,13 +56,13 @@ function restart(kill: ContainerKill, startNext: boolean): Step {
 
 function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeContainer, probes: ProbeStatuses): Step {
   const name = container.name;
-  if (status.specHash !== containerHash(container)) {
-    return restart(containerKill('Init container', status, 'definition-changed'), true);
-  }
   if (container.startupProbe !== undefined) {
     const startup = probes.startup(status.id);
     if (startup === undefined) return { why: `waiting for the startup probe of ${name}` };
     if (startup === 'failure') return restart(containerKill('Init container', status, 'startup-probe'), false);
+  }
+  if (status.specHash !== containerHash(container)) {
+    return restart(containerKill('Init container', status, 'definition-changed'), true);
   }
   if (container.livenessProbe !== undefined && probes.liveness(status.id) === 'failure') {
     return restart(containerKill('Init container', status, 'liveness-probe'), true);

@@ -333,6 +333,12 @@ const cases: readonly Case[] = [
     runtime: runtime(ready, ran('s', 'running'), ran('a', 'running'), ran('b', 'running')),
     expected: { kill: ['Init container s definition changed'], init: ['s'] },
   },
+  {
+    name: 'a sidecar with another image that has not passed its startup probe: the containers still wait',
+    pod: pod({ init: [sidecar('s', { image: 's:2', startupProbe: { exec: { command: ['x'] } } })] }),
+    runtime: runtime(ready, ran('s', 'running')),
+    expected: {},
+  },
 ];
 
 describe('computePodActions', () => {

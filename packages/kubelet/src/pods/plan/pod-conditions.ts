@@ -15,7 +15,7 @@ export interface ConditionInputs {
   readonly nowMs: number;
 }
 
-export type ConditionState = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
+export type ConditionState = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message' | 'observedGeneration'>;
 
 function names(list: readonly string[]): string {
   return `[${list.join(' ')}]`;
@@ -95,11 +95,15 @@ export function podConditions(pod: Pod, inputs: ConditionInputs): readonly PodCo
   const generation = pod.metadata?.generation;
   return states.map((state) => {
     const old = getCondition(pod.status?.conditions, state.type);
-    const unchanged = old?.status === state.status && old.lastTransitionTime !== undefined;
+    // A resize condition is always True, so its reason makes the transition.
+    const isResize = inputs.resize.includes(state);
+    const unchanged = old?.status === state.status && (!isResize || old.reason === state.reason);
+    const lastTransitionTime = (unchanged ? old.lastTransitionTime : undefined) ?? rfc3339(inputs.nowMs);
     return {
-      ...state,
-      lastTransitionTime: unchanged ? (old.lastTransitionTime ?? '') : rfc3339(inputs.nowMs),
       ...(generation !== undefined && { observedGeneration: generation }),
+      ...state,
+      lastTransitionTime,
+      ...(isResize && { lastProbeTime: lastTransitionTime }),
     };
   });
 }

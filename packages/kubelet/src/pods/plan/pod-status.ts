@@ -10,7 +10,7 @@ import type { Rejection } from './admission.ts';
 import { type ContainerStatuses, containerStatuses, notLocated, type StatusInputs } from './container-status.ts';
 import { type ConditionState, podConditions } from './pod-conditions.ts';
 import { type PodPhase, podPhase } from './pod-phase.ts';
-import { containerResize, type PendingResize } from './resize.ts';
+import { containerResize, type PendingResize, type ResizeInProgress } from './resize.ts';
 
 /** Why the kubelet terminates a pod on its own initiative. */
 export interface TerminationReason {
@@ -26,8 +26,7 @@ export interface PodStatusInputs extends Omit<StatusInputs, 'initialized'> {
   readonly termination?: TerminationReason | undefined;
   /** A resize that the node could not allocate. */
   readonly pendingResize?: PendingResize | undefined;
-  /** Why an allocated resize failed. */
-  readonly resizeError?: string | undefined;
+  readonly resizeInProgress?: ResizeInProgress | undefined;
   readonly hostIps: readonly string[];
   readonly nowMs: number;
 }
@@ -45,17 +44,32 @@ function initDone(pod: Pod, runtime: RuntimePod): boolean {
 
 function resizeConditions(
   pod: Pod,
-  { runtime, pendingResize, resizeError }: PodStatusInputs,
+  {
+    runtime,
+    pendingResize: pending,
+    resizeInProgress: { generation, error } = { generation: undefined },
+  }: PodStatusInputs,
 ): readonly ConditionState[] {
   const isResizing = everyContainer(pod).some((container) => {
     const latest = latestContainer(runtime, container.name);
     return latest?.phase === 'running' && containerResize(pod, container, latest) !== undefined;
   });
-  const error = resizeError === undefined ? {} : { reason: 'Error', message: resizeError };
-  return [
-    ...(pendingResize === undefined ? [] : [{ type: 'PodResizePending', status: 'True', ...pendingResize }]),
-    ...(isResizing ? [{ type: 'PodResizeInProgress', status: 'True', ...error }] : []),
-  ];
+  const condition = (type: string, observedGeneration: number | undefined, why: object) => ({
+    type,
+    status: 'True',
+    ...why,
+    ...(observedGeneration !== undefined && { observedGeneration }),
+  });
+  const conditions: ConditionState[] = [];
+  if (pending !== undefined) {
+    const { reason, message, asked } = pending;
+    conditions.push(condition('PodResizePending', asked.metadata?.generation, { reason, message }));
+  }
+  if (isResizing || error !== undefined)
+    conditions.push(
+      condition('PodResizeInProgress', generation, error === undefined ? {} : { reason: 'Error', message: error }),
+    );
+  return conditions;
 }
 
 function wasTerminal(pod: Pod): PodPhase | undefined {

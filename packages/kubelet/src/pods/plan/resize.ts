@@ -2,8 +2,16 @@
 // applies them to the running containers.
 // Upstream: pkg/kubelet/allocation/allocation_manager.go.
 
-import { amounts, type Container, type Node, type Pod, podRequests, type ResourceRequirements } from '@wherry/api';
-import { jsonEqual } from '@wherry/formats';
+import {
+  amounts,
+  type Container,
+  type Node,
+  type Pod,
+  podQosClass,
+  podRequests,
+  type ResourceRequirements,
+} from '@wherry/api';
+import { goEscaped, jsonEqual, withSortedKeys } from '@wherry/formats';
 import { type CgroupSettings, cgroupSettings, isSameQuota } from '../../cgroups/plan/container-cgroup.ts';
 import { everyStatus, longRunningContainers } from '../../podspec/pod-containers.ts';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
@@ -13,15 +21,30 @@ import { findShortage, type Reservation, reservationOf, shortageMessage } from '
 export type Allocation = ReadonlyMap<string, ResourceRequirements>;
 
 /** A resize that cannot be allocated now (Deferred) or ever (Infeasible). */
-export interface PendingResize {
+interface Refusal {
   readonly reason: 'Deferred' | 'Infeasible';
   readonly message: string;
+}
+
+export interface PendingResize extends Refusal {
+  /** The pod when it asked for these resources. */
+  readonly asked: Pod;
+  /** Since when it has had this reason, on the monotonic clock. */
+  readonly sinceMs: number;
+}
+
+/** A resize that is allocated, and not yet applied. */
+export interface ResizeInProgress {
+  /** That of the pod when it was allocated. */
+  readonly generation: number | undefined;
+  /** Why the last attempt failed. */
+  readonly error?: string;
 }
 
 export interface ResizeOutcome {
   readonly allocation: Allocation;
   readonly reservation: Reservation;
-  readonly pending: PendingResize | undefined;
+  readonly pending: Refusal | undefined;
 }
 
 function desiredAllocation(pod: Pod): Allocation {
@@ -63,10 +86,10 @@ export function allocatedPod<P extends Pod>(pod: P, allocation: Allocation): P {
   };
 }
 
-function infeasible(pod: Pod, node: Node): PendingResize | undefined {
+function infeasible(pod: Pod, node: Node): Refusal | undefined {
   const capacities = amounts(node.status?.allocatable);
   const requests = podRequests(pod);
-  for (const resource of ['cpu', 'memory']) {
+  for (const resource of ['memory', 'cpu']) {
     const requested = requests[resource] ?? 0;
     const capacity = capacities[resource];
     if (capacity === undefined || requested <= capacity) continue;
@@ -98,6 +121,36 @@ export function decideResize(
     return { ...kept, pending: { reason: 'Deferred', message: shortageMessage(shortage) } };
   }
   return { allocation: desiredAllocation(pod), reservation, pending: undefined };
+}
+
+/** The pending resize after a refusal. It stays that of its generation while the pod asks for the same. */
+export function stillPending(
+  known: PendingResize | undefined,
+  refusal: Refusal,
+  pod: Pod,
+  nowMs: number,
+): PendingResize {
+  if (known?.reason !== refusal.reason) return { ...refusal, asked: pod, sinceMs: nowMs };
+  const isSame = allocatedPod(pod, desiredAllocation(known.asked)) === pod;
+  return { ...refusal, asked: isSame ? known.asked : pod, sinceMs: known.sinceMs };
+}
+
+/** Orders deferred resizes, as upstream's sortPendingResizes: by priority, then Guaranteed pods, then the oldest. */
+export function byPrecedence(left: PendingResize, right: PendingResize): number {
+  const priority = ({ asked }: PendingResize) => asked.spec?.priority ?? 0;
+  const guaranteed = ({ asked }: PendingResize) => Number(podQosClass(asked) === 'Guaranteed');
+  return priority(right) - priority(left) || guaranteed(right) - guaranteed(left) || left.sinceMs - right.sinceMs;
+}
+
+/** The message of an event about a resize. Upstream: pkg/kubelet/events/resize.go. */
+export function resizeMessage(what: string, { spec }: Pod, { generation = 0, error }: ResizeInProgress): string {
+  const summary = (containers: readonly Container[] | undefined) =>
+    containers?.map(({ name, resources: { limits, requests, claims } = {} }) => ({
+      name,
+      resources: { limits: withSortedKeys(limits), requests: withSortedKeys(requests), claims },
+    }));
+  const all = { initContainers: summary(spec?.initContainers), containers: summary(spec?.containers) };
+  return `Pod resize ${what}: ${goEscaped(JSON.stringify({ ...all, generation, error }))}`;
 }
 
 /** A new memory limit, with the current usage. */

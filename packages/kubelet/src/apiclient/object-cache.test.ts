@@ -1,0 +1,24 @@
+import { resources, StatusError } from '@wherry/api';
+import { VirtualClock } from '@wherry/daemon';
+import { expect, it, vi } from 'vitest';
+import { ObjectCache } from './object-cache.ts';
+
+async function readAgain(error) {
+  const get = vi.fn().mockResolvedValueOnce({ data: 'last' }).mockRejectedValue(error);
+  const cache = new ObjectCache({ get }, new VirtualClock(), resources.secrets);
+  await cache.get('ns', 'a', 0);
+  return cache.get('ns', 'a', Number.POSITIVE_INFINITY);
+}
+
+it.each([
+  ['is unreachable', new Error('connect ECONNREFUSED')],
+  ['has lost its store', new StatusError({ code: 500 })],
+  ['is overloaded', new StatusError({ code: 429 })],
+])('gives the last response while the API server %s', async (_, error) => {
+  expect(await readAgain(error)).toEqual({ data: 'last' });
+});
+
+it('gives no object that was deleted, or that the node may no longer read', async () => {
+  expect(await readAgain(new StatusError({ code: 404, reason: 'NotFound' }))).toBeUndefined();
+  await expect(readAgain(new StatusError({ code: 403, message: 'not yours' }))).rejects.toThrow('not yours');
+});
