@@ -149,6 +149,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       { member: memberId.toString(16), cluster: identity.clusterId.toString(16), revision: replica.mvcc.revision },
       'serving',
     );
+    wal.ensureReserve();
     return { replica, clients, close };
   } catch (error) {
     await close();

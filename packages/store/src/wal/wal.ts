@@ -95,6 +95,11 @@ export class Wal {
     return this.#full;
   }
 
+  /** Preallocates the next segment now if the current one is the first, which is too small to be a reserve. */
+  ensureReserve(): void {
+    if (this.#capacity < SEGMENT_BYTES && !this.#full && !this.#closed) this.#spare ??= this.#prepareSpare();
+  }
+
   /** Retries preallocation. Call it periodically while `full` is true. */
   retryPreallocation(): void {
     if (this.#full && !this.#closed) this.#spare ??= this.#prepareSpare();
