@@ -1,6 +1,5 @@
 // Runs the given script under the project's own Node 24, whatever Node started this one.
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -10,7 +9,8 @@ export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 export function node24() {
   for (const name of [`node-${process.platform}-${process.arch}`, `node-bin-${process.platform}-${process.arch}`]) {
     const path = join(root, 'node_modules', name, 'bin', 'node');
-    if (existsSync(path)) return path;
+    // On Alpine npm installs the binary for glibc, which exists and cannot run.
+    if (path === process.execPath || spawnSync(path, ['--version']).status === 0) return path;
   }
   const [major, minor] = process.versions.node.split('.').map(Number);
   if (major > 24 || (major === 24 && minor >= 9)) return process.execPath;

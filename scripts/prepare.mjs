@@ -17,6 +17,7 @@ if (!isOwnInstall) {
   ensureInstalled();
   // Standard output is npm's: scripts read the tarball's name from it.
   const done = spawnSync(node24(), [join(root, 'scripts/build-lib.ts')], { stdio: ['ignore', 2, 2] });
+  if (done.error !== undefined) throw done.error;
   if (done.status !== 0) process.exit(done.status ?? 1);
   const node = relative(root, dirname(dirname(node24())));
   if (destination !== undefined && node.startsWith('node_modules'))
