@@ -202,10 +202,16 @@ delegate_cgroups() {
   group=/sys/fs/cgroup
   [ -f $group/cgroup.controllers ] || return 0
   mkdir -p $group/init
-  while read -r process; do
-    echo "$process" >$group/init/cgroup.procs 2>/dev/null || : # it has ended meanwhile
-  done <$group/cgroup.procs
-  for controller in $(cat $group/cgroup.controllers); do echo "+$controller" >$group/cgroup.subtree_control; done
+  controllers=$(sed 's/[^ ][^ ]*/+&/g' $group/cgroup.controllers)
+  # A "docker exec" may enter the group between the two steps, and the second then fails with EBUSY.
+  for _ in $(seq 100); do
+    while read -r process; do
+      echo "$process" >$group/init/cgroup.procs 2>/dev/null || : # it has ended meanwhile
+    done <$group/cgroup.procs
+    if echo "$controllers" >$group/cgroup.subtree_control; then return 0; fi
+    sleep 0.1
+  done
+  return 1
 }
 
 prepare_for_engine() {
