@@ -53,6 +53,7 @@ const full: Queue = [
   { name: 'integration', needsKubectl: true },
   { name: 'hollow', ...among('integration', ['hollow']), needsKubectl: true },
   { name: 'robustness' },
+  { name: 'recovery' },
   { name: 'clients', needsKubectl: true },
   { name: 'library', ...among('package', ['library']) },
   { name: 'lab-faults', ...among('lab', ['faults']) },

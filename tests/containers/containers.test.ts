@@ -1,7 +1,7 @@
 // Wherry from its tarball, for users who are not root on the engine's host.
 
 import { once } from 'node:events';
-import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -134,9 +134,28 @@ describe('a member of group docker', () => {
     await answers('Hello from');
   });
 
+  test('a failed up without a record keeps the volumes', async () => {
+    for (const name of ['container.json', 'container.json.copy']) rmSync(join(member.home, '.wherry', NAME, name));
+    await wherry('down');
+    expect((await member.wherry(['up', '--timeout=1ms'], own)).code).not.toBe(0);
+    await wherry('up --secrets-encryption');
+    expect(await wherry('get configmaps -o name')).toContain('configmap/before\n');
+  });
+
+  test('a backup comes with its key, and is restored into a new cluster', async () => {
+    await wherry('create secret generic precious');
+    await wherry('secrets-encrypt rotate-keys');
+    expect(await wherry('store snapshot save backup.db')).toContain('backup.db.keys.json');
+    await wherry('down --delete');
+    await wherry('up --in-container --nodes 0');
+    await wherry('store snapshot restore backup.db --restart');
+    expect(await wherry('get secrets -o name')).toBe('secret/precious\n');
+  });
+
   test('down --delete leaves nothing, even when the record is damaged', async () => {
     expect(await leftOnEngine(NAME)).not.toBe('');
-    writeFileSync(join(member.home, '.wherry', NAME, 'container.json'), '{');
+    for (const name of ['container.json', 'container.json.copy'])
+      writeFileSync(join(member.home, '.wherry', NAME, name), '{');
     await wherry('down --delete');
     expect(await leftOnEngine(NAME)).toBe('');
   });

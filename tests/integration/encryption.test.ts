@@ -55,10 +55,6 @@ test('without its key a Secret gives an error, and is back when the key is', asy
     readdirSync(pki).find((name) => name.startsWith('encryption-config.before-')),
   );
   renameSync(current, aside);
-  expect(await cluster.wherry(['up'])).toMatchObject({
-    code: 1,
-    stderr: expect.stringContaining(`put ${current} back`),
-  });
   renameSync(retired, current);
   await eventually('the old keys are loaded', async () => {
     const { stderr } = await cluster.kubectl(['get', 'secret', 'written-after']);

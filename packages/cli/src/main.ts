@@ -2,9 +2,10 @@ import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
-import { CommandError, errorText, isServerError, normalizeArguments, processTerminal } from '@wherry/kubectl';
-import { describeError, Exit, Failure, isUnreachable, unixSocketOf } from '@wherry/kubectl/failure';
+import { normalizeArguments, processTerminal } from '@wherry/kubectl';
+import { Exit, Failure } from '@wherry/kubectl/failure';
 import type { Context } from './context/context.ts';
+import { failureText } from './context/failure-text.ts';
 import { createProgram } from './program.ts';
 import { checkFormat } from './state/format-version.ts';
 
@@ -36,6 +37,10 @@ const context: Context = {
   node: process.execPath,
 };
 
+// Such as a full disk under standard output. Standard error is where a failure would be reported, so its own cannot be.
+process.on('uncaughtException', (error) => process.exit(report(error)));
+process.stderr.on('error', () => undefined);
+
 try {
   const words = process.argv.slice(2);
   // Not a commander option, which would also match in the arguments of "exec" and "daemon exec".
@@ -48,21 +53,13 @@ try {
     await program.parseAsync(normalizeArguments(words, program), { from: 'user' });
   }
 } catch (error) {
-  if (error instanceof Exit) process.exitCode = error.code;
-  else if (interruption.signal.aborted) {
-    terminal.err('wherry: interrupted');
-    process.exitCode = INTERRUPTED;
-  } else {
-    const isKubectlError = isServerError(error) || error instanceof CommandError;
-    const engine = unixSocketOf(error);
-    const isBug = !(error instanceof Failure) && !isKubectlError && !isUnreachable(error) && engine === undefined;
-    if (isKubectlError) terminal.err(errorText(error));
-    else if (engine !== undefined)
-      terminal.err(`wherry: Cannot reach the Docker engine at ${engine}: ${describeError(error)}. See "wherry doctor"`);
-    else if (isUnreachable(error))
-      terminal.err(`wherry: Cannot reach the API server: ${describeError(error)}. Does it run? See "wherry status"`);
-    else terminal.err(`wherry: ${describeError(error)}`);
-    if (isBug && error instanceof Error && error.stack !== undefined) terminal.err(error.stack);
-    process.exitCode = 1;
-  }
+  process.exitCode = report(error);
+}
+
+/** Prints why the command failed. @returns its exit code */
+function report(error: unknown): number {
+  if (error instanceof Exit) return error.code;
+  const isInterrupted = interruption.signal.aborted;
+  terminal.err(isInterrupted ? 'wherry: interrupted' : failureText(error));
+  return isInterrupted ? INTERRUPTED : 1;
 }

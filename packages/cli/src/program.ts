@@ -3,7 +3,7 @@ import { commands } from './commands/registry.ts';
 import { namedCluster, runInsideIfNeeded } from './container/forward-hook.ts';
 import type { Context } from './context/context.ts';
 import { hollowWarning } from './state/config.ts';
-import { checkFormat, unknownFormat } from './state/format-version.ts';
+import { checkFormat, unknownFormat, unlessDamaged } from './state/format-version.ts';
 import { clusterLayout } from './state/layout.ts';
 import { isOwnCluster, readConfig } from './state/stored-config.ts';
 
@@ -38,6 +38,9 @@ function warnAboutHollowNodes(context: Context, action: Command): void {
   const isChange = ['up', 'down'].includes(action.name()) && action.parent?.parent === null;
   if (isChange) return;
   const layout = namedCluster(context, action) ?? clusterLayout(context.home, 'default');
-  const config = isOwnCluster(layout) && unknownFormat(layout.folder) === undefined ? readConfig(layout) : undefined;
+  const config =
+    isOwnCluster(layout) && unknownFormat(layout.folder) === undefined
+      ? unlessDamaged(() => readConfig(layout))
+      : undefined;
   if (config?.hollowReason !== undefined) context.terminal.err(hollowWarning(config.hollowReason));
 }

@@ -23,8 +23,10 @@ export {
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
 export { closeOnReset } from './host/http2-reset.ts';
+export { LOG_BYTES_MAX } from './host/log-output.ts';
 export { createLogger } from './host/pino-logger.ts';
 export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';
+export { renameDurably, writeAtomically } from './host/state-files.ts';
 export { systemClock } from './host/system-clock.ts';
 export { systemRandom } from './host/system-random.ts';
 export { type LogFields, type Logger, type LogLevel, levelOfFailure, silentLogger } from './logging/logger.ts';

@@ -1,4 +1,13 @@
 // Names that an earlier release exported. They stay so that programs which import them keep working.
+
+export {
+  /** @deprecated Import it from `@wherry/daemon`. */
+  writeAtomically,
+  /** @deprecated Use `writeAtomically` of `@wherry/daemon`. */
+  writeAtomically as writeDurably,
+  /** @deprecated Use `writeAtomically` of `@wherry/daemon`. */
+  writeAtomically as writeWhole,
+} from '@wherry/daemon';
 export {
   /** @deprecated Use `CertificateSpec`. */
   type CertificateSpec as CertificateWish,
@@ -17,10 +26,6 @@ export {
   /** @deprecated Use `RENEW_BEFORE_EXPIRY_MS`. */
   RENEW_BEFORE_EXPIRY_MS as RENEW_BEFORE_END_MS,
 } from './check-certificate.ts';
-export {
-  /** @deprecated Use `writeAtomically`. */
-  writeAtomically as writeWhole,
-} from './files.ts';
 export type {
   /** @deprecated Use `CertificateInfo`. */
   CertificateInfo as Listed,

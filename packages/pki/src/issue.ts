@@ -74,8 +74,8 @@ export function issue(
   issuer: Issuer | undefined,
   nowMs: number,
   validityMs = (issuer === undefined ? AUTHORITY_DAYS : CERTIFICATE_DAYS) * DAY_MS,
+  keys = generateKeyPairSync('ec', { namedCurve: CURVE }),
 ): Pair {
-  const keys = generateKeyPairSync('ec', { namedCurve: CURVE });
   const publicKey = keys.publicKey.export({ type: 'spki', format: 'der' });
   const subject = subjectOf(spec);
   const signer = issuer ?? { subject, publicKey, key: keys.privateKey };

@@ -1,8 +1,10 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import type { CertificateSpec } from './certificate-specs.ts';
 import { endsAtMs, type Pair } from './check-certificate.ts';
-import { readIfExists, readPair, writeDurably } from './files.ts';
+import { readIfExists, readPair } from './files.ts';
 import { issue } from './issue.ts';
 
 /** The phases of Kubernetes' "Manual Rotation of CA Certificates". Daemons in adjacent phases trust each other. */
@@ -66,8 +68,8 @@ export async function applyRotationPhase(folder: string): Promise<boolean> {
   if (rotation === undefined) return false;
   for (const replacement of rotation.successions) {
     const { cert, key } = filesForPhase(rotation.phase, replacement);
-    await writeDurably(join(folder, `${replacement.name}.key`), key, 0o600);
-    await writeDurably(join(folder, `${replacement.name}.crt`), cert, 0o644);
+    await writeAtomically(join(folder, `${replacement.name}.key`), key, 0o600);
+    await writeAtomically(join(folder, `${replacement.name}.crt`), cert, 0o644);
   }
   return true;
 }
@@ -83,9 +85,19 @@ const statePath = (folder: string): string => join(folder, 'rotation.json');
 
 async function readRotation(folder: string): Promise<Rotation | undefined> {
   const text = await readIfExists(statePath(folder));
-  return text === undefined ? undefined : JSON.parse(text);
+  if (text === undefined) return undefined;
+  try {
+    const rotation: Rotation = JSON.parse(text);
+    // Checked before they replace the CAs' files.
+    const pairs = rotation.successions.flatMap(({ old, next }) => [old, next]);
+    const isWhole = pairs.every(({ cert, key }) => new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)));
+    if (!isWhole || !rotationPhases.includes(rotation.phase)) throw new Error('its phase or a key is wrong');
+    return rotation;
+  } catch (cause) {
+    throw new Error(`Cannot read ${statePath(folder)} (delete it, and begin the rotation again)`, { cause });
+  }
 }
 
 function writeRotation(folder: string, rotation: Rotation): Promise<void> {
-  return writeDurably(statePath(folder), `${JSON.stringify(rotation, undefined, 2)}\n`, 0o600);
+  return writeAtomically(statePath(folder), `${JSON.stringify(rotation, undefined, 2)}\n`, 0o600);
 }

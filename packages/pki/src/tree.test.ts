@@ -101,6 +101,32 @@ test('an unusable CA is an error and is not replaced', async () => {
   );
 });
 
+test('a CA with only its key gets its certificate again, and what it has signed stays valid', async () => {
+  await ensureTree(folder, specs, nowMs);
+  const [before, pub] = [await certificate('ca'), await readFile(join(folder, 'sa.pub'), 'utf8')];
+  await rm(join(folder, 'ca.crt'));
+  await writeFile(join(folder, 'sa.pub'), '');
+  expect((await ensureTree(folder, specs, nowMs)).map(({ name }) => name).sort()).toEqual(['ca', 'sa']);
+  const leaf = await certificate('apiserver');
+  expect([before, await certificate('ca')].map((ca) => leaf.checkIssued(ca) && leaf.verify(ca.publicKey))).toEqual([
+    true,
+    true,
+  ]);
+  expect(await readFile(join(folder, 'sa.pub'), 'utf8')).toBe(pub);
+});
+
+test.each([
+  ['ca.key', '', /ca\.crt: unreadable/],
+  ['sa.key', '', /sa\.key: it is damaged/],
+  ['rotation.json', '{"phase": "drop", "successions": [{ "name": "ca", "next": {} }]}', /Cannot read .*rotation\.json/],
+])('a damaged %s is an error, and no CA is replaced', async (name, text, message) => {
+  await ensureTree(folder, specs, nowMs);
+  const before = await readFile(join(folder, 'ca.crt'), 'utf8');
+  await writeFile(join(folder, name), text);
+  await expect(ensureTree(folder, specs, nowMs)).rejects.toThrow(message);
+  expect(await readFile(join(folder, 'ca.crt'), 'utf8')).toBe(before);
+});
+
 test('checkCertificate gives the reason', async () => {
   await ensureTree(folder, specs, nowMs);
   const pair = await readPair(folder, 'clients/dns');

@@ -1,7 +1,9 @@
+import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
 import { checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS } from './check-certificate.ts';
-import { readIfExists, readPair, writeAtomically, writePair } from './files.ts';
+import { readIfExists, readPair, writePair } from './files.ts';
 import { type Issuer, issue, loadIssuer, newSigningKeys } from './issue.ts';
 import { applyRotationPhase } from './rotation.ts';
 
@@ -40,10 +42,12 @@ async function ensureCertificates(
   await Promise.all(
     authorities.map(async (spec) => {
       const name = spec.name as AuthorityName;
-      const found = await readPair(folder, name);
+      const found = await readAuthority(folder, spec, nowMs, issued);
       const check = checkCertificate(spec, found, undefined, nowMs, marginMs);
       if (!check.fits && found !== undefined)
-        throw new Error(`Cannot use ${join(folder, name)}.crt: ${check.reason} (see docs/certificates.md)`);
+        throw new Error(
+          `Cannot use ${join(folder, name)}.crt: ${check.reason}. See docs/certificates.md for the remedy`,
+        );
       const pair = found ?? issue(spec, undefined, nowMs);
       issuers.set(name, pair);
       if (check.fits) return;
@@ -67,13 +71,50 @@ async function ensureCertificates(
   );
 }
 
+/**
+ * A CA that has only its key, as after a crash between its two files, gets its certificate again. With the same key
+ * and subject, everything that it has signed stays valid.
+ */
+async function readAuthority(
+  folder: string,
+  spec: CertificateSpec,
+  nowMs: number,
+  issued: IssuedCertificate[],
+): Promise<Pair | undefined> {
+  const found = await readPair(folder, spec.name);
+  const privateKey = found?.cert === '' ? parsed(() => createPrivateKey(found.key)) : undefined;
+  if (privateKey?.asymmetricKeyDetails?.namedCurve !== 'prime256v1') return found;
+  const pair = issue(spec, undefined, nowMs, undefined, { privateKey, publicKey: createPublicKey(privateKey) });
+  await writePair(folder, spec.name, pair);
+  issued.push({ name: spec.name, reason: 'only its key was there' });
+  return pair;
+}
+
 async function ensureSigningKeys(folder: string, issued: IssuedCertificate[]): Promise<void> {
-  const [key, pub] = await Promise.all([readIfExists(join(folder, 'sa.key')), readIfExists(join(folder, 'sa.pub'))]);
-  if (key !== undefined && pub !== undefined) return;
-  if (key !== undefined || pub !== undefined)
-    throw new Error(`Cannot use ${join(folder, 'sa.key')}: only one of sa.key and sa.pub is there`);
-  const keys = await newSigningKeys();
-  await writeAtomically(join(folder, 'sa.key'), keys.key, 0o600);
-  await writeAtomically(join(folder, 'sa.pub'), keys.pub, 0o644);
-  issued.push({ name: 'sa', reason: 'missing' });
+  const [keyPath, pubPath] = [join(folder, 'sa.key'), join(folder, 'sa.pub')];
+  const [key, pub] = await Promise.all([readIfExists(keyPath), readIfExists(pubPath)]);
+  if (key === undefined && pub === undefined) {
+    const keys = await newSigningKeys();
+    await writeAtomically(keyPath, keys.key);
+    await writeAtomically(pubPath, keys.pub, 0o644);
+    issued.push({ name: 'sa', reason: 'missing' });
+    return;
+  }
+  const privateKey = parsed(() => createPrivateKey(key ?? ''));
+  if (privateKey === undefined)
+    throw new Error(
+      `Cannot use ${keyPath}: it is ${key === undefined ? 'missing' : 'damaged'}. Put it back, or delete sa.key and sa.pub for a new pair, which ends all service account tokens`,
+    );
+  if (parsed(() => createPublicKey(pub ?? '')) !== undefined) return;
+  await writeAtomically(pubPath, createPublicKey(privateKey).export({ type: 'spki', format: 'pem' }), 0o644);
+  issued.push({ name: 'sa', reason: 'only its private key was there' });
+}
+
+/** @returns undefined for a text that is no key */
+function parsed(parse: () => KeyObject): KeyObject | undefined {
+  try {
+    return parse();
+  } catch {
+    return undefined;
+  }
 }

@@ -9,6 +9,6 @@ export const nodeCommands: CommandDefinition = (parent, context) => {
     async (node: string, flags: ClusterFlag) => (await actions()).killNode(context, flags.name, node),
   );
   clusterCommand(group, 'start <node>', 'restart a killed node with the same name and address').action(
-    async (node: string, flags: ClusterFlag) => (await actions()).startNode(context, flags.name, node),
+    async (node: string, flags: ClusterFlag) => (await actions()).startNodeAndWait(context, flags.name, node),
   );
 };

@@ -84,6 +84,10 @@ const defineSnapshot: CommandDefinition = (group, context) => {
   const snapshot = group.command('snapshot').description("save and restore backups, in etcd's own format");
   withStoreConnection(snapshot.command('save <file>'))
     .description("save the store's state in a file")
+    .option(
+      '--keys-file <file>',
+      'write the keys of its encrypted Secrets there (default for a cluster inside a container: <file>.keys.json)',
+    )
     .action(async (file: string, flags: ConnectionFlags) =>
       (await import('../store/actions.ts')).saveSnapshot(context, flags, file),
     );
@@ -94,8 +98,13 @@ const defineSnapshot: CommandDefinition = (group, context) => {
       (await import('../store/actions.ts')).showSnapshot(context, file, flags.skipHashCheck === true, flags.output),
     );
   withBump(snapshot.command('restore <file>'))
-    .description("restore a backup into a stopped cluster on this machine, or into one member's data directory")
+    .description("restore a backup into a cluster on this machine, or into one member's data directory")
     .addOption(clusterOption())
+    .option('--restart', 'if the cluster runs, stop it and start it again with the restored data')
+    .option(
+      '--keys-file <file>',
+      "the keys of the backup's Secrets, if this machine has not kept them (default: <file>.keys.json)",
+    )
     .option('--data-dir <folder>', 'restore into this data directory instead; needs --member and --initial-cluster')
     .option('--member <member>', "with --data-dir: the member's name")
     .option('--initial-cluster <members>', 'with --data-dir: all members, name=peer-url,…')

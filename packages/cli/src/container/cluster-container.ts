@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
-import { createReadStream, createWriteStream } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
-import { finished } from 'node:stream/promises';
+import { writeAtomically } from '@wherry/daemon';
 import { createRequest } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
@@ -10,7 +9,8 @@ import type Docker from 'dockerode';
 import { releaseDigest } from '../bundles/release.ts';
 import type { Context } from '../context/context.ts';
 import { connectEngine, hasStatus, isLocalSocket, unlessMissing } from '../engine/docker.ts';
-import { homeLabel, roleLabel } from '../nodes/network.ts';
+import { containerProxies } from '../engine/endpoint.ts';
+import { homeLabel, mtuOption, roleLabel } from '../nodes/network.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { ENTRYPOINT, type ExecOptions, execIn } from './exec.ts';
@@ -19,11 +19,10 @@ import { type ContainerRecord, hostPorts } from './record.ts';
 
 /** A hash of what cannot be changed in an existing container: its Wherry release and its published ports. */
 const digestLabel = 'io.wherry.digest';
+/** The API port. */
+export const portLabel = 'io.wherry.port';
 /** Time to stop the daemons, the pods and the engine inside. */
 const STOP_SECONDS = 60;
-/** Variables passed into the container: Wherry's timeout, and the proxies that the inner engine pulls through. */
-const forwardedVariables = /^(WHERRY_TIMEOUT|(HTTPS?|NO)_PROXY|(https?|no)_proxy)$/;
-const MTU_OPTION = 'com.docker.network.driver.mtu';
 const NOT_MODIFIED = 304;
 const volumes = ['home', 'docker'] as const;
 
@@ -56,6 +55,11 @@ export class ClusterContainer {
 
   async isRunning(): Promise<boolean> {
     return (await this.inspect())?.State.Running === true;
+  }
+
+  /** Whether the volume of the cluster's folder exists. */
+  async hasData(): Promise<boolean> {
+    return (await unlessMissing(this.docker.getVolume(`${this.record.prefix}-home`).inspect())) !== undefined;
   }
 
   /** Creates, replaces or starts the container as needed. @returns its IP address */
@@ -106,10 +110,13 @@ export class ClusterContainer {
   /** Runs `wherry` in the container, with this terminal, working directory and Ctrl-C. @returns its exit code */
   wherry(args: readonly string[], onOutput?: ExecOptions['onOutput']): Promise<number> {
     const { environment, terminal, signal } = this.#context;
+    // The inner engine pulls through these proxies.
+    const variables = {
+      ...containerProxies(this.#context, this.record.engine.host),
+      WHERRY_TIMEOUT: environment['WHERRY_TIMEOUT'],
+    };
     return execIn(this.#context, this.handle, [ENTRYPOINT, 'run', process.cwd(), ...args], {
-      environment: Object.entries(environment).flatMap(([name, value]) =>
-        forwardedVariables.test(name) ? `${name}=${value}` : [],
-      ),
+      environment: Object.entries(variables).flatMap(([name, value]) => (value ? `${name}=${value}` : [])),
       signal,
       onOutput: onOutput ?? terminal.write,
       onError: terminal.err,
@@ -131,22 +138,19 @@ export class ClusterContainer {
     return Buffer.concat(output).toString();
   }
 
+  async hasFile(path: string): Promise<boolean> {
+    return (await this.shell('if [ -e "$1" ]; then echo yes; fi', [path])) !== '';
+  }
+
   async copyIn(path: string): Promise<void> {
     await this.shell('mkdir -p "$(dirname "$1")"; cat >"$1"', [path], { input: createReadStream(path) });
   }
 
   /** Copies a file out of the container atomically, with mode 0600. */
-  async copyOut(inside: string, outside: string): Promise<void> {
-    const temporary = `${outside}.${this.#context.pid}.part`;
-    const file = createWriteStream(temporary, { mode: 0o600, flush: true });
-    const onOutput = (bytes: Buffer): Promise<void> => new Promise((resolve) => file.write(bytes, () => resolve()));
-    try {
-      await Promise.all([this.shell('cat "$1"', [inside], { onOutput }).finally(() => file.end()), finished(file)]);
-      await rename(temporary, outside);
-    } catch (cause) {
-      await rm(temporary, { force: true });
-      throw new Failure(`Cannot write ${outside}`, { cause });
-    }
+  copyOut(inside: string, outside: string): Promise<void> {
+    return writeAtomically(outside, async (file) => {
+      await this.shell('cat "$1"', [inside], { onOutput: (bytes) => file.writeFile(bytes) });
+    });
   }
 
   async #create(image: string, digest: string): Promise<void> {
@@ -157,7 +161,7 @@ export class ClusterContainer {
       await docker.createNetwork({
         Name: prefix,
         Labels: labels,
-        Options: await networkOptions(docker),
+        Options: await mtuOption(docker),
         CheckDuplicate: true,
       });
     // On a remote engine, published ports would be unreachable from here, and might be in use.
@@ -172,7 +176,7 @@ export class ClusterContainer {
         Cmd: ['cluster'],
         Hostname: `wherry-${layout.name}`,
         Env: [`WHERRY_HOME=${home}`, `WHERRY_CLUSTER=${layout.name}`],
-        Labels: { ...labels, [digestLabel]: digest },
+        Labels: { ...labels, [digestLabel]: digest, [portLabel]: String(record.port) },
         ExposedPorts: byPort(() => ({})),
         StopTimeout: STOP_SECONDS,
         HostConfig: {
@@ -194,10 +198,4 @@ export class ClusterContainer {
     );
     await copyRelease(this.#context, docker, this.handle);
   }
-}
-
-/** An engine with a configured MTU, as behind a VPN, applies it only to its default bridge, so copy it from there. */
-async function networkOptions(docker: Docker): Promise<Record<string, string>> {
-  const mtu = (await unlessMissing(docker.getNetwork('bridge').inspect()))?.Options?.[MTU_OPTION];
-  return mtu === undefined ? {} : { [MTU_OPTION]: mtu };
 }

@@ -22,8 +22,8 @@ export async function runInsideIfNeeded(context: Context, action: Command, words
 }
 
 async function targetCluster(context: Context, action: Command): Promise<ClusterLayout | undefined> {
-  // `down` must work even with a damaged record.
-  if (commandPath(action) === 'down') return undefined;
+  // These must work even with a damaged record.
+  if (['up', 'down'].includes(commandPath(action))) return undefined;
   if (commandPath(action) !== 'why') return namedCluster(context, action);
   const { kubeconfigFile } = await import('@wherry/kubectl/lazy');
   return layoutOfKubeconfig(kubeconfigFile(context, action.opts()));

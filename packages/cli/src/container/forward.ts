@@ -33,23 +33,29 @@ export async function forward(
 }
 
 async function run(context: Context, container: ClusterContainer, command: Forwarded): Promise<number> {
-  const [reads, writes] = [command.reads, command.writes].map((path) => path && resolve(path));
+  const [reads, writes, keys] = [command.reads, command.writes, command.keysFile].map((path) => path && resolve(path));
   if (reads && !existsSync(reads)) throw new Failure(`There is no file ${reads}`);
   const { pagePort } = command;
   const port = pagePort === 0 ? await chooseApiserverPort(false, context.random) : pagePort;
   const closeTunnel = port === undefined ? undefined : await openTunnel(container, [port], context.terminal.err);
   try {
     if (reads) await container.copyIn(reads);
+    if (keys && existsSync(keys)) await container.copyIn(keys);
     if (writes) await container.shell('mkdir -p "$(dirname "$1")"', [writes]);
     const words = [...command.words, ...(port === undefined ? [] : ['--port', String(port)])];
     const code = await container.wherry(words, command.onOutput);
-    if (writes && code === 0) await container.copyOut(writes, writes);
+    if (writes && code === 0) {
+      if (keys && (await container.hasFile(keys))) await container.copyOut(keys, keys);
+      await container.copyOut(writes, writes);
+    }
     if (command.changes === 'kubeconfig') await copyKubeconfig(container);
     if (command.changes === 'runs') await copyRuns(context, container);
     return code;
   } finally {
     closeTunnel?.();
-    const copies = [reads, writes].filter((path): path is string => !!path && !path.startsWith(`${container.folder}/`));
+    const copies = [reads, writes, keys].filter(
+      (path): path is string => !!path && !path.startsWith(`${container.folder}/`),
+    );
     if (copies.length > 0) await container.shell('rm -f "$@"', copies);
   }
 }

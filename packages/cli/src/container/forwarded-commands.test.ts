@@ -3,14 +3,16 @@ import { demultiplex } from './exec.ts';
 import { forwarded } from './forwarded-commands.ts';
 
 const words = ['as', 'typed'];
+const keysFile = 'backup.db.keys.json';
 
 test.each([
   ['daemon kill', {}, { words }],
   ['fault add', {}, { words }],
   ['fault add', { compose: true }, undefined],
   ['daemon logs', {}, { words, worksWhenDown: true }],
-  ['store snapshot save', {}, { words, writes: 'backup.db' }],
-  ['store snapshot restore', {}, { words, reads: 'backup.db', worksWhenDown: true }],
+  ['store snapshot save', {}, { words: [...words, `--keys-file=${keysFile}`], writes: 'backup.db', keysFile }],
+  ['store snapshot save', { keysFile: 'keys' }, { words, writes: 'backup.db', keysFile: 'keys' }],
+  ['store snapshot restore', {}, { words, reads: 'backup.db', keysFile, worksWhenDown: true }],
   ['store snapshot restore', { dataDir: '/data' }, undefined],
   ['lab watch', { browser: true }, { words, pagePort: 0 }],
   ['up', {}, undefined],

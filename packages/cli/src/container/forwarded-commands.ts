@@ -1,4 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
+import { keysFileOf } from '../state/layout.ts';
 
 /** A parsed command line. */
 export interface ParsedCommand {
@@ -15,6 +16,8 @@ export interface Forwarded {
   /** `reads` is a host file to copy in first; `writes` is one to copy out afterwards. */
   readonly reads?: string;
   readonly writes?: string;
+  /** A host file of encryption keys. It is copied in, and out again if the command `writes`; either only if it exists. */
+  readonly keysFile?: string;
   /** Other state to copy out afterwards. */
   readonly changes?: 'kubeconfig' | 'runs';
   /** The port on which the command serves a page; 0 for any free port. */
@@ -35,13 +38,15 @@ const otherTargetFlags = ['compose', 'host', 'dataDir', 'out', 'endpoints'];
 export function forwarded({ path, words, args, flags }: ParsedCommand): Forwarded | undefined {
   if (otherTargetFlags.some((flag) => flags[flag] !== undefined)) return undefined;
   const [file = ''] = args;
+  const keysFile = String(flags['keysFile'] ?? keysFileOf(file));
   switch (path) {
     case 'store env':
       throw new Failure('The store of a cluster inside a container is not published: use "wherry store", not etcdctl');
     case 'store snapshot save':
-      return { words, writes: file };
+      // The keys must leave the container too: its volume goes with `down --delete`.
+      return { words: [...words, ...(flags['keysFile'] ? [] : [`--keys-file=${keysFile}`])], writes: file, keysFile };
     case 'store snapshot restore':
-      return { words, reads: file, worksWhenDown: true };
+      return { words, reads: file, keysFile, worksWhenDown: true };
     case 'store recover':
     case 'daemon logs':
     case 'pki expiration':

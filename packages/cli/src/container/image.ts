@@ -9,6 +9,7 @@ import type Docker from 'dockerode';
 import { releaseFiles } from '../bundles/release.ts';
 import type { Context } from '../context/context.ts';
 import { unlessMissing } from '../engine/docker.ts';
+import { containerProxies, findEndpoint } from '../engine/endpoint.ts';
 import { type HostImage, hostImage } from './host-image.ts';
 
 /** Debian with a Node.js for the engine's architecture. */
@@ -79,7 +80,7 @@ async function buildOn(context: Context, docker: Docker, base: string, progress:
   if ((await unlessMissing(docker.getImage(reference).inspect())) !== undefined) return reference;
   const options = { t: reference, dockerfile: 'deploy/Dockerfile', target: 'base', forcerm: true };
   const build = async (): Promise<void> => {
-    const buildargs = { BASE_IMAGE: base };
+    const buildargs = { ...containerProxies(context, findEndpoint(context).host), BASE_IMAGE: base };
     const output = await docker.buildImage(tarStream(files), { ...options, buildargs, abortSignal: context.signal });
     await readProgress(output, ({ stream, status }) => {
       const line = (stream ?? status ?? '').replace(/\p{Cc}+/gu, ' ').trim();

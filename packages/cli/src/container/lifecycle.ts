@@ -20,9 +20,10 @@ import { LOOPBACK } from '../specs/addresses.ts';
 import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
 import { checkFlags, NODES_DEFAULT, type UpFlags } from '../state/config.ts';
+import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents } from '../state/official.ts';
-import { ClusterContainer } from './cluster-container.ts';
+import { ClusterContainer, portLabel } from './cluster-container.ts';
 import {
   type ContainerRecord,
   hostPorts,
@@ -44,7 +45,7 @@ export async function upInContainer(
   rejectHostOnlyFlags(flags);
   checkFlags(flags, undefined);
   const programs = await officialProgramsOnHost(context, flags, progress);
-  const recorded = readContainerRecord(layout);
+  const recorded = unlessDamaged(() => readContainerRecord(layout));
   const before = recorded ?? (await newRecord(context, layout, engine, flags.port));
   const wanted = {
     ...before,
@@ -53,6 +54,8 @@ export async function upInContainer(
   };
   const container = new ClusterContainer(context, layout, wanted);
   await checkPorts(container, recorded);
+  // Without a record the volumes may still exist, and then they hold a cluster.
+  const isNew = recorded === undefined && !(await container.hasData());
   // Written before anything is created, so that `down` can clean up.
   if (recorded === undefined) await writeContainerRecord(layout, wanted);
   try {
@@ -61,7 +64,7 @@ export async function upInContainer(
       () => container.ensure(progress),
       () => `container ${wanted.container} runs`,
     );
-    const hasNodes = (flags.nodes ?? (recorded === undefined ? NODES_DEFAULT : 0)) > 0;
+    const hasNodes = (flags.nodes ?? (isNew ? NODES_DEFAULT : 0)) > 0;
     const officialDir = join(container.folder, 'official');
     for (const program of programs) {
       // Renamed into place, because the program may be running.
@@ -73,7 +76,7 @@ export async function upInContainer(
     const { officialDir: _onHost, ...others } = flags;
     const inner: UpFlags = {
       // Force the docker runtime: if the inner engine does not start, fail instead of falling back to hollow nodes.
-      ...(hasNodes && recorded === undefined ? { runtime: 'docker' } : {}),
+      ...(hasNodes && isNew ? { runtime: 'docker' } : {}),
       ...others,
       ...(programs.length > 0 && { officialDir }),
       port: wanted.port,
@@ -86,7 +89,7 @@ export async function upInContainer(
     await connectHost(context, container, before);
     return JSON.parse(Buffer.concat(output).toString());
   } catch (error) {
-    if (recorded === undefined) {
+    if (isNew) {
       await rollBack(context, container).catch((problem: unknown) =>
         context.terminal.err(`  ! cannot clean up after the failed start: ${describeError(problem)}`),
       );
@@ -157,12 +160,14 @@ async function newRecord(
     [plain, prefix].map((name) => unlessMissing(docker.getContainer(name).inspect())),
   );
   const isTaken = own !== undefined || (sameName !== undefined && sameName.Config.Labels[homeLabel] !== layout.folder);
+  // A container whose record was lost keeps its port.
+  const apiPort = (own ?? (isTaken ? undefined : sameName))?.Config.Labels[portLabel];
   return {
     engine,
     container: isTaken ? prefix : plain,
     prefix,
     home,
-    port: port ?? (await chooseApiserverPort(layout.name === 'default', random)),
+    port: port ?? (apiPort ? Number(apiPort) : await chooseApiserverPort(layout.name === 'default', random)),
     published: [],
   };
 }
@@ -195,9 +200,7 @@ export const copyKubeconfig = (container: ClusterContainer): Promise<void> =>
 
 /** Removes the container after a failed first `up`, unless that left a cluster in it for debugging. */
 async function rollBack(context: Context, container: ClusterContainer): Promise<void> {
-  const findConfig = (): Promise<string> =>
-    container.shell('if [ -e "$1" ]; then echo yes; fi', [join(container.folder, 'cluster.json')]);
-  if ((await container.isRunning()) && (await findConfig()) !== '')
+  if ((await container.isRunning()) && (await container.hasFile(join(container.folder, 'cluster.json'))))
     return connectHost(context, container, container.record);
   await container.remove();
   await removeContainerRecord(container.layout);

@@ -1,12 +1,11 @@
 import { createHash } from 'node:crypto';
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Endpoint } from '../engine/endpoint.ts';
 import type { ProcessIdentity } from '../host/process-identity.ts';
 import type { PublishedPort } from '../state/config.ts';
-import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { unreadable } from '../state/stored-config.ts';
+import { readVersionedIfExists, removeVersioned, writeVersioned } from '../state/format-version.ts';
+import type { Shape } from '../state/json-file.ts';
+import { type ClusterLayout, commandFor } from '../state/layout.ts';
 
 /** container.json: the host's record of a cluster inside a container. All other state is in the container's volumes. */
 export interface ContainerRecord {
@@ -24,6 +23,15 @@ export interface ContainerRecord {
   readonly tunnel?: ProcessIdentity;
 }
 
+const recordShape: Shape = {
+  engine: { host: 'string' },
+  container: 'string',
+  prefix: 'string',
+  home: 'string',
+  port: 'number',
+  published: [{}],
+};
+
 const recordFile = ({ folder }: ClusterLayout): string => join(folder, 'container.json');
 
 /** Includes a hash of the folder, because clusters of the same name in different homes may share an engine. */
@@ -37,10 +45,11 @@ export const hostPorts = ({ port, published }: ContainerRecord): readonly number
 
 /** @returns undefined for a cluster that does not run inside a container, or does not exist */
 export function readContainerRecord(layout: ClusterLayout): ContainerRecord | undefined {
-  return readVersionedIfExists(recordFile(layout), (cause) => unreadable(layout, recordFile(layout), cause));
+  const advice = `The cluster's data is untouched in its volumes: "${commandFor(layout, 'up --in-container')}" writes the file anew`;
+  return readVersionedIfExists(recordFile(layout), recordShape, advice);
 }
 
 export const writeContainerRecord = (layout: ClusterLayout, record: ContainerRecord): Promise<void> =>
   writeVersioned(recordFile(layout), record);
 
-export const removeContainerRecord = (layout: ClusterLayout): Promise<void> => rm(recordFile(layout), { force: true });
+export const removeContainerRecord = (layout: ClusterLayout): Promise<void> => removeVersioned(recordFile(layout));

@@ -1,13 +1,12 @@
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { open, rename, stat } from 'node:fs/promises';
+import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs';
+import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { LOG_BYTES_MAX, renameDurably } from '@wherry/daemon';
 import { hasCode } from '@wherry/kubectl/failure';
 import { unlessCode } from '../host/unless-code.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import type { DaemonSample } from './progress.ts';
 
-/** A larger log is rotated when its daemon starts; one older log is kept. */
-const LOG_BYTES_MAX = 64 << 20;
 const TAIL_BYTES = 8192;
 /** As in pino. */
 const WARNING_LEVEL = 40;
@@ -17,9 +16,10 @@ export function logPath(layout: ClusterLayout, daemon: string): string {
   return join(layout.logs, `${daemon}.jsonl`);
 }
 
+/** For the start of a program that does not rotate its own log, as Wherry's daemons do. */
 export async function rotateLargeLog(path: string): Promise<void> {
   try {
-    if ((await stat(path)).size > LOG_BYTES_MAX) await rename(path, `${path}.1`);
+    if ((await stat(path)).size > LOG_BYTES_MAX) await renameDurably(path, `${path}.1`);
   } catch (error) {
     if (!hasCode(error, 'ENOENT')) throw error;
   }
@@ -75,6 +75,8 @@ export async function lastWarning(layout: ClusterLayout, daemon: string): Promis
 }
 
 async function lastLines(path: string): Promise<readonly string[]> {
+  // The user may have deleted it, to free space.
+  if (!existsSync(path)) return [];
   const file = await open(path, 'r');
   try {
     const { size } = await file.stat();

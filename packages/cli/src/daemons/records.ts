@@ -1,10 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeAtomically } from '@wherry/pki';
+import { writeAtomically } from '@wherry/daemon';
 import { type ProcessIdentity, type ProcessState, stateOf } from '../host/process-identity.ts';
-import { unlessCode } from '../host/unless-code.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
+import { namesIn } from '../state/folder-contents.ts';
+import { processShape, readJsonFile, type Shape } from '../state/json-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 /** The record of a started daemon in `run/`: enough to find its process and to start it again. */
@@ -31,18 +31,31 @@ export async function writeRecord(layout: ClusterLayout, record: DaemonRecord): 
 }
 
 export async function removeRecord(layout: ClusterLayout, daemon: string): Promise<void> {
-  await rm(recordPath(layout, daemon), { force: true });
+  await rm(recordPath(layout, daemon), { force: true, recursive: true });
 }
 
-/** All recorded daemons, in listing order. */
+const recordShape: Shape = {
+  spec: { name: 'string', kind: 'string', order: 'number', flags: ['string'], addresses: ['string'], probe: {} },
+  process: processShape,
+};
+
+function readRecords(layout: ClusterLayout) {
+  return namesIn(layout.run)
+    .filter((file) => file.endsWith('.json'))
+    .map((file) => file.slice(0, -'.json'.length))
+    .map((name) => ({ name, record: readJsonFile<DaemonRecord>(recordPath(layout, name), recordShape) }));
+}
+
+/** All recorded daemons, in listing order. One whose record is damaged is an orphan, which `up` and `down` kill. */
 export function observeDaemons(layout: ClusterLayout): readonly ObservedDaemon[] {
-  const names = unlessCode(['ENOENT'], () => readdirSync(layout.run)) ?? [];
-  return names
-    .filter((name) => name.endsWith('.json'))
-    .map((name) => JSON.parse(readFileSync(join(layout.run, name), 'utf8')) as DaemonRecord)
-    .map((record) => ({ record, state: stateOf(record.process) }))
+  return readRecords(layout)
+    .flatMap(({ record }) => (typeof record === 'string' ? [] : [{ record, state: stateOf(record.process) }]))
     .sort((a, b) => a.record.spec.order - b.record.spec.order);
 }
+
+/** The daemons whose records are damaged. */
+export const damagedRecords = (layout: ClusterLayout): readonly string[] =>
+  readRecords(layout).flatMap(({ name, record }) => (record === 'damaged' ? [name] : []));
 
 export function findDaemon(layout: ClusterLayout, name: string): ObservedDaemon | undefined {
   return observeDaemons(layout).find(({ record }) => record.spec.name === name);

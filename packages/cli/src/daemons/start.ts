@@ -5,7 +5,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import { isCheckout, programFile } from '../bundles/programs.ts';
 import { readRelease } from '../bundles/release-version.ts';
 import type { Context } from '../context/context.ts';
-import { identify } from '../host/process-identity.ts';
+import { identify, signalProcess } from '../host/process-identity.ts';
 import { spawnDetached } from '../host/spawn-detached.ts';
 import { type DaemonKind, type DaemonSpec, programOf } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -69,7 +69,8 @@ export async function startDaemon(
   await mkdir(layout.logs, { recursive: true, mode: 0o700 });
   const path = logPath(layout, spec.name);
   await rotateLargeLog(path);
-  const options = { cwd: layout.folder, env: daemonEnvironment(context), gid: groupOf(context, spec) };
+  const env = { ...daemonEnvironment(context), WHERRY_LOG_FILE: path };
+  const options = { cwd: layout.folder, env, gid: groupOf(context, spec) };
   const child = await spawnDetached(command, options, { path, flags: 'a' }).catch((cause: unknown) => {
     throw new Failure(`Cannot start ${spec.name}`, { cause });
   });
@@ -77,7 +78,11 @@ export async function startDaemon(
   if (identity === undefined)
     throw new Failure(`${spec.name} ended at once: ${await lastLogMessage(layout, spec.name)}`);
   const record: DaemonRecord = { spec, command, digest, process: identity, startedAt: rfc3339(context.clock.now()) };
-  await writeRecord(layout, record);
+  await writeRecord(layout, record).catch((error: unknown) => {
+    // No command would find it, and it would hold its ports.
+    signalProcess(identity, 'SIGKILL');
+    throw error;
+  });
   return record;
 }
 

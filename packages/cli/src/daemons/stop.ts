@@ -3,7 +3,7 @@ import { type ProcessIdentity, signalProcess, stateOf } from '../host/process-id
 import type { DaemonKind } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { findOrphans } from './orphans.ts';
-import { type ObservedDaemon, removeRecord } from './records.ts';
+import { damagedRecords, type ObservedDaemon, removeRecord } from './records.ts';
 
 /** Slightly longer than the daemons' own shutdown deadline. After it they are killed. */
 export const STOP_MS_MAX = 12_000;
@@ -79,6 +79,7 @@ export async function killProcess(context: Context, identity: ProcessIdentity): 
 /** Kills the daemons that `findOrphans` finds. Their state is unknown, so there is no graceful shutdown. */
 export async function killOrphans(context: Context, layout: ClusterLayout): Promise<void> {
   await Promise.all(findOrphans(layout).map((identity) => killProcess(context, identity)));
+  for (const name of damagedRecords(layout)) await removeRecord(layout, name);
 }
 
 /** @returns false if the process still runs after `msMax` */

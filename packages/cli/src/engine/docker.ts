@@ -145,10 +145,12 @@ const VERSION_MS_MAX = 3000;
 const NEEDED_VERSION_MS_MAX = 20_000;
 
 /** Like `engineVersion`, with time for a busy machine. */
-export function waitForEngineVersion(context: Context, host: string): Promise<string | undefined> {
-  return withTimeout(context.clock, waitLimitMs(context, NEEDED_VERSION_MS_MAX), (signal) =>
-    engineVersion(host, signal),
+export async function waitForEngineVersion(context: Context, host: string): Promise<string | undefined> {
+  const version = await withTimeout(context.clock, waitLimitMs(context, NEEDED_VERSION_MS_MAX), (signal) =>
+    engineVersion(host, AbortSignal.any([signal, context.signal])),
   );
+  context.signal.throwIfAborted();
+  return version;
 }
 
 /** The version of a local engine; undefined if it does not respond, or is remote. */

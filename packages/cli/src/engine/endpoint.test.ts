@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { findEndpoint } from './endpoint.ts';
+import { containerProxies, findEndpoint } from './endpoint.ts';
 
 let home = '';
 beforeEach(() => {
@@ -53,4 +53,15 @@ test('a missing context and a damaged config.json are errors', () => {
   expect(find).toThrow('There is no Docker context "gone"');
   writeFileSync(join(home, '.docker/config.json'), '{');
   expect(find).toThrow("Cannot read Docker's");
+});
+
+test("a container gets this process's proxies, or Docker's in place of those on loopback", () => {
+  const proxies = { default: { httpProxy: 'http://a.test' }, 'ssh://far': { httpsProxy: 'http://b.test' } };
+  writeFileSync(join(home, '.docker/config.json'), JSON.stringify({ proxies }));
+  const environment = { HOME: home, https_proxy: 'http://127.0.0.1:3128', NO_PROXY: 'localhost' };
+  const noProxy = { no_proxy: 'localhost', NO_PROXY: 'localhost' };
+  expect(['unix:///x', 'ssh://far'].map((host) => containerProxies({ environment }, host))).toEqual([
+    { http_proxy: 'http://a.test', HTTP_PROXY: 'http://a.test', ...noProxy },
+    { https_proxy: 'http://b.test', HTTPS_PROXY: 'http://b.test', ...noProxy },
+  ]);
 });

@@ -22,7 +22,7 @@ export interface Endpoint {
  * @throws Failure if Docker's configuration is unreadable or names an unknown context
  */
 export function findEndpoint({ environment }: Pick<Context, 'environment'>): Endpoint {
-  const folder = environment['DOCKER_CONFIG'] || join(environment['HOME'] ?? '/', '.docker');
+  const folder = dockerFolder(environment);
   const host = environment['DOCKER_HOST'];
   if (host) {
     const verify = Boolean(environment['DOCKER_TLS_VERIFY']);
@@ -32,6 +32,30 @@ export function findEndpoint({ environment }: Pick<Context, 'environment'>): End
   const context =
     environment['DOCKER_CONTEXT'] || readJson<{ currentContext?: string }>(join(folder, 'config.json'))?.currentContext;
   return !context || context === 'default' ? { host: defaultDockerHost } : contextEndpoint(folder, context);
+}
+
+const dockerFolder = (environment: Context['environment']): string =>
+  environment['DOCKER_CONFIG'] || join(environment['HOME'] ?? '/', '.docker');
+
+const LOOPBACK_PROXY = /(^|\/\/|@)(localhost|127\.[\d.]+|\[::1\])(:\d+)?\/?$/;
+
+type Proxies = Readonly<Record<string, Readonly<Record<string, string>>>>;
+
+/**
+ * The proxy variables for a build or a container, in both cases: this process's, or else those of Docker's config.json,
+ * which only the `docker` command applies. A proxy on loopback is left out, because there it would mean the container.
+ */
+export function containerProxies({ environment }: Pick<Context, 'environment'>, host: string): Record<string, string> {
+  const proxies = readJson<{ proxies?: Proxies }>(join(dockerFolder(environment), 'config.json'))?.proxies;
+  const configured = proxies?.[host] ?? proxies?.['default'];
+  const variables = ['http', 'https', 'no'].flatMap((kind) => {
+    const [lower, upper] = [`${kind}_proxy`, `${kind.toUpperCase()}_PROXY`];
+    const value = [environment[upper], environment[lower], configured?.[`${kind}Proxy`]].find(
+      (each) => each && (kind === 'no' || !LOOPBACK_PROXY.test(each)),
+    );
+    return value ? [lower, upper].map((name) => [name, value]) : [];
+  });
+  return Object.fromEntries(variables);
 }
 
 export const describeEndpoint = ({ host, context }: Endpoint): string =>

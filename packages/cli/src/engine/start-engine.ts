@@ -1,16 +1,16 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findSystemProgram } from '@wherry/daemon';
+import { findSystemProgram, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { waitForExit } from '../daemons/stop.ts';
 import { waitWhileProgressing } from '../daemons/wait-for-progress.ts';
 import { identify, type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
+import { listProcesses } from '../host/process-list.ts';
 import { runProgram } from '../host/run-program.ts';
 import { spawnDetached } from '../host/spawn-detached.ts';
-import { unlessCode } from '../host/unless-code.ts';
+import { processShape, readJsonFile } from '../state/json-file.ts';
 import { engineFolderName } from '../state/layout.ts';
 import { engineVersion } from './docker.ts';
 import { defaultDockerHost } from './endpoint.ts';
@@ -65,9 +65,8 @@ export async function stopEngine(context: Context): Promise<boolean> {
 
 /** The engine process that wherry started, if it is still running. */
 export function readStarted(context: Context): ProcessIdentity | undefined {
-  const read = (): ProcessIdentity => JSON.parse(readFileSync(recordPath(context), 'utf8'));
-  const identity = unlessCode(['ENOENT'], read);
-  return identity === undefined || stateOf(identity) === 'gone' ? undefined : identity;
+  const identity = readJsonFile<ProcessIdentity>(recordPath(context), processShape);
+  return typeof identity === 'string' || stateOf(identity) === 'gone' ? undefined : identity;
 }
 
 async function spawnDockerd(context: Context, facts: HostFacts): Promise<ProcessIdentity> {
@@ -92,11 +91,17 @@ function waitForEngine(context: Context, identity: ProcessIdentity | undefined):
   const watched = () => (identity === undefined ? [] : [{ name: 'dockerd', process: identity, log: logPath(context) }]);
   const wait = { what: 'the Docker engine', watched, idleMsMax: START_IDLE_MS_MAX };
   return waitWhileProgressing(context, wait, async (signal) => {
-    if (identity !== undefined && stateOf(identity) === 'gone')
+    if (identity !== undefined && stateOf(identity) === 'gone' && !isAnotherEngineRunning())
       throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)} (see ${logPath(context)})`);
     return { done: (await engineVersion(defaultDockerHost, signal)) !== undefined, detail: '' };
   });
 }
+
+/** Of two commands that start the engine at once, one loses, and can use the other's. */
+const isAnotherEngineRunning = (): boolean =>
+  listProcesses().some(
+    ({ command }) => /(^|\/)dockerd$/.test(command[0] ?? '') && command.includes(`--host=${defaultDockerHost}`),
+  );
 
 async function lastLogLine(context: Context): Promise<string> {
   const lines = (await readFile(logPath(context), 'utf8')).trim().split('\n');

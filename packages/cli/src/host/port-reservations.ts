@@ -8,20 +8,29 @@ export const RANDOM_PORTS_COUNT = 10_000;
 /** Maps a TCP port to its UDP lock port. No server uses those, and the kernel skips bound ones when assigning ports. */
 const OFFSET = 30_000;
 
-/** This process's reservations, at most one per port of the range. */
+/** The UDP lock port of the first subnet. The lock ports of TCP ports end below it. */
+const FIRST_SUBNET_LOCK = RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT + OFFSET;
+
+/** This process's reservations, at most one per lock port. */
 const reservations = new Map<number, Promise<boolean>>();
 
 /**
  * Keeps other wherry processes from choosing a port until this one exits, because seconds pass between choosing a port
  * and listening on it. The lock is a bound UDP socket, so it works across users and homes, and a crash releases it.
- * @returns false if another process has reserved the port; true for any port outside the random range
+ * @returns false if another process has reserved the port; true for any port above the random range
  */
 export async function reservePort(port: number): Promise<boolean> {
-  if (port < RANDOM_PORTS_FROM || port >= RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT) return true;
-  const reservation = reservations.get(port) ?? bind(port + OFFSET);
-  reservations.set(port, reservation);
+  return port >= RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT || reserve(port + OFFSET);
+}
+
+/** Like `reservePort`, for one of the 512 subnets that clusters choose from. */
+export const reserveSubnetNumber = (index: number): Promise<boolean> => reserve(FIRST_SUBNET_LOCK + index);
+
+async function reserve(lockPort: number): Promise<boolean> {
+  const reservation = reservations.get(lockPort) ?? bind(lockPort);
+  reservations.set(lockPort, reservation);
   if (await reservation) return true;
-  reservations.delete(port);
+  reservations.delete(lockPort);
   return false;
 }
 

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { readIfExists, writeAtomically } from '@wherry/pki';
+import { writeAtomically } from '@wherry/daemon';
+import { readIfExists } from '@wherry/pki';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import type { Context } from '../context/context.ts';
 import { type TokenText, tokenText } from './bootstrap-token.ts';
@@ -38,8 +39,12 @@ function bootstrapKubeconfig({ server, authority }: ClusterInfo, token: TokenTex
   ].join('\n');
 }
 
-/** Whether the node has an unexpired client certificate. */
+/** Whether the node has a whole, unexpired client certificate. The kubelet replaces any other. */
 export async function hasCertificate(context: Context, path: string): Promise<boolean> {
   const pem = await readIfExists(path);
-  return pem !== undefined && new X509Certificate(pem).validToDate.getTime() > context.clock.now();
+  try {
+    return pem !== undefined && new X509Certificate(pem).validToDate.getTime() > context.clock.now();
+  } catch {
+    return false;
+  }
 }

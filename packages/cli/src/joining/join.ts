@@ -10,12 +10,14 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
+import { killOrphans } from '../daemons/stop.ts';
 import { waitForEngineVersion } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { type JoinedNode, joinedFiles, readJoined, writeJoined } from '../specs/joined-node.ts';
+import { holdsCluster } from '../state/folder-contents.ts';
+import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
-import { readConfig } from '../state/stored-config.ts';
 import { hasCertificate, writeBootstrapFiles } from './bootstrap-files.ts';
 import { parseToken, type TokenText, tokenText } from './bootstrap-token.ts';
 import { discover } from './discovery.ts';
@@ -54,7 +56,7 @@ export async function join(context: Context, target: string, flags: JoinFlags): 
   const attempt: Attempt = { endpoint, token, name, flags, progress };
   if (flags.out !== undefined) return writeJoinFiles(context, attempt, resolve(flags.out));
   const layout = clusterLayout(context.home, flags.name);
-  if (readConfig(layout) !== undefined)
+  if (holdsCluster(layout))
     throw new Failure(`${layout.folder} holds a cluster of this machine: choose another name with --name`);
   await withLock(layout, context.pid, () => joinHere(context, attempt, layout));
 }
@@ -87,14 +89,16 @@ function checkPinning({
 async function joinHere(context: Context, attempt: Attempt, layout: ClusterLayout): Promise<void> {
   const { name, flags, progress, token } = attempt;
   const files = joinedFiles(layout);
-  const before = readJoined(layout);
+  const before = unlessDamaged(() => readJoined(layout));
   if (before !== undefined && before.name !== name)
     throw new Failure(`This host is node "${before.name}" already: "wherry reset" undoes that`);
   const engine = await checkEngine(context, flags);
-  const isNode = before !== undefined && (await hasCertificate(context, files.certificate));
+  const isCertified = await hasCertificate(context, files.certificate);
+  const isNode = before !== undefined && isCertified;
   const info = isNode ? undefined : await findCluster(context, attempt);
   if (info !== undefined) {
-    await checkNameIsFree(context, info, attempt);
+    // With a certificate but no joined.json, the Node of this name is this host's own.
+    if (!isCertified) await checkNameIsFree(context, info, attempt);
     await writeBootstrapFiles(files, info, token);
   }
   const node: JoinedNode = {
@@ -107,6 +111,7 @@ async function joinHere(context: Context, attempt: Attempt, layout: ClusterLayou
     proxyArgs: flags.proxyArg.map(asFlag),
   };
   await writeJoined(layout, node);
+  await killOrphans(context, layout);
   await runJoinedNode(context, layout, node, progress);
   // The token is no longer needed: the kubelet renews its own certificate.
   await rm(files.bootstrap, { force: true });

@@ -9,37 +9,43 @@ import { dockerAt } from '../engine/docker.ts';
 import { removeFolder } from '../lifecycle/remove-folder.ts';
 import { removeContainers } from '../nodes/containers.ts';
 import { type JoinedNode, readJoined } from '../specs/joined-node.ts';
+import { holdsCluster } from '../state/folder-contents.ts';
+import { unlessDamaged } from '../state/format-version.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
-import { readConfig } from '../state/stored-config.ts';
 import { removeNetworkTraces } from './host.ts';
 
 /** `wherry reset`: removes the node's daemons, pods and files from this host. It does not delete the Node object. */
 export async function reset(context: Context, name: string, force: boolean): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, name);
-  if (readConfig(layout) !== undefined)
+  if (holdsCluster(layout))
     throw new Failure(`${layout.folder} holds a cluster of this machine: "wherry down --delete" removes it`);
   if (!existsSync(layout.folder)) {
     terminal.err(`This host has not joined a cluster as "${name}"`);
     return;
   }
-  const node = readJoined(layout);
+  const node = unlessDamaged(() => readJoined(layout));
   if (!force)
     throw new Failure(`This ends the pods of node "${node?.name ?? name}" and removes its files: add --force`);
   const progress = new Progress(terminal, clock);
-  await withLock(layout, context.pid, async () => {
-    await progress.step(
-      'stopping daemons',
-      async () => {
-        await stopDaemons(context, layout, observeDaemons(layout));
-        await killOrphans(context, layout);
-      },
-      () => 'daemons stopped',
-    );
-    if (node?.runtime === 'docker') await removePods(context, node, layout.name, progress);
-    await removeFolder(context, layout.folder);
-  });
+  await withLock(
+    layout,
+    context.pid,
+    async () => {
+      await progress.step(
+        'stopping daemons',
+        async () => {
+          await stopDaemons(context, layout, observeDaemons(layout));
+          await killOrphans(context, layout);
+        },
+        () => 'daemons stopped',
+      );
+      if (node?.runtime === 'docker') await removePods(context, node, layout.name, progress);
+      await removeFolder(context, layout.folder);
+    },
+    { freesSpace: true },
+  );
   terminal.err(
     node === undefined
       ? `${layout.folder} is removed`

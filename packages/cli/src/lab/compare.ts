@@ -1,8 +1,8 @@
 import { dirname, join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { compareRuns, renderComparison } from '@wherry/lab';
-import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { findRun, pageAssets } from './runs.ts';
 

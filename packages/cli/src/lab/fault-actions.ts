@@ -10,9 +10,12 @@ import {
   standardFaultName,
 } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
+import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { waitForStarted } from '../lifecycle/wait-for-started.ts';
 import { requireKnown } from '../specs/joined-node.ts';
-import { readFaults } from '../state/fault-records.ts';
-import { clusterLayout } from '../state/layout.ts';
+import { isServer } from '../specs/specs.ts';
+import { damagedFaults, readFaults, removeFaultRecord } from '../state/fault-records.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { beginFault, endAllFaults, endFault, keepFaults } from './fault-lifecycle.ts';
 import { composeSite } from './sites/compose.ts';
 import { hostSite } from './sites/host.ts';
@@ -84,7 +87,9 @@ export function listKinds({ terminal }: Context): void {
 }
 
 export function listFaults(context: Context, flags: SiteFlags): void {
-  const faults = readFaults(selectSite(context, flags));
+  const site = selectSite(context, flags);
+  for (const id of damagedFaults(site)) context.terminal.err(`Warning: the record of fault ${id} is damaged`);
+  const faults = readFaults(site);
   if (faults.length === 0) {
     context.terminal.out('No faults');
     return;
@@ -103,13 +108,39 @@ export async function clearFaults(
   which: { readonly all: true } | string,
 ): Promise<void> {
   const site = selectSite(context, flags);
+  const layout = flags.host || flags.compose ? undefined : clusterLayout(context.home, flags.name);
+  const before = layout === undefined ? [] : observeDaemons(layout);
   const printEnded = (id: string) => context.terminal.out(`${id} ended`);
-  if (typeof which !== 'string') return endAllFaults(context, site, printEnded);
-  if (!readFaults(site).some(({ id }) => id === which)) {
+  if (typeof which !== 'string') await endAllFaults(context, site, printEnded);
+  else if (readFaults(site).some(({ id }) => id === which)) await endFault(context, site, which);
+  else if (!damagedFaults(site).includes(which))
     throw new Failure(`There is no fault "${which}": see "wherry fault list ${site.flag}"`);
-  }
-  await endFault(context, site, which);
-  printEnded(which);
+  const damaged = damagedFaults(site).filter((id) => typeof which !== 'string' || id === which);
+  for (const id of damaged) await removeFaultRecord(site, id);
+  if (damaged.length > 0)
+    throw new Failure(
+      `Cannot undo fault ${damaged.join(', ')}: its record was damaged, and is removed. "wherry up" starts and resumes daemons`,
+    );
+  if (layout !== undefined) await waitForRecovery(context, layout, before);
+  if (typeof which === 'string') printEnded(which);
+}
+
+/** Waits for the daemons that were started or resumed, and for the API unless something else keeps it down. */
+async function waitForRecovery(
+  context: Context,
+  layout: ClusterLayout,
+  before: readonly ObservedDaemon[],
+): Promise<void> {
+  const now = observeDaemons(layout);
+  const isUnchanged = ({ record, state }: ObservedDaemon) =>
+    before.some((old) => old.record.process.pid === record.process.pid && old.state === state);
+  const servers = now.filter(({ record }) => isServer(record.spec));
+  const isWhole =
+    readFaults(layout).length === 0 && servers.length > 0 && servers.every(({ state }) => state === 'running');
+  const names = (daemons: readonly ObservedDaemon[]) => daemons.map(({ record }) => record.spec.name);
+  await waitForStarted(context, layout, names(now.filter((daemon) => !isUnchanged(daemon))), isWhole);
+  // Afterwards, because an API server counts as healthy for a moment after it has lost its store.
+  if (isWhole) await waitForStarted(context, layout, names(servers), true);
 }
 
 export const keep = (context: Context, flags: SiteFlags): Promise<void> =>

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { type PageAssets, type RunResult, renderReport } from '@wherry/lab';
-import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 
 /** Cannot collide with a cluster's folder, because cluster names have no dot. */

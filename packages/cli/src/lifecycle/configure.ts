@@ -1,9 +1,10 @@
 import type { Random } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
+import type Docker from 'dockerode';
 import { dockerAt } from '../engine/docker.ts';
 import type { EngineOutcome } from '../engine/provider.ts';
 import { hasIpv6 } from '../host/ipv6.ts';
-import { networksInUse } from '../nodes/network.ts';
+import { networksInUse, ownSubnets } from '../nodes/network.ts';
 import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
 import { choosePorts, type PortRequest } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
@@ -21,12 +22,14 @@ import {
 } from '../state/config.ts';
 import { chooseEtcd } from '../state/external-etcd.ts';
 import { changeExtraFlags } from '../state/extra-flags.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import {
   chooseIpv6Subnet,
   chooseSubnet,
   ipv6PodNetwork,
   isSubnetFree,
   podNetwork,
+  reserveSubnet,
   type Subnet,
   serverAddress,
 } from '../state/subnet.ts';
@@ -41,7 +44,7 @@ const LARGE_QUOTA = { aboveHollowNodes: 1_000, bytes: 8 * 2 ** 30 };
  * Computes the cluster's configuration from the recorded one, the flags, defaults, and the ports and addresses that are
  * free on this machine.
  * @param known `held`: names of running daemons; `hasIpv6`: whether this machine has IPv6; `isRoot`: whether addresses
- * can be added to it
+ * can be added to it; `layout`: to find a Docker network that the cluster already has
  * @param engine finds a Docker engine; called only when nodes need one
  */
 export async function configure(
@@ -54,6 +57,7 @@ export async function configure(
     readonly isFree?: PortRequest['isFree'];
     readonly hasIpv6?: boolean;
     readonly isRoot?: boolean;
+    readonly layout?: ClusterLayout;
   },
   engine: () => Promise<EngineOutcome>,
 ): Promise<ClusterConfig> {
@@ -106,16 +110,26 @@ export async function configure(
     );
   const bindAddress = flags.bindAddress ?? recorded?.bindAddress ?? ALL_ADDRESSES;
   const ownsAddresses = known.isRoot !== false && bindAddress !== LOOPBACK;
+  // The network outlives a lost cluster.json, and its subnets cannot change.
+  const mayHaveNetwork = inDocker && recorded === undefined ? known.layout : undefined;
+  const [ownIpv4, ownIpv6] = mayHaveNetwork ? await ownSubnets(await dockerOf(engine), mayHaveNetwork) : [];
+  const choose = known.isFree === undefined ? reserveSubnet : async (taken: readonly string[]) => chooseSubnet(taken);
   const subnet = inDocker
-    ? (recorded?.subnet ?? chooseSubnet(await networksOfEngine(engine)))
-    : await serverSubnet(recorded?.subnet, ownsAddresses ? counts.apiservers : 1, known.held);
+    ? (recorded?.subnet ?? ownIpv4 ?? (await choose(await networksOfEngine(engine))))
+    : await serverSubnet(recorded?.subnet, ownsAddresses ? counts.apiservers : 1, known.held, choose);
   // An existing cluster keeps its pod CIDR, unless hollow nodes need the wide one, which contains it.
   const ownPods = inDocker && recorded === undefined && subnet !== undefined ? podNetwork(subnet) : undefined;
   const clusterCidr = hollowNodes > 0 ? wideClusterCidr : (recorded?.clusterCidr ?? ownPods);
-  const isDual = flags.ipFamily === 'dual' || recorded?.ipv6 !== undefined;
+  const isDual = flags.ipFamily === 'dual' || (recorded?.ipv6 ?? ownIpv6) !== undefined;
   if (isDual && !(known.hasIpv6 ?? hasIpv6())) throw noIpv6(name);
   const ipv6 = isDual
-    ? await ipv6Networks(recorded?.ipv6, ownPods, hollowNodes > 0, inDocker ? subnet : undefined, engine)
+    ? await ipv6Networks(
+        recorded?.ipv6 ?? (ownIpv6 && { subnet: ownIpv6 }),
+        ownPods,
+        hollowNodes > 0,
+        inDocker ? subnet : undefined,
+        engine,
+      )
     : undefined;
   return {
     name,
@@ -148,7 +162,7 @@ const noIpv6 = (name: string): Failure =>
 
 /** @param nodes the IPv4 subnet of the virtual nodes; undefined if there are none */
 async function ipv6Networks(
-  recorded: Ipv6Networks | undefined,
+  recorded: Partial<Ipv6Networks> | undefined,
   ownPods: string | undefined,
   hasManyNodes: boolean,
   nodes: Subnet | undefined,
@@ -182,11 +196,14 @@ async function chooseRuntime(
   return { runtime: 'hollow', hollowReason: outcome.reason };
 }
 
-async function networksOfEngine(engine: () => Promise<EngineOutcome>): Promise<readonly string[]> {
+async function dockerOf(engine: () => Promise<EngineOutcome>): Promise<Docker> {
   const outcome = await engine();
   if (outcome.kind !== 'ready') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
-  return networksInUse(dockerAt(outcome.engine.host));
+  return dockerAt(outcome.engine.host);
 }
+
+const networksOfEngine = async (engine: () => Promise<EngineOutcome>): Promise<readonly string[]> =>
+  networksInUse(await dockerOf(engine));
 
 /**
  * The subnet for multiple API servers in a cluster without a Docker network. Nothing reserves it while the cluster is
@@ -196,11 +213,12 @@ async function serverSubnet(
   recorded: Subnet | undefined,
   apiservers: number,
   held: ReadonlySet<string>,
+  choose: (taken: readonly string[]) => Promise<Subnet>,
 ): Promise<Subnet | undefined> {
   if (apiservers === 1 || (recorded !== undefined && held.has('apiserver-1'))) return recorded;
   const taken = await networksInUse(undefined);
-  if (recorded === undefined) return chooseSubnet(taken);
+  if (recorded === undefined) return choose(taken);
   const own = Array.from({ length: REPLICAS_MAX }, (_, index) => `${serverAddress(recorded, index)}/32`);
   const others = taken.filter((cidr) => !own.includes(cidr));
-  return isSubnetFree(recorded, others) ? recorded : chooseSubnet(others);
+  return isSubnetFree(recorded, others) ? recorded : choose(others);
 }

@@ -2,9 +2,9 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { architectureOf, type ImageSource, sandboxImage } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
-import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { missingCapabilities } from '../engine/capabilities.ts';
 import { runtimeWrapper } from '../engine/runtime-wrapper.ts';

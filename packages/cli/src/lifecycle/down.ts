@@ -12,6 +12,7 @@ import { ownsNetwork } from '../nodes/network.ts';
 import { runNft } from '../nodes/nft.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { readFaults, removeFaultRecords } from '../state/fault-records.ts';
+import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { containerdNodes, powerOff } from './containerd.ts';
@@ -44,7 +45,7 @@ export async function down(
   await undoLastingFaults(context, layout);
   await removeFaultRecords(layout);
   await Promise.all(containerdNodes(layout).map((node) => powerOff(context, layout, node, STOP_GRACE_MS)));
-  const config = safeConfig(layout);
+  const config = unlessDamaged(() => readConfig(layout));
   if (config !== undefined) await removeServerAddresses(context, config);
   await stopOrRemoveContainers(context, layout, config, remove, progress);
   if (remove) await removeFolder(context, layout.folder);
@@ -94,14 +95,4 @@ async function stopOrRemoveContainers(
     },
     () => (remove ? 'containers and network removed' : 'containers stopped'),
   );
-}
-
-/** A damaged cluster.json must not prevent removing the cluster. */
-function safeConfig(layout: ClusterLayout): ClusterConfig | undefined {
-  try {
-    return readConfig(layout);
-  } catch (error) {
-    if (error instanceof Failure) return undefined;
-    throw error;
-  }
 }

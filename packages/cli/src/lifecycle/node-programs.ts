@@ -3,9 +3,8 @@
 import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findSystemProgram } from '@wherry/daemon';
+import { findSystemProgram, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { type InstallOptions, installPackages } from '../engine/install.ts';
 import { type ClusterConfig, nodeNetwork, type UpFlags } from '../state/config.ts';

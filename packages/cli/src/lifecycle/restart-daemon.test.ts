@@ -17,7 +17,7 @@ test('restartDaemon does not wait for an engine that hangs', async () => {
   try {
     const clock = new VirtualClock();
     silent.on('connection', () => clock.advance(20_000));
-    const given = { clock, environment: { DOCKER_HOST: `unix://${socket}` } };
+    const given = { clock, signal: new AbortController().signal, environment: { DOCKER_HOST: `unix://${socket}` } };
     const spec: Pick<DaemonSpec, 'name' | 'kind' | 'namespace'> = {
       name: 'proxy-node-1',
       kind: 'proxy',
@@ -26,6 +26,11 @@ test('restartDaemon does not wait for an engine that hangs', async () => {
     await expect(restartDaemon(given, clusterLayout(folder, 'test'), spec as DaemonSpec)).rejects.toThrow(
       `Cannot enter node node-1: no Docker engine answers at unix://${socket}`,
     );
+
+    const interruption = new AbortController();
+    silent.removeAllListeners('connection').on('connection', () => interruption.abort(new Error('interrupted')));
+    const interrupted = restartDaemon({ ...given, signal: interruption.signal }, clusterLayout(folder, 'test'), spec);
+    await expect(interrupted).rejects.toThrow('interrupted');
   } finally {
     silent.close();
     await rm(folder, { recursive: true });

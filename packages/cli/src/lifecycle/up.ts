@@ -4,9 +4,10 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { type Node, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { writeAtomically } from '@wherry/daemon';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { writeAtomically } from '@wherry/pki';
+import { readIfExists } from '@wherry/pki';
 import { ensureAddons } from '../addons/addons.ts';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { ensureHollowRbac } from '../addons/hollow-nodes.ts';
@@ -18,7 +19,7 @@ import { checkApiReachable, preflight } from '../checks/preflight.ts';
 import type { Context } from '../context/context.ts';
 import { tryFlags } from '../daemons/check-flags.ts';
 import { configPaths } from '../daemons/config-files.ts';
-import { lastWarning, withoutLogPaths } from '../daemons/logs.ts';
+import { lastWarning, logPath, withoutLogPaths } from '../daemons/logs.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { specProgram } from '../daemons/start.ts';
@@ -37,14 +38,18 @@ import { daemonSpecs, isServer } from '../specs/specs.ts';
 import { type ClusterConfig, nodeNames, nodeNetworks, type UpFlags } from '../state/config.ts';
 import { readCheckedConfig } from '../state/config-schema.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { newEncryptionKey, usesEncryption, writeEncryptionKeys } from '../state/encryption-config.ts';
+import { finishDataSwitch } from '../state/data-switch.ts';
+import { ensureEncryptionConfig, newEncryptionKey, usesEncryption } from '../state/encryption-config.ts';
 import { changedKinds } from '../state/extra-flags.ts';
+import { hasClusterData, hasRecord, membersWithData, namesIn, readRemains } from '../state/folder-contents.ts';
+import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { allSettledOrThrow } from './all-settled.ts';
 import { configure } from './configure.ts';
 import { prepareContainerd, writeContainerdFiles } from './containerd.ts';
 import { removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
+import { flagsFromRemains, reportLostConfig } from './lost-config.ts';
 import { ensureNodePrograms, setCniSample } from './node-programs.ts';
 import { removeFolder } from './remove-folder.ts';
 import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
@@ -66,6 +71,8 @@ export interface UpResult {
   readonly config: ClusterConfig;
   readonly nodes: readonly Node[];
   readonly actions: readonly DaemonAction[];
+  /** Whether its store was empty. */
+  readonly isNewCluster: boolean;
 }
 
 /**
@@ -81,7 +88,7 @@ export async function up(
   findEngine: FindEngine = engineFinder(context, progress),
 ): Promise<UpResult> {
   const undo = new Undo();
-  const isNew = !existsSync(layout.config);
+  const isNew = !hasRecord(layout, 'cluster') && !hasClusterData(layout);
   try {
     return await new Startup(context, layout, progress, undo, findEngine).run(flags);
   } catch (error) {
@@ -118,12 +125,15 @@ class Startup {
     this.#undo = undo;
   }
 
-  async run(flags: UpFlags): Promise<UpResult> {
+  async run(given: UpFlags): Promise<UpResult> {
     await killOrphans(this.#context, this.#layout);
+    if (await finishDataSwitch(this.#layout)) this.#progress.note('finished an interrupted restore or recovery');
     const recorded = readCheckedConfig(this.#layout);
+    const remains = recorded === undefined && hasClusterData(this.#layout) ? readRemains(this.#layout) : undefined;
+    const flags = remains === undefined ? given : flagsFromRemains(this.#layout, remains, given);
     const running = observeDaemons(this.#layout).filter(({ state }) => state !== 'gone');
     const held = new Set(running.map(({ record }) => record.spec.name));
-    const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0 };
+    const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0, layout: this.#layout };
     checkOfficialFlags(flags, recorded);
     const configured = await configure(this.#layout.name, flags, recorded, known, this.#findEngine);
     const install = { say: (what: string) => this.#progress.note(what), yes: flags.yes };
@@ -131,6 +141,7 @@ class Startup {
     const secretsEncryption = usesEncryption(this.#layout, !!flags.secretsEncryption, !!recorded?.secretsEncryption);
     const config: ClusterConfig = {
       ...configured,
+      ...(remains?.storeMembers && { storeMembers: remains.storeMembers }),
       ...(official && { official }),
       ...(secretsEncryption && { secretsEncryption }),
     };
@@ -142,9 +153,11 @@ class Startup {
     const isSwapped = JSON.stringify(official) !== JSON.stringify(recorded?.official);
     if ((changed.length > 0 || isSwapped) && recorded !== undefined && held.size > 0)
       this.#undo.add("the daemons' flags", () => this.#startAsRecorded());
-    await this.#record(config, recorded);
+    const isFirst = recorded === undefined && remains === undefined;
+    await this.#record(config, recorded, isFirst);
     if (flags.cni !== undefined) await setCniSample(this.#layout, config, flags.cni);
-    const actions = await this.#start(config, recorded === undefined && config.etcd === undefined);
+    const isNewCluster = isFirst && config.etcd === undefined;
+    const actions = await this.#start(config, isNewCluster);
     const names = nodeNames(config);
     const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
     await this.#hollowNodes(config);
@@ -153,7 +166,7 @@ class Startup {
     const broken = unhealthy.find((each) => !isStoreAlarm(each) && changed.some(({ name }) => name === each.name));
     if (broken !== undefined) throw new Failure(`${broken.name} does not work with its new flags: ${broken.problem}`);
     if (unhealthy.length > 0) throw new Unhealthy(this.#layout.name, unhealthy);
-    return { config, nodes, actions };
+    return { config, nodes, actions, isNewCluster };
   }
 
   /** Rejects mistyped flags and fields before any daemon is stopped. @returns the daemons whose flags change */
@@ -178,21 +191,29 @@ class Startup {
     await new Startup(context, this.#layout, this.#progress, new Undo(), this.#findEngine).run({});
   }
 
-  async #record(config: ClusterConfig, recorded: ClusterConfig | undefined): Promise<void> {
-    const layout = this.#layout;
-    this.#undo.add('the configuration', () =>
-      recorded === undefined ? removeFolder(this.#context, layout.folder) : writeConfig(layout, recorded),
-    );
-    await mkdir(layout.data, { recursive: true, mode: 0o700 });
+  /** @param isFirst whether the folder has no cluster yet */
+  async #record(config: ClusterConfig, recorded: ClusterConfig | undefined, isFirst: boolean): Promise<void> {
+    const [context, layout, progress] = [this.#context, this.#layout, this.#progress];
+    const existing = namesIn(layout.folder);
+    // An external etcd keeps what was written to it, and that needs its key.
+    const isRemovable = isFirst && !(config.etcd !== undefined && config.secretsEncryption);
+    this.#undo.add('the configuration', async () => {
+      if (recorded !== undefined) return writeConfig(layout, recorded);
+      const created = isRemovable ? namesIn(layout.folder).filter((name) => !existing.includes(name)) : [];
+      for (const name of created) await removeFolder(context, join(layout.folder, name));
+      await removeVersioned(layout.config);
+    });
+    if (!isFirst) await reportLostConfig(layout, recorded !== undefined, progress);
     await writeConfig(layout, config);
-    if (!existsSync(layout.auditPolicy)) await writeAtomically(layout.auditPolicy, auditPolicy, 0o600);
-    if (!config.secretsEncryption || existsSync(layout.encryptionConfig)) return;
-    const { random, clock } = this.#context;
-    await writeEncryptionKeys(layout.encryptionConfig, [newEncryptionKey(random, clock.now())]);
-    if (recorded !== undefined)
-      this.#progress.note(
-        'existing Secrets are encrypted when they change, or by "wherry secrets-encrypt rotate-keys"',
-      );
+    if (config.etcd === undefined && membersWithData(layout).length === 0 && existsSync(logPath(layout, 'apiserver-1')))
+      progress.note(`the store has no data in ${layout.data}, and starts empty`);
+    await mkdir(layout.data, { recursive: true, mode: 0o700 });
+    if (!(await readIfExists(layout.auditPolicy))) await writeAtomically(layout.auditPolicy, auditPolicy);
+    if (!config.secretsEncryption) return;
+    const keys = await ensureEncryptionConfig(layout, () => newEncryptionKey(context.random, context.clock.now()));
+    if (keys === 'repaired') progress.note(`${layout.encryptionConfig} is written anew from the keys that were kept`);
+    if (keys === 'new' && !isFirst)
+      progress.note('existing Secrets are encrypted when they change, or by "wherry secrets-encrypt rotate-keys"');
   }
 
   /**

@@ -23,8 +23,8 @@ test('the exit of the store ends a request that gets no response', async () => {
   mkdirSync(layout.logs, { recursive: true });
   writeFileSync(logPath(layout, 'store-1'), 'disk full\n');
   await writeRecord(layout, {
-    spec: { name: 'store-1', kind: 'store' },
-    process: { pid: process.pid, startTime: 'earlier' },
+    spec: { name: 'store-1', kind: 'store', order: 0, flags: [], addresses: [], probe: {} },
+    process: { pid: process.pid, startTime: 'earlier', bootId: '' },
   });
   const clock = new VirtualClock();
   const context = { clock, signal: new AbortController().signal, environment: {} };

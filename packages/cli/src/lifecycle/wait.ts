@@ -126,12 +126,16 @@ export class Unhealthy extends Failure {
 /** The NOSPACE alarm is part of the store's data: neither waiting nor other flags end it. */
 export const isStoreAlarm = ({ problem }: DaemonProblem): boolean => problem === '[-]space failed: NOSPACE alarm';
 
-/** Waits until every daemon is healthy or has exited, or progress ends. @returns the unhealthy daemons */
-export async function waitForHealth(context: Context, layout: ClusterLayout): Promise<readonly DaemonProblem[]> {
+/** Waits until every selected daemon is healthy or has exited, or progress ends. @returns the unhealthy daemons */
+export async function waitForHealth(
+  context: Context,
+  layout: ClusterLayout,
+  { select = () => true, idleMsMax = IDLE_MS_MAX }: { select?: (name: string) => boolean; idleMsMax?: number } = {},
+): Promise<readonly DaemonProblem[]> {
   const healthy = new Set<string>();
   const diagnose = async (signal?: AbortSignal) => {
     const pending = observeDaemons(layout).filter(
-      ({ record, state }) => state === 'gone' || !healthy.has(record.spec.name),
+      ({ record, state }) => select(record.spec.name) && (state === 'gone' || !healthy.has(record.spec.name)),
     );
     const found = pending.map(async (daemon) => {
       const problem = await diagnoseDaemon(layout, daemon, signal);
@@ -140,10 +144,10 @@ export async function waitForHealth(context: Context, layout: ClusterLayout): Pr
     });
     return (await Promise.all(found)).flat();
   };
-  const watched = watchedDaemons(layout, (spec) => isServer(spec) || !healthy.has(spec.name));
+  const watched = watchedDaemons(layout, (spec) => isServer(spec) || (select(spec.name) && !healthy.has(spec.name)));
   let found: Awaited<ReturnType<typeof diagnose>> = [];
   try {
-    await waitWhileProgressing(context, { what: 'the daemons', watched, idleMsMax: IDLE_MS_MAX }, async (signal) => {
+    await waitWhileProgressing(context, { what: 'the daemons', watched, idleMsMax }, async (signal) => {
       found = await diagnose(signal);
       const names = found.filter(({ isFinal }) => !isFinal).map(({ problem }) => problem.name);
       return { done: names.length === 0, detail: `${names.join(', ')} not healthy` };

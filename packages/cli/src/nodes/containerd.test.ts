@@ -11,7 +11,9 @@ test('imports that overlap, as those of nodes that start together, each keep the
   onTestFinished(() => rmSync(home, { recursive: true }));
   const layout = clusterLayout(home, 'c');
   mkdirSync(layout.folder);
-  writeFileSync(join(home, 'ctr'), '#!/bin/sh -e\nname=$(cat "$7")\necho "unpacking $name"\n', { mode: 0o755 });
+  // As that of containerd 2.
+  const ctr = 'case "$3 $7" in --help*) echo "  --local" ;; *--local) echo "unpacking $(cat "$8")" ;; esac';
+  writeFileSync(join(home, 'ctr'), `#!/bin/sh -e\n${ctr}\n`, { mode: 0o755 });
   const environment = { PATH: `${home}:${process.env.PATH}` };
   const context = { environment, pid: process.pid, signal: new AbortController().signal };
   const slow = new PassThrough();

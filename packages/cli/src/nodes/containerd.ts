@@ -55,7 +55,11 @@ export async function importArchive(
   const file = join(folder, 'images.tar');
   try {
     await pipeline(archive, createWriteStream(file, { mode: 0o600 }), { signal: context.signal });
-    const outputs = await Promise.all(nodes.map((node) => ctr(context, layout, node, 'images', 'import', file)));
+    // Only a local import names its images. That is the default before containerd 2, and 1.6 has no such flag.
+    const local = (await runProgram('ctr', ['images', 'import', '--help'], context)).match(/--local\b/) ?? [];
+    const outputs = await Promise.all(
+      nodes.map((node) => ctr(context, layout, node, 'images', 'import', ...local, file)),
+    );
     return outputs[0]?.match(/(?<=^unpacking )\S+/gm) ?? [];
   } finally {
     await rm(folder, { recursive: true, force: true });

@@ -13,6 +13,7 @@ export const roleLabel = 'io.wherry.role';
 /** The cluster's folder. It tells apart two users' clusters of the same name on one engine. */
 export const homeLabel = 'io.wherry.home';
 
+const MTU_OPTION = 'com.docker.network.driver.mtu';
 const GATEWAY_MODE = 'com.docker.network.bridge.gateway_mode';
 
 export const networkName = (cluster: string): string => `wherry-${cluster}`;
@@ -70,22 +71,45 @@ export async function ensureNetwork(
     throw new Failure(`Docker network "${name}" belongs to ${other}: choose another --name`);
   }
   const routed = isPublic && Number.parseInt((await docker.version()).Version, 10) >= 28;
-  await docker.createNetwork({
-    Name: name,
-    Driver: 'bridge',
-    EnableIPv6: subnets.length > 1,
-    IPAM: {
-      Driver: 'default',
-      Config: subnets.map(({ cidr, gateway }) => ({ Subnet: cidr, Gateway: gateway })),
-    },
-    Labels: { [clusterLabel]: layout.name, [homeLabel]: layout.folder },
-    // In any other mode, Docker 28 and later drop packets that other machines route to the bridge.
-    ...(routed && {
-      Options: { [`${GATEWAY_MODE}_ipv4`]: 'nat-unprotected', [`${GATEWAY_MODE}_ipv6`]: 'nat-unprotected' },
-    }),
-    CheckDuplicate: true,
-  });
+  await docker
+    .createNetwork({
+      Name: name,
+      Driver: 'bridge',
+      EnableIPv6: subnets.length > 1,
+      IPAM: {
+        Driver: 'default',
+        Config: subnets.map(({ cidr, gateway }) => ({ Subnet: cidr, Gateway: gateway })),
+      },
+      Labels: { [clusterLabel]: layout.name, [homeLabel]: layout.folder },
+      Options: {
+        ...(await mtuOption(docker)),
+        // In any other mode, Docker 28 and later drop packets that other machines route to the bridge.
+        ...(routed && { [`${GATEWAY_MODE}_ipv4`]: 'nat-unprotected', [`${GATEWAY_MODE}_ipv6`]: 'nat-unprotected' }),
+      },
+      CheckDuplicate: true,
+    })
+    .catch((cause: unknown) => {
+      throw new Failure(
+        `Cannot create the Docker network "${name}" on ${subnets.map(({ cidr }) => cidr).join(' and ')}`,
+        { cause },
+      );
+    });
   return true;
+}
+
+/** An engine with a configured MTU, as behind a VPN, applies it only to its default bridge, so copy it from there. */
+export async function mtuOption(docker: Docker): Promise<Record<string, string>> {
+  const mtu = (await unlessMissing(docker.getNetwork('bridge').inspect()))?.Options?.[MTU_OPTION];
+  return mtu === undefined ? {} : { [MTU_OPTION]: mtu };
+}
+
+/** The subnets of the cluster's network, IPv4 first; none if it has no network. */
+export async function ownSubnets(docker: Docker, layout: ClusterLayout): Promise<readonly Subnet[]> {
+  const found = await unlessMissing(docker.getNetwork(networkName(layout.name)).inspect());
+  const configs = found?.Labels?.[homeLabel] === layout.folder ? (found.IPAM?.Config ?? []) : [];
+  return configs
+    .map(({ Subnet: cidr = '', Gateway: gateway = '' }) => ({ cidr, gateway }))
+    .sort((a, b) => Number(a.cidr.includes(':')) - Number(b.cidr.includes(':')));
 }
 
 /**

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { renameDurably } from '@wherry/daemon';
 import { hasCode } from '@wherry/kubectl/failure';
 import { runProgram } from '../host/run-program.ts';
 
@@ -41,7 +42,7 @@ export async function installFromConda(
         signal: AbortSignal.any([AbortSignal.timeout(INSTALL_MS_MAX), ...(signal === undefined ? [] : [signal])]),
       },
     );
-    await rename(tree, folder);
+    await renameDurably(tree, folder);
   } catch (error) {
     // Another process was faster.
     if (!hasCode(error, 'ENOTEMPTY', 'EEXIST')) throw error;

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { daemonStatuses } from '../daemons/health.ts';
+import { clusterLayout } from '../state/layout.ts';
 import { checkDaemons } from './cluster-checks.ts';
 
 /** A probe times out if its limit is below this, and never by the real time. */
@@ -33,7 +34,7 @@ async function check(...daemons) {
     nowMs += ms;
   };
   const context = { clock: { monotonicMs: () => nowMs, sleep }, environment: { WHERRY_TIMEOUT: '2s' } };
-  return checkDaemons(context, {}, await Promise.all(daemons));
+  return checkDaemons(context, clusterLayout('/nonexistent', 'test'), await Promise.all(daemons));
 }
 
 test('fails if all daemons of a kind are standbys', async () => {

@@ -6,9 +6,11 @@ import { connectArguments } from '../checks/connect-script.ts';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { isStandby } from '../daemons/health.ts';
-import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { damagedRecords, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
 import { diagnoseDaemon, isStoreAlarm, notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
 import { clusterDomain } from '../state/config.ts';
+import { encryptionConfigInForce } from '../state/encryption-config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 const NAMED_MAX = 3;
@@ -49,7 +51,14 @@ export async function checkCluster(
           checkService(context, client, podMsMax, signal),
         )
       : skip('service', 'no node runs containers');
-    return [daemons, nodes, service];
+    const secrets = await withTimeout('secrets', waitLimitMs(context, REQUEST_MS_MAX), async (signal) => {
+      const problem = await findUnreadableSecret(client, signal);
+      return problem === undefined ? ok('secrets', 'all can be read') : fail('secrets', problem, missingKeyCure);
+    });
+    // The line is of interest only with encryption, or when something is wrong with it.
+    const isShown =
+      encryptionConfigInForce(layout) !== undefined || (secrets.verdict === 'fail' && nodes.verdict !== 'fail');
+    return [daemons, nodes, service, ...(isShown ? [secrets] : [])];
   });
 }
 
@@ -59,7 +68,8 @@ export async function checkDaemons(
   daemons = observeDaemons(layout),
 ): Promise<Check> {
   const found = await Promise.all(daemons.map((daemon) => diagnoseDaemon(layout, daemon)));
-  const problems = found.filter((problem) => problem !== undefined);
+  const damaged = damagedRecords(layout).map((name) => ({ name, problem: 'its record is damaged' }));
+  const problems = [...found.filter((problem) => problem !== undefined), ...damaged];
   if (problems.length > 0) {
     const cures = problems.map((problem) => (isStoreAlarm(problem) ? alarmCure : daemonCure));
     const texts = problems.map(({ name, problem }) => `${name}: ${problem}`);

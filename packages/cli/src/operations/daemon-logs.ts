@@ -49,7 +49,8 @@ async function openLog(path: string, daemon: string): Promise<FileHandle> {
 }
 
 async function copy(context: Context, file: FileHandle, from: number): Promise<number> {
-  let position = from;
+  // A shorter file was rotated.
+  let position = (await file.stat()).size < from ? 0 : from;
   for (;;) {
     const { bytesRead, buffer } = await file.read(Buffer.alloc(CHUNK_BYTES), 0, CHUNK_BYTES, position);
     if (bytesRead === 0) return position;

@@ -1,14 +1,16 @@
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { findDaemon, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { killDaemon } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
+import { waitForStarted } from '../lifecycle/wait-for-started.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { knownSpecs, requireKnown } from '../specs/joined-node.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { finishDataSwitch } from '../state/data-switch.ts';
+import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { setAsideData } from '../store/membership.ts';
 
@@ -47,12 +49,19 @@ export async function resume(context: Context, cluster: string, name: string): P
   context.terminal.out(`${daemon.record.spec.name} resumed`);
 }
 
-/** Starts a stopped daemon. Does nothing if it is running. */
+/** Starts a stopped daemon, and waits until it is healthy. Does nothing if it is running. */
 export async function start(context: Context, cluster: string, name: string): Promise<void> {
   const layout = clusterLayout(context.home, cluster);
-  const spec = select(knownSpecs(layout, readHostInfo(context)), name, layout);
-  const started = await withLock(layout, context.pid, () => restartDaemon(context, layout, spec));
-  context.terminal.out(`${spec.name} ${started ? 'started' : 'runs already'}`);
+  const find = () => select(knownSpecs(layout, readHostInfo(context)), name, layout);
+  const { name: own } = find();
+  const started = await withLock(layout, context.pid, async () => {
+    await finishDataSwitch(layout);
+    return restartDaemon(context, layout, find());
+  });
+  if (findDaemon(layout, own)?.state === 'paused')
+    throw new Failure(`${own} is paused: "${commandFor(layout, `daemon resume ${own}`)}" lets it run`);
+  if (started) await waitForStarted(context, layout, [own]);
+  context.terminal.out(`${own} ${started ? 'started' : 'runs already'}`);
 }
 
 /** @throws Failure if the daemon is not running */

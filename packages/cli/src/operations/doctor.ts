@@ -17,8 +17,10 @@ import { anchorPid } from '../nodes/anchors.ts';
 import { readJoined } from '../specs/joined-node.ts';
 import { isFree } from '../specs/ports.ts';
 import { type ClusterConfig, defaultPorts, nodeNames, nodeNetwork } from '../state/config.ts';
+import { hasClusterData } from '../state/folder-contents.ts';
+import { Damaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { readConfig } from '../state/stored-config.ts';
+import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { checkCluster, checkDaemons } from './cluster-checks.ts';
 
 export interface DoctorFlags {
@@ -32,14 +34,21 @@ const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
 /** `wherry doctor`. @throws Exit when a check has failed */
 export async function doctor(context: Context, { name, output }: DoctorFlags): Promise<void> {
   const { out } = context.terminal;
-  const found = await runChecks(context, clusterLayout(context.home, name));
+  const layout = clusterLayout(context.home, name);
+  const found = await runChecks(context, layout).catch((error: unknown) => {
+    if (!(error instanceof Damaged)) throw error;
+    return [fail('cluster', error.message, 'see docs/troubleshooting.md')];
+  });
   if (output === 'json') out(JSON.stringify({ checks: found }, undefined, 2));
   else for (const check of found) out(`${marks[check.verdict]} ${check.name.padEnd(9)} ${describeCheck(check)}`);
   if (found.some(({ verdict }) => verdict === 'fail')) throw new Exit(FAILED);
 }
 
 async function runChecks(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
-  const [record, config] = [readContainerRecord(layout), readConfig(layout)];
+  const [record, config] = [
+    readContainerRecord(layout),
+    hasClusterData(layout) ? requireConfig(layout) : readConfig(layout),
+  ];
   const hasRealNodes = config !== undefined && nodeNetwork(config) !== undefined;
   const endpoint = record?.engine ?? findEndpoint(context);
   const host = readHostFacts(context);

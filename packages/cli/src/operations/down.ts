@@ -9,7 +9,8 @@ import { engineVersion } from '../engine/docker.ts';
 import { findEndpoint } from '../engine/endpoint.ts';
 import { down } from '../lifecycle/down.ts';
 import { removeSharedKubeconfig } from '../lifecycle/sudo-user.ts';
-import { readJoined } from '../specs/joined-node.ts';
+import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
+import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 
@@ -17,7 +18,7 @@ import { withLock } from '../state/lock.ts';
 export async function runDown(context: Context, name: string, remove: boolean): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, name);
-  if (readJoined(layout) !== undefined)
+  if (hasRecord(layout, 'joined'))
     throw new Failure(`"${name}" is a node that joined a cluster elsewhere: "wherry reset --name ${name}" undoes that`);
   // With --delete, continue: the engine may hold leftovers of a cluster whose folder was deleted by hand.
   if (!existsSync(layout.folder) && !remove) {
@@ -25,16 +26,21 @@ export async function runDown(context: Context, name: string, remove: boolean): 
     return;
   }
   const progress = new Progress(terminal, clock);
-  await withLock(layout, context.pid, async () => {
-    if (remove) removeSharedKubeconfig(context, layout);
-    const container = await findContainer(context, layout, remove);
-    if (container !== undefined) {
-      const done = () => `container ${container.record.container} ${remove ? 'removed with its volumes' : 'stopped'}`;
-      return progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
-    }
-    const killed = await down(context, layout, remove, progress);
-    if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
-  });
+  await withLock(
+    layout,
+    context.pid,
+    async () => {
+      if (remove) removeSharedKubeconfig(context, layout);
+      const container = await findContainer(context, layout, remove);
+      if (container !== undefined) {
+        const done = () => `container ${container.record.container} ${remove ? 'removed with its volumes' : 'stopped'}`;
+        return progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
+      }
+      const killed = await down(context, layout, remove, progress);
+      if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
+    },
+    { freesSpace: true },
+  );
   terminal.err(remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; "wherry up" resumes it`);
 }
 
@@ -43,14 +49,9 @@ async function findContainer(
   layout: ClusterLayout,
   remove: boolean,
 ): Promise<ClusterContainer | undefined> {
-  try {
-    const record = readContainerRecord(layout);
-    if (record !== undefined) return new ClusterContainer(context, layout, record);
-  } catch (error) {
-    // A damaged record must not prevent removing the cluster.
-    if (!remove || !(error instanceof Failure && error.cause instanceof SyntaxError)) throw error;
-  }
-  if (!remove || existsSync(layout.config)) return undefined;
+  const record = unlessDamaged(() => readContainerRecord(layout));
+  if (record !== undefined) return new ClusterContainer(context, layout, record);
+  if (hasRecord(layout, 'cluster') || (!remove && hasClusterData(layout))) return undefined;
   const engine = findEndpoint(context);
   return (await engineVersion(engine.host)) === undefined ? undefined : findLostContainer(context, layout, engine);
 }

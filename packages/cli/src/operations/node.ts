@@ -6,6 +6,7 @@ import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { powerOff, prepareContainerd } from '../lifecycle/containerd.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
+import { waitForStarted } from '../lifecycle/wait-for-started.ts';
 import { ensureAnchor } from '../nodes/anchors.ts';
 import { killContainers } from '../nodes/containers.ts';
 import { readHostInfo } from '../specs/host-info.ts';
@@ -25,6 +26,19 @@ export async function killNode(context: Context, cluster: string, node: string):
   context.terminal.out(`node ${node} killed (${daemons.length} daemons, ${containers} containers)`);
 }
 
+/** `wherry node start`. */
+export async function startNodeAndWait(context: Context, cluster: string, node: string): Promise<void> {
+  await startNode(context, cluster, node);
+  const layout = clusterLayout(context.home, cluster);
+  const own = observeDaemons(layout).filter(({ record }) => record.spec.node === node);
+  await waitForStarted(
+    context,
+    layout,
+    own.map(({ record }) => record.spec.name),
+  );
+  context.terminal.out(`node ${node} started`);
+}
+
 export async function startNode(context: Context, cluster: string, node: string): Promise<void> {
   const { config, layout } = requireNode(context, cluster, node);
   const host = dockerHost(context);
@@ -37,7 +51,6 @@ export async function startNode(context: Context, cluster: string, node: string)
     }
     await Promise.all(specs.map((spec) => restartDaemon(context, layout, spec)));
   });
-  context.terminal.out(`node ${node} started`);
 }
 
 function requireNode(

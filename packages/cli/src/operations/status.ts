@@ -4,10 +4,10 @@ import { hostPorts, readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
 import { daemonStatuses } from '../daemons/health.ts';
-import { observeDaemons } from '../daemons/records.ts';
+import { damagedRecords, observeDaemons } from '../daemons/records.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { requireKnown } from '../specs/joined-node.ts';
-import { clusterLayout } from '../state/layout.ts';
+import { clusterLayout, commandFor } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 
 export interface StatusFlags {
@@ -38,7 +38,12 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
   }
   const daemons = await daemonStatuses(observeDaemons(layout));
   const etcd = readConfig(layout)?.etcd;
-  const healthy = daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
+  const damaged = damagedRecords(layout);
+  for (const daemon of damaged)
+    context.terminal.err(
+      `Warning: the record of ${daemon} is damaged: "${commandFor(layout, 'up')}" restarts that daemon`,
+    );
+  const healthy = damaged.length === 0 && daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
   if (output === 'json') return out(JSON.stringify({ healthy, daemons, ...(etcd && { etcd }) }, undefined, 2));
   const rows = daemons.map(({ name, kind, pid, addresses, healthy, leader }) => [
     name,

@@ -1,5 +1,5 @@
 import { Progress } from '@wherry/kubectl';
-import { Failure } from '@wherry/kubectl/failure';
+import { describeError, Failure } from '@wherry/kubectl/failure';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
@@ -9,13 +9,19 @@ import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import { ensureSampleImages } from '../images/samples.ts';
 import { imageLoader } from '../lifecycle/containerd.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
+import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
 import { up } from '../lifecycle/up.ts';
 import { showSummary, summarizeUp, type UpSummary } from '../lifecycle/up-summary.ts';
+import { withAdminClient } from '../lifecycle/wait.ts';
 import { checkFlags, hollowWarning, NODES_DEFAULT, nodeNetwork, type UpFlags } from '../state/config.ts';
+import { addEncryptionKeys, keptKeys } from '../state/encryption-config.ts';
+import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
+import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
+import { withLockInTurn } from '../state/lock.ts';
 import { officialVersions } from '../state/official.ts';
-import { readConfig } from '../state/stored-config.ts';
+
+const SECRETS_MS_MAX = 30_000;
 
 /** `wherry up`: on this host, or inside a container where nodes cannot run on this host. */
 export async function runUp(context: Context, name: string, flags: UpFlags): Promise<void> {
@@ -25,7 +31,9 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   terminal.err(`Cluster "${name}" in ${layout.folder}`);
   const progress = new Progress(terminal, clock);
   const findEngine = engineFinder(context, progress, flags.yes);
-  const summary = await withLock(layout, context.pid, async () => {
+  const summary = await withLockInTurn(context, layout, async () => {
+    if (hasRecord(layout, 'joined'))
+      throw new Failure(`"${name}" is a node that joined a cluster elsewhere: choose another --name`);
     const engine = await containerEngine(context, layout, flags, findEngine);
     if (engine === undefined) return upOnHost(context, layout, flags, progress, findEngine);
     const { upInContainer } = await import('../container/lifecycle.ts');
@@ -46,7 +54,7 @@ export async function runUpInside(context: Context, name: string, flags: UpFlags
   const layout = clusterLayout(context.home, name);
   const progress = new Progress(context.terminal, context.clock);
   const findEngine = engineFinder(context, progress, true);
-  const summary = await withLock(layout, context.pid, () => upOnHost(context, layout, flags, progress, findEngine));
+  const summary = await withLockInTurn(context, layout, () => upOnHost(context, layout, flags, progress, findEngine));
   context.terminal.out(JSON.stringify(summary));
 }
 
@@ -57,9 +65,9 @@ async function containerEngine(
   flags: UpFlags,
   findEngine: FindEngine,
 ): Promise<Endpoint | undefined> {
-  const recorded = readContainerRecord(layout);
-  if (recorded !== undefined) return recorded.engine;
-  if (readConfig(layout) !== undefined) {
+  if (hasRecord(layout, 'container'))
+    return unlessDamaged(() => readContainerRecord(layout))?.engine ?? findEndpoint(context);
+  if (hasRecord(layout, 'cluster') || hasClusterData(layout)) {
     if (flags.inContainer !== true) return undefined;
     throw new Failure(
       `Cannot move cluster "${layout.name}" into a container: use another --name, or start over with "wherry down --delete"`,
@@ -86,7 +94,34 @@ async function upOnHost(
     await ensureSampleImages(context, progress, imageLoader(context, layout, result.config));
   for (const line of describeActions(result.actions)) context.terminal.err(`  ✓ ${line}`);
   for (const note of await dataPlaneNotes(layout)) progress.note(note);
+  if (!result.isNewCluster)
+    await checkSecrets(context, layout, progress, () => up(context, layout, {}, progress, findEngine));
   return summarizeUp(result);
+}
+
+/** A missing key is no reason to fail: the rest of the cluster works, and only the user can find the key. */
+async function checkSecrets(
+  context: Context,
+  layout: ClusterLayout,
+  progress: Progress,
+  restart: () => Promise<unknown>,
+): Promise<void> {
+  const find = () =>
+    withAdminClient(layout, (client) =>
+      findUnreadableSecret(client, AbortSignal.any([context.signal, AbortSignal.timeout(SECRETS_MS_MAX)])),
+    ).catch((error: unknown) => {
+      context.signal.throwIfAborted();
+      progress.note(`cannot check that the Secrets can be decrypted: ${describeError(error)}`);
+      return undefined;
+    });
+  let problem = await find();
+  const added = problem === undefined ? [] : await addEncryptionKeys(layout, keptKeys(layout));
+  if (added.length > 0) {
+    progress.note(`a Secret cannot be decrypted: adding the kept keys ${added.map(({ name }) => name).join(', ')}`);
+    await restart();
+    problem = await find();
+  }
+  if (problem !== undefined) context.terminal.err(`Warning: ${problem}. ${missingKeyCure}`);
 }
 
 function describeActions(actions: readonly DaemonAction[]): readonly string[] {

@@ -1,7 +1,7 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isConflict, isNotFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { writeAtomically } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -10,12 +10,14 @@ import { withAdminClient } from '../lifecycle/wait.ts';
 import {
   type EncryptionKey,
   encryptionConfigInForce,
+  encryptionConfigState,
   encryptionConfigText,
+  keysInFile,
   newEncryptionKey,
   usesEncryption,
   writeEncryptionKeys,
 } from '../state/encryption-config.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
@@ -45,7 +47,7 @@ export async function rotateEncryptionKeys(context: Context, name: string): Prom
     /** `up` restarts the API servers, because their file has changed. */
     const apply = async (goal: string, keys: readonly EncryptionKey[]): Promise<void> => {
       terminal.err(goal);
-      await writeEncryptionKeys(layout.encryptionConfig, keys);
+      await writeEncryptionKeys(layout, keys);
       await up(context, layout, {}, new Progress(terminal, clock));
     };
     if (requireConfig(layout).apiservers > 1) await apply('All API servers learn the new key', [...old, key]);
@@ -56,9 +58,11 @@ export async function rotateEncryptionKeys(context: Context, name: string): Prom
       });
     });
     const retired = join(layout.pki, `encryption-config.before-${key.name}.json`);
-    await writeEncryptionKeys(retired, old);
+    await writeAtomically(retired, encryptionConfigText(old));
     await apply('The old keys are removed', [key]);
-    terminal.out(`${key.name} encrypts all Secrets (${count}). Earlier backups need the keys in ${retired}`);
+    terminal.out(
+      `${key.name} encrypts all Secrets (${count}). The old keys stay in ${retired}, where a restore finds them`,
+    );
   });
 }
 
@@ -87,11 +91,11 @@ async function readKeys(layout: ClusterLayout): Promise<readonly EncryptionKey[]
   if ((encryptionConfigInForce(layout) ?? layout.encryptionConfig) !== layout.encryptionConfig)
     throw own('the API server has an --encryption-provider-config of yours');
   if (!usesEncryption(layout, false, secretsEncryption)) return undefined;
-  const text = await readFile(layout.encryptionConfig, 'utf8');
-  const keys = [...text.matchAll(/"name": "(.*)",\s*"secret": "(.*)"/g)].map(([, name = '', secret = '']) => ({
-    name,
-    secret,
-  }));
-  if (encryptionConfigText(keys) !== text) throw own(`${layout.encryptionConfig} was changed by hand`);
-  return keys;
+  const state = encryptionConfigState(layout);
+  if (state === 'edited') throw own(`${layout.encryptionConfig} was changed by hand`);
+  if (state !== 'whole')
+    throw new Failure(
+      `${layout.encryptionConfig} is ${state}: "${commandFor(layout, 'up')}" writes it anew from the kept keys`,
+    );
+  return keysInFile(layout.encryptionConfig);
 }

@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import { clientIdentities, nodeClientName, readPair, renderKubeconfig, writeAtomically } from '@wherry/pki';
+import { clientIdentities, nodeClientName, readPair, renderKubeconfig } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
 

@@ -1,5 +1,6 @@
-import { copyFile, mkdir } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { clientIdentities, ensureTree, nodeCertificates, nodeServingName } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
@@ -34,12 +35,11 @@ async function writeNodeFolder(
 ): Promise<void> {
   const home = pkiHome(context, options);
   const folder = join(home, 'nodes', node);
-  await mkdir(folder, { recursive: true, mode: 0o700 });
   await writeKubeconfig(context, `node/${node}`, { ...options, file: join(folder, 'kubelet.conf') });
   await writeKubeconfig(context, 'proxy', { ...options, file: join(folder, 'proxy.conf') });
   const serving = join(home, 'pki', nodeServingName(node));
-  await copyFile(`${serving}.crt`, join(folder, 'kubelet.crt'));
-  await copyFile(`${serving}.key`, join(folder, 'kubelet.key'));
-  await copyFile(join(home, 'pki', 'ca.crt'), join(folder, 'ca.crt'));
+  await writeAtomically(join(folder, 'kubelet.key'), await readFile(`${serving}.key`));
+  await writeAtomically(join(folder, 'kubelet.crt'), await readFile(`${serving}.crt`), 0o644);
+  await writeAtomically(join(folder, 'ca.crt'), await readFile(join(home, 'pki', 'ca.crt')), 0o644);
   context.terminal.out(`${folder}: copy this folder to the host of ${node}`);
 }

@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
-import { type CertificateInfo, listTree, type Pair, readPair, renew, writeAtomically } from '@wherry/pki';
+import { type CertificateInfo, listTree, type Pair, readPair, renew } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
 
@@ -53,7 +54,8 @@ async function updateKubeconfigs(folder: string, before: Pair, after: Pair): Pro
   const base64 = (text: string) => Buffer.from(text).toString('base64');
   for (const path of [join(folder, 'kubeconfig'), ...files].filter(existsSync)) {
     const text = await readFile(path, 'utf8');
-    if (!text.includes(base64(before.cert))) continue;
+    // After an interrupted renewal the key may be another one. `up` rewrites such a file.
+    if (!text.includes(base64(before.cert)) || !text.includes(base64(before.key))) continue;
     const renewed = text
       .replace(base64(before.cert), () => base64(after.cert))
       .replace(base64(before.key), () => base64(after.key));

@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   type CertificateSpec,
@@ -14,7 +15,6 @@ import {
   readIfExists,
   readPair,
   renderKubeconfig,
-  writeAtomically,
 } from '@wherry/pki';
 import {
   type ClusterConfig,

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { Failure } from '@wherry/kubectl/failure';
 import { clusterCidr, clusterCidrFlag, clusterDomain, dnsIp } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { configOverrides } from '../state/extra-flags.ts';
 import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
+import type { Shape } from '../state/json-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { ipv6PodNetwork } from '../state/subnet.ts';
@@ -27,12 +27,20 @@ export interface JoinedNode {
   readonly proxyArgs: readonly string[];
 }
 
+const recordShape: Shape = {
+  name: 'string',
+  address: 'string',
+  runtime: 'string',
+  kubeletArgs: ['string'],
+  proxyArgs: ['string'],
+};
+
 const recordFile = (layout: ClusterLayout): string => join(layout.folder, 'joined.json');
 
 /** @returns undefined when this folder holds no joined node */
 export function readJoined(layout: ClusterLayout): JoinedNode | undefined {
-  const problem = `Cannot read ${recordFile(layout)}: "wherry reset --force" removes what is left of the node`;
-  return readVersionedIfExists(recordFile(layout), (cause) => new Failure(problem, { cause }));
+  const advice = 'The same "wherry join" line writes it anew; "wherry reset --force" removes the node';
+  return readVersionedIfExists(recordFile(layout), recordShape, advice);
 }
 
 /** @throws Failure when the folder holds neither a cluster nor a joined node */

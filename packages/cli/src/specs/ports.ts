@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 import type { Random } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import { RANDOM_PORTS_COUNT, RANDOM_PORTS_FROM, reservePort } from '../host/port-reservations.ts';
+import { RANDOM_PORTS_COUNT, RANDOM_PORTS_FROM, reservePort, reservePorts } from '../host/port-reservations.ts';
 import {
   type ClusterConfig,
   type DnsPorts,
@@ -54,6 +54,8 @@ export async function choosePorts(request: PortRequest): Promise<Ports> {
   const apiserver =
     request.apiserver ?? recorded?.apiserver ?? (await chooseApiserverPort(isDefault, request.random, request.isFree));
   allocator.take(apiserver);
+  // So that no other cluster draws these. If one has, the check of the user's ports reports it.
+  if (request.isFree === undefined) await reservePorts([apiserver, request.published?.map(({ port }) => port)]);
   const stores: StorePorts[] = [];
   for (let index = 0; index < request.stores; index++) {
     stores.push(await allocator.store(`store-${index + 1}`, recorded?.stores[index], index));
@@ -192,8 +194,9 @@ class PortAllocator {
       const port = tries === 0 && preferred !== undefined ? preferred : random;
       const range = Array.from({ length: count }, (_, index) => port + index);
       if (range.some((candidate) => this.#chosen.has(candidate))) continue;
-      const needsReservation = port !== preferred && this.#request.isFree === undefined;
-      if (needsReservation && (await Promise.all(range.map(reservePort))).includes(false)) continue;
+      const reserved = this.#request.isFree === undefined ? await Promise.all(range.map(reservePort)) : [];
+      // The library's supervisor holds the reservations of its cluster's recorded ports.
+      if (port !== recorded && reserved.includes(false)) continue;
       if (!(await Promise.all(range.map(this.#isFree))).every((free) => free)) continue;
       for (const candidate of range) this.#chosen.add(candidate);
       return port;

@@ -42,8 +42,8 @@ describe('readCheckedConfig', () => {
     );
   });
 
-  it('refuses a file that is not JSON', () => {
+  it('takes a file that is not JSON for a lost one, which `up` writes anew', () => {
     writeFileSync(layout.config, '{"name":');
-    expect(() => readCheckedConfig(layout)).toThrow('Cannot read');
+    expect(readCheckedConfig(layout)).toBeUndefined();
   });
 });

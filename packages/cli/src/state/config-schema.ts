@@ -10,6 +10,7 @@ import {
   REPLICAS_MAX,
 } from './config.ts';
 import type { ExternalEtcd } from './external-etcd.ts';
+import { unlessDamaged } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';
 import { readConfig } from './stored-config.ts';
 import type { Subnet } from './subnet.ts';
@@ -178,15 +179,16 @@ const schema: JSONSchemaType<
 
 /**
  * Reads cluster.json and validates it, so that no cluster is started from a damaged file.
+ * @returns undefined if neither it nor its copy can be read as a configuration
  * @throws Failure that lists every error in the file
  */
 export function readCheckedConfig(layout: ClusterLayout): ClusterConfig | undefined {
-  const config: unknown = readConfig(layout);
+  const config: unknown = unlessDamaged(() => readConfig(layout));
   if (config === undefined) return undefined;
   const ajv = new Ajv({ allErrors: true });
   if (ajv.validate(schema, config)) return config as ClusterConfig;
   const errors = ajv.errorsText(ajv.errors, { dataVar: 'cluster', separator: '; ' });
   throw new Failure(
-    `${layout.config} is damaged: ${errors}. Repair it, or remove the cluster with "wherry down --delete --name ${layout.name}"`,
+    `${layout.config} is damaged: ${errors}. Repair it, or delete it: "wherry up" then writes it anew and keeps the cluster's data`,
   );
 }

@@ -1,10 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { mkdir, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import type { DoneStep, FaultRequest } from '@wherry/lab';
-import { writeAtomically } from '@wherry/pki';
 import type { ProcessIdentity } from '../host/process-identity.ts';
-import { unlessCode } from '../host/unless-code.ts';
+import { namesIn } from './folder-contents.ts';
+import { readJsonFile, type Shape } from './json-file.ts';
 
 /** The record of a fault. It is written before the fault starts, so that any later process can end it. */
 export interface FaultRecord {
@@ -30,7 +30,6 @@ const faultsFolder = (site: Site): string => join(site.folder, 'faults');
 const recordFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}.json`);
 
 export async function writeFault(site: Site, record: FaultRecord): Promise<void> {
-  await mkdir(faultsFolder(site), { recursive: true, mode: 0o700 });
   await writeAtomically(recordFile(site, record.id), JSON.stringify(record), 0o600);
 }
 
@@ -43,17 +42,22 @@ export async function removeFaultRecords(site: Site): Promise<void> {
   await rm(faultsFolder(site), { recursive: true, force: true });
 }
 
+const recordShape: Shape = { id: 'string', request: { targets: ['string'] }, endsAt: 'number', steps: [{ step: {} }] };
+
+function readRecords(site: Site) {
+  return namesIn(faultsFolder(site))
+    .filter((file) => file.endsWith('.json'))
+    .map((file) => file.slice(0, -'.json'.length))
+    .map((id) => ({ id, record: readJsonFile<FaultRecord>(recordFile(site, id), recordShape) }));
+}
+
 /** Oldest first. */
 export function readFaults(site: Site): readonly FaultRecord[] {
-  const names = unlessCode(['ENOENT'], () => readdirSync(faultsFolder(site))) ?? [];
-  return names
-    .filter((name) => name.endsWith('.json'))
-    .map((name) => readRecord(join(faultsFolder(site), name)))
-    .filter((record) => record !== undefined)
+  return readRecords(site)
+    .flatMap(({ record }) => (typeof record === 'string' ? [] : [record]))
     .sort((a, b) => a.startedAt - b.startedAt);
 }
 
-/** @returns undefined if the fault has just ended */
-function readRecord(path: string): FaultRecord | undefined {
-  return unlessCode(['ENOENT'], () => JSON.parse(readFileSync(path, 'utf8')));
-}
+/** The IDs of the faults that cannot be undone, because their records are damaged. */
+export const damagedFaults = (site: Site): readonly string[] =>
+  readRecords(site).flatMap(({ id, record }) => (record === 'damaged' ? [id] : []));

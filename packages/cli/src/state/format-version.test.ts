@@ -3,8 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemRandom } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { readContainerRecord, writeContainerRecord } from '../container/record.ts';
 import { createProgram } from '../program.ts';
 import { readJoined, writeJoined } from '../specs/joined-node.ts';
+import { defaultPorts } from './config.ts';
 import { checkFormat, FORMAT_VERSION, FORMAT_VERSION_MAX, UnknownFormat } from './format-version.ts';
 import { clusterLayout } from './layout.ts';
 import { withLock } from './lock.ts';
@@ -18,12 +20,25 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(home, { recursive: true }));
 
+const cluster = {
+  name: 'x',
+  stores: 1,
+  apiservers: 1,
+  nodes: 0,
+  runtime: 'docker',
+  profile: 'fast',
+  ports: defaultPorts,
+};
+const joined = { name: 'x', address: '192.0.2.1', runtime: 'hollow', kubeletArgs: [], proxyArgs: [] };
+const container = { engine: { host: 'unix:///x' }, container: 'x', prefix: 'x', home: '/x', port: 1, published: [] };
+
 describe.each([
-  ['cluster.json', readConfig, writeConfig],
-  ['joined.json', readJoined, writeJoined],
-])('%s', (name, read, write) => {
+  ['cluster.json', readConfig, writeConfig, cluster],
+  ['joined.json', readJoined, writeJoined, joined],
+  ['container.json', readContainerRecord, writeContainerRecord, container],
+])('%s', (name, read, write, fields) => {
   const file = () => join(layout().folder, name);
-  const store = (formatVersion) => writeFileSync(file(), JSON.stringify({ formatVersion, name: 'x' }));
+  const store = (formatVersion) => writeFileSync(file(), JSON.stringify({ formatVersion, ...fields }));
   const terminal = { out() {}, err() {} };
   const program = () =>
     createProgram({
@@ -36,14 +51,36 @@ describe.each([
     });
 
   it('is written with the format version, and read without it', async () => {
-    await write(layout(), { name: 'x' });
-    expect(JSON.parse(readFileSync(file(), 'utf8'))).toEqual({ formatVersion: FORMAT_VERSION, name: 'x' });
-    expect(read(layout())).toEqual({ name: 'x' });
+    await write(layout(), fields);
+    expect(JSON.parse(readFileSync(file(), 'utf8'))).toEqual({ formatVersion: FORMAT_VERSION, ...fields });
+    expect(read(layout())).toEqual(fields);
   });
 
   it('is read without a format version', () => {
     store(undefined);
-    expect(read(layout())).toEqual({ name: 'x' });
+    expect(read(layout())).toEqual(fields);
+  });
+
+  it.each([
+    '',
+    '{"name": "x',
+    '\0\0\0',
+    'null',
+    '[]',
+    '{}',
+    '{"name": 1}',
+  ])('that is %j is read from its copy', async (text) => {
+    await write(layout(), fields);
+    writeFileSync(file(), text);
+    expect(read(layout())).toEqual(fields);
+    rmSync(`${file()}.copy`);
+    expect(() => read(layout())).toThrow(/it is damaged\. .*"wherry (up|join).* writes (it|the file) anew/);
+  });
+
+  it('that is missing is read from its copy', async () => {
+    await write(layout(), fields);
+    rmSync(file());
+    expect(read(layout())).toEqual(fields);
   });
 
   it.each([FORMAT_VERSION_MAX + 1, 0, 1.5, '1', null])('is refused with format version %j', async (version) => {

@@ -1,7 +1,9 @@
-import { readFileSync } from 'node:fs';
+// The files that say what a folder holds. Nothing can make them anew, so each is written twice.
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
-import { writeAtomically } from '@wherry/pki';
+import { hasShape, readJsonFile, type Shape } from './json-file.ts';
 
 /**
  * The format of a cluster's folder, recorded in its cluster.json, joined.json or container.json; a file without one has format 1.
@@ -14,39 +16,78 @@ export const FORMAT_VERSION_MAX = 2;
 /** The folder was written by a later release. Unlike a damaged one, it must not be repaired or removed. */
 export class UnknownFormat extends Failure {}
 
+/** A file is damaged, and has no usable copy. */
+export class Damaged extends Failure {}
+
+/** The file and its copy. */
+export const withCopy = (file: string): readonly [string, string] => [file, `${file}.copy`];
+
 /**
- * @returns the file's fields without `formatVersion`
- * @throws UnknownFormat, or the error of reading or parsing the file
+ * Reads exactly this file. @returns its fields without `formatVersion`
+ * @throws UnknownFormat; Failure if it may not be read
  */
-function readVersioned<T>(file: string): T {
-  const { formatVersion = 1, ...fields } = JSON.parse(readFileSync(file, 'utf8'));
-  if (Number.isInteger(formatVersion) && formatVersion >= 1 && formatVersion <= FORMAT_VERSION_MAX) return fields;
+export function readVersioned<T extends object>(file: string, shape: Shape): T | 'missing' | 'damaged' {
+  const found = readOwnFile(file);
+  if (typeof found === 'string') return found;
+  const { formatVersion = 1, ...fields } = found;
+  if (Number.isInteger(formatVersion) && Number(formatVersion) >= 1 && Number(formatVersion) <= FORMAT_VERSION_MAX)
+    return hasShape(fields, shape) ? (fields as T) : 'damaged';
   throw new UnknownFormat(
     `${file} has format version ${JSON.stringify(formatVersion)}, and this wherry reads versions up to ${FORMAT_VERSION_MAX}: it was written by a newer release. Upgrade wherry to use this cluster. Nothing was changed`,
   );
 }
 
-/** @param unreadable makes the error for a file that is damaged or may not be read @throws UnknownFormat */
-export function readVersionedIfExists<T>(file: string, unreadable: (cause: unknown) => Failure): T | undefined {
+function readOwnFile(file: string): Record<string, unknown> | 'missing' | 'damaged' {
   try {
-    return readVersioned(file);
+    return readJsonFile(file, {});
+  } catch (cause) {
+    const advice = hasCode(cause, 'EACCES')
+      ? ': the cluster belongs to another user. Use sudo, or another WHERRY_HOME'
+      : '';
+    throw new Failure(`Cannot read ${file}${advice}`, { cause });
+  }
+}
+
+/**
+ * Reads the file, or its copy if the file is missing or damaged.
+ * @param advice what to do if neither can be used
+ * @throws UnknownFormat, Damaged; Failure if it may not be read
+ */
+export function readVersionedIfExists<T extends object>(file: string, shape: Shape, advice: string): T | undefined {
+  const own = readVersioned<T>(file, shape);
+  if (typeof own !== 'string') return own;
+  const copy = readVersioned<T>(withCopy(file)[1], shape);
+  if (typeof copy !== 'string') return copy;
+  if (own === 'missing') return undefined;
+  throw new Damaged(`Cannot read ${file}: it is damaged. ${advice}`);
+}
+
+/** For a command that can do without the file. */
+export function unlessDamaged<T>(read: () => T): T | undefined {
+  try {
+    return read();
   } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
-    throw error instanceof UnknownFormat ? error : unreadable(error);
+    if (error instanceof Damaged) return undefined;
+    throw error;
   }
 }
 
 export async function writeVersioned(file: string, fields: object, formatVersion = FORMAT_VERSION): Promise<void> {
-  await writeAtomically(file, `${JSON.stringify({ formatVersion, ...fields }, undefined, 2)}\n`, 0o600);
+  const text = `${JSON.stringify({ formatVersion, ...fields }, undefined, 2)}\n`;
+  for (const path of withCopy(file)) await writeAtomically(path, text);
+}
+
+export async function removeVersioned(file: string): Promise<void> {
+  for (const path of withCopy(file)) await rm(path, { force: true });
 }
 
 /**
  * @returns an error if a newer release wrote the folder; undefined otherwise, even if its files are missing or damaged
  */
 export function unknownFormat(folder: string): UnknownFormat | undefined {
-  for (const name of ['cluster.json', 'joined.json', 'container.json']) {
+  for (const name of ['cluster.json', 'joined.json', 'container.json'].flatMap(withCopy)) {
     try {
-      readVersioned(join(folder, name));
+      readVersioned(join(folder, name), {});
     } catch (error) {
       // Other errors are reported by the command that needs the file; `down --delete` does not need it.
       if (error instanceof UnknownFormat) return error;

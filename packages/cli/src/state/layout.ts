@@ -57,6 +57,13 @@ export function clusterLayout(home: string, name: string): ClusterLayout {
   };
 }
 
+/** The command line for this cluster, for a message. */
+export const commandFor = ({ name }: Pick<ClusterLayout, 'name'>, words: string): string =>
+  `wherry ${words}${name === 'default' ? '' : ` --name ${name}`}`;
+
+/** Where the keys of a backup from a cluster inside a container are written. */
+export const keysFileOf = (backup: string): string => `${backup}.keys.json`;
+
 /** The files of a node's containerd. */
 export function containerdFiles(layout: ClusterLayout, node: string) {
   const folder = join(layout.folder, 'containerd', node);

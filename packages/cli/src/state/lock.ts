@@ -1,80 +1,120 @@
-import { linkSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
-import { mkdir, rm } from 'node:fs/promises';
+// A lock is a symlink whose target names its holder. It is created atomically, and needs no block of a full disk.
+import { lstatSync, mkdirSync, readlinkSync, rmdirSync, rmSync, symlinkSync } from 'node:fs';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { STEP_MS_MAX, waitLimitMs } from '../context/wait-limit.ts';
 import { identify, type ProcessIdentity, stateOf } from '../host/process-identity.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { checkFormat } from './format-version.ts';
+import { processShape, readJsonFile } from './json-file.ts';
 import type { ClusterLayout } from './layout.ts';
 
 type Lockable = Pick<ClusterLayout, 'name' | 'folder' | 'lock'>;
+
+const ATTEMPTS_MAX = 5;
+const POLL_MS = 200;
 
 /** Another command holds the lock; a retry may succeed. */
 export class Locked extends Failure {}
 
 /**
- * Runs `work` while holding the cluster's lock file. A lock whose process has exited is taken over.
+ * Runs `work` while holding the cluster's lock. A lock whose process has exited is taken over.
+ * @param options `freesSpace`: if nobody holds the lock and the disk has no room even for it, run without
  * @throws Locked when another command holds the lock
  * @throws UnknownFormat before anything is written
  */
-export async function withLock<T>(layout: Lockable, pid: number, work: () => Promise<T>): Promise<T> {
+export async function withLock<T>(
+  layout: Lockable,
+  pid: number,
+  work: () => Promise<T>,
+  options: { readonly freesSpace?: boolean } = {},
+): Promise<T> {
   checkFormat(layout.folder);
   try {
-    await mkdir(layout.folder, { recursive: true, mode: 0o700 });
     acquire(layout, pid);
   } catch (cause) {
-    if (!hasCode(cause, 'EACCES', 'EROFS')) throw cause;
-    throw new Failure(
-      `Cannot write to ${layout.folder}: use sudo if root made it, or set WHERRY_HOME to a folder of yours`,
-    );
+    if (hasCode(cause, 'EACCES', 'EROFS'))
+      throw new Failure(
+        `Cannot write to ${layout.folder}: use sudo if root made it, or set WHERRY_HOME to a folder of yours`,
+      );
+    if (options.freesSpace !== true || !hasCode(cause, 'ENOSPC', 'EDQUOT')) throw cause;
   }
   try {
     return await work();
   } finally {
-    await rm(layout.lock, { force: true });
+    // `work` may have removed the folder, and another command may have made it again.
+    if (holderOf(layout.lock)?.pid === pid) rmSync(layout.lock, { force: true });
     // So that a rejected command leaves no empty cluster folder behind.
-    unlessCode(['ENOTEMPTY', 'ENOENT'], () => rmdirSync(layout.folder));
+    unlessCode(['ENOTEMPTY', 'ENOENT', 'ENOTDIR', 'EBUSY', 'EACCES'], () => rmdirSync(layout.folder));
+  }
+}
+
+/** Like `withLock`, but first waits for the command that holds the lock. */
+export async function withLockInTurn<T>(context: Context, layout: Lockable, work: () => Promise<T>): Promise<T> {
+  const { clock } = context;
+  const deadlineMs = clock.monotonicMs() + waitLimitMs(context, STEP_MS_MAX);
+  for (let isFirst = true; ; isFirst = false) {
+    let hasBegun = false;
+    try {
+      return await withLock(layout, context.pid, () => {
+        hasBegun = true;
+        return work();
+      });
+    } catch (error) {
+      if (hasBegun || !(error instanceof Locked) || clock.monotonicMs() > deadlineMs) throw error;
+      if (isFirst) context.terminal.err(`  · waiting for another command that is changing cluster "${layout.name}"`);
+    }
+    await clock.sleep(POLL_MS, context.signal);
   }
 }
 
 function acquire(layout: Lockable, pid: number): void {
-  for (let attempt = 0; attempt < 3; attempt++) {
-    if (create(layout.lock, pid)) return;
-    const holder = readHolder(layout.lock);
-    // Do not remove the file: another process may have taken the lock since.
-    if (holder === 'released') continue;
-    if (holder !== 'damaged' && stateOf(holder) !== 'gone') {
-      throw new Locked(
-        `Another command (process ${holder.pid}) is changing cluster "${layout.name}": wait until it has finished`,
-      );
+  const own = identify(pid);
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    // Each time, because a command that ends removes an empty folder.
+    mkdirSync(layout.folder, { recursive: true, mode: 0o700 });
+    try {
+      // Under 60 bytes on Linux, which ext4 keeps in the inode.
+      symlinkSync(`${pid}_${own?.startTime}_${own?.bootId}`, layout.lock);
+      return;
+    } catch (error) {
+      if (!hasCode(error, 'EEXIST', 'ENOENT')) throw error;
     }
-    rmSync(layout.lock, { force: true });
+    rejectIfHeld(layout);
+    removeStale(layout, pid);
   }
   throw new Locked(`Cannot lock cluster "${layout.name}": remove ${layout.lock} if no other wherry runs`);
 }
 
-/**
- * Creates the lock atomically with its holder inside; an empty file would count as stale. @returns false if it exists
- */
-function create(path: string, pid: number): boolean {
-  const temporary = `${path}.${pid}`;
-  writeFileSync(temporary, JSON.stringify(identify(pid)), { mode: 0o600 });
+/** Under a lock of its own: of two commands that find a stale lock, the slower would remove the faster's new one. */
+function removeStale(layout: Lockable, pid: number): void {
+  const guard = { ...layout, lock: `${layout.lock}.stale` };
+  acquire(guard, pid);
   try {
-    linkSync(temporary, path);
-    return true;
-  } catch (error) {
-    if (hasCode(error, 'EEXIST')) return false;
-    throw error;
+    const isStale = unlessCode(['ENOENT'], () => lstatSync(layout.lock)) !== undefined;
+    rejectIfHeld(layout);
+    if (isStale) rmSync(layout.lock, { force: true, recursive: true });
   } finally {
-    rmSync(temporary, { force: true });
+    rmSync(guard.lock, { force: true });
   }
 }
 
-function readHolder(path: string): ProcessIdentity | 'released' | 'damaged' {
-  try {
-    return JSON.parse(readFileSync(path, 'utf8'));
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return 'released';
-    if (error instanceof SyntaxError) return 'damaged';
-    throw error;
+function rejectIfHeld({ name, lock }: Lockable): void {
+  const holder = holderOf(lock);
+  if (holder !== undefined && stateOf(holder) !== 'gone')
+    throw new Locked(
+      `Another command (process ${holder.pid}) is changing cluster "${name}": wait until it has finished`,
+    );
+}
+
+/** @returns undefined if the lock is free or damaged */
+function holderOf(path: string): ProcessIdentity | undefined {
+  const target = unlessCode(['ENOENT', 'EINVAL'], () => readlinkSync(path));
+  if (target === undefined) {
+    // Earlier releases wrote a file.
+    const found = readJsonFile<ProcessIdentity>(path, processShape);
+    return typeof found === 'string' ? undefined : found;
   }
+  const [, pid, startTime = '', bootId = ''] = /^(\d+)_(.*)_(.*)$/.exec(target) ?? [];
+  return pid === undefined ? undefined : { pid: Number(pid), startTime, bootId };
 }

@@ -1,38 +1,57 @@
 import { accessSync, constants } from 'node:fs';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { ClusterConfig } from './config.ts';
-import { FORMAT_VERSION, FORMAT_VERSION_MAX, readVersionedIfExists, writeVersioned } from './format-version.ts';
-import type { ClusterLayout } from './layout.ts';
+import { hasClusterData } from './folder-contents.ts';
+import {
+  Damaged,
+  FORMAT_VERSION,
+  FORMAT_VERSION_MAX,
+  readVersionedIfExists,
+  withCopy,
+  writeVersioned,
+} from './format-version.ts';
+import type { Shape } from './json-file.ts';
+import { type ClusterLayout, commandFor } from './layout.ts';
 
-/** Reads cluster.json; undefined if there is no such cluster. */
+/** `up` checks the whole schema, which takes too long for every command. */
+export const configShape: Shape = {
+  name: 'string',
+  stores: 'number',
+  apiservers: 'number',
+  nodes: 'number',
+  runtime: 'string',
+  profile: 'string',
+  ports: { apiserver: 'number', stores: [{}], schedulers: ['number'], controllerManagers: ['number'] },
+};
+
+const recoveryAdvice = (layout: ClusterLayout): string =>
+  `The cluster's data is untouched. For a backup, run "${commandFor(layout, 'down')}" and copy ${layout.folder}. "${commandFor(layout, 'up')}", with the flags that the cluster had, writes the file anew`;
+
+/** Reads cluster.json, or its copy; undefined if there is neither. @throws Damaged */
 export function readConfig(layout: ClusterLayout): ClusterConfig | undefined {
-  return readVersionedIfExists(layout.config, (cause) => unreadable(layout, layout.config, cause));
-}
-
-export function unreadable({ name }: ClusterLayout, file: string, cause: unknown): Failure {
-  const advice = hasCode(cause, 'EACCES')
-    ? 'the cluster belongs to another user. Use sudo, or another WHERRY_HOME'
-    : `"wherry down --delete --name ${name}" removes what is left of the cluster`;
-  return new Failure(`Cannot read ${file}: ${advice}`, { cause });
+  return readVersionedIfExists(layout.config, configShape, recoveryAdvice(layout));
 }
 
 /** Whether this user can read cluster.json. After `sudo wherry up` they can read only the kubeconfig. */
 export function isOwnCluster({ config }: ClusterLayout): boolean {
-  try {
-    accessSync(config, constants.R_OK);
-    return true;
-  } catch (error) {
-    if (hasCode(error, 'ENOENT', 'ENOTDIR', 'EACCES')) return false;
-    throw error;
-  }
+  return withCopy(config).some((path) => {
+    try {
+      accessSync(path, constants.R_OK);
+      return true;
+    } catch (error) {
+      if (hasCode(error, 'ENOENT', 'ENOTDIR', 'EACCES')) return false;
+      throw error;
+    }
+  });
 }
 
-/** @throws Failure when there is no such cluster */
+/** @throws Failure when there is no such cluster; Damaged when there is one without a usable cluster.json */
 export function requireConfig(layout: ClusterLayout): ClusterConfig {
   const config = readConfig(layout);
   if (config !== undefined) return config;
+  if (hasClusterData(layout)) throw new Damaged(`${layout.config} is missing. ${recoveryAdvice(layout)}`);
   throw new Failure(
-    `There is no cluster "${layout.name}" in ${layout.folder}: start one with "wherry up${layout.name === 'default' ? '' : ` --name ${layout.name}`}"`,
+    `There is no cluster "${layout.name}" in ${layout.folder}: start one with "${commandFor(layout, 'up')}"`,
   );
 }
 

@@ -1,5 +1,6 @@
 import { type Cidr, canonicalIp, cidrContains, parseCidr } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
+import { reserveSubnetNumber } from '../host/port-reservations.ts';
 
 /** A cluster's own subnet: a /24, or an IPv6 /64. As a Docker network, its gateway is this host. */
 export interface Subnet {
@@ -22,6 +23,13 @@ export function chooseSubnet(taken: readonly string[]): Subnet {
   throw new Failure(
     'Cannot find a free network for the nodes: 172.30.0.0/16 and 10.90.0.0/16 are both in use on this machine',
   );
+}
+
+/** Like `chooseSubnet`, and keeps other wherry processes from choosing the same one until this one exits. */
+export async function reserveSubnet(taken: readonly string[]): Promise<Subnet> {
+  const subnet = chooseSubnet(taken);
+  const index = [...candidates()].findIndex((prefix) => subnet.cidr === `${prefix}.0/24`);
+  return (await reserveSubnetNumber(index)) ? subnet : reserveSubnet([...taken, subnet.cidr]);
 }
 
 /** Like `chooseSubnet` for IPv6. It prefers the digits of the IPv4 subnet, so that the addresses look alike. */

@@ -2,10 +2,11 @@ import { resolve } from 'node:path';
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { encryptionConfigInForce } from '../state/encryption-config.ts';
-import { clusterLayout } from '../state/layout.ts';
+import { clusterLayout, commandFor } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
+import { saveBackupKeys } from './backup-keys.ts';
 import { type ConnectionFlags, storeConnection } from './connection.ts';
-import { recordAddedMember, recordRemovedMember, setAsideData } from './membership.ts';
+import { readSlots, recordMembers, type Slot, setAsideData } from './membership.ts';
 import { operate, operateOnStore } from './operate.ts';
 
 interface Member {
@@ -115,17 +116,29 @@ export async function addMember(
   peerUrl: string,
   isLearner: boolean,
 ): Promise<void> {
-  const request = { kind: 'memberAdd', peerUrls: [peerUrl], isLearner };
-  const result = await operateOnStore<Members & { readonly added: string }>(context, flags, request);
-  showMembers(context, result);
-  const own = flags.endpoints === undefined ? await recordAddedMember(context, flags.name, peerUrl) : undefined;
-  if (own !== undefined) {
-    const aside = await setAsideData(context, flags.name, own);
-    if (aside !== undefined) context.terminal.err(`The removed member's data is now in ${aside}`);
-    const cluster = flags.name === 'default' ? '' : ` --name ${flags.name}`;
-    context.terminal.err(`Start it with: wherry daemon start ${own}${cluster}`);
-    return;
+  const add = () =>
+    operateOnStore<Members & { readonly added: string }>(context, flags, {
+      kind: 'memberAdd',
+      peerUrls: [peerUrl],
+      isLearner,
+    });
+  const slot = ownSlots(context, flags).find((each) => each.peerUrl === peerUrl);
+  if (slot !== undefined) {
+    const layout = clusterLayout(context.home, flags.name);
+    return withLock(layout, context.pid, async () => {
+      const before = await operateOnStore<Members>(context, flags, { kind: 'memberList' });
+      // An interrupted run has told the store, but not cluster.json.
+      const isHalfAdded =
+        !slot.isMember && before.members.some(({ name, peerUrls }) => name === '' && peerUrls.includes(peerUrl));
+      showMembers(context, isHalfAdded ? before : await add());
+      const aside = await setAsideData(context, flags.name, slot.name);
+      if (aside !== undefined) context.terminal.err(`The removed member's data is now in ${aside}`);
+      await recordMembers(layout, (each) => each.isMember || each.name === slot.name);
+      context.terminal.err(`Start it with: ${commandFor(layout, `daemon start ${slot.name}`)}`);
+    });
   }
+  const result = await add();
+  showMembers(context, result);
   const known = result.members.map(({ id, name, peerUrls }) => `${id === result.added ? 'NAME' : name}=${peerUrls[0]}`);
   context.terminal.err(
     `Start it with: wherry daemon exec store --name=NAME --initial-advertise-peer-urls=${peerUrl} --initial-cluster-state=existing --initial-cluster=${known.join(',')} …`,
@@ -133,10 +146,27 @@ export async function addMember(
 }
 
 export async function removeMember(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
-  const result = await operateOnStore<Members>(context, flags, { kind: 'memberRemove', member });
-  showMembers(context, result);
-  const remaining = result.members.flatMap(({ peerUrls }) => peerUrls);
-  if (flags.endpoints === undefined) await recordRemovedMember(context, flags.name, remaining);
+  const remove = () => operateOnStore<Members>(context, flags, { kind: 'memberRemove', member });
+  const slots = ownSlots(context, flags);
+  if (slots.length === 0) return showMembers(context, await remove());
+  // By URL, since an unstarted member has no name.
+  const isIn = ({ members }: Members, { peerUrl }: Slot) => members.some(({ peerUrls }) => peerUrls.includes(peerUrl));
+  const layout = clusterLayout(context.home, flags.name);
+  await withLock(layout, context.pid, async () => {
+    const before = await operateOnStore<Members>(context, flags, { kind: 'memberList' });
+    // An interrupted run has told the store, but not cluster.json.
+    const isHalfRemoved =
+      !before.members.some(({ name }) => name === member) &&
+      slots.some((slot) => slot.name === member && slot.isMember && !isIn(before, slot));
+    const after = isHalfRemoved ? before : await remove();
+    showMembers(context, after);
+    await recordMembers(layout, (slot) => slot.isMember && isIn(after, slot));
+  });
+}
+
+/** None if the store is not the own one of a cluster on this machine. */
+function ownSlots({ home }: Context, { name, endpoints }: ConnectionFlags): readonly Slot[] {
+  return endpoints === undefined ? readSlots(clusterLayout(home, name)) : [];
 }
 
 export async function updateMember(
@@ -172,7 +202,15 @@ interface SavedSnapshot {
   readonly mayBeStale: boolean;
 }
 
-export async function saveSnapshot(context: Context, flags: ConnectionFlags, file: string): Promise<void> {
+export async function saveSnapshot(
+  context: Context,
+  flags: ConnectionFlags & { readonly keysFile?: string },
+  file: string,
+): Promise<void> {
+  if (flags.keysFile !== undefined && (flags.endpoints !== undefined || resolve(flags.keysFile) === resolve(file)))
+    throw new Failure("Cannot use --keys-file with --endpoints, or with the backup's own name");
+  const layout = flags.endpoints === undefined ? clusterLayout(context.home, flags.name) : undefined;
+  const keys = layout && (await saveBackupKeys(layout, flags.keysFile));
   const request = { kind: 'snapshotSave', file: resolve(file) };
   const saved = await operateOnStore<SavedSnapshot>(context, flags, request);
   context.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
@@ -180,12 +218,7 @@ export async function saveSnapshot(context: Context, flags: ConnectionFlags, fil
     context.terminal.err(
       'Warning: no majority of the store confirmed this revision: the backup may lack recent writes',
     );
-  const keys =
-    flags.endpoints === undefined ? encryptionConfigInForce(clusterLayout(context.home, flags.name)) : undefined;
-  if (keys !== undefined)
-    context.terminal.out(
-      `Its encrypted objects cannot be read without the keys in ${keys}: keep a copy, apart from the backup`,
-    );
+  if (keys !== undefined) context.terminal.out(keys);
 }
 
 interface SnapshotStatus {

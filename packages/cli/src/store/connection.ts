@@ -1,6 +1,9 @@
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { flagValue } from '../state/daemon-spec.ts';
+import { unlessDamaged } from '../state/format-version.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
@@ -29,7 +32,12 @@ export function storeConnection(context: Context, flags: ConnectionFlags): Store
   const pki = (file: string): string => join(layout.pki, 'etcd', file);
   const { cacert, cert, key } = flags;
   const isComplete = [flags.endpoints, cacert, cert, key].every((value) => value !== undefined);
-  const config = isComplete ? undefined : requireConfig(layout);
+  // A backup must be possible without cluster.json, and the daemons' records know where the members listen.
+  const running = observeDaemons(layout).flatMap(({ record: { spec } }) =>
+    spec.kind === 'store' ? [flagValue(spec, 'advertise-client-urls')] : [],
+  );
+  const read = () => requireConfig(layout);
+  const config = isComplete ? undefined : running.length > 0 ? unlessDamaged(read) : read();
   const etcd = config?.etcd;
   if (etcd !== undefined && (etcd.cafile === undefined || etcd.certfile === undefined || etcd.keyfile === undefined)) {
     throw new Failure(`The etcd of cluster "${flags.name}" is not reached by certificates: use etcdctl`);
@@ -37,7 +45,8 @@ export function storeConnection(context: Context, flags: ConnectionFlags): Store
   const endpoints =
     flags.endpoints?.split(',').map((url) => url.trim()) ??
     etcd?.servers ??
-    (config?.ports.stores ?? []).map(({ client }) => `https://127.0.0.1:${client}`);
+    config?.ports.stores.map(({ client }) => `https://127.0.0.1:${client}`) ??
+    running;
   return {
     endpoints,
     ca: cacert ?? etcd?.cafile ?? pki('ca.crt'),

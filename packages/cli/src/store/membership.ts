@@ -1,12 +1,10 @@
 import { existsSync } from 'node:fs';
-import { rename } from 'node:fs/promises';
+import { renameDurably } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { storeSpecs } from '../specs/server-specs.ts';
-import type { ClusterConfig } from '../state/config.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { withLock } from '../state/lock.ts';
 import { requireConfig, writeConfig } from '../state/stored-config.ts';
 
 /** The specs of all store members that a local cluster has ports for, including removed ones. */
@@ -14,18 +12,29 @@ export function storeSlots(layout: ClusterLayout): readonly DaemonSpec[] {
   return storeSpecs(requireConfig(layout), layout);
 }
 
-/** Records the current members, so that `up` starts only these. Undefined means all original members. */
-export async function writeMembers(layout: ClusterLayout, members: readonly string[] | undefined): Promise<void> {
-  const { storeMembers: _, ...config }: ClusterConfig = requireConfig(layout);
-  await writeConfig(layout, members === undefined ? config : { ...config, storeMembers: members });
+/** A member that a local cluster has ports for. */
+export interface Slot {
+  readonly name: string;
+  readonly peerUrl: string;
+  /** Whether cluster.json counts it as a member, so that `up` starts it. */
+  readonly isMember: boolean;
 }
 
-/** Records an added member if its peer URL is one of this cluster's. @returns its daemon's name, if so */
-export function recordAddedMember(context: Context, cluster: string, peerUrl: string): Promise<string | undefined> {
-  return updateMembers(context, cluster, (members, slots) => {
-    const added = slots.find((spec) => peerUrlOf(spec) === peerUrl)?.name;
-    return { members: added === undefined ? members : [...members, added], named: added };
-  });
+/** None for a cluster on an external etcd, whose members wherry does not manage. */
+export function readSlots(layout: ClusterLayout): readonly Slot[] {
+  const { storeMembers, etcd } = requireConfig(layout);
+  return (etcd === undefined ? storeSlots(layout) : []).map((spec) => ({
+    name: spec.name,
+    peerUrl: flagValue(spec, 'initial-advertise-peer-urls'),
+    isMember: storeMembers?.includes(spec.name) ?? true,
+  }));
+}
+
+/** Records which slots are members now. The caller holds the cluster's lock. */
+export async function recordMembers(layout: ClusterLayout, isMember: (slot: Slot) => boolean): Promise<void> {
+  const slots = readSlots(layout);
+  if (slots.every((slot) => isMember(slot) === slot.isMember)) return;
+  await writeConfig(layout, { ...requireConfig(layout), storeMembers: slots.filter(isMember).map(({ name }) => name) });
 }
 
 /**
@@ -39,44 +48,6 @@ export async function setAsideData(context: Context, cluster: string, name: stri
   const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.name === name && state !== 'gone');
   if (dataDir === undefined || isRunning || !existsSync(dataDir)) return undefined;
   const aside = `${dataDir}.removed-${context.clock.now()}`;
-  await rename(dataDir, aside);
+  await renameDurably(dataDir, aside);
   return aside;
-}
-
-/** @param peerUrls those of all remaining members; names would not do, since an unstarted member has none */
-export async function recordRemovedMember(
-  context: Context,
-  cluster: string,
-  peerUrls: readonly string[],
-): Promise<void> {
-  await updateMembers(context, cluster, (members, slots) => {
-    const remaining = slots.filter((spec) => peerUrls.includes(peerUrlOf(spec))).map(({ name }) => name);
-    return { members: members.filter((name) => remaining.includes(name)), named: undefined };
-  });
-}
-
-const peerUrlOf = (spec: DaemonSpec): string => flagValue(spec, 'initial-advertise-peer-urls');
-
-interface MembershipChange {
-  readonly members: readonly string[];
-  readonly named: string | undefined;
-}
-
-function updateMembers(
-  context: Context,
-  cluster: string,
-  work: (members: readonly string[], slots: readonly DaemonSpec[]) => MembershipChange,
-): Promise<string | undefined> {
-  const layout = clusterLayout(context.home, cluster);
-  return withLock(layout, context.pid, async () => {
-    const { storeMembers, etcd } = requireConfig(layout);
-    // The members of an external etcd are not managed by wherry.
-    if (etcd !== undefined) return undefined;
-    const slots = storeSlots(layout);
-    const before = storeMembers ?? slots.map(({ name }) => name);
-    const { members, named } = work(before, slots);
-    const after = [...new Set(members)];
-    if (after.length !== before.length) await writeMembers(layout, after);
-    return named;
-  });
 }

@@ -1,21 +1,23 @@
 import { existsSync } from 'node:fs';
-import { rename } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
+import { renameDurably } from '@wherry/daemon';
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { stopDaemon } from '../daemons/stop.ts';
+import { killOrphans, stopDaemon } from '../daemons/stop.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
+import { waitForStarted } from '../lifecycle/wait-for-started.ts';
 import { refuseOnOfficialEtcd } from '../official/refusals.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { knownSpecs } from '../specs/joined-node.ts';
 import { flagValue } from '../state/daemon-spec.ts';
+import { finishDataSwitch, switchData } from '../state/data-switch.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { type ConnectionFlags, type StoreConnection, storeConnection } from './connection.ts';
-import { storeSlots, writeMembers } from './membership.ts';
+import { storeSlots } from './membership.ts';
 import { operate } from './operate.ts';
 import {
   type DataDirState,
@@ -46,6 +48,7 @@ export async function recoverStore(context: Context, flags: RecoverFlags): Promi
 /** For a cluster on this machine, where all data directories can be inspected and wherry manages the processes. */
 async function recoverCluster(context: Context, flags: RecoverFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
+  await withLock(layout, context.pid, () => finishDataSwitch(layout));
   const config = requireConfig(layout);
   refuseOnOfficialEtcd(config, 'recover');
   const { etcd } = config;
@@ -64,15 +67,22 @@ async function recoverCluster(context: Context, flags: RecoverFlags): Promise<vo
     for (const daemon of observeDaemons(layout)) {
       if (daemon.record.spec.kind === 'store' && daemon.state !== 'gone') await stopDaemon(context, daemon);
     }
-    await forceNewCluster(context, newest, flags.bumpRevision);
-    // Re-added members must start empty. Their old data is kept in case it is needed.
-    for (const { name, dataDir } of dataDirs) {
-      if (name !== newest.name && existsSync(dataDir)) await rename(dataDir, backupPath(context, dataDir));
-    }
-    await writeMembers(layout, [newest.name]);
+    await killOrphans(context, layout);
+    await forceNewCluster(context, newest, flags.bumpRevision, (draft, suffix) => {
+      // Re-added members must start empty. Their old data is kept in case it is needed.
+      const present = dataDirs.filter(({ dataDir }) => existsSync(dataDir)).map(({ dataDir }) => basename(dataDir));
+      return switchData(layout, {
+        renames: [
+          ...present.map((from) => ({ from, to: from + suffix })),
+          { from: basename(draft), to: basename(newest.dataDir) },
+        ],
+        config: { ...requireConfig(layout), storeMembers: [newest.name] },
+      });
+    });
     const [alone] = knownSpecs(layout, readHostInfo(context)).filter(({ kind }) => kind === 'store');
     if (alone !== undefined) await restartDaemon(context, layout, alone);
   });
+  await waitForStarted(context, layout, [newest.name], true);
   context.terminal.out(
     `${newest.name} runs alone, and API servers continue with it. One member tolerates no failure. To add the others back:`,
   );
@@ -93,12 +103,19 @@ async function recoverDirectory(context: Context, flags: RecoverFlags, dataDir: 
   if (cacert === undefined || cert === undefined || key === undefined) {
     throw new Failure('With --data-dir give --cacert, --cert and --key too: the other members are asked first');
   }
+  if (!existsSync(dataDir) && existsSync(draftOf(dataDir))) {
+    await renameDurably(draftOf(dataDir), dataDir);
+    return context.terminal.out('Finished an interrupted recovery. Start its member with the flags it had');
+  }
   const own = await inspectDataDir(context, '', dataDir);
   const urls = own.held.kind === 'data' ? own.held.members.flatMap(({ clientUrls }) => clientUrls) : [];
   const endpoints = flags.endpoints?.split(',') ?? urls;
   const statuses = endpoints.length === 0 ? [] : await fetchStatuses(context, { endpoints, ca: cacert, cert, key });
   const newest = await confirmRecovery(context, flags, [own], statuses, false);
-  await forceNewCluster(context, newest, flags.bumpRevision);
+  await forceNewCluster(context, newest, flags.bumpRevision, async (draft, suffix) => {
+    await renameDurably(dataDir, dataDir + suffix);
+    await renameDurably(draft, dataDir);
+  });
   context.terminal.out(
     'Start its member with the flags it had: it is the only one now. Then, for each other: "wherry store member add ' +
       '<peer-url>", and start it with an empty --data-dir and --initial-cluster-state=existing',
@@ -149,16 +166,23 @@ async function fetchStatuses(context: Context, connection: StoreConnection): Pro
   return (await operate<{ members: readonly MemberHealth[] }>(context, { kind: 'status', connection })).members;
 }
 
-async function forceNewCluster(context: Context, { name, dataDir }: Survivor, bumpRevisions: number): Promise<void> {
-  const setAside = backupPath(context, dataDir);
-  const request = { kind: 'recover', dataDir, bumpRevisions, setAside };
+/** @param replace puts the new directory in place, and renames the old one with the suffix */
+async function forceNewCluster(
+  context: Context,
+  { name, dataDir }: Survivor,
+  bumpRevisions: number,
+  replace: (draft: string, suffix: string) => Promise<void>,
+): Promise<void> {
+  const [draft, suffix] = [draftOf(dataDir), `.before-recover-${context.clock.now()}`];
+  const request = { kind: 'recover', dataDir, bumpRevisions, draft };
   const { revision, keys } = await operate<{ revision: number; keys: number }>(context, request);
+  await replace(draft, suffix);
   context.terminal.out(
-    `${name} continues with ${keys} keys at revision ${revision}; its previous data is in ${setAside}`,
+    `${name} continues with ${keys} keys at revision ${revision}; its previous data is in ${dataDir}${suffix}`,
   );
 }
 
-const backupPath = (context: Context, dataDir: string): string => `${dataDir}.before-recover-${context.clock.now()}`;
+const draftOf = (dataDir: string): string => `${dataDir}.recovered`;
 
 function tableRow({ name, held }: MemberData): readonly string[] {
   if (held.kind === 'nothing') return [name, 'gone', '', '', '', ''];

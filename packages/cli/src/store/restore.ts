@@ -1,15 +1,22 @@
 import { existsSync } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { rm } from 'node:fs/promises';
+import { basename, join, resolve } from 'node:path';
+import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
+import { killOrphans } from '../daemons/stop.ts';
+import { down } from '../lifecycle/down.ts';
+import { up } from '../lifecycle/up.ts';
 import { refuseOnOfficialEtcd } from '../official/refusals.ts';
 import { storeSpecs } from '../specs/server-specs.ts';
+import type { ClusterConfig } from '../state/config.ts';
 import { flagValue } from '../state/daemon-spec.ts';
-import { clusterLayout } from '../state/layout.ts';
-import { requireConfig, writeConfig } from '../state/stored-config.ts';
-import { writeMembers } from './membership.ts';
+import { finishDataSwitch, switchData } from '../state/data-switch.ts';
+import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
+import { requireConfig } from '../state/stored-config.ts';
+import { encryptedValue, keysOfBackup, restoreBackupKeys } from './backup-keys.ts';
 import { operate } from './operate.ts';
 
 export interface RestoreFlags {
@@ -20,6 +27,8 @@ export interface RestoreFlags {
   readonly initialClusterToken: string;
   readonly bumpRevision: number;
   readonly skipHashCheck?: true;
+  readonly keysFile?: string;
+  readonly restart?: true;
 }
 
 interface Target {
@@ -31,68 +40,88 @@ interface Target {
 interface Restored {
   readonly revision: number;
   readonly keys: number;
+  /** The names of the encryption keys of its values. */
+  readonly matches: readonly string[];
 }
 
 /** Creates members' data directories from a backup. Existing directories are renamed, never overwritten. */
 export async function restoreSnapshot(context: Context, file: string, flags: RestoreFlags): Promise<void> {
-  const isLocalCluster = flags.dataDir === undefined;
-  const target = isLocalCluster ? clusterTarget(context, flags.name) : memberTarget(flags);
-  const request = {
+  if (flags.dataDir !== undefined)
+    return report(context, file, await restoreInto(context, file, flags, memberTarget(flags)));
+  const layout = clusterLayout(context.home, flags.name);
+  await withLock(layout, context.pid, () => restoreCluster(context, layout, file, flags));
+}
+
+function restoreInto(context: Context, file: string, flags: RestoreFlags, target: Target): Promise<Restored> {
+  return operate<Restored>(context, {
     kind: 'snapshotRestore',
     file: resolve(file),
     skipHashCheck: flags.skipHashCheck === true,
     bumpRevisions: flags.bumpRevision,
+    valuePattern: encryptedValue,
     ...target,
-  };
-  if (!isLocalCluster) return report(context, file, await operate<Restored>(context, request));
-  const members = target.members.map(({ name, dataDir }) => ({ name, dataDir: `${dataDir}.restored` }));
-  // Left over from an interrupted attempt.
-  for (const { dataDir } of members) await rm(dataDir, { recursive: true, force: true });
-  const restored = await operate<Restored>(context, { ...request, members });
-  // Swap only after the restore has succeeded, and all members together: a mix of old and new would not form a cluster.
-  const aside = `.before-restore-${context.clock.now()}`;
-  const dataDirs = target.members.map(({ dataDir }) => dataDir);
-  const before = dataDirs.filter(existsSync);
-  for (const dataDir of before) await rename(dataDir, dataDir + aside);
-  for (const dataDir of dataDirs) await rename(`${dataDir}.restored`, dataDir);
-  await writeMembers(clusterLayout(context.home, flags.name), undefined);
-  report(context, file, restored);
-  if (before.length > 0)
-    context.terminal.out(`The store's previous data is in ${before.map((dataDir) => dataDir + aside).join(', ')}`);
-  await leaveEtcd(context, flags.name);
-  context.terminal.out(`"wherry up${flags.name === 'default' ? '' : ` --name ${flags.name}`}" starts the cluster`);
+  });
 }
 
-/** After a restore, a cluster that used an external etcd uses its own store. */
-async function leaveEtcd(context: Context, name: string): Promise<void> {
-  const layout = clusterLayout(context.home, name);
-  const { etcd, ...config } = requireConfig(layout);
-  if (etcd === undefined) return;
-  await writeConfig(layout, config);
-  context.terminal.out(
-    `Cluster "${name}" has a store of its own now; what is in ${etcd.servers.join(', ')} stays there`,
-  );
+/** Nothing is stopped or renamed until every member's new data is on disk. */
+async function restoreCluster(
+  context: Context,
+  layout: ClusterLayout,
+  file: string,
+  flags: RestoreFlags,
+): Promise<void> {
+  const { terminal, clock } = context;
+  await finishDataSwitch(layout);
+  const { etcd, storeMembers: _, ...config } = requireConfig(layout);
+  refuseOnOfficialEtcd(config, 'snapshot restore');
+  const user = etcd === undefined ? 'store' : 'apiserver';
+  const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.kind === user && state !== 'gone');
+  if (isRunning && flags.restart !== true)
+    throw new Failure(
+      `Cannot restore the store of cluster "${layout.name}" while it runs: add --restart, or stop it first with "wherry down --name ${layout.name}"`,
+    );
+  const brought = keysOfBackup(file, flags.keysFile);
+  const target = clusterTarget(config, layout);
+  const drafts = target.members.map(({ name, dataDir }) => ({ name, dataDir: `${dataDir}.restored` }));
+  const removeDrafts = () => Promise.all(drafts.map(({ dataDir }) => rm(dataDir, { recursive: true, force: true })));
+  await removeDrafts();
+  const restored = await restoreInto(context, file, flags, { ...target, members: drafts }).catch(async (error) => {
+    await removeDrafts();
+    throw error;
+  });
+  await restoreBackupKeys(context, layout, restored.matches, brought);
+  const progress = new Progress(terminal, clock);
+  if (isRunning) await down(context, layout, false, progress);
+  else await killOrphans(context, layout);
+  const names = target.members.map(({ dataDir }) => basename(dataDir));
+  const suffix = `.before-restore-${clock.now()}`;
+  const asides = names
+    .filter((name) => existsSync(join(layout.data, name)))
+    .map((from) => ({ from, to: from + suffix }));
+  await switchData(layout, {
+    renames: [...asides, ...names.map((to) => ({ from: `${to}.restored`, to }))],
+    config: { ...config, ...(existsSync(layout.encryptionConfig) && { secretsEncryption: true }) },
+  });
+  report(context, file, restored);
+  if (asides.length > 0)
+    terminal.out(`The store's previous data is in ${asides.map(({ to }) => join(layout.data, to)).join(', ')}`);
+  if (etcd !== undefined)
+    terminal.out(
+      `Cluster "${layout.name}" has a store of its own now; what is in ${etcd.servers.join(', ')} stays there`,
+    );
+  if (!isRunning) return terminal.out(`"${commandFor(layout, 'up')}" starts the cluster`);
+  await up(context, layout, {}, progress);
+  terminal.out(`Cluster "${layout.name}" is up`);
 }
 
 function report(context: Context, file: string, { revision, keys }: Restored): void {
   context.terminal.out(`Restored ${keys} keys from ${file}, the store continues at revision ${revision}`);
 }
 
-/** @throws Failure if the cluster's store is running */
-function clusterTarget(context: Context, name: string): Target {
-  const layout = clusterLayout(context.home, name);
-  const config = requireConfig(layout);
-  refuseOnOfficialEtcd(config, 'snapshot restore');
-  const user = config.etcd === undefined ? 'store' : 'apiserver';
-  const running = observeDaemons(layout).filter(({ record, state }) => record.spec.kind === user && state !== 'gone');
-  if (running.length > 0) {
-    throw new Failure(
-      `Cannot restore the store of cluster "${name}" while it runs: "wherry down --name ${name}" stops it and keeps what it has`,
-    );
-  }
+function clusterTarget(config: ClusterConfig, layout: ClusterLayout): Target {
   const stores = storeSpecs(config, layout);
   const [first] = stores;
-  if (first === undefined) throw new Failure(`Cluster "${name}" has no store on this machine`);
+  if (first === undefined) throw new Failure(`Cluster "${layout.name}" has no store on this machine`);
   return {
     initialCluster: flagValue(first, 'initial-cluster'),
     initialClusterToken: flagValue(first, 'initial-cluster-token'),
@@ -105,5 +134,7 @@ function memberTarget(flags: RestoreFlags): Target {
   if (dataDir === undefined || member === undefined || initialCluster === undefined) {
     throw new Failure('With --data-dir give --member and --initial-cluster too: they are part of what is restored');
   }
+  if (flags.keysFile !== undefined || flags.restart)
+    throw new Failure('Cannot use --keys-file or --restart with --data-dir');
   return { initialCluster, initialClusterToken, members: [{ name: member, dataDir: resolve(dataDir) }] };
 }

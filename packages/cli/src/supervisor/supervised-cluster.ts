@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -66,7 +67,7 @@ export class SupervisedCluster {
     } catch (cause) {
       const failure = new Failure(`Cannot remove the cluster; try "wherry down --delete --name ${name}"`, { cause });
       // The test's process may be gone, and then the reply has no reader.
-      if (existsSync(folder)) await writeFile(join(folder, 'removal-error.log'), `${describeError(failure)}\n`);
+      if (existsSync(folder)) await writeAtomically(join(folder, 'removal-error.log'), `${describeError(failure)}\n`);
       throw failure;
     }
   }

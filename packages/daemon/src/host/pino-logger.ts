@@ -1,16 +1,19 @@
-import { destination, type LoggerOptions, pino } from 'pino';
+import { type LoggerOptions, pino } from 'pino';
 import type { Clock } from '../clock/clock.ts';
 import type { LogFields, Logger, LogLevel } from '../logging/logger.ts';
 import { RepeatLimit } from '../logging/repeat-limit.ts';
+import { LogOutput } from './log-output.ts';
 import { systemClock } from './system-clock.ts';
 
 /** pino's level. */
 const WARNING = 40;
 
-/** Writes JSON lines to standard output synchronously, so that a crash loses none. */
+/** Writes JSON lines to standard output. If $WHERRY_LOG_FILE names the file that this appends to, it is rotated. */
 export function createLogger(component: string, level: LogLevel = 'info', clock: Clock = systemClock): Logger {
   const options = { level, base: { component }, timestamp, hooks: limitedWarnings(clock) };
-  return pino(options, destination({ fd: 1, sync: true }));
+  const output = new LogOutput(1, process.env['WHERRY_LOG_FILE'], (fields, message) => logger.warn(fields, message));
+  const logger: Logger = pino(options, output);
+  return logger;
 }
 
 function limitedWarnings(clock: Clock): NonNullable<LoggerOptions['hooks']> {

@@ -1,9 +1,9 @@
 // Stores a rotated certificate on disk: one timestamped PEM file with certificate and key for each rotation, and a
 // symlink to the current one.
 // Upstream: staging/src/k8s.io/client-go/util/certificate/certificate_store.go.
-import { mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { readFile, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Clock } from '@wherry/daemon';
+import { type Clock, renameDurably, writeAtomically } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { unlessMissing } from '../host/errors.ts';
 import { type Pair, type ParsedKeyPair, readPair, splitPair } from './key-pair.ts';
@@ -38,13 +38,12 @@ export class CertificateStore {
 
   /** Makes `pair` the current certificate. The symlink is replaced atomically. */
   async update(pair: Pair): Promise<void> {
-    await mkdir(this.#directory, { recursive: true, mode: 0o700 });
     const stamp = rfc3339(this.#clock.now()).slice(0, 19).replaceAll(/[T:]/g, '-');
     const file = `${this.#name}-${stamp}.pem`;
-    await writeFile(join(this.#directory, file), `${pair.cert.trimEnd()}\n${pair.key.trimEnd()}\n`, { mode: 0o600 });
+    await writeAtomically(join(this.#directory, file), `${pair.cert.trimEnd()}\n${pair.key.trimEnd()}\n`);
     const draft = `${this.path}.new`;
     await rm(draft, { force: true });
     await symlink(file, draft);
-    await rename(draft, this.path);
+    await renameDurably(draft, this.path);
   }
 }

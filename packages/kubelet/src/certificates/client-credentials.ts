@@ -12,9 +12,16 @@ import {
   type ServerConnection,
   SwitchingTransport,
 } from '@wherry/client';
-import type { Clock, FaultInjector, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import {
+  type Clock,
+  type FaultInjector,
+  type Logger,
+  type Metrics,
+  type Random,
+  type Scope,
+  writeAtomically,
+} from '@wherry/daemon';
 import { dump } from 'js-yaml';
-import { replaceFile } from '../host/files.ts';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
 import { type ParsedKeyPair, readPair, splitPair } from './key-pair.ts';
@@ -158,5 +165,5 @@ async function writeKubeconfig(path: string, connection: ServerConnection, pemPa
     users: [{ name: 'default-auth', user: { 'client-certificate': pem, 'client-key': pem } }],
   });
   await mkdir(dirname(resolve(path)), { recursive: true, mode: 0o700 });
-  await replaceFile(path, text);
+  await writeAtomically(path, text);
 }

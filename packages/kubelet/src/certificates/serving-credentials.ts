@@ -1,10 +1,10 @@
 // The serving certificate of the kubelet's port: given as files, signed by the cluster, or self-signed.
 // Upstream: pkg/kubelet/certificate/kubelet.go, NewKubeletServerCertificateManager.
 
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiClient } from '@wherry/client';
-import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
+import { type Clock, type Logger, type Random, type Scope, writeAtomically } from '@wherry/daemon';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
 import { type Pair, type ParsedKeyPair, readPair } from './key-pair.ts';
@@ -67,9 +67,8 @@ async function selfSigned(options: ServingCredentialsOptions, template: Certific
   if (fits) return found;
   const { newSelfSigned } = await import('./generate.ts');
   const pair = await newSelfSigned(template, clock.now(), random);
-  await mkdir(certificateDirectory, { recursive: true, mode: 0o700 });
-  await writeFile(keyPath, pair.key, { mode: 0o600 });
-  await writeFile(certPath, pair.cert, { mode: 0o644 });
+  await writeAtomically(keyPath, pair.key);
+  await writeAtomically(certPath, pair.cert, 0o644);
   return pair;
 }
 

@@ -12,10 +12,10 @@ import {
   splitKey,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { writeAtomically } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import { unlessMissing } from '../host/errors.ts';
-import { replaceFile } from '../host/files.ts';
 import { ContainerConfigError } from '../podspec/container-config-error.ts';
 
 export interface ClaimIdentity {
@@ -171,6 +171,8 @@ export class ClaimManager {
   async #save(): Promise<void> {
     const file = this.#options.checkpointFile;
     if (file === undefined) return;
-    await this.#mutex.run('', () => replaceFile(file, JSON.stringify({ claims: Object.fromEntries(this.#records) })));
+    await this.#mutex.run('', () =>
+      writeAtomically(file, JSON.stringify({ claims: Object.fromEntries(this.#records) })),
+    );
   }
 }

@@ -1,8 +1,8 @@
 // The checkpoint of device assignments, so that a restarted kubelet does not assign a device twice.
 
 import { readFile } from 'node:fs/promises';
+import { writeAtomically } from '@wherry/daemon';
 import { unlessMissing } from '../host/errors.ts';
-import { replaceFile } from '../host/files.ts';
 
 /** Pod uid → container → resource → ids. */
 export type AssignedDevices = Map<string, Map<string, Map<string, readonly string[]>>>;
@@ -38,5 +38,5 @@ export async function writeCheckpoint(path: string, { resources, pods }: DeviceC
     resources: [...resources],
     pods: Object.fromEntries([...pods].map(([uid, containers]) => [uid, containersOf(containers)])),
   };
-  await replaceFile(path, JSON.stringify(stored));
+  await writeAtomically(path, JSON.stringify(stored));
 }

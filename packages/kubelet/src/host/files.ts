@@ -1,15 +1,9 @@
-import { open, readdir, rename, writeFile } from 'node:fs/promises';
+import { open, readdir } from 'node:fs/promises';
 import { unlessMissing } from './errors.ts';
 
 /** The entries of a directory; none if it does not exist. */
 export async function namesIn(folder: string): Promise<readonly string[]> {
   return (await readdir(folder).catch(unlessMissing)) ?? [];
-}
-
-/** Writes `<path>.new` and renames it, so that neither a reader nor a restarted kubelet sees half a file. */
-export async function replaceFile(path: string, text: string, mode = 0o600): Promise<void> {
-  await writeFile(`${path}.new`, text, { mode });
-  await rename(`${path}.new`, path);
 }
 
 /** The last `bytesMax` bytes of a file. */

@@ -5,9 +5,9 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Secret } from '@wherry/api';
+import { writeAtomically } from '@wherry/daemon';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import { unlessMissing } from '../host/errors.ts';
-import { replaceFile } from '../host/files.ts';
 import type { PullCredential } from './plan/keyring.ts';
 
 /** More images than a disk holds. Beyond it the oldest record is dropped, which opens that image to all pods. */
@@ -60,6 +60,6 @@ export class PullRecords {
 
   async #write(images: ReadonlyMap<string, readonly string[]>): Promise<void> {
     if (this.#path === undefined) return;
-    await replaceFile(this.#path, JSON.stringify(Object.fromEntries(images)));
+    await writeAtomically(this.#path, JSON.stringify(Object.fromEntries(images)));
   }
 }

@@ -4,12 +4,12 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, readlink, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BoundPod } from '@wherry/api';
-import type { Logger } from '@wherry/daemon';
+import { type Logger, writeAtomically } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { unlessSystemError } from '../host/errors.ts';
-import { namesIn, replaceFile } from '../host/files.ts';
+import { namesIn } from '../host/files.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { identityOf, type PodIdentity } from '../runtime/runtime.ts';
 import {
@@ -152,7 +152,7 @@ export class Cni {
 
   async #record(attachment: Attachment): Promise<void> {
     await mkdir(this.#options.cacheDirectory, { recursive: true });
-    await replaceFile(join(this.#options.cacheDirectory, `${attachment.pod.uid}.json`), JSON.stringify(attachment));
+    await writeAtomically(join(this.#options.cacheDirectory, `${attachment.pod.uid}.json`), JSON.stringify(attachment));
     this.#attachments.set(attachment.pod.uid, attachment);
   }
 

@@ -2,9 +2,10 @@
 // descriptor, which Node.js cannot receive, so systemd's own programs hold it and listen.
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
+import { writeAtomically } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import type { ShutdownInhibitor } from './graceful-shutdown.ts';
 
@@ -52,7 +53,11 @@ export class Logind implements ShutdownInhibitor {
     if (Number(allowed.split(' ')[1]) >= graceMs * 1000) return;
     await mkdir(dirname(this.#settingsFile), { recursive: true });
     const seconds = Math.ceil(graceMs / 1000);
-    await writeFile(this.#settingsFile, `# Written by the kubelet\n[Login]\nInhibitDelayMaxSec=${seconds}\n`);
+    await writeAtomically(
+      this.#settingsFile,
+      `# Written by the kubelet\n[Login]\nInhibitDelayMaxSec=${seconds}\n`,
+      0o644,
+    );
     const reload = ['KillUnit', 'ssi', 'systemd-logind.service', 'all', '1'];
     await this.#run('busctl', ['--system', 'call', ...systemd, ...reload]);
   }

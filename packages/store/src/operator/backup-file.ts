@@ -14,6 +14,7 @@ import { BoltFile, type ReadAt } from '../etcd/bolt/reader.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { Rebuild } from '../mvcc/rebuild.ts';
 import { keyValue } from '../schema/kv-codecs.ts';
+import type { KeyValue } from '../schema/messages.ts';
 import { crc32c } from '../wal/crc32c.ts';
 
 /** As in etcd, a file has a checksum if its size exceeds a multiple of this by exactly the checksum's size. */
@@ -81,8 +82,11 @@ export class BackupFile implements AsyncDisposable {
     });
   }
 
-  /** Loads the state. @param bumpRevisions see `Rebuild.finish` */
-  restore(bumpRevisions: number): Promise<Mvcc> {
+  /**
+   * Loads the state. @param bumpRevisions see `Rebuild.finish`
+   * @param onChange sees every version, oldest first; that of a deletion has an empty value
+   */
+  restore(bumpRevisions: number, onChange?: (kv: KeyValue) => void): Promise<Mvcc> {
     return withPathInErrors(this.#path, async () => {
       if (!this.#bolt.bucketNames.includes(KEY_BUCKET)) {
         throw new MalformedBytes(`it has no bucket "${KEY_BUCKET}": it is not etcd's`);
@@ -97,6 +101,7 @@ export class BackupFile implements AsyncDisposable {
         const kv = keyValue.read(new ByteReader(value));
         const problem = rebuild.change({ revision, sub, deleted, kv });
         if (problem !== undefined) throw new MalformedBytes(problem);
+        onChange?.(kv);
       }
       return rebuild.finish(await this.#compactRevision(), bumpRevisions);
     });

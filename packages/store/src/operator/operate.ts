@@ -19,6 +19,7 @@ import { restoreMember } from './restore.ts';
 import { saveSnapshot } from './save.ts';
 
 const CONNECT_MS_MAX = 5_000;
+const VALUE_START_BYTES = 128;
 
 /**
  * Runs one `wherry store` operation. @param text an Operation as JSON
@@ -102,11 +103,23 @@ async function restore(operation: OperationOf<'snapshotRestore'>): Promise<objec
   const { file, members, initialCluster: text, initialClusterToken, bumpRevisions, skipHashCheck } = operation;
   const initialCluster = parseInitialCluster(text);
   await using backup = await BackupFile.open(file, skipHashCheck);
-  const mvcc = await backup.restore(bumpRevisions);
+  const pattern = operation.valuePattern === undefined ? undefined : new RegExp(operation.valuePattern);
+  const matches = new Map<string, string>();
+  const mvcc = await backup.restore(bumpRevisions, ({ key, value }) => {
+    const match = pattern?.exec(value.toString('latin1', 0, VALUE_START_BYTES))?.[1];
+    if (match === undefined) matches.delete(key.toString('latin1'));
+    else matches.set(key.toString('latin1'), match);
+  });
   for (const { name, dataDir } of members) {
     const flags = { name, dataDir, initialCluster, initialClusterToken };
     await restoreMember(mvcc, dataDir, bootstrapFromFlags(flags, undefined));
   }
   const { revision, compactRevision, leases } = mvcc;
-  return { revision, compactRevision, keys: countKeys(mvcc), leases: leases.size };
+  return {
+    revision,
+    compactRevision,
+    keys: countKeys(mvcc),
+    leases: leases.size,
+    matches: [...new Set(matches.values())],
+  };
 }

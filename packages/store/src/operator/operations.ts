@@ -38,12 +38,12 @@ export type Operation =
   | { readonly kind: 'compact'; readonly connection: Connection; readonly revision?: number }
   /** Describes a data directory. Its member may be running. */
   | { readonly kind: 'inspect'; readonly dataDir: string }
-  /** Makes a member the only one of a new cluster. Its old directory is moved to `setAside`. */
+  /** Writes the directory `draft`, in which the member is the only one of a new cluster. */
   | {
       readonly kind: 'recover';
       readonly dataDir: string;
       readonly bumpRevisions: number;
-      readonly setAside: string;
+      readonly draft: string;
     }
   | { readonly kind: 'snapshotSave'; readonly connection: Connection; readonly file: string }
   | { readonly kind: 'snapshotStatus'; readonly file: string; readonly skipHashCheck: boolean }
@@ -52,6 +52,8 @@ export type Operation =
       readonly file: string;
       readonly skipHashCheck: boolean;
       readonly bumpRevisions: number;
+      /** A regular expression. The result lists what its first group matches at the start of current values. */
+      readonly valuePattern?: string;
       /** `name=url,…` of all members. `members` lists those to restore on this machine. */
       readonly initialCluster: string;
       readonly initialClusterToken: string;

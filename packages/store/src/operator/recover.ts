@@ -1,4 +1,4 @@
-import { rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import type { NodeId } from '../raft/types.ts';
 import { ClusterState } from '../replica/cluster-state.ts';
 import { recoveredClusterId } from '../replica/identity.ts';
@@ -28,20 +28,15 @@ export async function inspectMember({ dataDir }: OperationOf<'inspect'>): Promis
  * Turns a member that has lost its quorum for good into a single-member cluster, like etcd's --force-new-cluster. The
  * revision is bumped and compacted, so that clients relist. The new cluster ID locks out former members.
  */
-export async function recoverAlone({ dataDir, bumpRevisions, setAside }: OperationOf<'recover'>): Promise<object> {
-  const draft = `${dataDir}.recovered`;
+export async function recoverAlone({ dataDir, bumpRevisions, draft }: OperationOf<'recover'>): Promise<object> {
   const unlock = await lockDirectory(dataDir, process.pid);
-  let recovered: object;
   try {
     // Remove the leftovers of an interrupted attempt.
     await rm(draft, { recursive: true, force: true });
-    recovered = await writeRecoveredMember(dataDir, draft, bumpRevisions);
+    return await writeRecoveredMember(dataDir, draft, bumpRevisions);
   } finally {
     await unlock();
   }
-  await rename(dataDir, setAside);
-  await rename(draft, dataDir);
-  return recovered;
 }
 
 async function writeRecoveredMember(dataDir: string, draft: string, bumpRevisions: number): Promise<object> {

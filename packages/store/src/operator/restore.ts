@@ -1,5 +1,6 @@
-import { mkdir, readdir, rename, rm } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { mkdir, readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { renameDurably } from '@wherry/daemon';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
 import { type LogIndex, NO_MEMBER, type SnapshotMeta, type Term, votersOnly } from '../raft/types.ts';
@@ -19,12 +20,23 @@ const FIRST_TERM = 1 as Term;
  * Atomically creates the data directory of a new cluster's member that starts with the given state.
  * @throws Error if the directory is not empty
  */
-export async function restoreMember(mvcc: Mvcc, dataDir: string, { identity, cluster }: Bootstrap): Promise<void> {
+export async function restoreMember(mvcc: Mvcc, dataDir: string, bootstrap: Bootstrap): Promise<void> {
   if ((await listDirectory(dataDir)).length > 0) {
     throw new Error(`Cannot restore into ${dataDir}: it is not empty, and nothing in it may be lost`);
   }
   const draft = `${dataDir}.restoring`;
   await rm(draft, { recursive: true, force: true });
+  try {
+    await writeMember(mvcc, draft, bootstrap);
+    await renameDurably(draft, dataDir);
+  } catch (error) {
+    // On a full disk, what was written would keep it full.
+    await rm(draft, { recursive: true, force: true });
+    throw error;
+  }
+}
+
+async function writeMember(mvcc: Mvcc, draft: string, { identity, cluster }: Bootstrap): Promise<void> {
   await mkdir(draft, { recursive: true, mode: 0o700 });
   const disk = await openRealDisk(join(draft, 'member'));
   const configuration = votersOnly(cluster.initialMembers.map(({ id }) => id));
@@ -43,9 +55,6 @@ export async function restoreMember(mvcc: Mvcc, dataDir: string, { identity, clu
     install: meta,
   });
   await wal.close();
-  await rename(draft, dataDir);
-  const parent = await openRealDisk(dirname(dataDir));
-  await parent.syncDirectory();
 }
 
 async function listDirectory(path: string): Promise<readonly string[]> {

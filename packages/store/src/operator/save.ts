@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { open, rename, rm } from 'node:fs/promises';
+import { writeAtomically } from '@wherry/daemon';
 import { ByteReader } from '@wherry/formats';
 import { CHECKSUM_BYTES } from '../etcd/bolt/backup.ts';
 import { CallFailed, type GrpcChannel } from '../etcd/client/channel.ts';
@@ -30,15 +30,13 @@ async function catchesUp(client: GrpcChannel): Promise<boolean> {
   }
 }
 
-/** Writes a temporary file, which is renamed once verified and durable. */
+/** The file gets its name only once it is verified. */
 async function download(client: GrpcChannel, file: string): Promise<object> {
-  const draft = `${file}.part`;
-  const handle = await open(draft, 'w', 0o600);
-  try {
+  let sizeBytes = 0;
+  let revision = 0;
+  await writeAtomically(file, async (draft) => {
     const hash = createHash('sha256');
     let tail: Buffer = Buffer.alloc(0);
-    let sizeBytes = 0;
-    let revision = 0;
     await client.stream('Maintenance/Snapshot', nothing, {}, async (message) => {
       const part = snapshotResponse.read(new ByteReader(message));
       revision = part.revision;
@@ -47,20 +45,13 @@ async function download(client: GrpcChannel, file: string): Promise<object> {
       const kept = Math.min(CHECKSUM_BYTES, bytes.length);
       hash.update(bytes.subarray(0, bytes.length - kept));
       tail = bytes.subarray(bytes.length - kept);
-      await handle.writeFile(part.blob);
+      await draft.writeFile(part.blob);
       sizeBytes += part.blob.length;
     });
-    if (!hash.digest().equals(tail)) throw new Error(`Cannot save ${file}: what arrived is not what its checksum says`);
-    await handle.sync();
-    await rename(draft, file);
-    if (revision !== 0) return { file, revision, sizeBytes };
-    // etcd 3.4 sends no revision with a snapshot.
-    await using backup = await BackupFile.open(file, false);
-    return { file, revision: (await backup.status()).revision, sizeBytes };
-  } catch (error) {
-    await rm(draft, { force: true });
-    throw error;
-  } finally {
-    await handle.close();
-  }
+    if (!hash.digest().equals(tail)) throw new Error('what arrived is not what its checksum says');
+  });
+  if (revision !== 0) return { file, revision, sizeBytes };
+  // etcd 3.4 sends no revision with a snapshot.
+  await using backup = await BackupFile.open(file, false);
+  return { file, revision: (await backup.status()).revision, sizeBytes };
 }

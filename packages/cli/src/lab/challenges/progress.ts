@@ -7,7 +7,6 @@ import { typedCommand } from '../../bundles/invocation.ts';
 import type { Context } from '../../context/context.ts';
 import { readVersionedIfExists, writeVersioned } from '../../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../../state/layout.ts';
-import { unreadable } from '../../state/stored-config.ts';
 import { findChallenge } from './catalog.ts';
 
 const CLUSTER_NAMES_MAX = 9;
@@ -49,7 +48,11 @@ export function unusedCluster(context: Context): ClusterLayout {
 }
 
 export const readProgress = (layout: ClusterLayout): Progress | undefined =>
-  readVersionedIfExists(progressFile(layout), (cause) => unreadable(layout, progressFile(layout), cause));
+  readVersionedIfExists(
+    progressFile(layout),
+    { name: 'string', state: 'string', played: ['string'] },
+    '"wherry lab challenge stop" removes the challenge',
+  );
 
 export async function writeProgress(layout: ClusterLayout, progress: Progress): Promise<void> {
   await mkdir(layout.folder, { recursive: true, mode: 0o700 });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { daemonKindAt } from '../../bundles/programs.ts';
 import { identify, type ProcessIdentity } from '../../host/process-identity.ts';
 import { unlessCode } from '../../host/unless-code.ts';
+import { withCopy } from '../../state/format-version.ts';
 
 /** A daemon started by `wherry daemon exec`, with everything needed to restart it. */
 export interface HostDaemon {
@@ -36,7 +37,8 @@ function readDaemon(pid: number): HostDaemon | undefined {
   if (identity === undefined || !isHere || statSync(procPath('')).uid !== statSync('/proc/self').uid) return undefined;
   const folder = readlinkSync(procPath('cwd'));
   // Skip daemons of `wherry up` and `wherry join`: restarting one from here would invalidate its record.
-  if (['cluster.json', 'joined.json'].some((file) => existsSync(join(folder, file)))) return undefined;
+  if (['cluster.json', 'joined.json'].flatMap(withCopy).some((file) => existsSync(join(folder, file))))
+    return undefined;
   return {
     kind,
     process: identity,

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planOnHost } from '@wherry/lab';
-import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../../context/context.ts';
 import { isLeader } from '../../daemons/health.ts';
 import { killProcess } from '../../daemons/stop.ts';

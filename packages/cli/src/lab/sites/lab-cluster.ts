@@ -61,7 +61,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
       await withLock(layout, context.pid, () => restartDaemon(context, layout, spec));
     },
     killNode: (node) => killNode(quiet, name, node),
-    startNode: (node) => startNode(quiet, name, node),
+    startNode: (node) => startNode(context, name, node),
     plug: (node, connected) => plugNode(context, name, node, connected),
     inject(member, fault, owner, forMs) {
       const { spec, process } = findDaemon(layout, member)?.record ?? {};

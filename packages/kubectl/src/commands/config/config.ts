@@ -14,9 +14,9 @@ import type { ConfigFlags, GetContextsFlags, SetContextFlags, ViewFlags } from '
 import { minified, redacted, writeKubeconfigFile } from './kubeconfig-file.ts';
 
 /** Rewrites one of the merged files. */
-function update(path: string, change: (file: KubeconfigFile) => Partial<KubeconfigFile>): void {
+function update(path: string, change: (file: KubeconfigFile) => Partial<KubeconfigFile>): Promise<void> {
   const file = readKubeconfigFile(path);
-  writeKubeconfigFile(path, { ...file, ...change(file) });
+  return writeKubeconfigFile(path, { ...file, ...change(file) });
 }
 
 export async function view(context: Context, flags: ViewFlags): Promise<void> {
@@ -64,16 +64,16 @@ export function getNames(context: Context, section: 'clusters' | 'users', flags:
   for (const { name } of [...entries].sort((a, b) => byBytes(a.name, b.name))) context.terminal.out(name);
 }
 
-export function useContext(context: Context, name: string, flags: ConfigFlags): void {
+export async function useContext(context: Context, name: string, flags: ConfigFlags): Promise<void> {
   const { firstPath, file } = mergeKubeconfigs(context, flags);
   if (file.contexts?.some((entry) => entry.name === name) !== true) {
     throw new CommandError(`no context exists with the name: "${name}"`);
   }
-  update(firstPath, () => ({ 'current-context': name }));
+  await update(firstPath, () => ({ 'current-context': name }));
   context.terminal.out(`Switched to context "${name}".`);
 }
 
-export function setContext(context: Context, nameArg: string | undefined, flags: SetContextFlags): void {
+export async function setContext(context: Context, nameArg: string | undefined, flags: SetContextFlags): Promise<void> {
   const { pathOf, file } = mergeKubeconfigs(context, flags);
   if (flags.current === true && nameArg !== undefined)
     throw new CommandError('you cannot specify both a context name and --current');
@@ -87,7 +87,7 @@ export function setContext(context: Context, nameArg: string | undefined, flags:
   const changes = withoutUndefined({ namespace, cluster, user });
   const exists = file.contexts?.some((entry) => entry.name === name) === true;
   const change = (entry: ContextEntry): ContextEntry => ({ ...entry, context: { ...entry.context, ...changes } });
-  update(pathOf('contexts', name), ({ contexts }) => ({
+  await update(pathOf('contexts', name), ({ contexts }) => ({
     contexts: exists
       ? (contexts ?? []).map((entry) => (entry.name === name ? change(entry) : entry))
       : [...(contexts ?? []), change({ name, context: {} })],
@@ -95,7 +95,12 @@ export function setContext(context: Context, nameArg: string | undefined, flags:
   context.terminal.out(`Context "${name}" ${exists ? 'modified' : 'created'}.`);
 }
 
-export function renameContext(context: Context, name: string, newName: string, flags: ConfigFlags): void {
+export async function renameContext(
+  context: Context,
+  name: string,
+  newName: string,
+  flags: ConfigFlags,
+): Promise<void> {
   const { firstPath, pathOf, file } = mergeKubeconfigs(context, flags);
   const path = pathOf('contexts', name);
   const all = file.contexts ?? [];
@@ -105,14 +110,14 @@ export function renameContext(context: Context, name: string, newName: string, f
   if (all.some((entry) => entry.name === newName)) {
     throw new CommandError(`cannot rename the context "${name}", the context "${newName}" already exists in ${path}`);
   }
-  update(path, ({ contexts = [] }) => ({
+  await update(path, ({ contexts = [] }) => ({
     contexts: contexts.map((entry) => (entry.name === name ? { ...entry, name: newName } : entry)),
   }));
-  if (file['current-context'] === name) update(firstPath, () => ({ 'current-context': newName }));
+  if (file['current-context'] === name) await update(firstPath, () => ({ 'current-context': newName }));
   context.terminal.out(`Context "${name}" renamed to "${newName}".`);
 }
 
-export function deleteContext(context: Context, name: string, flags: ConfigFlags): void {
+export async function deleteContext(context: Context, name: string, flags: ConfigFlags): Promise<void> {
   const { pathOf, file } = mergeKubeconfigs(context, flags);
   const path = pathOf('contexts', name);
   const all = file.contexts ?? [];
@@ -123,6 +128,6 @@ export function deleteContext(context: Context, name: string, flags: ConfigFlags
       'warning: this removed your active context, use "wherry config use-context" to select a different one',
     );
   }
-  update(path, ({ contexts = [] }) => ({ contexts: contexts.filter((entry) => entry.name !== name) }));
+  await update(path, ({ contexts = [] }) => ({ contexts: contexts.filter((entry) => entry.name !== name) }));
   context.terminal.out(`deleted context ${name} from ${path}`);
 }

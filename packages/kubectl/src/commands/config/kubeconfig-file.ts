@@ -1,4 +1,4 @@
-import { renameSync, writeFileSync } from 'node:fs';
+import { writeAtomically } from '@wherry/daemon';
 import { CommandError } from '../../errors/command-error.ts';
 import { toYaml } from '../../printers/printer.ts';
 import type { KubeconfigFile } from '../../session/kubeconfig.ts';
@@ -6,10 +6,8 @@ import type { KubeconfigFile } from '../../session/kubeconfig.ts';
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Replaces the file atomically, so that a concurrent reader never sees a partial one. */
-export function writeKubeconfigFile(path: string, file: KubeconfigFile): void {
-  const temporaryPath = `${path}.new`;
-  writeFileSync(temporaryPath, toYaml(file), { mode: 0o600 });
-  renameSync(temporaryPath, path);
+export function writeKubeconfigFile(path: string, file: KubeconfigFile): Promise<void> {
+  return writeAtomically(path, toYaml(file));
 }
 
 const HIDDEN: Readonly<Record<string, string>> = {

@@ -6,12 +6,12 @@ import { createHash } from 'node:crypto';
 import { mkdir, readFile, rm, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type BoundPod, type CSIDriver, compareQuantities, quantityValue, type SecretReference } from '@wherry/api';
-import type { Logger } from '@wherry/daemon';
+import { type Logger, writeAtomically } from '@wherry/daemon';
 import type { References } from '../../apiclient/object-cache.ts';
 import { KeyedMutex } from '../../concurrency/keyed-mutex.ts';
 import type { RunCommand } from '../../host/commands.ts';
 import { unlessMissing } from '../../host/errors.ts';
-import { namesIn, replaceFile } from '../../host/files.ts';
+import { namesIn } from '../../host/files.ts';
 import { mountAt } from '../../host/plan/mount-table.ts';
 import type { HostVolume } from '../mount/host-volume.ts';
 import { mountsBelow, mountTable } from '../mount/mounts.ts';
@@ -354,7 +354,7 @@ const stagingKey = ({ driverName, volumeHandle }: VolumeKey): string => `${drive
 /** Atomic, because the file is read concurrently and the kubelet may be killed. */
 async function writeVolumeData(folder: string, data: VolumeData): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o750 });
-  await replaceFile(join(folder, dataFile), JSON.stringify(data), 0o666);
+  await writeAtomically(join(folder, dataFile), JSON.stringify(data), 0o666);
 }
 
 async function readVolumeData(folder: string): Promise<VolumeData | undefined> {

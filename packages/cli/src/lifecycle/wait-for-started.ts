@@ -1,0 +1,31 @@
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { findDaemon } from '../daemons/records.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { isStoreAlarm, waitForHealth } from './wait.ts';
+
+/** Short, because a daemon may be unable to get healthy until the user has started the next one. */
+const IDLE_MS_MAX = 5_000;
+
+/**
+ * Waits until daemons that were just started are healthy.
+ * @param isClusterWhole nothing that they depend on is known to be down, so they must get healthy
+ * @returns whether they are. The problem of one that runs and is not healthy is printed.
+ * @throws Failure if one has ended, or is not healthy in a whole cluster
+ */
+export async function waitForStarted(
+  context: Context,
+  layout: ClusterLayout,
+  names: readonly string[],
+  isClusterWhole = false,
+): Promise<boolean> {
+  const wait = { select: (name: string) => names.includes(name), ...(!isClusterWhole && { idleMsMax: IDLE_MS_MAX }) };
+  const problems = await waitForHealth(context, layout, wait);
+  for (const each of problems) {
+    const { name, problem } = each;
+    if (findDaemon(layout, name)?.state === 'gone') throw new Failure(`${name} ${problem}`);
+    if (isClusterWhole && !isStoreAlarm(each)) throw new Failure(`${name} is not healthy: ${problem}`);
+    context.terminal.err(`  ! ${name} runs, but is not healthy: ${problem}`);
+  }
+  return problems.length === 0;
+}

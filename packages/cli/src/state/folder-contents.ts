@@ -1,0 +1,60 @@
+// What a folder holds, judged without the files that say so, since these may be lost.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { unlessCode } from '../host/unless-code.ts';
+import { withCopy } from './format-version.ts';
+import type { ClusterLayout } from './layout.ts';
+
+export const namesIn = (folder: string): readonly string[] =>
+  unlessCode(['ENOENT', 'ENOTDIR'], () => readdirSync(folder)) ?? [];
+
+/** Whether the file or its copy exists, whole or not. */
+export const hasRecord = ({ folder }: ClusterLayout, kind: 'cluster' | 'joined' | 'container'): boolean =>
+  withCopy(join(folder, `${kind}.json`)).some(existsSync);
+
+/** The store members that have a data directory. */
+export const membersWithData = ({ data }: ClusterLayout): readonly string[] =>
+  namesIn(data)
+    .filter((name) => /^store-\d+$/.test(name))
+    .sort();
+
+/** Whether a cluster of this host has data here. One on an external etcd has only its daemons' kubeconfigs. */
+export const hasClusterData = (layout: ClusterLayout): boolean =>
+  membersWithData(layout).length > 0 || existsSync(join(layout.kubeconfigs, 'controller-manager.conf'));
+
+/** Whether the folder has anything of a cluster that must not be overwritten or removed in passing. */
+export const holdsCluster = (layout: ClusterLayout): boolean =>
+  hasRecord(layout, 'cluster') ||
+  hasRecord(layout, 'container') ||
+  hasClusterData(layout) ||
+  existsSync(join(layout.pki, 'ca.key'));
+
+/** What the other files tell about a cluster whose cluster.json is lost. */
+export interface Remains {
+  /** Undefined for a cluster on an external etcd. */
+  readonly stores: number | undefined;
+  /** Undefined if every member has data. */
+  readonly storeMembers: readonly string[] | undefined;
+  /** Whether the data directories are those of `--official etcd`. */
+  readonly isEtcdData: boolean;
+  readonly nodes: number;
+  readonly port: number | undefined;
+}
+
+export function readRemains(layout: ClusterLayout): Remains {
+  const highest = (folder: string, pattern: RegExp): number =>
+    Math.max(0, ...namesIn(folder).map((name) => Number(pattern.exec(name)?.[1] ?? 0)));
+  const members = membersWithData(layout);
+  // A directory that was set aside still shows that its member existed. The number of members is odd.
+  const stores = members.length === 0 ? undefined : highest(layout.data, /^store-(\d+)/) | 1;
+  const kubeconfig = unlessCode(['ENOENT', 'EISDIR'], () => readFileSync(layout.kubeconfig, 'utf8')) ?? '';
+  const port = /^ *server: .*:(\d+)"?$/m.exec(kubeconfig)?.[1];
+  return {
+    stores,
+    // Empty members must not start: a majority of them would form a new, empty store.
+    storeMembers: stores === undefined || members.length === stores ? undefined : members,
+    isEtcdData: members.some((name) => existsSync(join(layout.data, name, 'member', 'snap', 'db'))),
+    nodes: highest(join(layout.pki, 'nodes'), /^node-(\d+)$/),
+    port: port === undefined ? undefined : Number(port),
+  };
+}

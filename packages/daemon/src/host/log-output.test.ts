@@ -1,0 +1,58 @@
+import fs, { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { LOG_BYTES_MAX, LogOutput } from './log-output.ts';
+
+let [folder, path, descriptor, output] = [];
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'wherry-log-'));
+  path = join(folder, 'log');
+  descriptor = openSync(path, 'a');
+  output = new LogOutput(descriptor, path, ({ lostLines }, message) => output.write(`${message} ${lostLines ?? ''}\n`));
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  syncBuiltinESMExports();
+  closeSync(descriptor);
+  rmSync(folder, { recursive: true });
+});
+
+/** The next calls of writeSync write so many bytes, or fail with that code. */
+function nextWrites(...outcomes) {
+  const { writeSync } = fs;
+  const spy = vi.spyOn(fs, 'writeSync');
+  for (const outcome of outcomes)
+    spy.mockImplementationOnce((file, bytes, offset) => {
+      if (typeof outcome === 'number') return writeSync(file, bytes, offset, outcome);
+      throw Object.assign(new Error(outcome), { code: outcome });
+    });
+  syncBuiltinESMExports();
+}
+
+test('lines that a full disk refuses are counted, and the next one begins a line', () => {
+  nextWrites(2, 'ENOSPC', 'EIO');
+  for (const line of ['first', 'second', 'third', 'fourth']) output.write(`${line}\n`);
+  expect(readFileSync(path, 'utf8')).toBe('fi\nthird\nlog lines could not be written 2\nfourth\n');
+});
+
+test('a full pipe loses nothing', () => {
+  nextWrites(2, 'EAGAIN');
+  output.write('first\n');
+  expect(readFileSync(path, 'utf8')).toBe('first\n');
+});
+
+test('a log at its limit is rotated, and the same descriptor goes on', () => {
+  truncateSync(path, LOG_BYTES_MAX - 1);
+  output.write('last\n');
+  output.write('first\n');
+  expect([statSync(`${path}.1`).size, readFileSync(path, 'utf8')]).toEqual([LOG_BYTES_MAX + 4, 'first\n']);
+});
+
+test('the limit holds when no copy can be made', () => {
+  mkdirSync(`${path}.1`);
+  truncateSync(path, LOG_BYTES_MAX);
+  output.write('first\n');
+  expect(readFileSync(path, 'utf8')).toBe('the older lines of this log could not be kept \nfirst\n');
+});

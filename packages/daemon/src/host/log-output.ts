@@ -1,0 +1,74 @@
+import { constants, copyFileSync, fstatSync, ftruncateSync, rmSync, writeSync } from 'node:fs';
+import { messageOf } from '@wherry/formats';
+
+/** The size at which a log file is rotated. One older file is kept. */
+export const LOG_BYTES_MAX = 64 << 20;
+const PIPE_WAIT_MS = 10;
+const NEWLINE = 10;
+
+/**
+ * Writes a process's log synchronously, so that a crash loses no line. A line that cannot be written, as on a full
+ * disk, is dropped and counted: it is no reason to end the process.
+ */
+export class LogOutput {
+  readonly #descriptor: number;
+  readonly #path: string | undefined;
+  readonly #report: (fields: Record<string, unknown>, message: string) => void;
+  #lost: { lostLines: number; reason: string } | undefined;
+  #isMidLine = false;
+
+  /**
+   * @param path the file that the descriptor appends to, if this process is to rotate it
+   * @param report logs what was lost, once lines can be written again
+   */
+  constructor(
+    descriptor: number,
+    path: string | undefined,
+    report: (fields: Record<string, unknown>, message: string) => void,
+  ) {
+    this.#descriptor = descriptor;
+    this.#path = path;
+    this.#report = report;
+  }
+
+  write(line: string): void {
+    const lost = this.#lost;
+    this.#lost = undefined;
+    try {
+      if (this.#path !== undefined && fstatSync(this.#descriptor).size >= LOG_BYTES_MAX) this.#rotate(this.#path);
+      this.#writeAll(Buffer.from(this.#isMidLine ? `\n${line}` : line));
+    } catch (error) {
+      this.#lost = { lostLines: (lost?.lostLines ?? 0) + 1, reason: messageOf(error) };
+      return;
+    }
+    if (lost !== undefined) this.#report(lost, 'log lines could not be written');
+  }
+
+  #writeAll(bytes: Buffer): void {
+    for (let written = 0; written < bytes.length; ) {
+      try {
+        written += writeSync(this.#descriptor, bytes, written);
+        this.#isMidLine = bytes[written - 1] !== NEWLINE;
+      } catch (error) {
+        // A full pipe, whose reader is slow.
+        if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PIPE_WAIT_MS);
+      }
+    }
+  }
+
+  /** Copies and truncates. After a rename, standard error would still go to the old file, and Node.js has no dup2. */
+  #rotate(path: string): void {
+    let problem: string | undefined;
+    try {
+      rmSync(`${path}.1`, { force: true });
+      copyFileSync(path, `${path}.1`, constants.COPYFILE_FICLONE);
+    } catch (error) {
+      problem = messageOf(error);
+    }
+    // Also without a copy, so that the limit holds.
+    ftruncateSync(this.#descriptor);
+    this.#isMidLine = false;
+    if (problem !== undefined) this.#report({ reason: problem }, 'the older lines of this log could not be kept');
+  }
+}
