@@ -90,6 +90,7 @@ export class Cluster implements ClusterView {
   onNode({ kind, object, previous }: Change<Stored<Node>>): void {
     if (kind === 'deleted') {
       this.table.removeNode(object.metadata.name);
+      this.onEvent({ kind: 'node-removed' });
       return;
     }
     if (previous !== undefined && isSameNode(previous, object)) return;
@@ -152,8 +153,11 @@ export class Cluster implements ClusterView {
 
   #onPendingPod(pod: Stored<Pod>, previous: Stored<Pod> | undefined, placed: Placed | undefined): void {
     const { queue, clock, wake } = this.#options;
-    // The pod is assumed, so this update predates its binding. A new pod with the same name is handled normally.
-    if (placed !== undefined && placed.info.uid === pod.metadata.uid) return;
+    if (placed !== undefined && placed.info.uid === pod.metadata.uid) {
+      // The pod is assumed, so this update predates its binding. If that fails, the next attempt needs the update.
+      if (queue.has(placed.info.key)) queue.update(newPodInfo(pod), clock.monotonicMs());
+      return;
+    }
     // Some updates do not affect scheduling, such as the scheduler's own PodScheduled condition.
     if (previous !== undefined && isSamePod(previous, pod) && this.#isResponsibleFor(previous)) {
       if (previous.status?.nominatedNodeName === pod.status?.nominatedNodeName) {

@@ -11,6 +11,7 @@ import {
   type PersistentVolumeClaim,
   resources,
   type StorageClass,
+  type VolumeAttachment,
 } from '@wherry/api';
 import type { Informer, InformerFactory } from '@wherry/client';
 import type { ClusterEvent } from '../framework/plugin.ts';
@@ -18,6 +19,7 @@ import type { ReservedVolumes, StorageView } from '../framework/storage-view.ts'
 import { candidateIndexKeys, volumeIndexKey } from './volume-index.ts';
 
 const BY_INDEX_KEY = 'place';
+const BY_NODE = 'node';
 
 /** The informers for storage objects, as a StorageView. */
 export class Storage implements StorageView {
@@ -28,6 +30,7 @@ export class Storage implements StorageView {
   readonly #csiNodes: Informer<CSINode>;
   readonly #drivers: Informer<CSIDriver>;
   readonly #capacities: Informer<CSIStorageCapacity>;
+  readonly #attachments: Informer<VolumeAttachment>;
 
   constructor(informers: InformerFactory, reserved: ReservedVolumes) {
     this.reserved = reserved;
@@ -39,6 +42,9 @@ export class Storage implements StorageView {
     this.#csiNodes = informers.informer(resources.csinodes);
     this.#drivers = informers.informer(resources.csidrivers);
     this.#capacities = informers.informer(resources.csistoragecapacities);
+    this.#attachments = informers.informer(resources.volumeattachments, {
+      indexers: { [BY_NODE]: ({ spec }) => [spec.nodeName] },
+    });
   }
 
   get hasSynced(): boolean {
@@ -61,6 +67,9 @@ export class Storage implements StorageView {
     this.#csiNodes.onChange(changed);
     this.#drivers.onChange(changed);
     this.#capacities.onChange(changed);
+    this.#attachments.onChange(({ kind }) => {
+      if (kind === 'deleted') handler({ kind: 'volume-detached' });
+    });
   }
 
   claim(namespace: string, name: string): Stored<PersistentVolumeClaim> | undefined {
@@ -83,6 +92,10 @@ export class Storage implements StorageView {
     return this.#csiNodes.get(name);
   }
 
+  attachments(nodeName: string): readonly VolumeAttachment[] {
+    return this.#attachments.byIndex(BY_NODE, nodeName);
+  }
+
   hasCapacity(claim: Stored<PersistentVolumeClaim>, { provisioner }: StorageClass, node: Stored<Node>): boolean {
     const wanted = claim.spec?.resources?.requests?.['storage'];
     if (wanted === undefined || this.#drivers.get(provisioner)?.spec.storageCapacity !== true) return true;
@@ -99,6 +112,6 @@ export class Storage implements StorageView {
   }
 
   #all(): readonly Pick<Informer<Stored<PersistentVolume>>, 'hasSynced' | 'synced'>[] {
-    return [this.claims, this.volumes, this.#classes, this.#csiNodes, this.#drivers, this.#capacities];
+    return [this.claims, this.volumes, this.#classes, this.#csiNodes, this.#drivers, this.#capacities, this.#attachments];
   }
 }

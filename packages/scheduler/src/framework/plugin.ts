@@ -52,12 +52,15 @@ export const SKIP: Prepared = { kind: 'skip' };
 export type ClusterEvent =
   | { readonly kind: 'node-added'; readonly node: Node }
   | { readonly kind: 'node-changed'; readonly node: Node; readonly previous: Node }
+  | { readonly kind: 'node-removed' }
   | { readonly kind: 'pod-placed'; readonly pod: PodInfo }
   | { readonly kind: 'pod-changed'; readonly pod: PodInfo; readonly previous: PodInfo }
   | { readonly kind: 'pod-left'; readonly pod: PodInfo }
   | { readonly kind: 'claim-changed'; readonly claim: PersistentVolumeClaim }
   /** A PersistentVolume, StorageClass, CSINode, CSIDriver or CSIStorageCapacity changed. */
   | { readonly kind: 'storage-changed' }
+  /** A VolumeAttachment was deleted. */
+  | { readonly kind: 'volume-detached' }
   /** A DeviceClass, ResourceSlice or ResourceClaim changed. With `claimKey` no device has become free. */
   | { readonly kind: 'devices-changed'; readonly claimKey: string | undefined };
 

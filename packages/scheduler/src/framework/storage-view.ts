@@ -1,4 +1,4 @@
-import type { CSINode, Node, PersistentVolume, PersistentVolumeClaim, StorageClass, Stored } from '@wherry/api';
+import type { CSINode, Node, PersistentVolume, PersistentVolumeClaim, StorageClass, Stored, VolumeAttachment } from '@wherry/api';
 
 /** The storage objects that plugins read, plus the scheduler's own reservations. */
 export interface StorageView {
@@ -8,6 +8,7 @@ export interface StorageView {
   volumesFor(claim: Stored<PersistentVolumeClaim>, node: Stored<Node>): readonly Stored<PersistentVolume>[];
   storageClass(name: string): StorageClass | undefined;
   csiNode(name: string): CSINode | undefined;
+  attachments(nodeName: string): readonly VolumeAttachment[];
   /** Whether a CSIStorageCapacity has enough space for the claim on the node. True if the driver publishes none. */
   hasCapacity(claim: Stored<PersistentVolumeClaim>, storageClass: StorageClass, node: Stored<Node>): boolean;
   /** The volumes reserved for assumed pods. */

@@ -1,6 +1,7 @@
 // Upstream: pkg/scheduler/framework/plugins/interpodaffinity/filtering.go and scoring.go.
 
 import type { Labels } from '@wherry/api';
+import { jsonEqual } from '@wherry/formats';
 import { firstRefusal } from '../framework/cycle.ts';
 import { DomainSums } from '../framework/domain-sums.ts';
 import type { PlacedTerms } from '../framework/placed-terms.ts';
@@ -38,16 +39,23 @@ export const interPodAffinity: FilterPlugin = {
 };
 
 function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
+  const hasAffinity = pod.affinity.required.length > 0;
+  const hasAntiAffinity = pod.antiAffinity.required.length > 0;
   switch (event.kind) {
     case 'node-added':
+    // The pods of a removed node leave its topology domains.
+    case 'node-removed':
       return true;
     case 'node-changed':
       return labelsChanged(event.node, event.previous);
     case 'pod-placed':
+      return hasAffinity;
     case 'pod-changed':
-      return pod.affinity.required.length > 0;
+      return (hasAffinity || hasAntiAffinity) && !jsonEqual(event.pod.labels, event.previous.labels);
     case 'pod-left':
-      return pod.antiAffinity.required.length > 0 || event.pod.antiAffinity.required.length > 0;
+      // Once the last pod of a group with affinity to itself has left, the next may start anywhere.
+      return hasAffinity || hasAntiAffinity || event.pod.antiAffinity.required.length > 0;
+    case 'volume-detached':
     case 'claim-changed':
     case 'storage-changed':
     case 'devices-changed':

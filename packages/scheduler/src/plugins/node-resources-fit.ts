@@ -116,6 +116,8 @@ function helpsToFit(event: ClusterEvent, pod: PodInfo): boolean {
       const now = event.node.status?.allocatable;
       return JSON.stringify(now) !== JSON.stringify(event.previous.status?.allocatable) && couldHold(now, pod);
     }
+    case 'node-removed':
+    case 'volume-detached':
     case 'pod-placed':
     case 'claim-changed':
     case 'storage-changed':

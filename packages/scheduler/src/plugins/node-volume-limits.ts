@@ -15,14 +15,14 @@ export const nodeVolumeLimits: FilterPlugin = {
     const wanted = csiVolumes(pod, view);
     if (wanted.size === 0) return SKIP;
     const check = (row: number): Refusal | undefined => {
-      const drivers = view.storage.csiNode(view.table.names[row] ?? '')?.spec.drivers ?? [];
-      for (const { name, allocatable } of drivers) {
+      const nodeName = view.table.names[row] ?? '';
+      for (const { name, allocatable } of view.storage.csiNode(nodeName)?.spec.drivers ?? []) {
         const limit = allocatable?.count;
         if (limit === undefined || ![...wanted.values()].includes(name)) continue;
-        const all = new Map(wanted);
-        for (const other of view.table.pods[row]?.values() ?? []) {
-          for (const [volume, driver] of csiVolumes(other, view)) all.set(volume, driver);
-        }
+        const used = new Map([...(view.table.pods[row]?.values() ?? [])].flatMap((other) => [...csiVolumes(other, view)]));
+        // A pod that needs no further volume fits even on a node that is above its limit.
+        if ([...wanted].every(([volume, driver]) => driver !== name || used.has(volume))) continue;
+        const all = new Map([...used, ...wanted, ...attachedVolumes(nodeName, view)]);
         if ([...all.values()].filter((driver) => driver === name).length > limit) return TOO_MANY;
       }
       return undefined;
@@ -33,7 +33,7 @@ export const nodeVolumeLimits: FilterPlugin = {
     if (event.kind === 'claim-changed') {
       return usesClaim(pod, event.claim.metadata?.namespace, event.claim.metadata?.name);
     }
-    return event.kind === 'node-added' || event.kind === 'storage-changed' || event.kind === 'pod-left';
+    return ['node-added', 'storage-changed', 'volume-detached', 'pod-left'].includes(event.kind);
   },
 };
 
@@ -53,4 +53,12 @@ function csiVolumes({ pod, namespace }: PodInfo, { storage }: ClusterView): Read
     }
   }
   return found;
+}
+
+/** A volume takes its place on the node until it is detached, which can be long after its pod is gone. */
+function attachedVolumes(nodeName: string, { storage }: ClusterView): readonly (readonly [string, string])[] {
+  return storage.attachments(nodeName).flatMap(({ spec }) => {
+    const csi = storage.volume(spec.source.persistentVolumeName ?? '')?.spec?.csi;
+    return csi === undefined ? [] : [[`${spec.attacher}/${csi.volumeHandle}`, spec.attacher] as const];
+  });
 }

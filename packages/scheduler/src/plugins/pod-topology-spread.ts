@@ -8,6 +8,7 @@ import {
   type TopologySpreadConstraint,
   untoleratedTaint,
 } from '@wherry/api';
+import { jsonEqual } from '@wherry/formats';
 import { ownValue } from '@wherry/formats';
 import { DomainSums } from '../framework/domain-sums.ts';
 import {
@@ -131,9 +132,12 @@ function globalMinimum(
 function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
   switch (event.kind) {
     case 'node-added':
+    case 'node-removed':
       return true;
     case 'node-changed':
-      return labelsChanged(event.node, event.previous);
+      // Under nodeTaintsPolicy Honor, a taint can take the emptiest domain out of the count.
+      return labelsChanged(event.node, event.previous) || !jsonEqual(event.node.spec?.taints, event.previous.spec?.taints);
+    case 'volume-detached':
     case 'claim-changed':
     case 'storage-changed':
     case 'devices-changed':

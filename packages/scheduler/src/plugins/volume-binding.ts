@@ -34,6 +34,8 @@ export const volumeBinding: FilterPlugin = {
         return true;
       case 'node-changed':
         return labelsChanged(event.node, event.previous);
+      case 'node-removed':
+      case 'volume-detached':
       case 'pod-placed':
       case 'pod-changed':
       case 'pod-left':

@@ -145,5 +145,8 @@ describe('a pod with claims', () => {
     expect(place(podWith('c'), storage, { a: [asStored(other('x'))], b: [asStored(other('y'))] })).toBe(
       '0/2 nodes are available: 2 node(s) exceed max volume count.',
     );
+    // A node above its limit still takes a pod whose volume it has.
+    const both = { ...podWith('c', 'e'), metadata: { name: 'x', namespace: 'default' } };
+    expect(place(podWith('e'), storage, { a: [asStored(both)], b: [asStored(other('y'))] })).toBe('a');
   });
 });

@@ -97,6 +97,10 @@ export class SchedulingQueue {
     if (queued !== undefined) queued.info.pod = pod;
   }
 
+  has(key: string): boolean {
+    return this.#pods.has(key);
+  }
+
   remove(key: string): void {
     const queued = this.#pods.get(key);
     if (queued === undefined) return;

@@ -11,6 +11,7 @@ import {
   type Pod,
   type PodSpec,
   type StorageClass,
+  type VolumeAttachment,
   volumeClass,
 } from '@wherry/api';
 import { PodClaimsCache } from '../devices/pod-claims.ts';
@@ -91,11 +92,12 @@ export function storageOf(
     volumes?: readonly Stored<PersistentVolume>[];
     classes?: readonly StorageClass[];
     csiNodes?: readonly CSINode[];
+    attachments?: readonly VolumeAttachment[];
     reserved?: ReservedVolumes;
     hasCapacity?: boolean;
   } = {},
 ): StorageView {
-  const { claims = [], volumes = [], classes = [], csiNodes = [] } = given;
+  const { claims = [], volumes = [], classes = [], csiNodes = [], attachments = [] } = given;
   const named = <T extends { readonly metadata?: { readonly name?: string } }>(all: readonly T[], name: string) =>
     all.find(({ metadata }) => metadata?.name === name);
   return {
@@ -104,6 +106,7 @@ export function storageOf(
     volumesFor: (claim) => volumes.filter((volume) => volumeClass(volume) === claimClass(claim)),
     storageClass: (name) => named(classes, name),
     csiNode: (name) => named(csiNodes, name),
+    attachments: (nodeName) => attachments.filter(({ spec }) => spec.nodeName === nodeName),
     hasCapacity: () => given.hasCapacity ?? true,
     reserved: given.reserved ?? NOTHING_RESERVED,
   };
