@@ -9,7 +9,7 @@ rules:
     verbs: [create, delete, get, list, patch, watch]
   - apiGroups: ['']
     resources: [persistentvolumeclaims]
-    verbs: [get, list, watch]
+    verbs: [get, list, patch, watch]
   - apiGroups: ['']
     resources: [persistentvolumeclaims/status]
     verbs: [patch]

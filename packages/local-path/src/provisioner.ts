@@ -2,12 +2,14 @@ import { chmod, mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   claimClass,
+  ignoreErrors,
   isAlreadyExists,
   isConflict,
   isNotFound,
   objectKey,
   type PersistentVolume,
   resources,
+  SELECTED_NODE,
   type StorageClass,
   type Stored,
 } from '@wherry/api';
@@ -107,7 +109,15 @@ export class Provisioner {
     const key = objectKey(claim);
     const regarding = aboutClaim(claim);
     events.event(regarding, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
-    const node = await client.get(resources.nodes, nodeName, { signal });
+    const node = await client.get(resources.nodes, nodeName, { signal }).catch(ignoreErrors(isNotFound));
+    if (node === undefined) {
+      this.#failed(claim, `node "${nodeName}" not found`);
+      // Without the annotation the scheduler selects a node again.
+      const { namespace = '', resourceVersion } = claim.metadata;
+      const patch = { metadata: { resourceVersion, annotations: { [SELECTED_NODE]: null } } };
+      await client.patch(resources.persistentvolumeclaims, claim.metadata.name, patch, { namespace, signal });
+      return;
+    }
     const path = join(folder, directoryName(claim));
     await mkdir(path, { recursive: true });
     // mkdir applies the umask, and pods may run as any user.
@@ -138,23 +148,24 @@ export class Provisioner {
 
   async #reconcileVolume(key: string, signal: AbortSignal): Promise<void> {
     const { volumes, client, logger, name, folder, nodes } = this.#options;
-    const volume = volumes.get(key);
-    if (volume === undefined || !isOn(volume, nodes)) return;
-    const plan = planVolume({ volume, provisioner: name, folder });
+    const planOf = (volume: PersistentVolume) => planVolume({ volume, provisioner: name, folder });
+    const cached = volumes.get(key);
+    if (cached === undefined || !isOn(cached, nodes) || planOf(cached).kind === 'none') return;
+    // Removing data cannot be undone, and the cache may not show yet that the policy is now Retain.
+    let volume = await client.get(resources.persistentvolumes, key, { signal });
+    const plan = planOf(volume);
     if (plan.kind === 'none') return;
     if (plan.kind === 'delete') {
       await rm(plan.path, { recursive: true, force: true });
       logger.info({ volume: key, path: plan.path }, 'removed the data of a volume');
-      if (volume.metadata.deletionTimestamp === undefined) {
-        await client.delete(resources.persistentvolumes, key, { signal });
-      }
+      await client.delete(resources.persistentvolumes, key, { signal });
+      volume = await client.get(resources.persistentvolumes, key, { signal });
     }
-    const current = await client.get(resources.persistentvolumes, key, { signal });
-    const { finalizers = [], resourceVersion } = current.metadata;
-    if (!finalizers.includes(FINALIZER)) return;
-    const rest = finalizers.filter((finalizer) => finalizer !== FINALIZER);
-    const patch = { metadata: { resourceVersion, finalizers: rest } };
-    await client.patch(resources.persistentvolumes, key, patch, { signal });
+    const { finalizers: present = [], resourceVersion } = volume.metadata;
+    const others = present.filter((finalizer) => finalizer !== FINALIZER);
+    const finalizers = plan.kind === 'add-finalizer' ? [...others, FINALIZER] : others;
+    if (finalizers.length === present.length) return;
+    await client.patch(resources.persistentvolumes, key, { metadata: { resourceVersion, finalizers } }, { signal });
   }
 
   #failed(claim: Claim, reason: string): void {

@@ -1,3 +1,4 @@
+// Upstream: sig-storage-lib-external-provisioner, controller.go, handleProtectionFinalizer and shouldDelete.
 import { type PersistentVolume, PROVISIONED_BY } from '@wherry/api';
 import { FINALIZER } from './provisioning.ts';
 
@@ -5,7 +6,8 @@ export type VolumePlan =
   | { readonly kind: 'none' }
   /** Removes the directory, then the PersistentVolume. */
   | { readonly kind: 'delete'; readonly path: string }
-  /** The volume was deleted and its reclaim policy is Retain, so the data stays. */
+  | { readonly kind: 'add-finalizer' }
+  /** The data stays: the reclaim policy is not Delete, or the volume was deleted while it was Available. */
   | { readonly kind: 'remove-finalizer' };
 
 export interface VolumeInput {
@@ -15,19 +17,21 @@ export interface VolumeInput {
   readonly folder: string;
 }
 
-/** Decides how a released volume is reclaimed. */
+/** Decides whether a volume needs the finalizer, and how a released one is reclaimed. */
 export function planVolume({ volume, provisioner, folder }: VolumeInput): VolumePlan {
   const { metadata, spec, status } = volume;
   const path = spec?.local?.path ?? '';
   const isOurs = metadata?.annotations?.[PROVISIONED_BY] === provisioner && isDirectlyBelow(path, folder);
   if (!isOurs) return { kind: 'none' };
-  const isReleased = status?.phase === 'Released' || status?.phase === 'Failed';
+  const isProtected = metadata.finalizers?.includes(FINALIZER) === true;
   const isDeleted = metadata.deletionTimestamp !== undefined;
-  if (!isReleased) return { kind: 'none' };
-  if (spec?.persistentVolumeReclaimPolicy === 'Delete') return { kind: 'delete', path };
-  return isDeleted && metadata.finalizers?.includes(FINALIZER) === true
-    ? { kind: 'remove-finalizer' }
-    : { kind: 'none' };
+  // The phase lags behind the spec: a volume whose claimRef has just lost its uid is about to become Available.
+  const hasClaimRef = (spec?.claimRef?.uid ?? '') !== '';
+  if (spec?.persistentVolumeReclaimPolicy !== 'Delete' || (isDeleted && !hasClaimRef)) {
+    return { kind: isProtected ? 'remove-finalizer' : 'none' };
+  }
+  if (hasClaimRef && (status?.phase === 'Released' || status?.phase === 'Failed')) return { kind: 'delete', path };
+  return { kind: status?.phase === 'Bound' && !isDeleted && !isProtected ? 'add-finalizer' : 'none' };
 }
 
 function isDirectlyBelow(path: string, folder: string): boolean {

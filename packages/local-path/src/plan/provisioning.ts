@@ -88,16 +88,21 @@ export function newVolume(
   provisioner: string,
 ): PersistentVolume {
   const { name, namespace = '', uid, resourceVersion } = claim.metadata;
+  const { reclaimPolicy = 'Delete' } = storageClass;
   const values = [node.metadata.labels?.[hostnameLabel] ?? node.metadata.name];
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
-    metadata: { name: volumeName(claim), annotations: { [PROVISIONED_BY]: provisioner }, finalizers: [FINALIZER] },
+    metadata: {
+      name: volumeName(claim),
+      annotations: { [PROVISIONED_BY]: provisioner },
+      ...(reclaimPolicy === 'Delete' && { finalizers: [FINALIZER] }),
+    },
     spec: {
       accessModes: claim.spec?.accessModes ?? [],
       capacity: { storage: claim.spec?.resources?.requests?.['storage'] ?? '0' },
       claimRef: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace, uid, resourceVersion },
-      persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
+      persistentVolumeReclaimPolicy: reclaimPolicy,
       storageClassName: claimClass(claim),
       volumeMode: 'Filesystem',
       local: { path },
