@@ -24,6 +24,7 @@ export { PatchError } from './patch/patch-error.ts';
 export { patchMeta } from './patch/patch-meta.ts';
 export { applyStrategicMerge, type MergeField, type PatchMeta } from './patch/strategic-merge.ts';
 export * from './patterns/pattern-size.ts';
+export * from './pods/effective-resources.ts';
 export * from './pods/requests.ts';
 export * from './pods/resource-claims.ts';
 export * from './pods/state.ts';

@@ -1,9 +1,8 @@
-import { resources, type Stored } from '@wherry/api';
+import { resources, type Stored, withEffectiveResources } from '@wherry/api';
 import type { ApiClient, InformerFactory, SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { Cluster } from './cluster/cluster.ts';
 import { Devices } from './cluster/devices.ts';
-import { withEffectiveRequests } from './cluster/effective-requests.ts';
 import { projectNode, projectPod, projectService, projectWorkload } from './cluster/projections.ts';
 import { Storage } from './cluster/storage.ts';
 import { BY_NAMESPACE, workloadSelector } from './cluster/workload-selectors.ts';
@@ -64,7 +63,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   const namespaced = { [BY_NAMESPACE]: ({ metadata }: Stored) => [metadata.namespace ?? ''] };
   const pods = informers.informer(resources.pods, {
     fieldSelector: UNFINISHED,
-    project: hasExtenders ? withEffectiveRequests : projectPod,
+    project: hasExtenders ? (pod) => withEffectiveResources(pod) : projectPod,
     interned: true,
     incremental: true,
   });

@@ -1,13 +1,12 @@
-import type { Pod, PodCondition } from '@wherry/api';
+import type { Pod, PodCondition } from '../generated/types.ts';
 import { expect, it } from 'vitest';
-import { pod } from '../testing/cluster-builder.ts';
-import { withEffectiveRequests } from './effective-requests.ts';
+import { withEffectiveResources } from './effective-resources.ts';
 
 const resized = (wanted: string, actual: string, conditions: readonly PodCondition[] = []): Pod => {
   const status = { name: 'main', image: 'app:1', imageID: '', ready: true, restartCount: 0 };
   const resources = { requests: { cpu: actual } };
   return {
-    ...pod('p', { requests: { cpu: wanted } }),
+    spec: { containers: [{ name: 'main', resources: { requests: { cpu: wanted } } }] },
     status: { conditions, containerStatuses: [{ ...status, resources }] },
   };
 };
@@ -19,5 +18,5 @@ it.each([
   ['can never grow', resized('64', '1', [infeasible]), '1'],
   ['stays', resized('1', '1'), '1'],
 ])('a pod that %s is counted with the larger request', (_, given, cpu) => {
-  expect(withEffectiveRequests(given).spec?.containers[0]?.resources?.requests).toEqual({ cpu });
+  expect(withEffectiveResources(given).spec?.containers[0]?.resources?.requests).toEqual({ cpu });
 });

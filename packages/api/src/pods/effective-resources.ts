@@ -1,27 +1,29 @@
-import { type Container, type ContainerStatus, compareQuantities, getCondition, type Pod } from '@wherry/api';
+// Upstream: k8s.io/component-helpers/resource/helpers.go, with UseStatusResources.
 import { jsonEqual } from '@wherry/formats';
+import type { Container, Pod } from '../generated/types.ts';
+import { compareQuantities } from '../quantity/quantity.ts';
 
 type Amounts = Readonly<Record<string, string>>;
 
 /**
- * The pod with the requests that its node must account for (KEP-1287). During an in-place resize these are the maximum
- * of the spec and the status; if the resize is infeasible, the status alone.
+ * The pod with the requests or limits that its node and its quotas must account for (KEP-1287). During an in-place
+ * resize these are the maximum of the spec and the status; if the resize is infeasible, the status alone.
  */
-export function withEffectiveRequests(pod: Pod): Pod {
+export function withEffectiveResources(pod: Pod, field: 'requests' | 'limits' = 'requests'): Pod {
   const { spec, status } = pod;
   const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
   if (spec === undefined || statuses.every((each) => each.resources === undefined && !each.allocatedResources)) {
     return pod;
   }
-  const isInfeasible = getCondition(status?.conditions, 'PodResizePending')?.reason === 'Infeasible';
+  const isInfeasible = status?.conditions?.some(({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible');
   const effective = (container: Container): Container => {
-    const containerStatus = statuses.find(({ name }) => name === container.name);
-    const wanted = container.resources?.requests;
-    const requests =
-      containerStatus === undefined ? wanted : maxRequests(containerStatus, isInfeasible ? undefined : wanted);
-    return requests === undefined || jsonEqual(requests, wanted ?? {})
-      ? container
-      : { ...container, resources: { ...container.resources, requests } };
+    const reported = statuses.find(({ name }) => name === container.name);
+    const wanted = container.resources?.[field];
+    const allocated = field === 'requests' ? reported?.allocatedResources : undefined;
+    if (reported?.resources === undefined && allocated === undefined) return container;
+    const amounts = largest([isInfeasible ? undefined : wanted, reported?.resources?.[field], allocated]);
+    if (jsonEqual(amounts, wanted ?? {})) return container;
+    return { ...container, resources: { ...container.resources, [field]: amounts } };
   };
   const { containers, initContainers } = spec;
   return {
@@ -34,13 +36,13 @@ export function withEffectiveRequests(pod: Pod): Pod {
   };
 }
 
-function maxRequests({ resources, allocatedResources }: ContainerStatus, wanted: Amounts | undefined): Amounts {
-  const effective: Record<string, string> = {};
-  for (const amounts of [wanted, resources?.requests, allocatedResources]) {
+function largest(lists: readonly (Amounts | undefined)[]): Amounts {
+  const result: Record<string, string> = {};
+  for (const amounts of lists) {
     for (const [name, amount] of Object.entries(amounts ?? {})) {
-      const known = effective[name];
-      if (known === undefined || compareQuantities(amount, known) > 0) effective[name] = amount;
+      const known = result[name];
+      if (known === undefined || compareQuantities(amount, known) > 0) result[name] = amount;
     }
   }
-  return effective;
+  return result;
 }

@@ -2,6 +2,7 @@
 
 import { ownValue } from '@wherry/formats';
 import type { Pod, ResourceRequirements } from '../generated/types.ts';
+import { withEffectiveResources } from '../pods/effective-resources.ts';
 import { podLimits, podRequests, type ResourceAmounts } from '../pods/requests.ts';
 import { parseQuantity, type Quantity, type QuantityFormat } from '../quantity/quantity.ts';
 import { oneItem } from './amounts.ts';
@@ -43,8 +44,8 @@ function isExtendedResource(name: string): boolean {
 export function podUsage(pod: Pod, nowMs: number): Map<string, Quantity> {
   const usage = new Map<string, Quantity>([[countName, oneItem]]);
   if (hasEnded(pod, nowMs)) return usage;
-  const requests = withFormats(pod, 'requests', podRequests(pod));
-  const limits = withFormats(pod, 'limits', podLimits(pod));
+  const requests = withFormats(pod, 'requests', podRequests(withEffectiveResources(pod, 'requests')));
+  const limits = withFormats(pod, 'limits', podLimits(withEffectiveResources(pod, 'limits')));
   for (const [name, amount] of computeUsage(requests, limits)) usage.set(name, amount);
   return usage;
 }

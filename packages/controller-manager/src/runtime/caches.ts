@@ -6,6 +6,7 @@ import {
   type EndpointSlice,
   type Node,
   type ObjectMeta,
+  type PersistentVolume,
   type Pod,
   type Resource,
   resources,
@@ -25,8 +26,12 @@ export const BY_NODE = 'node';
 /** Pods by the `labelKey` of each of their labels. */
 export const BY_LABEL = 'label';
 export const BY_SERVICE = 'service';
-/** Pods by the keys of the claims that they use. */
+/** Pods by the keys of the claims that they use, and volumes by the key in their claimRef. */
 export const BY_CLAIM = 'claim';
+/** Claims by their spec.volumeName. */
+export const BY_VOLUME = 'volume';
+/** CronJobs by the uids in their status.active. */
+export const BY_ACTIVE_JOB = 'activeJob';
 /** Pods by the keys of their ResourceClaims, and of their ResourceClaimTemplates. */
 export const BY_RESOURCE_CLAIM = 'resourceClaim';
 export const BY_TEMPLATE = 'template';
@@ -99,8 +104,10 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.endpointslices, { indexers: { [BY_SERVICE]: byService } }),
   ...cached(resources.serviceaccounts, {}),
   ...cached(resources.resourcequotas, { indexers: { [BY_NAMESPACE]: byNamespace } }),
-  ...cached(resources.persistentvolumeclaims, { indexers: { [BY_NAMESPACE]: byNamespace } }),
-  ...cached(resources.persistentvolumes, {}),
+  ...cached(resources.persistentvolumeclaims, {
+    indexers: { [BY_NAMESPACE]: byNamespace, [BY_VOLUME]: ({ spec }) => (spec?.volumeName ? [spec.volumeName] : []) },
+  }),
+  ...cached(resources.persistentvolumes, { indexers: { [BY_CLAIM]: claimRefKeys } }),
   ...cached(resources.storageclasses, {}),
   ...cached(resources.volumeattachments, {}),
   ...cached(resources.csidrivers, {}),
@@ -117,7 +124,9 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.daemonsets, { indexers: { [BY_NAMESPACE]: byNamespace } }),
   ...cached(resources.controllerrevisions, { indexers: owned }),
   ...cached(resources.jobs, { indexers: owned }),
-  ...cached(resources.cronjobs, {}),
+  ...cached(resources.cronjobs, {
+    indexers: { [BY_ACTIVE_JOB]: ({ status }) => (status?.active ?? []).flatMap(({ uid }) => uid ?? []) },
+  }),
   ...cached(resources.leases, {
     project: (lease) => (lease.metadata.namespace === 'kube-node-lease' ? lease : metadataOnly(lease)),
   }),
@@ -175,6 +184,11 @@ function byLabel({ metadata }: Stored<Pod>): readonly string[] {
 function byService({ metadata }: Stored<EndpointSlice>): readonly string[] {
   const service = metadata.labels?.['kubernetes.io/service-name'];
   return service === undefined ? [] : [`${metadata.namespace ?? ''}/${service}`];
+}
+
+/** The key of the claim that a volume is reserved for, if any. */
+export function claimRefKeys({ spec }: PersistentVolume): readonly string[] {
+  return spec?.claimRef === undefined ? [] : [`${spec.claimRef.namespace ?? ''}/${spec.claimRef.name ?? ''}`];
 }
 
 function trackingJob(pod: Stored<Pod>): readonly string[] {

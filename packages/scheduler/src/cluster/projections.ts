@@ -1,10 +1,10 @@
 import type { ApiObject, Container, LabelSelector, Node, Pod, PodSpec, Service, Volume } from '@wherry/api';
 import { omit, pick, withoutUndefined } from '@wherry/formats';
-import { withEffectiveRequests } from './effective-requests.ts';
+import { withEffectiveResources } from '@wherry/api';
 
 /** Keeps only the fields that scheduling reads: pods take most of this process's memory. */
 export function projectPod(pod: Pod): Pod {
-  const { metadata, spec, status } = withEffectiveRequests(pod);
+  const { metadata, spec, status } = withEffectiveResources(pod);
   const keptMetadata = omit(metadata ?? {}, 'annotations', 'generateName');
   if (spec === undefined) return { ...pod, metadata: keptMetadata };
   return {

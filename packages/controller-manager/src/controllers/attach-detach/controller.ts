@@ -8,14 +8,13 @@ import {
   type Node,
   objectKey,
   type PersistentVolume,
-  type PersistentVolumeClaim,
   type Pod,
   resources,
   type Stored,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/formats';
+import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { claimsOf } from '../../pods/claims.ts';
-import { BY_CLAIM, BY_NODE } from '../../runtime/caches.ts';
+import { BY_CLAIM, BY_NODE, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { planAttachments } from './plan.ts';
@@ -41,8 +40,8 @@ export function startAttachDetach(context: ControllerContext): void {
   const controller = new Controller(context, 'persistentvolume-attach-detach-controller');
   const recorder = context.recorder('attachdetach-controller');
 
-  const nodesOf = (claim: Stored<PersistentVolumeClaim>) =>
-    pods.byIndex(BY_CLAIM, objectKey(claim)).map((pod) => pod.spec?.nodeName || undefined);
+  const nodesOfClaim = (key: string) => pods.byIndex(BY_CLAIM, key).map((pod) => pod.spec?.nodeName || undefined);
+  const nodesOf = (volume: PersistentVolume = {}) => claimRefKeys(volume).flatMap(nodesOfClaim);
   const usesOf = (pod: Stored<Pod>) =>
     claimsOf(pod).flatMap((name) => {
       const claim = claims.get(`${pod.metadata.namespace ?? ''}/${name}`);
@@ -54,20 +53,20 @@ export function startAttachDetach(context: ControllerContext): void {
       return [{ pod, volume }];
     });
   controller.watch(pods, ({ object }) => (claimsOf(object).length > 0 ? [object.spec?.nodeName || undefined] : []));
-  controller.watch(claims, ({ object }) => (object.spec?.volumeName ? nodesOf(object) : []));
+  controller.watch(claims, ({ key, object }) => (object.spec?.volumeName ? nodesOfClaim(key) : []));
+  controller.watch(volumes, ({ object }) => nodesOf(object));
+  controller.watch(drivers, () => nodes.list().map(objectKey));
   // When an exclusive volume detaches from one node, pods on another node may be waiting for it.
   controller.watch(attachments, ({ kind, object }) => {
-    const { namespace = '', name = '' } =
-      volumes.get(object.spec.source.persistentVolumeName ?? '')?.spec?.claimRef ?? {};
-    const claim = kind === 'deleted' ? claims.get(`${namespace}/${name}`) : undefined;
-    return [object.spec.nodeName, ...(claim === undefined ? [] : nodesOf(claim))];
+    const volume = volumes.get(object.spec.source.persistentVolumeName ?? '');
+    return [object.spec.nodeName, ...(kind === 'deleted' ? nodesOf(volume) : [])];
   });
   /** Last state of deleted nodes: their mounted volumes may stay in use for a while. */
   const deletedNodes = new Map<string, Stored<Node>>();
   controller.watch(nodes, ({ kind, key, object, previous }) => {
     if (kind === 'deleted') deletedNodes.set(key, withUnknownReady(object, rfc3339(clock.now())));
     else deletedNodes.delete(key);
-    return kind === 'deleted' || previous === undefined || volumesInUseKey(previous) !== volumesInUseKey(object)
+    return kind === 'deleted' || previous === undefined || !jsonEqual(attachFields(previous), attachFields(object))
       ? [key]
       : [];
   });
@@ -117,7 +116,9 @@ export function startAttachDetach(context: ControllerContext): void {
   });
 }
 
-const volumesInUseKey = ({ status }: Stored<Node>): string => JSON.stringify(status?.volumesInUse ?? []);
+function attachFields({ metadata, status }: Stored<Node>): readonly unknown[] {
+  return [metadata.annotations?.[MANAGED_ANNOTATION], status?.volumesInUse, status?.volumesAttached];
+}
 
 /** The node with its Ready condition Unknown since `now`. */
 function withUnknownReady(node: Stored<Node>, now: string): Stored<Node> {

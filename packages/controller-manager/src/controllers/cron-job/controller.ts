@@ -14,11 +14,11 @@ import {
 import type { Outcome } from '@wherry/client';
 import { messageOf, rfc3339 } from '@wherry/formats';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
-import { BY_CONTROLLER } from '../../runtime/caches.ts';
+import { BY_ACTIVE_JOB, BY_CONTROLLER } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { controllerKey } from '../../runtime/owner-keys.ts';
-import { type CronJobPlan, planCronJob, withActive } from './plan.ts';
+import { type CronJobPlan, delayAfterChangeMs, planCronJob, withActive } from './plan.ts';
 
 export function startCronJobs(context: ControllerContext): void {
   const { caches, options } = context;
@@ -26,16 +26,25 @@ export function startCronJobs(context: ControllerContext): void {
   const jobs = caches.of(resources.jobs);
   const controller = new Controller(context, 'cronjob-controller');
   const reconciler = workloadReconciler(resources.cronjobs, context.recorder('cronjob-controller'), reconcile);
-  controller.watchPrimary(cronJobs);
-  controller.watch(jobs, ({ object }) => [controllerKey(object, 'CronJob')]);
+  controller.watch(
+    cronJobs,
+    ({ key }) => [key],
+    (_, { object, previous }) => delayAfterChangeMs(object, previous, context.clock.now()),
+  );
+  controller.watch(jobs, ({ object }) => [
+    controllerKey(object, 'CronJob'),
+    ...cronJobs.byIndex(BY_ACTIVE_JOB, object.metadata.uid).map(objectKey),
+  ]);
   controller.run(options.concurrent.cronJob, [cronJobs, jobs], reconciler);
 }
 
 async function reconcile(workload: Workload<CronJob>): Promise<Outcome> {
   const { sync, object: cronJob, owner } = workload;
   const { caches, clock } = sync.context;
-  const jobs = caches.of(resources.jobs).byIndex(BY_CONTROLLER, owner.uid);
-  const plan = planCronJob({ cronJob, owner, jobs, nowMs: clock.now(), rfc3339 });
+  const cache = caches.of(resources.jobs);
+  const jobs = cache.byIndex(BY_CONTROLLER, owner.uid);
+  const listed = (cronJob.status?.active ?? []).flatMap(({ name }) => cache.get(`${owner.namespace}/${name}`) ?? []);
+  const plan = planCronJob({ cronJob, owner, jobs, listed, nowMs: clock.now(), rfc3339 });
   workload.events(plan.events);
   await act(workload, plan).finally(() => sync.logPlan([cronJob, ...jobs], plan.why));
   return { requeueAfterMs: plan.requeueAfterMs };

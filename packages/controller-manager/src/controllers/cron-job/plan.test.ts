@@ -22,7 +22,7 @@ const jobOf = (name: string, outcome?: string, startTime = '2025-01-01T00:00:00Z
     },
   });
 const plan = (cronJob: CronJob, now: string, jobs: readonly Stored<Job>[] = []): CronJobPlan =>
-  planCronJob({ cronJob, owner, jobs, nowMs: at(now), rfc3339 });
+  planCronJob({ cronJob, owner, jobs, listed: jobs, nowMs: at(now), rfc3339 });
 const reasons = (result: CronJobPlan) => result.events.map(({ reason }) => reason);
 const active = [{ name: 'old', uid: 'old' }];
 

@@ -22,6 +22,8 @@ export interface CronJobInput {
   readonly owner: Owner;
   /** The Jobs that the CronJob owns. */
   readonly jobs: readonly Stored<Job>[];
+  /** The Jobs that status.active names. One that has lost its owner stays active until it ends. */
+  readonly listed: readonly Stored<Job>[];
   readonly nowMs: number;
   readonly rfc3339: (ms: number) => string;
 }
@@ -73,6 +75,23 @@ export function planCronJob(input: CronJobInput): CronJobPlan {
   return start(input, due.atMs, status, events, waiting);
 }
 
+/**
+ * A changed schedule or time zone takes effect at its next run, as in upstream's updateCronJob. A reconcile before then
+ * would start a run that only the new schedule has missed.
+ */
+export function delayAfterChangeMs({ spec }: CronJob, previous: CronJob | undefined, nowMs: number): number {
+  const before = previous?.spec;
+  if (before === undefined || (before.schedule === spec?.schedule && before.timeZone === spec.timeZone)) return 0;
+  try {
+    const nextMs = parseSchedule(spec?.schedule ?? '', spec?.timeZone ?? 'UTC').next(nowMs);
+    return nextMs === undefined ? 0 : nextMs - nowMs + SLACK_MS;
+  } catch (error) {
+    // The reconcile reports it.
+    if (error instanceof ScheduleError) return 0;
+    throw error;
+  }
+}
+
 function start(
   input: CronJobInput,
   atMs: number,
@@ -80,7 +99,7 @@ function start(
   events: PlannedEvent[],
   waiting: Omit<CronJobPlan, 'events' | 'why'>,
 ): CronJobPlan {
-  const { cronJob, owner, jobs } = input;
+  const { cronJob, owner, listed } = input;
   const name = jobName(owner.name, atMs);
   const active = status.active ?? [];
   if (active.some((job) => job.name === name))
@@ -94,7 +113,7 @@ function start(
   const uids = new Set(active.map(({ uid }) => uid));
   return {
     ...waiting,
-    replace: policy === 'Replace' ? jobs.filter(({ metadata }) => uids.has(metadata.uid)) : [],
+    replace: policy === 'Replace' ? listed.filter(({ metadata }) => uids.has(metadata.uid)) : [],
     create: buildJob(input, name, atMs),
     scheduledMs: atMs,
     status,
@@ -152,13 +171,13 @@ function offsetText(offsetMs: number): string {
 }
 
 /** Drops finished and missing Jobs from status.active, and updates lastSuccessfulTime. */
-function updateActiveJobs({ cronJob, jobs }: CronJobInput): {
+function updateActiveJobs({ cronJob, jobs, listed }: CronJobInput): {
   readonly status: CronJobStatus;
   readonly events: PlannedEvent[];
 } {
   const events: PlannedEvent[] = [];
-  const byUid = new Map(jobs.map((job) => [job.metadata.uid, job]));
-  const listed = new Set((cronJob.status?.active ?? []).map(({ uid }) => uid ?? ''));
+  const byUid = new Map(listed.map((job) => [job.metadata.uid, job]));
+  const activeUids = new Set((cronJob.status?.active ?? []).map(({ uid }) => uid ?? ''));
   let lastSuccessfulTime = cronJob.status?.lastSuccessfulTime;
   const active = (cronJob.status?.active ?? []).filter(({ uid, name }) => {
     const job = byUid.get(uid ?? '');
@@ -173,7 +192,7 @@ function updateActiveJobs({ cronJob, jobs }: CronJobInput): {
     return false;
   });
   for (const job of jobs) {
-    if (outcomeOf(job) === undefined && !listed.has(job.metadata.uid)) {
+    if (outcomeOf(job) === undefined && !activeUids.has(job.metadata.uid)) {
       // Created manually, or by this controller just before a crash: then the run is retried and finds the Job by name.
       const message = `Saw a job that the controller did not create or forgot: ${job.metadata.name}`;
       events.push({ type: 'Warning', reason: 'UnexpectedJob', message });

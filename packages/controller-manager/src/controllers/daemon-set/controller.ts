@@ -51,6 +51,7 @@ export function startDaemonSets(context: ControllerContext): void {
     (change) => ownerKeys(change, 'DaemonSet', sets, (set) => set.spec?.selector),
     (_, { kind, object }) => (kind === 'updated' && isPodActive(object) ? batchMs(nodes.size) : 0),
   );
+  controller.watch(revisions, (change) => ownerKeys(change, 'DaemonSet', sets, (set) => set.spec?.selector));
   controller.watch(
     nodes,
     ({ kind, object, previous }) =>

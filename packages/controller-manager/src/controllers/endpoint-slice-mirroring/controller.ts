@@ -1,10 +1,10 @@
 // Upstream: pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go.
-import { type EndpointSlice, ignoreErrors, isNamespaceTerminating, resources, type Stored } from '@wherry/api';
+import { type EndpointSlice, ignoreErrors, isNamespaceTerminating, resources } from '@wherry/api';
 import { writeSlices } from '../../clients/slice-control.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
-import { MANAGED_BY_LABEL } from '../endpoint-slice/plan.ts';
+import { serviceKeyOf } from '../endpoint-slice/controller.ts';
 import { isMirrored, MIRROR_MANAGED_BY, planMirror } from './plan.ts';
 
 const BACKOFF = { baseMs: 1_000, maxMs: 100_000 };
@@ -16,17 +16,14 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
   const services = caches.of(resources.services);
   const slices = caches.of(resources.endpointslices);
   const controller = new Controller(context, 'endpointslice-mirroring-controller', BACKOFF);
-  const isOurs = (slice: Stored<EndpointSlice>) => slice.metadata.labels?.[MANAGED_BY_LABEL] === MIRROR_MANAGED_BY;
+  const keyOf = (slice: EndpointSlice | undefined) => serviceKeyOf(slice, MIRROR_MANAGED_BY);
   controller.watchPrimary(endpoints);
   controller.watchPrimary(services);
-  controller.watch(slices, ({ object }) => {
-    const service = object.metadata.labels?.['kubernetes.io/service-name'];
-    return isOurs(object) && service !== undefined ? [`${object.metadata.namespace ?? ''}/${service}`] : [];
-  });
+  controller.watch(slices, ({ object, previous }) => [object, previous].map(keyOf));
   const needed = [endpoints, services, slices];
   controller.run(options.concurrent.mirroringServiceEndpoint, needed, async (key, sync) => {
     const source = endpoints.get(key);
-    const present = slices.byIndex(BY_SERVICE, key).filter(isOurs);
+    const present = slices.byIndex(BY_SERVICE, key).filter((slice) => keyOf(slice) === key);
     const mirrored = source !== undefined && isMirrored(source, services.get(key));
     if (!mirrored && present.length === 0) return undefined;
     const plan = mirrored ? planMirror(source, present) : { create: [], update: [], delete: present };

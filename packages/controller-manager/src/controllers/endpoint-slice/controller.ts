@@ -15,7 +15,7 @@ import { writeSlices } from '../../clients/slice-control.ts';
 import { BY_LABEL, BY_NAMESPACE, BY_NODE, BY_SERVICE, type Caches, labelKey } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
-import { MANAGED_BY, MANAGED_BY_LABEL, planSlices } from './plan.ts';
+import { MANAGED_BY, MANAGED_BY_LABEL, planSlices, SERVICE_NAME_LABEL } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
 import { isTopologyAware, ZONE_LABEL, zoneCapacity, zoneShares } from './zone-hints.ts';
 
@@ -31,7 +31,7 @@ export function startEndpointSlices(context: ControllerContext): void {
   const recorder = context.recorder('endpoint-slice-controller');
   controller.watchPrimary(services);
   watchSelectedPods(controller, caches);
-  controller.watch(slices, ({ object }) => [managedServiceKey(object)]);
+  controller.watch(slices, ({ object, previous }) => [object, previous].map((slice) => serviceKeyOf(slice, MANAGED_BY)));
   controller.watch(nodes, ({ kind, object, previous }) => {
     const zone = (node: Stored<Node> | undefined) => node?.metadata.labels?.[ZONE_LABEL];
     const moved = kind !== 'updated' || zone(object) !== zone(previous);
@@ -43,7 +43,7 @@ export function startEndpointSlices(context: ControllerContext): void {
     const service = services.get(key);
     // The garbage collector deletes the slices of a deleted Service.
     if (service === undefined || !isSelecting(service)) return undefined;
-    const present = slices.byIndex(BY_SERVICE, key).filter((slice) => managedServiceKey(slice) !== undefined);
+    const present = slices.byIndex(BY_SERVICE, key).filter((slice) => serviceKeyOf(slice, MANAGED_BY) !== undefined);
     const pods = selectedPods(caches, service);
     const plan = planSlices({
       service,
@@ -93,9 +93,8 @@ function serviceKeys(caches: Caches, pods: readonly Stored<Pod>[]): Set<string> 
   return keys;
 }
 
-/** The key of the slice's Service, if this controller manages the slice. */
-function managedServiceKey(slice: Stored<EndpointSlice>): string | undefined {
-  const labels = slice.metadata.labels;
-  if (labels?.[MANAGED_BY_LABEL] !== MANAGED_BY) return undefined;
-  return `${slice.metadata.namespace ?? ''}/${labels['kubernetes.io/service-name'] ?? ''}`;
+/** The key of the slice's Service, if `manager` manages the slice. */
+export function serviceKeyOf(slice: EndpointSlice | undefined, manager: string): string | undefined {
+  const { labels, namespace = '' } = slice?.metadata ?? {};
+  return labels?.[MANAGED_BY_LABEL] === manager ? `${namespace}/${labels[SERVICE_NAME_LABEL] ?? ''}` : undefined;
 }

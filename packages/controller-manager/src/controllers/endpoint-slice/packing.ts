@@ -13,7 +13,8 @@ export interface SliceTemplate {
   readonly namespace: string;
   readonly owner: OwnerReference;
   readonly labels: Readonly<Record<string, string>>;
-  readonly annotations: Readonly<Record<string, string>>;
+  /** Besides the trigger time. Undefined keeps those that the slices have. */
+  readonly annotations: Readonly<Record<string, string>> | undefined;
   readonly endpointsMax: number;
   /** Keep one empty slice when there are no endpoints. */
   readonly placeholder: boolean;
@@ -156,14 +157,13 @@ function buildSlice(
   trigger: string | undefined,
 ): EndpointSlice {
   const { generateName, namespace, owner, labels, annotations } = template;
-  const { [TRIGGER_TIME]: _, ...kept } = base?.metadata?.annotations ?? {};
   return {
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
     metadata: {
       ...(base?.metadata ?? { generateName, namespace, ownerReferences: [owner] }),
       labels,
-      annotations: { ...kept, ...annotations, ...(trigger !== undefined && { [TRIGGER_TIME]: trigger }) },
+      annotations: { ...(annotations ?? ownAnnotations(base)), ...(trigger !== undefined && { [TRIGGER_TIME]: trigger }) },
     },
     addressType,
     endpoints: draft.endpoints,
@@ -171,9 +171,14 @@ function buildSlice(
   };
 }
 
-function matchesTemplate({ labels, annotations }: SliceTemplate, { metadata }: EndpointSlice): boolean {
-  if (canonicalJson(labels) !== canonicalJson(metadata?.labels ?? {})) return false;
-  return Object.entries(annotations).every(([key, value]) => metadata?.annotations?.[key] === value);
+function matchesTemplate({ labels, annotations }: SliceTemplate, slice: EndpointSlice): boolean {
+  if (canonicalJson(labels) !== canonicalJson(slice.metadata?.labels ?? {})) return false;
+  return annotations === undefined || canonicalJson(annotations) === canonicalJson(ownAnnotations(slice));
+}
+
+function ownAnnotations(slice: EndpointSlice | undefined): Readonly<Record<string, string>> {
+  const { [TRIGGER_TIME]: _, ...others } = slice?.metadata?.annotations ?? {};
+  return others;
 }
 
 /** The time of the oldest change that a write publishes. */

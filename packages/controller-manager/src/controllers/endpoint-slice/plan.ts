@@ -45,7 +45,7 @@ export function planSlices(input: SliceInput): SlicePlan & { readonly events: re
     namespace,
     owner: { apiVersion: 'v1', kind: 'Service', name, uid, controller: true, blockOwnerDeletion: true },
     labels: sliceLabels(service),
-    annotations: {},
+    annotations: undefined,
     endpointsMax: ENDPOINTS_PER_SLICE_MAX,
     placeholder: true,
     createdMs: parseApiTime(creationTimestamp),

@@ -15,7 +15,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { EventRecorder, Informer } from '@wherry/client';
-import { BY_CLAIM } from '../../runtime/caches.ts';
+import { BY_CLAIM, BY_VOLUME, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
@@ -64,20 +64,18 @@ class PvBinder {
   start(): void {
     const { caches } = this.#context;
     const classes = caches.of(resources.storageclasses);
-    this.#controller.watch(this.#claims, ({ kind, key, object }) =>
-      // The volume of a deleted claim must be released.
-      kind === 'deleted' && object.spec?.volumeName ? [key, VOLUME + object.spec.volumeName] : [key],
-    );
+    // A claim and a volume each name the other, and either name can be wrong. So a change queues all that name the object.
+    this.#controller.watch(this.#claims, ({ key }) => [
+      key,
+      ...this.#volumes.byIndex(BY_CLAIM, key).map(({ metadata }) => VOLUME + metadata.name),
+    ]);
     this.#controller.watch(this.#volumes, ({ kind, key, object }) => {
-      const { namespace, name } = object.spec?.claimRef ?? {};
       if (object.spec?.claimRef !== undefined || kind === 'deleted') this.#taken.delete(key);
-      return [VOLUME + key, ...(name === undefined ? this.#waitingClaims(object) : [`${namespace ?? ''}/${name}`])];
+      // The bound claim is first, so that it takes back a volume whose claimRef was removed.
+      const naming = this.#claims.byIndex(BY_VOLUME, key).map(objectKey);
+      return [...naming, VOLUME + key, ...claimRefKeys(object), ...this.#waitingClaims(object)];
     });
-    this.#controller.watch(classes, ({ kind, key }) =>
-      kind === 'deleted'
-        ? []
-        : this.#unbound().flatMap((claim) => (claimClass(claim) === key ? [objectKey(claim)] : [])),
-    );
+    this.#controller.watch(classes, () => this.#unbound().map(objectKey));
     const all = [this.#claims, this.#volumes, classes, caches.pods];
     this.#controller.run(1, all, async (key, sync) => {
       try {
@@ -98,7 +96,7 @@ class PvBinder {
 
   /** The keys of the unbound claims that an available volume may satisfy. */
   #waitingClaims({ status, spec }: Stored<PersistentVolume>): readonly string[] {
-    if (status?.phase !== 'Available') return [];
+    if (status?.phase !== 'Available' || spec?.claimRef !== undefined) return [];
     return this.#unbound()
       .filter((claim) => claimClass(claim) === (spec?.storageClassName ?? ''))
       .map(objectKey);

@@ -19,7 +19,7 @@ import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { ServedResources } from '../../runtime/served-resources.ts';
 import type { Sync } from '../../runtime/sync.ts';
-import { changesScope, countedResources, planQuota, releasesUsage } from './plan.ts';
+import { changesScope, countedResources, planQuota, needsRecount } from './plan.ts';
 
 /**
  * Recomputes the usage of ResourceQuotas. Admission adds to status.used before an object is created. This controller
@@ -107,7 +107,7 @@ function quotasToReplenish(
     Object.keys(spec?.hard ?? {}).some((name) => evaluator.concerns(name)),
   );
   if (quotas.length === 0 || previous === undefined) return [];
-  if (releasesUsage(resource, previous, kind === 'deleted' ? undefined : object, clock.now())) return quotas;
+  if (needsRecount(resource, previous, kind === 'deleted' ? undefined : object, clock.now())) return quotas;
   return quotas.filter((quota) => changesScope(quota, resource, previous, object));
 }
 

@@ -1,6 +1,6 @@
 import { type ApiObject, type Pod, type Resource, type ResourceQuota, resources } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { countedResources, planQuota, releasesUsage } from './plan.ts';
+import { countedResources, planQuota, needsRecount } from './plan.ts';
 
 const quota = (hard: Record<string, string>, more: Partial<ResourceQuota> = {}): ResourceQuota => ({
   metadata: { name: 'q', namespace: 'ns' },
@@ -94,9 +94,9 @@ describe('planQuota', () => {
 it('replenishes when an object is deleted or shrinks, not when it is created', () => {
   const running = pod({ cpu: '1' });
   const now = (status: Pod['status']): Pod => ({ ...running, ...(status !== undefined && { status }) });
-  expect(releasesUsage(resources.pods, undefined, running, 0)).toBe(false);
-  expect(releasesUsage(resources.pods, running, undefined, 0)).toBe(true);
-  expect(releasesUsage(resources.pods, running, now({ phase: 'Failed' }), 0)).toBe(true);
-  expect(releasesUsage(resources.pods, running, now({ phase: 'Running', podIP: '1.2.3.4' }), 0)).toBe(false);
-  expect(releasesUsage(resources.configmaps, { metadata: {} }, { metadata: {} }, 0)).toBe(false);
+  expect(needsRecount(resources.pods, undefined, running, 0)).toBe(false);
+  expect(needsRecount(resources.pods, running, undefined, 0)).toBe(true);
+  expect(needsRecount(resources.pods, running, now({ phase: 'Failed' }), 0)).toBe(true);
+  expect(needsRecount(resources.pods, running, now({ phase: 'Running', podIP: '1.2.3.4' }), 0)).toBe(false);
+  expect(needsRecount(resources.configmaps, { metadata: {} }, { metadata: {} }, 0)).toBe(false);
 });

@@ -90,8 +90,8 @@ function usageOf(
   return sum;
 }
 
-/** Whether a change lowers an object's usage. Admission has already charged any increase. */
-export function releasesUsage(
+/** Whether a change lowers an object's usage. Admission has charged any increase, but for one in a pod's status. */
+export function needsRecount(
   resource: Resource,
   previous: ApiObject | undefined,
   next: ApiObject | undefined,
@@ -102,7 +102,9 @@ export function releasesUsage(
   const evaluator = quotaEvaluatorOf(resource);
   const before = evaluator.usage(previous, nowMs);
   const after = evaluator.usage(next, nowMs);
-  return before !== after && [...before].some(([name, { nano }]) => (after.get(name)?.nano ?? 0n) < nano);
+  if (before === after) return false;
+  if (resource.kind === 'Pod') return !equalAmounts(before, after);
+  return [...before].some(([name, { nano }]) => (after.get(name)?.nano ?? 0n) < nano);
 }
 
 /** Whether an update moves an object into or out of a quota's scopes. */

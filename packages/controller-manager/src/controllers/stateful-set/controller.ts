@@ -41,6 +41,7 @@ export function startStatefulSets(context: ControllerContext): void {
   const reconciler = workloadReconciler(resources.statefulsets, context.recorder('statefulset-controller'), reconcile);
   controller.watchPrimary(sets);
   controller.watch(caches.pods, (change) => ownerKeys(change, 'StatefulSet', sets, (set) => set.spec?.selector));
+  controller.watch(revisions, (change) => ownerKeys(change, 'StatefulSet', sets, (set) => set.spec?.selector));
   // A pod may be waiting for the deletion of its predecessor's claim.
   controller.watch(claims, ({ kind, object }) => {
     if (kind !== 'deleted') return [];

@@ -1,0 +1,208 @@
+// Changes to objects that have settled. The controller oracle's `changes-*` scenarios compare them with upstream.
+import { resources } from '@wherry/api';
+import { afterEach, describe, expect, it } from 'vitest';
+import { job } from './testing/objects.ts';
+import { claim, volume } from './testing/storage-objects.ts';
+import { World } from './testing/world.ts';
+
+let world: World;
+afterEach(() => world.close());
+
+const namespace = 'ns';
+const within = (resource) => (resource.namespaced ? { namespace } : {});
+const all = (resource) => world.api.list(resource);
+/** Each write is followed by less time than any periodic sync takes. */
+const settled = (write) => write.then(() => world.run(2_000));
+const create = (resource, name, object = {}) =>
+  settled(world.client.create(resource, { ...object, metadata: { ...object.metadata, name } }, within(resource)));
+const patch = (resource, name, body, options = {}) =>
+  settled(world.client.patch(resource, name, body, { ...within(resource), ...options }));
+const remove = (resource, name) => settled(world.client.delete(resource, name, within(resource)));
+const firstName = (resource) => all(resource)[0].metadata.name;
+
+const { pods, nodes, jobs, cronjobs, endpoints, endpointslices, controllerrevisions, volumeattachments } = resources;
+const { persistentvolumes: volumes, persistentvolumeclaims: claims } = resources;
+const labels = { app: 'web' };
+const template = { metadata: { labels }, spec: { containers: [{ name: 'c' }] } };
+
+describe('a bound claim', () => {
+  const bind = async () => {
+    world = new World('persistentvolume-binder-controller');
+    await create(volumes, 'v', volume('v'));
+    await create(claims, 'a', claim('a'));
+  };
+  const phases = () => [...all(volumes), ...all(claims)].map(({ status }) => status?.phase);
+
+  it('keeps its volume when the claimRef is removed, though another claim waits', async () => {
+    await bind();
+    await create(claims, 'b', claim('b'));
+    await patch(volumes, 'v', { spec: { claimRef: null } });
+    expect(all(volumes)[0].spec.claimRef.name).toBe('a');
+    expect(phases()).toEqual(['Bound', 'Bound', 'Pending']);
+  });
+
+  it('is lost when its volume is given to another claim', async () => {
+    await bind();
+    await patch(volumes, 'v', { spec: { claimRef: { name: 'b', uid: null } } });
+    expect(phases()).toEqual(['Available', 'Lost']);
+  });
+
+  it('is bound again when its lost volume is restored', async () => {
+    await bind();
+    await remove(volumes, 'v');
+    expect(phases()).toEqual(['Lost']);
+    await create(volumes, 'v', volume('v'));
+    expect(phases()).toEqual(['Bound', 'Bound']);
+  });
+});
+
+describe('a volume that is reserved for a claim', () => {
+  const reserve = async () => {
+    world = new World('persistentvolume-binder-controller');
+    await create(claims, 'a', claim('a', { resources: { requests: { storage: '2Gi' } } }));
+    const claimRef = { namespace, name: 'a', uid: all(claims)[0].metadata.uid };
+    await create(volumes, 'small', volume('small', { claimRef }, { annotations: { 'pv.kubernetes.io/bound-by-controller': 'yes' } }));
+  };
+
+  it('is released when that claim is deleted before it was bound', async () => {
+    await reserve();
+    await remove(claims, 'a');
+    expect(all(volumes)[0].status.phase).toBe('Released');
+  });
+
+  it('is free again when that claim is bound to another', async () => {
+    await reserve();
+    await create(volumes, 'large', volume('large', { capacity: { storage: '2Gi' } }));
+    expect(all(volumes).map(({ spec }) => spec.claimRef?.name)).toEqual([undefined, 'a']);
+  });
+});
+
+describe('a volume is attached', () => {
+  const managed = { metadata: { annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' } } };
+  const createVolume = () => {
+    const claimRef = { namespace, name: 'a', uid: all(claims)[0].metadata.uid };
+    return create(volumes, 'v', volume('v', { claimRef, csi: { driver: 'd', volumeHandle: 'h' } }));
+  };
+  const start = async (node) => {
+    world = new World('persistentvolume-attach-detach-controller');
+    await create(nodes, 'n', node);
+    await create(claims, 'a', claim('a', { volumeName: 'v' }));
+    const mounts = [{ name: 'v', persistentVolumeClaim: { claimName: 'a' } }];
+    await create(pods, 'p', { spec: { ...template.spec, nodeName: 'n', volumes: mounts } });
+  };
+
+  it('when it is the last to reach the cache', async () => {
+    await start(managed);
+    await createVolume();
+    expect(all(volumeattachments)).toHaveLength(1);
+  });
+
+  it('when its node is annotated later', async () => {
+    await start({});
+    await createVolume();
+    await patch(nodes, 'n', managed);
+    expect(all(volumeattachments)).toHaveLength(1);
+  });
+
+  it('when the CSIDriver that made it unnecessary is deleted', async () => {
+    await start(managed);
+    await create(resources.csidrivers, 'd', { spec: { attachRequired: false } });
+    await createVolume();
+    expect(all(volumeattachments)).toEqual([]);
+    await remove(resources.csidrivers, 'd');
+    expect(all(volumeattachments)).toHaveLength(1);
+  });
+});
+
+describe.each([
+  ['endpointslice-controller', { selector: labels }],
+  ['endpointslice-mirroring-controller', {}],
+])('%s', (controller, spec) => {
+  it.each(['kubernetes.io/service-name', 'endpointslice.kubernetes.io/managed-by'])(
+    'replaces a slice that has lost the label %s',
+    async (label) => {
+      world = new World(controller);
+      await create(resources.services, 'web', { spec });
+      await create(endpoints, 'web', { subsets: [{ addresses: [{ ip: '10.0.0.1' }] }] });
+      await patch(endpointslices, firstName(endpointslices), { metadata: { labels: { [label]: null } } });
+      expect(all(endpointslices).filter(({ metadata }) => label in metadata.labels)).toHaveLength(1);
+    },
+  );
+});
+
+it('a mirrored slice loses an annotation with its Endpoints', async () => {
+  world = new World('endpointslice-mirroring-controller');
+  await create(resources.services, 'web', { spec: {} });
+  const metadata = { annotations: { note: 'a' } };
+  await create(endpoints, 'web', { metadata, subsets: [{ addresses: [{ ip: '10.0.0.1' }] }] });
+  expect(all(endpointslices)[0].metadata.annotations).toHaveProperty('note');
+  await patch(endpoints, 'web', { metadata: { annotations: { note: null } } });
+  expect(all(endpointslices)[0].metadata.annotations).not.toHaveProperty('note');
+});
+
+describe.each([
+  ['daemonset-controller', resources.daemonsets],
+  ['statefulset-controller', resources.statefulsets],
+])('%s', (controller, resource) => {
+  const start = async () => {
+    world = new World(controller);
+    await world.addNode('n');
+    await create(resource, 'web', { spec: { selector: { matchLabels: labels }, template } });
+  };
+
+  it('restores a deleted revision', async () => {
+    await start();
+    await remove(controllerrevisions, firstName(controllerrevisions));
+    expect(all(controllerrevisions)).toHaveLength(1);
+  });
+
+  it('adopts an orphaned revision', async () => {
+    await start();
+    await patch(controllerrevisions, firstName(controllerrevisions), { metadata: { ownerReferences: null } });
+    expect(all(controllerrevisions)[0].metadata.ownerReferences).toHaveLength(1);
+  });
+});
+
+describe('a CronJob', () => {
+  const HOUR_MS = 3_600_000;
+  const start = async (spec) => {
+    world = new World('cronjob-controller');
+    await create(cronjobs, 'c', { spec: { jobTemplate: { spec: job().spec }, ...spec } });
+  };
+
+  it('does not catch up on a new schedule before its next run', async () => {
+    await start({ schedule: '0 0 29 2 *' });
+    await world.run(1.5 * HOUR_MS, HOUR_MS / 2);
+    await patch(cronjobs, 'c', { spec: { schedule: '0 * * * *' } });
+    expect(all(jobs)).toEqual([]);
+    await world.run(HOUR_MS, HOUR_MS / 2);
+    expect(all(jobs)).toHaveLength(1);
+  });
+
+  it('waits under Forbid for a running Job that has lost its owner, until that is gone', async () => {
+    await start({ schedule: '* * * * *', concurrencyPolicy: 'Forbid' });
+    await world.run(60_000, 10_000);
+    const orphan = firstName(jobs);
+    await patch(jobs, orphan, { metadata: { ownerReferences: null } });
+    await world.run(60_000, 10_000);
+    expect(all(jobs)).toHaveLength(1);
+    await remove(jobs, orphan);
+    expect(all(cronjobs)[0].status.active.map(({ name }) => name)).toEqual([firstName(jobs)]);
+  });
+});
+
+it('a quota charges a resized pod with the larger of what it wants and what it has', async () => {
+  world = new World('resourcequota-controller');
+  const amounts = (cpu) => ({ name: 'c', resources: { requests: { cpu }, limits: { cpu } } });
+  const report = (cpu) => patch(pods, 'p', { status: { containerStatuses: [amounts(cpu)] } }, { subresource: 'status' });
+  const used = () => Object.values(all(resources.resourcequotas)[0].status.used);
+  await create(pods, 'p', { spec: { containers: [amounts('2')] } });
+  await create(resources.resourcequotas, 'q', { spec: { hard: { cpu: '9', 'limits.cpu': '9' } } });
+  await report('2');
+  await patch(pods, 'p', { spec: { containers: [amounts('1')] } });
+  expect(used()).toEqual(['2', '2']);
+  await report('1');
+  expect(used()).toEqual(['1', '1']);
+  await report('3');
+  expect(used()).toEqual(['3', '3']);
+});
