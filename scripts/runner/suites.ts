@@ -56,6 +56,7 @@ const full: Queue = [
   { name: 'recovery' },
   { name: 'clients', needsKubectl: true },
   { name: 'library', ...among('package', ['library']) },
+  { name: 'controller-changes', ...among('controller-oracle', ['changes']) },
   { name: 'lab-faults', ...among('lab', ['faults']) },
   { name: 'challenges', ...among('lab', ['challenges']) },
   {

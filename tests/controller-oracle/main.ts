@@ -1,6 +1,6 @@
 // npm run oracle:controllers -- [scenario…] [--seed N]
 import { parseArgs } from 'node:util';
-import { officialPrograms, runScenarios } from './run.ts';
+import { officialPrograms, PATIENCE, runScenarios } from './run.ts';
 import { scenarios } from './scenarios/index.ts';
 
 const { positionals, values } = parseArgs({
@@ -22,7 +22,7 @@ await runScenarios({
   scenarios: Object.entries(scenarios).filter(
     ([name]) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)),
   ),
-  patience: { agreedMs: 1_500, differingMs: 6_000, events: true },
+  patience: PATIENCE,
   onReport: (name, report) => {
     process.stdout.write(`${name}: ${report === '' ? 'same' : 'differs'}\n${report}`);
     if (report !== '') process.exitCode = 1;

@@ -6,7 +6,9 @@ export type Snapshot = Readonly<Record<string, unknown>>;
 
 /** Its presence depends on which changes one write combined. */
 const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
-const dropped = new Set(['managedFields', 'resourceVersion', 'generation', TRIGGER_TIME]);
+/** An annotation whose only purpose is that a controller looks at the object again. */
+export const RESYNC = 'oracle/resync';
+const dropped = new Set(['managedFields', 'resourceVersion', 'generation', TRIGGER_TIME, RESYNC]);
 const unordered = new Set(['endpoints', 'addresses', 'notReadyAddresses', 'subsets', 'active', 'conditions', 'ports']);
 const masks: readonly (readonly [RegExp, string])[] = [
   [/\d{4}-\d\d-\d\dT[\d:.]+Z/g, '<time>'],
@@ -26,17 +28,22 @@ const masks: readonly (readonly [RegExp, string])[] = [
 const raced =
   /the object has been modified|already exists|Precondition failed|StorageError|is being terminated|CIDRAssignmentFailed/;
 
-/** A scenario's objects in one cluster, with the values that differ from run to run masked. */
-export function snapshotOf({ present, seen }: Contents): Snapshot {
+/** Masks the values that differ from run to run. */
+export function maskOf({ seen }: Contents): (value: unknown) => unknown {
   const names = generatedNames([...seen.values()]);
-  const masked = (value: unknown): unknown => {
+  return (value) => {
     const named = names.reduce((text, [name, alias]) => text.replaceAll(name, alias), JSON.stringify(value));
     return JSON.parse(
       masks.reduce((text, [pattern, mask]) => text.replace(pattern, mask), named),
       canonical,
     );
   };
-  const items = [...present.values()];
+}
+
+/** A scenario's objects in one cluster, masked. */
+export function snapshotOf(contents: Contents): Snapshot {
+  const masked = maskOf(contents);
+  const items = [...contents.present.values()];
   const objects = masked(items.filter(({ kind }) => kind !== 'Event').map(withoutCounters)) as Item[];
   const snapshot: Record<string, unknown> = {};
   for (const item of objects.sort(byText)) {

@@ -52,6 +52,7 @@ export const kinds: Readonly<Record<string, Row>> = {
   PriorityClass: ['scheduling.k8s.io/v1', 'priorityclasses', 'cluster'],
   StorageClass: ['storage.k8s.io/v1', 'storageclasses', 'cluster'],
   CSINode: ['storage.k8s.io/v1', 'csinodes', 'cluster'],
+  CSIDriver: ['storage.k8s.io/v1', 'csidrivers', 'cluster'],
   DeviceClass: ['resource.k8s.io/v1', 'deviceclasses', 'cluster'],
   ResourceSlice: ['resource.k8s.io/v1', 'resourceslices', 'cluster'],
   ResourceClaim: ['resource.k8s.io/v1', 'resourceclaims'],

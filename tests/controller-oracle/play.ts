@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DEADLINE_MS } from '../harness/deadline.ts';
 import { compare } from '../oracle/differences.ts';
@@ -12,6 +13,8 @@ export interface Scenario {
   readonly alone?: boolean;
   /** It needs the metrics APIs of `metrics-server.ts`. */
   readonly metrics?: boolean;
+  /** False if its events are not compared. */
+  readonly events?: boolean;
   readonly play: (play: Play) => Promise<void>;
 }
 
@@ -24,6 +27,10 @@ export interface Patience {
 }
 
 export interface Step {
+  /** The change that led to it. */
+  readonly after?: string;
+  /** The differences that it had until the official controllers were made to look again. */
+  readonly beforeResync?: readonly string[];
   readonly differences: readonly string[];
   readonly official: Snapshot;
   readonly wherry: Snapshot;
@@ -34,19 +41,29 @@ const observing = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 
 /** One scenario on both clusters: every write goes to both. */
 export class Play {
   readonly name: string;
-  /** A whole number below `count`, decided by the seed. */
-  readonly below: (count: number) => number;
+  readonly seed: number;
   readonly steps: Step[] = [];
-  readonly #sides: readonly [official: Side, wherry: Side];
+  readonly sides: readonly [official: Side, wherry: Side];
   readonly #patience: Patience;
   readonly #reported = new Set<string>();
   #comparesEvents = false;
+  #draws = 0;
 
-  constructor(name: string, sides: readonly [Side, Side], patience: Patience, below: (count: number) => number) {
+  constructor(name: string, sides: readonly [Side, Side], patience: Patience, seed: number) {
     this.name = name;
-    this.below = below;
-    this.#sides = sides;
+    this.seed = seed;
+    this.sides = sides;
     this.#patience = patience;
+  }
+
+  /** A whole number below `count`, decided by the seed. */
+  below(count: number): number {
+    return (
+      createHash('sha256')
+        .update(`${this.seed} ${this.name} ${this.#draws++}`)
+        .digest()
+        .readUInt32BE() % count
+    );
   }
 
   pick<T>(...choices: readonly T[]): T {
@@ -56,22 +73,25 @@ export class Play {
   /** In order, each with its `status` if it has one. A string `uid:Kind/name` becomes that object's uid. */
   async create(...items: readonly Item[]): Promise<void> {
     await this.#onBoth(async (side) => {
-      for (const item of items) {
-        const path = pathOf(item.kind, item.metadata.namespace ?? this.name);
-        await side.send('POST', path, await this.#withUids(side, { apiVersion: rowOf(item.kind)[0], ...item }));
-        if (item.status === undefined || item.kind === 'Node') continue;
-        await side.send('PATCH', `${path}/${item.metadata.name}/status`, { status: item.status });
-      }
+      for (const item of items) await this.createOn(side, item);
     });
+  }
+
+  async createOn(side: Side, item: Item, tolerated: readonly number[] = []): Promise<void> {
+    const path = pathOf(item.kind, item.metadata.namespace ?? this.name);
+    const body = await this.withUids(side, { apiVersion: rowOf(item.kind)[0], ...item });
+    const { kind } = await side.send('POST', path, body, tolerated);
+    if (item.status === undefined || kind === 'Node' || kind === 'Status') return;
+    await side.send('PATCH', `${path}/${item.metadata.name}/status`, { status: item.status });
   }
 
   /** @param target `Kind/name` or `Kind/name/subresource`, after `namespace:` if that is not the scenario's */
   async patch(target: string, patch: object): Promise<void> {
-    await this.#onBoth(async (side) => side.send('PATCH', this.#path(target), await this.#withUids(side, patch)));
+    await this.#onBoth(async (side) => side.send('PATCH', this.path(target), await this.withUids(side, patch)));
   }
 
   async delete(target: string, options: object = { propagationPolicy: 'Background' }): Promise<void> {
-    await this.#onBoth((side) => side.send('DELETE', this.#path(target), options));
+    await this.#onBoth((side) => side.send('DELETE', this.path(target), options));
   }
 
   /** Patches the first `count` running pods whose names match; without a patch, deletes them. */
@@ -82,7 +102,7 @@ export class Play {
         .filter((pod) => at(pod, 'status.phase') === 'Running')
         .sort((a, b) => orderOf(a).localeCompare(orderOf(b)));
       for (const { metadata } of pods.slice(0, count)) {
-        await side.send(patch === undefined ? 'DELETE' : 'PATCH', this.#path(`Pod/${metadata.name}`), patch, [404]);
+        await side.send(patch === undefined ? 'DELETE' : 'PATCH', this.path(`Pod/${metadata.name}`), patch, [404]);
       }
     });
   }
@@ -97,26 +117,31 @@ export class Play {
    * @param until `Kind name:path=value`, or `Kind name` for an object that must be gone: what both must reach first
    */
   async settle(...until: readonly string[]): Promise<void> {
+    this.record(await this.compare(undefined, until));
+  }
+
+  record(step: Step): void {
+    for (const difference of step.differences) this.#reported.add(difference);
+    this.steps.push(step);
+  }
+
+  /** Waits until both sides have settled. @param after names the last change in each difference */
+  async compare(after: string | undefined, until: readonly string[] = []): Promise<Step> {
     const startMs = Date.now();
     let [changes, changedMs] = [-1, startMs];
     for (;;) {
       await sleep(150);
-      const count = this.#sides.reduce((sum, side) => sum + side.contents(this.name).changes, 0);
+      const count = this.sides.reduce((sum, side) => sum + side.contents(this.name).changes, 0);
       if (count !== changes) [changes, changedMs] = [count, Date.now()];
       const quietMs = Date.now() - changedMs;
       const isLate = Date.now() - startMs > DEADLINE_MS;
       if (quietMs < this.#patience.agreedMs && !isLate) continue;
-      const step = this.#step(until);
-      const isBusy = this.#sides.some((side) => this.#items(side).some(isAwaited));
+      const step = this.#step(until, after);
+      const isBusy = this.sides.some((side) => this.#items(side).some(isAwaited));
       const isUnreached = step.differences.some((text) => text.startsWith('never'));
       const mayChange = (step.differences.length > 0 || isBusy) && quietMs < this.#patience.differingMs;
-      if ((isUnreached || mayChange) && !isLate) {
-        await sleep(350);
-        continue;
-      }
-      for (const difference of step.differences) this.#reported.add(difference);
-      this.steps.push(step);
-      return;
+      if ((!isUnreached && !mayChange) || isLate) return step;
+      await sleep(350);
     }
   }
 
@@ -131,14 +156,14 @@ export class Play {
     await this.#onBoth(async (side) => {
       for (const kind of ['DaemonSet', 'ReplicaSet', 'Pod', 'Node', 'ResourceSlice']) {
         for (const { metadata } of this.#items(side).filter((item) => item.kind === kind)) {
-          await side.send('DELETE', this.#path(`${kind}/${metadata.name}`), { gracePeriodSeconds: 0 }, [404]);
+          await side.send('DELETE', this.path(`${kind}/${metadata.name}`), { gracePeriodSeconds: 0 }, [404]);
         }
       }
     });
   }
 
-  #step(until: readonly string[]): Step {
-    const [theirs, wherry] = this.#sides.map((side) => snapshotOf(side.contents(this.name))) as [Snapshot, Snapshot];
+  #step(until: readonly string[], after: string | undefined): Step {
+    const [theirs, wherry] = this.sides.map((side) => snapshotOf(side.contents(this.name))) as [Snapshot, Snapshot];
     const text = rewordings.reduce((json, [theirs, ours]) => json.replace(theirs, ours), JSON.stringify(theirs));
     const official = JSON.parse(text) as Snapshot;
     const keys = [...new Set([...Object.keys(official), ...Object.keys(wherry)])];
@@ -152,13 +177,14 @@ export class Play {
       until.filter((goal) => !isReached(snapshot, goal)).map((goal) => `never on ${side}: ${goal}`),
     );
     const isNew = (difference: string) => !this.#reported.has(difference) && !isAccepted(this.name, difference);
-    return { differences: [...differences, ...unreached].filter(isNew), official, wherry };
+    const named = differences.map((difference) => (after === undefined ? difference : `${difference} after ${after}`));
+    return { after, differences: [...named, ...unreached].filter(isNew), official, wherry };
   }
 
-  async #withUids(side: Side, value: object): Promise<object> {
+  async withUids(side: Side, value: object): Promise<object> {
     let text = JSON.stringify(value);
     for (const [whole, target = ''] of text.matchAll(/"uid:([^"]+)"/g)) {
-      text = text.replace(whole, JSON.stringify((await side.send('GET', this.#path(target))).metadata.uid));
+      text = text.replace(whole, JSON.stringify((await side.send('GET', this.path(target))).metadata.uid));
     }
     return JSON.parse(text);
   }
@@ -167,14 +193,14 @@ export class Play {
     return [...side.contents(this.name).present.values()];
   }
 
-  #path(target: string): string {
+  path(target: string): string {
     const [namespace, path = ''] = target.includes(':') ? target.split(':') : [this.name, target];
     const [kind = '', ...rest] = path.split('/');
     return [pathOf(kind, namespace), ...rest].join('/');
   }
 
   async #onBoth(action: (side: Side) => Promise<unknown>): Promise<void> {
-    await Promise.all(this.#sides.map(action));
+    await Promise.all(this.sides.map(action));
   }
 }
 

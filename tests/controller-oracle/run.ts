@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { leaveOut } from '../harness/left-out.ts';
@@ -12,6 +11,8 @@ import { node } from './scenarios/manifests.ts';
 import { Side } from './side.ts';
 
 const AT_ONCE = 12;
+/** For steps that do not name the state to reach. */
+export const PATIENCE: Patience = { agreedMs: 1_500, differingMs: 6_000, events: true };
 const folder = join(repository, '.cache/controller-oracle');
 
 /** The folder of the official programs: they come with the official API server. */
@@ -54,7 +55,7 @@ export async function runScenarios(run: Run): Promise<void> {
       await report(run, play);
       await play.clear();
     }
-    const shared = new Play('shared', sides, run.patience, () => 0);
+    const shared = new Play('shared', sides, run.patience, run.seed);
     await shared.create(node('shared', { cpu: '1000', memory: '1Ti', pods: '5000' }));
     await shared.settle('Node shared:kind=Node', 'Node shared:spec.taints=undefined');
     const waiting = run.scenarios.filter(([, { alone }]) => !alone).values();
@@ -71,10 +72,7 @@ export async function runScenarios(run: Run): Promise<void> {
 }
 
 async function playOne(run: Run, sides: readonly [Side, Side], [name, scenario]: Run['scenarios'][number]) {
-  let draws = 0;
-  const below = (count: number): number =>
-    createHash('sha256').update(`${run.seed} ${name} ${draws++}`).digest().readUInt32BE() % count;
-  const play = new Play(name, sides, run.patience, below);
+  const play = new Play(name, sides, run.patience, run.seed);
   try {
     await play.create({ kind: 'Namespace', metadata: { name } });
     await play.settle('ServiceAccount default:kind=ServiceAccount', 'ConfigMap kube-root-ca.crt:kind=ConfigMap');
@@ -86,7 +84,7 @@ async function playOne(run: Run, sides: readonly [Side, Side], [name, scenario]:
 }
 
 async function report(run: Run, play: Play): Promise<void> {
-  await play.settleEvents();
+  if (run.scenarios.find(([name]) => name === play.name)?.[1].events !== false) await play.settleEvents();
   const { name, steps } = play;
   writeFileSync(join(folder, `${name}.json`), JSON.stringify(steps, undefined, 1));
   run.onReport(name, reportText(classesOf(steps.map(({ differences }, step) => ({ case: name, step, differences })))));

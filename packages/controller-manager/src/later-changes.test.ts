@@ -61,7 +61,11 @@ describe('a volume that is reserved for a claim', () => {
     world = new World('persistentvolume-binder-controller');
     await create(claims, 'a', claim('a', { resources: { requests: { storage: '2Gi' } } }));
     const claimRef = { namespace, name: 'a', uid: all(claims)[0].metadata.uid };
-    await create(volumes, 'small', volume('small', { claimRef }, { annotations: { 'pv.kubernetes.io/bound-by-controller': 'yes' } }));
+    await create(
+      volumes,
+      'small',
+      volume('small', { claimRef }, { annotations: { 'pv.kubernetes.io/bound-by-controller': 'yes' } }),
+    );
   };
 
   it('is released when that claim is deleted before it was bound', async () => {
@@ -118,16 +122,16 @@ describe.each([
   ['endpointslice-controller', { selector: labels }],
   ['endpointslice-mirroring-controller', {}],
 ])('%s', (controller, spec) => {
-  it.each(['kubernetes.io/service-name', 'endpointslice.kubernetes.io/managed-by'])(
-    'replaces a slice that has lost the label %s',
-    async (label) => {
-      world = new World(controller);
-      await create(resources.services, 'web', { spec });
-      await create(endpoints, 'web', { subsets: [{ addresses: [{ ip: '10.0.0.1' }] }] });
-      await patch(endpointslices, firstName(endpointslices), { metadata: { labels: { [label]: null } } });
-      expect(all(endpointslices).filter(({ metadata }) => label in metadata.labels)).toHaveLength(1);
-    },
-  );
+  it.each([
+    'kubernetes.io/service-name',
+    'endpointslice.kubernetes.io/managed-by',
+  ])('replaces a slice that has lost the label %s', async (label) => {
+    world = new World(controller);
+    await create(resources.services, 'web', { spec });
+    await create(endpoints, 'web', { subsets: [{ addresses: [{ ip: '10.0.0.1' }] }] });
+    await patch(endpointslices, firstName(endpointslices), { metadata: { labels: { [label]: null } } });
+    expect(all(endpointslices).filter(({ metadata }) => label in metadata.labels)).toHaveLength(1);
+  });
 });
 
 it('a mirrored slice loses an annotation with its Endpoints', async () => {
@@ -194,7 +198,8 @@ describe('a CronJob', () => {
 it('a quota charges a resized pod with the larger of what it wants and what it has', async () => {
   world = new World('resourcequota-controller');
   const amounts = (cpu) => ({ name: 'c', resources: { requests: { cpu }, limits: { cpu } } });
-  const report = (cpu) => patch(pods, 'p', { status: { containerStatuses: [amounts(cpu)] } }, { subresource: 'status' });
+  const report = (cpu) =>
+    patch(pods, 'p', { status: { containerStatuses: [amounts(cpu)] } }, { subresource: 'status' });
   const used = () => Object.values(all(resources.resourcequotas)[0].status.used);
   await create(pods, 'p', { spec: { containers: [amounts('2')] } });
   await create(resources.resourcequotas, 'q', { spec: { hard: { cpu: '9', 'limits.cpu': '9' } } });

@@ -78,7 +78,9 @@ it('Provisioner provisions a claim that it observed before its StorageClass', as
 });
 
 it('Provisioner returns a claim to the scheduler when its node is gone', async () => {
-  const { claims, classes, written } = await start(() => Promise.reject(notFound({ group: '', resource: 'nodes' }, 'n1')));
+  const { claims, classes, written } = await start(() =>
+    Promise.reject(notFound({ group: '', resource: 'nodes' }, 'n1')),
+  );
   classes.put('standard', standard);
   claims.put('ns/c', claim);
   expect(await written).toEqual({

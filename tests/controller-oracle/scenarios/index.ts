@@ -1,6 +1,11 @@
 import type { Scenario } from '../play.ts';
 import { administration } from './administration.ts';
 import { autoscaling } from './autoscaling.ts';
+import { nodeChanges } from './changes/nodes.ts';
+import { policyChanges } from './changes/policies.ts';
+import { serviceChanges } from './changes/services.ts';
+import { volumeChanges } from './changes/volumes.ts';
+import { workloadChanges } from './changes/workloads.ts';
 import { deployments } from './deployments.ts';
 import { devices } from './devices.ts';
 import { jobs } from './jobs.ts';
@@ -21,4 +26,9 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...devices,
   ...administration,
   ...autoscaling,
+  ...workloadChanges,
+  ...serviceChanges,
+  ...policyChanges,
+  ...volumeChanges,
+  ...nodeChanges,
 };

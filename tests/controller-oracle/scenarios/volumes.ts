@@ -2,14 +2,14 @@ import type { Play, Scenario } from '../play.ts';
 import { claim, claimSpec, containers, node, object, pod } from './manifests.ts';
 
 /** In the scenario's own class, unless `spec` names another. */
-const volume = (p: Play, name: string, storage: string, spec = {}, metadata = {}) => {
+export const volume = (p: Pick<Play, 'name'>, name: string, storage: string, spec = {}, metadata = {}) => {
   const csi = { driver: 'example.com', volumeHandle: name };
   const usual = { capacity: { storage }, accessModes: ['ReadWriteOnce'], storageClassName: p.name, csi };
   return object('PersistentVolume', `${p.name}.${name}`, { spec: { ...usual, ...spec } }, metadata);
 };
-const storageClass = (name: string, provisioner: string, volumeBindingMode: string) =>
+export const storageClass = (name: string, provisioner: string, volumeBindingMode: string) =>
   object('StorageClass', name, { provisioner, volumeBindingMode });
-const using = (name: string, claimName: string, spec = {}) =>
+export const using = (name: string, claimName: string, spec = {}) =>
   pod(name, 'a', { volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }], ...spec });
 
 export const volumes: Record<string, Scenario> = {

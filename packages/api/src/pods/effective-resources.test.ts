@@ -1,5 +1,5 @@
-import type { Pod, PodCondition } from '../generated/types.ts';
 import { expect, it } from 'vitest';
+import type { Pod, PodCondition } from '../generated/types.ts';
 import { withEffectiveResources } from './effective-resources.ts';
 
 const resized = (wanted: string, actual: string, conditions: readonly PodCondition[] = []): Pod => {

@@ -15,7 +15,9 @@ export function withEffectiveResources(pod: Pod, field: 'requests' | 'limits' = 
   if (spec === undefined || statuses.every((each) => each.resources === undefined && !each.allocatedResources)) {
     return pod;
   }
-  const isInfeasible = status?.conditions?.some(({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible');
+  const isInfeasible = status?.conditions?.some(
+    ({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible',
+  );
   const effective = (container: Container): Container => {
     const reported = statuses.find(({ name }) => name === container.name);
     const wanted = container.resources?.[field];

@@ -102,6 +102,13 @@ function projectStatus(status: PodStatus): PodStatus {
 function projectContainerStatus(status: ContainerStatus): ContainerStatus {
   const { name, ready, restartCount, state } = status;
   // Quota evaluation reads the resources.
-  const kept = { name, ready, restartCount, image: '', imageID: '', ...pick(status, 'resources', 'allocatedResources') };
+  const kept = {
+    name,
+    ready,
+    restartCount,
+    image: '',
+    imageID: '',
+    ...pick(status, 'resources', 'allocatedResources'),
+  };
   return state?.terminated === undefined ? kept : { ...kept, state: { terminated: state.terminated } };
 }

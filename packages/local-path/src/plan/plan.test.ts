@@ -75,7 +75,12 @@ describe('a claim', () => {
 describe('the directory of a volume', () => {
   const volume = (phase: string, more: PersistentVolume['spec'] = {}, metadata = {}): PersistentVolume => ({
     metadata: { ...made('1Gi').metadata, finalizers: [FINALIZER], ...metadata },
-    spec: { persistentVolumeReclaimPolicy: 'Delete', claimRef: { uid: 'u' }, local: { path: '/data/pvc-u_ns_c' }, ...more },
+    spec: {
+      persistentVolumeReclaimPolicy: 'Delete',
+      claimRef: { uid: 'u' },
+      local: { path: '/data/pvc-u_ns_c' },
+      ...more,
+    },
     status: { phase },
   });
   const [retain, free] = [{ persistentVolumeReclaimPolicy: 'Retain' }, { claimRef: undefined }];
@@ -86,7 +91,11 @@ describe('the directory of a volume', () => {
     ['stays when it is to be retained', volume('Released', retain, { finalizers: [] }), 'none'],
     ['needs no finalizer once it is to be retained', volume('Bound', retain), 'remove-finalizer'],
     ['needs one again when the policy is Delete again', volume('Bound', {}, { finalizers: [] }), 'add-finalizer'],
-    ['stays when it is retained, available and deleted', volume('Available', { ...retain, ...free }, going), 'remove-finalizer'],
+    [
+      'stays when it is retained, available and deleted',
+      volume('Available', { ...retain, ...free }, going),
+      'remove-finalizer',
+    ],
     ['stays when it is available and deleted', volume('Available', free, going), 'remove-finalizer'],
     ['stays when it is about to be available', volume('Released', free), 'none'],
     ['is still protected when it is deleted before it is bound', volume('Pending', {}, going), 'none'],

@@ -1,6 +1,6 @@
 import type { ApiObject, Container, LabelSelector, Node, Pod, PodSpec, Service, Volume } from '@wherry/api';
-import { omit, pick, withoutUndefined } from '@wherry/formats';
 import { withEffectiveResources } from '@wherry/api';
+import { omit, pick, withoutUndefined } from '@wherry/formats';
 
 /** Keeps only the fields that scheduling reads: pods take most of this process's memory. */
 export function projectPod(pod: Pod): Pod {

@@ -28,7 +28,12 @@ function setUp() {
   const devices = new Devices(informers);
   const cluster = new Cluster({
     queue,
-    listers: { namespaceLabels: () => ({}), workloadSelector: () => undefined, storage, devices: new PodClaimsCache(devices) },
+    listers: {
+      namespaceLabels: () => ({}),
+      workloadSelector: () => undefined,
+      storage,
+      devices: new PodClaimsCache(devices),
+    },
     schedulerNames: new Set(['default-scheduler']),
     clock: new VirtualClock(),
     logger: silentLogger,
@@ -70,7 +75,10 @@ const gone = ([resource, object]) => [resource, object, 'delete'];
 const nodeOf = (name, options = {}) => ['nodes', node(name, options)];
 const inZone = (name, zone = name, options = {}) => nodeOf(name, { labels: { [ZONE]: zone }, ...options });
 const waiting = (spec = {}, options = {}) => ['pods', pod('p', { spec, ...options })];
-const placed = (options = {}, nodeName = 'a') => ['pods', pod('other', { ...options, spec: { ...options.spec, nodeName } })];
+const placed = (options = {}, nodeName = 'a') => [
+  'pods',
+  pod('other', { ...options, spec: { ...options.spec, nodeName } }),
+];
 const named = (resource, name, fields) => [resource, { metadata: { ...STORED, name, uid: name }, ...fields }];
 const [a, b] = [nodeOf('a'), nodeOf('b')];
 const app = (app) => ({ labels: { app } });
@@ -97,38 +105,62 @@ const skewed = [inZone('a'), inZone('b', 'b', tiny), placed(app('x'))];
 const mounting = (claimName) => ({ volumes: [{ name: 'v', persistentVolumeClaim: { claimName } }] });
 const user = waiting(mounting('c'));
 const claimOf = (object) => ['persistentvolumeclaims', object];
-const volumeOf = (object, labels = {}) => ['persistentvolumes', { ...object, metadata: { ...object.metadata, labels } }];
+const volumeOf = (object, labels = {}) => [
+  'persistentvolumes',
+  { ...object, metadata: { ...object.metadata, labels } },
+];
 const classOf = (more = {}) => ['storageclasses', storageClass('late', more)];
 const disk = (name) => [
   volumeOf(volume(name, undefined, { csi: { driver: 'd', volumeHandle: name } })),
   claimOf(boundClaim(name, name)),
 ];
 const limit = (count) => named('csinodes', 'a', { spec: { drivers: [{ name: 'd', allocatable: { count } }] } });
-const attachment = named('volumeattachments', 'x', { spec: { attacher: 'd', nodeName: 'a', source: { persistentVolumeName: 'e' } } });
+const attachment = named('volumeattachments', 'x', {
+  spec: { attacher: 'd', nodeName: 'a', source: { persistentVolumeName: 'e' } },
+});
 const limited = [a, limit(1), ...disk('c'), ...disk('e')];
 const exclusive = [a, volumeOf(volume('v')), claimOf(boundClaim('c', 'v', 'ReadWriteOncePod'))];
 const zonal = (zone) => volumeOf(volume('v'), { [ZONE]: zone });
 const elsewhere = [inZone('a'), zonal('b'), claimOf(boundClaim('c', 'v')), user];
 const driver = (storageCapacity) => named('csidrivers', 'p', { spec: { storageCapacity } });
-const capacity = (capacity) => named('csistoragecapacities', 'x', { storageClassName: 'late', nodeTopology: {}, capacity });
+const capacity = (capacity) =>
+  named('csistoragecapacities', 'x', { storageClassName: 'late', nodeTopology: {}, capacity });
 const provisioned = [a, classOf(), claimOf(claim('c')), driver(true), user];
 const manual = [a, classOf({ provisioner: 'kubernetes.io/no-provisioner' }), claimOf(claim('c')), user];
 const onlyZoneB = classOf({ allowedTopologies: [{ matchLabelExpressions: [{ key: ZONE, values: ['b'] }] }] });
 
-const deviceClass = (expression = 'true') => named('deviceclasses', 'gpu', { spec: { selectors: [{ cel: { expression } }] } });
+const deviceClass = (expression = 'true') =>
+  named('deviceclasses', 'gpu', { spec: { selectors: [{ cel: { expression } }] } });
 const slice = (where, devices = [{ name: 'x' }]) =>
-  named('resourceslices', 's', { spec: { driver: 'd', pool: { name: 'p', generation: 1, resourceSliceCount: 1 }, devices, ...where } });
+  named('resourceslices', 's', {
+    spec: { driver: 'd', pool: { name: 'p', generation: 1, resourceSliceCount: 1 }, devices, ...where },
+  });
 const deviceClaim = (name, status = {}, metadata = {}) => {
   const requests = [{ name: 'r', exactly: { deviceClassName: 'gpu', allocationMode: 'ExactCount', count: 1 } }];
-  return ['resourceclaims', { metadata: { ...STORED, namespace: 'default', name, uid: name, ...metadata }, spec: { devices: { requests } }, status }];
+  return [
+    'resourceclaims',
+    {
+      metadata: { ...STORED, namespace: 'default', name, uid: name, ...metadata },
+      spec: { devices: { requests } },
+      status,
+    },
+  ];
 };
-const holder = deviceClaim('holder', { allocation: { devices: { results: [{ request: 'r', driver: 'd', pool: 'p', device: 'x' }] } } });
+const holder = deviceClaim('holder', {
+  allocation: { devices: { results: [{ request: 'r', driver: 'd', pool: 'p', device: 'x' }] } },
+});
 const claiming = waiting({ resourceClaims: [{ name: 'c', resourceClaimName: 'c' }] });
 const onA = slice({ nodeName: 'a' });
 const wanting = [a, deviceClaim('c'), claiming];
-const inZoneB = slice({ nodeSelector: { nodeSelectorTerms: [{ matchExpressions: [{ key: ZONE, operator: 'In', values: ['b'] }] }] } });
+const inZoneB = slice({
+  nodeSelector: { nodeSelectorTerms: [{ matchExpressions: [{ key: ZONE, operator: 'In', values: ['b'] }] }] },
+});
 const templated = waiting({ resourceClaims: [{ name: 'c', resourceClaimTemplateName: 't' }] });
-const generated = deviceClaim('c', {}, { ownerReferences: [{ kind: 'Pod', name: 'p', uid: 'uid-p', controller: true }] });
+const generated = deviceClaim(
+  'c',
+  {},
+  { ownerReferences: [{ kind: 'Pod', name: 'p', uid: 'uid-p', controller: true }] },
+);
 
 const rows = {
   NodeUnschedulable: [
@@ -166,7 +198,11 @@ const rows = {
     ['StorageClass Add', [a, claimOf(claim('c')), user], classOf()],
     ['StorageClass Update', [a, onlyZoneB, claimOf(claim('c')), user], classOf()],
     ['PersistentVolumeClaim Add', [a, classOf(), user], claimOf(claim('c'))],
-    ['PersistentVolumeClaim Update', [a, volumeOf(volume('v')), claimOf(claim('c')), user], claimOf(boundClaim('c', 'v'))],
+    [
+      'PersistentVolumeClaim Update',
+      [a, volumeOf(volume('v')), claimOf(claim('c')), user],
+      claimOf(boundClaim('c', 'v')),
+    ],
     ['PersistentVolume Add', manual, volumeOf(volume('v'))],
     ['PersistentVolume Update', [volumeOf(volume('v', 'b')), ...manual], volumeOf(volume('v', 'a'))],
     ['Node Add', [volumeOf(volume('v', 'b')), ...manual], b],
@@ -190,7 +226,11 @@ const rows = {
     ['Pod Delete', [...skewed, spreading()], gone(placed())],
     ['Pod UpdatePodLabel', [...skewed, spreading()], placed(app('y'))],
     ['Pod UpdatePodLabel of itself', [...skewed, spreading()], spreading('Ignore', {}, 'y')],
-    ['Pod UpdatePodToleration', [...skewed, inZone('c', 'c', tainted), spreading('Honor')], spreading('Honor', tolerant)],
+    [
+      'Pod UpdatePodToleration',
+      [...skewed, inZone('c', 'c', tainted), spreading('Honor')],
+      spreading('Honor', tolerant),
+    ],
   ],
   InterPodAffinity: [
     ['Node Add', [inZone('a'), placed(app('x')), waiting(apart)], inZone('b')],
@@ -198,11 +238,23 @@ const rows = {
     ['Pod Add', [inZone('a'), waiting(near)], placed(app('x'))],
     ['Pod Delete', [inZone('a'), placed(app('x')), waiting(apart)], gone(placed())],
     ['Pod Delete of one that avoids it', [inZone('a'), placed({ spec: apart }), waiting({}, app('x'))], gone(placed())],
-    ['Pod Delete of the last of its group', [inZone('a', 'a', tiny), inZone('b'), placed(app('x')), waiting(near, { ...app('x'), ...cpu('1') })], gone(placed())],
+    [
+      'Pod Delete of the last of its group',
+      [inZone('a', 'a', tiny), inZone('b'), placed(app('x')), waiting(near, { ...app('x'), ...cpu('1') })],
+      gone(placed()),
+    ],
     ['Pod UpdatePodLabel for affinity', [inZone('a'), placed(), waiting(near)], placed(app('x'))],
     ['Pod UpdatePodLabel for anti-affinity', [inZone('a'), placed(app('x')), waiting(apart)], placed(app('y'))],
-    ['Pod UpdatePodLabel of itself', [inZone('a'), placed({ spec: apart }), waiting({}, app('x'))], waiting({}, app('y'))],
-    ['Node Delete, which upstream does not register', [inZone('a'), inZone('b', 'a'), placed(app('x')), waiting(apart)], gone(a)],
+    [
+      'Pod UpdatePodLabel of itself',
+      [inZone('a'), placed({ spec: apart }), waiting({}, app('x'))],
+      waiting({}, app('y')),
+    ],
+    [
+      'Node Delete, which upstream does not register',
+      [inZone('a'), inZone('b', 'a'), placed(app('x')), waiting(apart)],
+      gone(a),
+    ],
   ],
   DynamicResources: [
     ['Node Add', [deviceClass(), inZoneB, ...wanting], inZone('b')],
@@ -210,7 +262,11 @@ const rows = {
     ['ResourceClaim Add', [a, deviceClass(), onA, claiming], deviceClaim('c')],
     ['ResourceClaim Update', [deviceClass(), onA, holder, ...wanting], deviceClaim('holder')],
     ['ResourceClaim Delete', [deviceClass(), onA, holder, ...wanting], gone(holder)],
-    ['Pod UpdatePodGeneratedResourceClaim', [a, deviceClass(), onA, generated, templated], ['pods', { ...templated[1], status: { resourceClaimStatuses: [{ name: 'c', resourceClaimName: 'c' }] } }]],
+    [
+      'Pod UpdatePodGeneratedResourceClaim',
+      [a, deviceClass(), onA, generated, templated],
+      ['pods', { ...templated[1], status: { resourceClaimStatuses: [{ name: 'c', resourceClaimName: 'c' }] } }],
+    ],
     ['DeviceClass Add', [onA, ...wanting], deviceClass()],
     ['DeviceClass Update', [deviceClass('false'), onA, ...wanting], deviceClass()],
     ['ResourceSlice Add', [deviceClass(), ...wanting], onA],

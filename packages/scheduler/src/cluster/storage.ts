@@ -112,6 +112,14 @@ export class Storage implements StorageView {
   }
 
   #all(): readonly Pick<Informer<Stored<PersistentVolume>>, 'hasSynced' | 'synced'>[] {
-    return [this.claims, this.volumes, this.#classes, this.#csiNodes, this.#drivers, this.#capacities, this.#attachments];
+    return [
+      this.claims,
+      this.volumes,
+      this.#classes,
+      this.#csiNodes,
+      this.#drivers,
+      this.#capacities,
+      this.#attachments,
+    ];
   }
 }

@@ -1,4 +1,12 @@
-import type { CSINode, Node, PersistentVolume, PersistentVolumeClaim, StorageClass, Stored, VolumeAttachment } from '@wherry/api';
+import type {
+  CSINode,
+  Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StorageClass,
+  Stored,
+  VolumeAttachment,
+} from '@wherry/api';
 
 /** The storage objects that plugins read, plus the scheduler's own reservations. */
 export interface StorageView {

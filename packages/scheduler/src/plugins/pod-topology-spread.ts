@@ -8,8 +8,7 @@ import {
   type TopologySpreadConstraint,
   untoleratedTaint,
 } from '@wherry/api';
-import { jsonEqual } from '@wherry/formats';
-import { ownValue } from '@wherry/formats';
+import { jsonEqual, ownValue } from '@wherry/formats';
 import { DomainSums } from '../framework/domain-sums.ts';
 import {
   type ClusterEvent,
@@ -136,7 +135,9 @@ function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
       return true;
     case 'node-changed':
       // Under nodeTaintsPolicy Honor, a taint can take the emptiest domain out of the count.
-      return labelsChanged(event.node, event.previous) || !jsonEqual(event.node.spec?.taints, event.previous.spec?.taints);
+      return (
+        labelsChanged(event.node, event.previous) || !jsonEqual(event.node.spec?.taints, event.previous.spec?.taints)
+      );
     case 'volume-detached':
     case 'claim-changed':
     case 'storage-changed':

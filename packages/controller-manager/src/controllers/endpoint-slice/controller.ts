@@ -31,7 +31,9 @@ export function startEndpointSlices(context: ControllerContext): void {
   const recorder = context.recorder('endpoint-slice-controller');
   controller.watchPrimary(services);
   watchSelectedPods(controller, caches);
-  controller.watch(slices, ({ object, previous }) => [object, previous].map((slice) => serviceKeyOf(slice, MANAGED_BY)));
+  controller.watch(slices, ({ object, previous }) =>
+    [object, previous].map((slice) => serviceKeyOf(slice, MANAGED_BY)),
+  );
   controller.watch(nodes, ({ kind, object, previous }) => {
     const zone = (node: Stored<Node> | undefined) => node?.metadata.labels?.[ZONE_LABEL];
     const moved = kind !== 'updated' || zone(object) !== zone(previous);

@@ -163,7 +163,10 @@ function buildSlice(
     metadata: {
       ...(base?.metadata ?? { generateName, namespace, ownerReferences: [owner] }),
       labels,
-      annotations: { ...(annotations ?? ownAnnotations(base)), ...(trigger !== undefined && { [TRIGGER_TIME]: trigger }) },
+      annotations: {
+        ...(annotations ?? ownAnnotations(base)),
+        ...(trigger !== undefined && { [TRIGGER_TIME]: trigger }),
+      },
     },
     addressType,
     endpoints: draft.endpoints,

@@ -19,7 +19,7 @@ import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { ServedResources } from '../../runtime/served-resources.ts';
 import type { Sync } from '../../runtime/sync.ts';
-import { changesScope, countedResources, planQuota, needsRecount } from './plan.ts';
+import { changesScope, countedResources, needsRecount, planQuota } from './plan.ts';
 
 /**
  * Recomputes the usage of ResourceQuotas. Admission adds to status.used before an object is created. This controller

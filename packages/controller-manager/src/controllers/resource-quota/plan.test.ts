@@ -1,6 +1,6 @@
 import { type ApiObject, type Pod, type Resource, type ResourceQuota, resources } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { countedResources, planQuota, needsRecount } from './plan.ts';
+import { countedResources, needsRecount, planQuota } from './plan.ts';
 
 const quota = (hard: Record<string, string>, more: Partial<ResourceQuota> = {}): ResourceQuota => ({
   metadata: { name: 'q', namespace: 'ns' },
