@@ -63,6 +63,14 @@ const accepted: readonly AcceptedDifference[] = [
     difference: /\.Namespace(Content|Finalizers)Remaining\.\w+: official "(False|All content|Content)/,
     reason: 'While it waits for pods, upstream reports that no content remains; Wherry names the pods',
   },
+  {
+    difference: /^(extra )?EndpointSlice .* after EndpointSlice\/web-\* (Held|.*(service-name|managed-by))/,
+    reason: 'Upstream waits for its cache to show the slice again, and writes no slice until then; Wherry replaces it',
+  },
+  {
+    difference: /^extra ResourceClaim .* after ResourceClaim\/a-\* (Background|.*"absent")/,
+    reason: 'Upstream still finds a deleted claim among those it has created; Wherry generates it again',
+  },
 ];
 
 export function isAccepted(scenario: string, text: string): boolean {

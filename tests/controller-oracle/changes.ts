@@ -18,6 +18,8 @@ export interface Change {
   readonly create?: Item;
   /** For an outcome that a timer delays. */
   readonly waitMs?: number;
+  /** It is always undone, since what other changes do meanwhile depends on chance or on an accepted difference. */
+  readonly isBrief?: boolean;
   /** What follows it depends on timing, or on an accepted difference. It is the last of its scenario. */
   readonly isLast?: boolean;
 }
@@ -82,7 +84,8 @@ async function playChanges(p: Play, fixture: Fixture, changes: readonly Change[]
     await sleep(waitMs);
     if (!(await agrees(p, label, manifests)) || isLast(change)) return;
     // Which of several unequal pods a controller deletes is up to chance, so pods are always made equal again.
-    if (!/^Pod\/.*\*/.test(target) && p.below(2) === 0) continue;
+    const isBrief = change.isBrief === true || policy === 'Held' || /^Pod\/.*\*/.test(target);
+    if (!isBrief && p.below(2) === 0) continue;
     await Promise.all(undos.map((undo) => undo?.()));
     if (!(await agrees(p, `undoing ${label}`, manifests))) return;
   }

@@ -86,7 +86,8 @@ function generatedNames(items: readonly Item[]): readonly (readonly [string, str
 function withoutCounters(item: Item): unknown {
   const current = (name: string, value: unknown) =>
     name === 'observedGeneration' ? value === item.metadata.generation : value;
-  return { ...item, status: JSON.parse(JSON.stringify(item.status ?? {}, current)) };
+  const metadata = item.kind === 'EndpointSlice' ? { ...item.metadata, generateName: undefined } : item.metadata;
+  return { ...item, metadata, status: JSON.parse(JSON.stringify(item.status ?? {}, current)) };
 }
 
 function canonical(name: string, value: unknown): unknown {

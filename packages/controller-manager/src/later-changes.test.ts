@@ -1,7 +1,7 @@
 // Changes to objects that have settled. The controller oracle's `changes-*` scenarios compare them with upstream.
 import { resources } from '@wherry/api';
 import { afterEach, describe, expect, it } from 'vitest';
-import { job } from './testing/objects.ts';
+import { deployment, job } from './testing/objects.ts';
 import { claim, volume } from './testing/storage-objects.ts';
 import { World } from './testing/world.ts';
 
@@ -164,6 +164,70 @@ describe.each([
     await start();
     await patch(controllerrevisions, firstName(controllerrevisions), { metadata: { ownerReferences: null } });
     expect(all(controllerrevisions)[0].metadata.ownerReferences).toHaveLength(1);
+  });
+});
+
+it('a ReplicaSet with enough pods deletes a pending orphan that it adopts, not a running pod', async () => {
+  world = new World('replicaset-controller');
+  await create(resources.replicasets, 'web', { spec: { replicas: 1, selector: { matchLabels: labels }, template } });
+  world.kubeletsRun = false;
+  await create(pods, 'stray', template);
+  const deleted = all(pods).filter(({ metadata }) => metadata.deletionTimestamp !== undefined);
+  expect(all(pods).filter((pod) => !deleted.includes(pod)).map(({ status }) => status?.phase)).toEqual(['Running']);
+});
+
+it('a Deployment whose ReplicaSet has the right size does not write to it after a change of strategy', async () => {
+  world = new World('deployment-controller', 'replicaset-controller');
+  await create(resources.deployments, 'web', deployment('a'));
+  const before = all(resources.replicasets);
+  await patch(resources.deployments, 'web', { spec: { strategy: { type: 'Recreate', rollingUpdate: null } } });
+  expect(all(resources.replicasets)).toEqual(before);
+});
+
+describe('a slice stays', () => {
+  const metadata = { finalizers: ['example.com/hold'] };
+
+  it('when it is orphaned by the deletion of its Service', async () => {
+    world = new World('endpointslice-controller');
+    await create(resources.services, 'web', { metadata, spec: { selector: labels } });
+    await remove(resources.services, 'web');
+    await patch(endpointslices, firstName(endpointslices), { metadata: { ownerReferences: null } });
+    expect(all(endpointslices)).toHaveLength(1);
+  });
+
+  it('while a finalizer holds the Endpoints that it mirrors', async () => {
+    world = new World('endpointslice-mirroring-controller');
+    await create(resources.services, 'web', { spec: {} });
+    await create(endpoints, 'web', { metadata, subsets: [{ addresses: [{ ip: '10.0.0.1' }] }] });
+    await remove(endpoints, 'web');
+    expect(all(endpointslices)).toHaveLength(1);
+  });
+});
+
+describe('an edit is left alone, as upstream leaves it', () => {
+  const keeps = async (resource, name, field, key, value) => {
+    await patch(resource, name, { metadata: { [field]: { [key]: value } } });
+    expect(all(resource)[0].metadata[field][key] ?? null).toBe(value);
+  };
+
+  it("of a StatefulSet's pod index", async () => {
+    world = new World('statefulset-controller');
+    await create(resources.statefulsets, 'web', { spec: { selector: { matchLabels: labels }, template } });
+    await keeps(pods, 'web-0', 'labels', 'apps.kubernetes.io/pod-index', '7');
+  });
+
+  it("of the root CA's description", async () => {
+    world = new World('root-ca-certificate-publisher-controller');
+    await create(resources.namespaces, namespace);
+    await keeps(resources.configmaps, 'kube-root-ca.crt', 'annotations', 'kubernetes.io/description', 'mine');
+  });
+
+  it("of the account's uid on a complete token Secret", async () => {
+    world = new World('serviceaccount-token-controller');
+    await create(resources.serviceaccounts, 'a');
+    const annotations = { 'kubernetes.io/service-account.name': 'a' };
+    await create(resources.secrets, 't', { metadata: { annotations }, type: 'kubernetes.io/service-account-token' });
+    await keeps(resources.secrets, 't', 'annotations', 'kubernetes.io/service-account.uid', null);
   });
 });
 

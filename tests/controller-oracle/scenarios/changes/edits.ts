@@ -41,6 +41,7 @@ export const created = (...items: Item[]): Change[] =>
 export const deleted = (target: string, ...more: NonNullable<Change['policy']>[]): Change[] =>
   ['Background' as const, ...more].map((policy) => ({ target, policy }));
 export const deletedEveryWay = (target: string) => deleted(target, 'Foreground', 'Orphan', 'Held');
+export const brief = (changes: readonly Change[]): Change[] => changes.map((change) => ({ ...change, isBrief: true }));
 export const last = (changes: readonly Change[], waitMs = 0): Change[] =>
   changes.map((change) => ({ ...change, isLast: true, waitMs }));
 

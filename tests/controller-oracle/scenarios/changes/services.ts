@@ -7,6 +7,7 @@ import {
   each,
   fields,
   labels,
+  last,
   reowned,
   specs,
   states,
@@ -15,15 +16,16 @@ import {
 
 /** Of a slice that a controller made. */
 const sliceChanges = [
-  ...labels('EndpointSlice/web-*', {
-    extra: 'a',
+  ...labels('EndpointSlice/web-*', { extra: 'a' }),
+  ...last(labels('EndpointSlice/web-*', {
     'kubernetes.io/service-name': each(null, 'other'),
     'endpointslice.kubernetes.io/managed-by': each(null, 'other'),
-  }),
+})),
   ...annotations('EndpointSlice/web-*', { note: 'c' }),
   ...fields('EndpointSlice/web-*', { endpoints: each([], [{ addresses: ['10.1.9.9'] }]), ports: [{ port: 9 }] }),
   ...reowned('EndpointSlice/web-*'),
-  ...deleted('EndpointSlice/web-*', 'Held'),
+  ...deleted('EndpointSlice/web-*'),
+  ...last([{ target: 'EndpointSlice/web-*', policy: 'Held' }]),
 ];
 
 const selecting = (spec: object) => () => {
@@ -53,7 +55,7 @@ const selecting = (spec: object) => () => {
         publishNotReadyAddresses: true,
         trafficDistribution: 'PreferSameNode',
       }),
-      ...fields('Service/web', { spec: { type: 'ExternalName', externalName: 'example.com' } }),
+      ...last(fields('Service/web', { spec: { type: 'ExternalName', externalName: 'example.com' } })),
       ...labels('Service/web', { team: each(null, 'b'), 'service.kubernetes.io/headless': 'a' }),
       ...deletedEveryWay('Service/web'),
       ...labels('Pod/a', { app: null, extra: 'a' }),

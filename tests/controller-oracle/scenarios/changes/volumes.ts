@@ -8,6 +8,7 @@ import {
   each,
   fields,
   labels,
+  last,
   reowned,
   specs,
   states,
@@ -118,11 +119,10 @@ const ephemeral = () => {
     ],
     until: ['PersistentVolumeClaim a-data:status.phase=Pending', 'Pod a:status.resourceClaimStatuses.length=1'],
     changes: [
-      ...['PersistentVolumeClaim/a-data', 'ResourceClaim/a-*'].flatMap((one) => [
-        ...deleted(one, 'Held'),
-        ...reowned(one),
-      ]),
-      ...statuses('Pod/a', { phase: 'Failed', resourceClaimStatuses: null }),
+      ...deleted('PersistentVolumeClaim/a-data', 'Held'),
+      ...reowned('PersistentVolumeClaim/a-data'),
+      ...last([...deleted('ResourceClaim/a-*'), ...reowned('ResourceClaim/a-*')]),
+      ...last(statuses('Pod/a', { phase: 'Failed', resourceClaimStatuses: null })),
       ...deleted('Pod/a', 'Orphan', 'Held'),
       ...deleted('ResourceClaimTemplate/gpu'),
     ],

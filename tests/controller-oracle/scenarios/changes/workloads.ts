@@ -2,6 +2,7 @@ import { changeScenarios } from '../../changes.ts';
 import { claimSpec, containers, object, pod, template, workload } from '../manifests.ts';
 import {
   annotations,
+  brief,
   created,
   deleted,
   deletedEveryWay,
@@ -94,7 +95,6 @@ const statefulSet = () => ({
   changes: [
     ...specs('StatefulSet/web', {
       replicas: each(0, 3),
-      minReadySeconds: 3600,
       revisionHistoryLimit: 0,
       ordinals: { start: 1 },
       updateStrategy: each({ type: 'OnDelete', rollingUpdate: null }, { rollingUpdate: { partition: 1 } }),
@@ -104,7 +104,7 @@ const statefulSet = () => ({
     ...annotations('StatefulSet/web', { note: 'a' }),
     ...statuses('StatefulSet/web', { replicas: 7, currentRevision: 'absent' }),
     ...deletedEveryWay('StatefulSet/web'),
-    ...podChanges('Pod/web-0'),
+    ...brief([...specs('StatefulSet/web', { minReadySeconds: 3600 }), ...podChanges('Pod/web-0')]),
     ...labels('Pod/web-1', {
       'statefulset.kubernetes.io/pod-name': each(null, 'other'),
       'apps.kubernetes.io/pod-index': '7',

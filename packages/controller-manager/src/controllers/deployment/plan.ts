@@ -130,7 +130,8 @@ function recreate(
     return finish(input, draft, rolloutStatus(basis, draft.all, current, input), known?.revision);
   }
   const { deployment, newest, revision } = known ?? ensureNewest(input, draft, found, old);
-  draft.scale(newest, desiredReplicas(deployment), 'all old pods have terminated');
+  const desired = desiredReplicas(deployment);
+  if (specReplicas(newest) !== desired) draft.scale(newest, desired, 'all old pods have terminated');
   if (isComplete(deployment, deployment.status ?? {})) cleanUp(draft, old);
   return finish(input, draft, rolloutStatus(deployment, draft.all, draft.current(newest), input), revision);
 }

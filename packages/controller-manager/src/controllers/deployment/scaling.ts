@@ -26,6 +26,7 @@ function scaleNewest(draft: Draft, newest: ReplicaSet): boolean {
   if (current === desired) return false;
   if (current > desired) return draft.scale(newest, desired, 'the Deployment was scaled down');
   const size = newReplicaSetSize(draft.deployment, draft.all, newest);
+  if (size === current) return false;
   return draft.scale(newest, size, `at most ${desired + maxSurge(draft.deployment)} replicas may exist in total`);
 }
 

@@ -17,9 +17,8 @@ const ENDPOINTS_PER_SLICE_MAX = 100;
 /** The Endpoints of a Service without a selector are mirrored, so that consumers only need to read EndpointSlices. */
 export function isMirrored(endpoints: Stored<Endpoints> | undefined, service: Service | undefined): boolean {
   if (endpoints === undefined || service === undefined || hasSelector(service)) return false;
-  const { labels, annotations, deletionTimestamp } = endpoints.metadata;
-  if (deletionTimestamp !== undefined || labels?.[SKIP_LABEL] === 'true') return false;
-  return annotations?.[LEADER_ANNOTATION] === undefined;
+  const { labels, annotations } = endpoints.metadata;
+  return labels?.[SKIP_LABEL] !== 'true' && annotations?.[LEADER_ANNOTATION] === undefined;
 }
 
 export function planMirror(endpoints: Stored<Endpoints>, slices: readonly EndpointSlice[]): SlicePlan {
@@ -33,6 +32,7 @@ export function planMirror(endpoints: Stored<Endpoints>, slices: readonly Endpoi
     annotations: Object.fromEntries(copied),
     endpointsMax: ENDPOINTS_PER_SLICE_MAX,
     placeholder: false,
+    deleting: endpoints.metadata.deletionTimestamp !== undefined,
     createdMs: parseApiTime(annotations?.[TRIGGER_TIME]) ?? parseApiTime(creationTimestamp),
   };
   return packSlices(frame, groupsOf(endpoints), slices);

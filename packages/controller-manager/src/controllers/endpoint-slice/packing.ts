@@ -18,6 +18,8 @@ export interface SliceTemplate {
   readonly endpointsMax: number;
   /** Keep one empty slice when there are no endpoints. */
   readonly placeholder: boolean;
+  /** The owner is being deleted. */
+  readonly deleting: boolean;
   /** The trigger time of the first slices: when their source was created. */
   readonly createdMs: number | undefined;
 }
@@ -50,12 +52,13 @@ export function packSlices(
     (slice.metadata?.ownerReferences ?? []).some(({ uid }) => uid === template.owner.uid) &&
     [...wanted.keys()].some((family) => family === slice.addressType);
   const plan = { create: [] as EndpointSlice[], update: [] as EndpointSlice[], delete: [] as EndpointSlice[] };
-  plan.delete.push(...alive.filter((slice) => !usable(slice)));
+  // The garbage collector may just have orphaned the slices of a deleted owner, and would delete new ones again.
+  if (!template.deleting) plan.delete.push(...alive.filter((slice) => !usable(slice)));
   for (const [family, groups] of wanted) {
     const slices = alive.filter((slice) => usable(slice) && slice.addressType === family);
     packFamily(template, family, groups, slices, plan);
   }
-  return plan;
+  return template.deleting ? { ...plan, create: [] } : plan;
 }
 
 function packFamily(

@@ -48,11 +48,10 @@ export function planSlices(input: SliceInput): SlicePlan & { readonly events: re
     annotations: undefined,
     endpointsMax: ENDPOINTS_PER_SLICE_MAX,
     placeholder: true,
+    deleting: service.metadata.deletionTimestamp !== undefined,
     createdMs: parseApiTime(creationTimestamp),
   };
-  const plan = packSlices(template, wanted, slices);
-  // Create nothing for a Service that is being deleted: the garbage collector would only delete it again.
-  return { ...plan, ...(service.metadata.deletionTimestamp !== undefined && { create: [] }), events };
+  return { ...packSlices(template, wanted, slices), events };
 }
 
 /** The Service's labels plus the reserved ones. */

@@ -75,7 +75,7 @@ export function planReplicas(
     adopt,
     release,
     create,
-    delete: surplus > 0 ? podsToDelete(active, related.filter(isPodActive), surplus, nowMs) : [],
+    delete: surplus > 0 ? podsToDelete([...active, ...adopt], related.filter(isPodActive), surplus, nowMs) : [],
     counts,
     requeueAfterMs: nextAvailabilityMs(active, target.minReadySeconds, nowMs),
     why: `${active.length} of ${target.replicas} replicas exist`,

@@ -17,7 +17,7 @@ export function planRootCa(
   if (existing === undefined) {
     return { metadata: { name: ROOT_CA_NAME, namespace: namespace.metadata.name, annotations }, data };
   }
-  const described = existing.metadata?.annotations?.['kubernetes.io/description'] === DESCRIPTION;
+  const described = (existing.metadata?.annotations?.['kubernetes.io/description'] ?? '') !== '';
   const keys = Object.keys(existing.data ?? {});
   if (described && keys.length === 1 && existing.data?.['ca.crt'] === rootCa) return undefined;
   return {

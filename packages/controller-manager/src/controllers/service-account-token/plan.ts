@@ -48,7 +48,7 @@ export function planTokenSecret(
     ...(secret.data?.['token'] ? {} : { token: encode(sign(claimsOf(secret, account))) }),
   };
   const isComplete = Object.entries(wanted).every(([key, value]) => secret.data?.[key] === value);
-  if (isComplete && annotations?.[ACCOUNT_UID] === uid) return undefined;
+  if (isComplete) return undefined;
   return {
     ...secret,
     metadata: { ...secret.metadata, annotations: { ...annotations, [ACCOUNT_UID]: uid } },

@@ -2,7 +2,7 @@ import type { PersistentVolumeClaim, Pod, PodTemplateSpec, StatefulSet, Volume }
 import type { Owner } from '../../pods/ownership.ts';
 import { podFromTemplate } from '../../pods/template.ts';
 
-const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
+export const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 const POD_INDEX_LABEL = 'apps.kubernetes.io/pod-index';
 export const REVISION_LABEL = 'controller-revision-hash';
 

@@ -15,7 +15,7 @@ import { nextAvailabilityMs } from '../../pods/readiness.ts';
 import { type CurrentRevision, findCurrentRevision, surplusRevisions, templateOf } from '../../revisions/revisions.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
 import { type ClaimOwnership, findBlockingClaim, planClaimOwners } from './claims.ts';
-import { buildClaims, buildPod, identityLabels, ordinalOf, REVISION_LABEL } from './identity.ts';
+import { buildClaims, buildPod, identityLabels, ordinalOf, POD_NAME_LABEL, REVISION_LABEL } from './identity.ts';
 
 const OPTIONAL_COUNTS = ['readyReplicas', 'currentReplicas', 'updatedReplicas'] as const;
 
@@ -236,7 +236,7 @@ function missingClaims(view: View, needed: ReadonlySet<number>): readonly Persis
 function podsToRelabel(view: View): StatefulSetPlan['relabel'] {
   return [...view.byOrdinal].flatMap(([ordinal, pod]) => {
     const labels = identityLabels(view.set, ordinal);
-    const same = Object.entries(labels).every(([key, value]) => pod.metadata.labels?.[key] === value);
+    const same = pod.metadata.labels?.[POD_NAME_LABEL] === pod.metadata.name;
     const isCondemned = ordinal < view.first || ordinal >= view.first + view.replicas;
     return same || isCondemned || pod.metadata.deletionTimestamp !== undefined ? [] : [{ pod, labels }];
   });
