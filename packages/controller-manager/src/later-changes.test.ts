@@ -173,7 +173,11 @@ it('a ReplicaSet with enough pods deletes a pending orphan that it adopts, not a
   world.kubeletsRun = false;
   await create(pods, 'stray', template);
   const deleted = all(pods).filter(({ metadata }) => metadata.deletionTimestamp !== undefined);
-  expect(all(pods).filter((pod) => !deleted.includes(pod)).map(({ status }) => status?.phase)).toEqual(['Running']);
+  expect(
+    all(pods)
+      .filter((pod) => !deleted.includes(pod))
+      .map(({ status }) => status?.phase),
+  ).toEqual(['Running']);
 });
 
 it('a Deployment whose ReplicaSet has the right size does not write to it after a change of strategy', async () => {

@@ -17,10 +17,12 @@ import {
 /** Of a slice that a controller made. */
 const sliceChanges = [
   ...labels('EndpointSlice/web-*', { extra: 'a' }),
-  ...last(labels('EndpointSlice/web-*', {
-    'kubernetes.io/service-name': each(null, 'other'),
-    'endpointslice.kubernetes.io/managed-by': each(null, 'other'),
-})),
+  ...last(
+    labels('EndpointSlice/web-*', {
+      'kubernetes.io/service-name': each(null, 'other'),
+      'endpointslice.kubernetes.io/managed-by': each(null, 'other'),
+    }),
+  ),
   ...annotations('EndpointSlice/web-*', { note: 'c' }),
   ...fields('EndpointSlice/web-*', { endpoints: each([], [{ addresses: ['10.1.9.9'] }]), ports: [{ port: 9 }] }),
   ...reowned('EndpointSlice/web-*'),
