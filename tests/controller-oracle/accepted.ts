@@ -71,6 +71,19 @@ const accepted: readonly AcceptedDifference[] = [
     difference: /^extra ResourceClaim .* after ResourceClaim\/a-\* (Background|.*"absent")/,
     reason: 'Upstream still finds a deleted claim among those it has created; Wherry generates it again',
   },
+  {
+    difference: /^Pod \S+ \.status\.conditions\.PodScheduled\.message: official "0\/.* \| wherry "0\/.* after /,
+    scenarios: /^changes-(waiting|attached|devices)-/,
+    reason: 'The message is that of the last attempt, and Wherry tries a pod again after more events',
+  },
+  {
+    difference: /^Pod shunned .* after Pod\/shunning Background/,
+    reason: 'Upstream does not try a pod again when the pod whose anti-affinity kept it away is deleted; Wherry does',
+  },
+  {
+    difference: /^extra VolumeAttachment .* after VolumeAttachment\/csi-\* Background/,
+    reason: 'Upstream verifies attachments periodically; Wherry replaces a deleted one at once',
+  },
 ];
 
 export function isAccepted(scenario: string, text: string): boolean {

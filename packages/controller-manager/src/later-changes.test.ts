@@ -151,8 +151,25 @@ describe.each([
   const start = async () => {
     world = new World(controller);
     await world.addNode('n');
-    await create(resource, 'web', { spec: { selector: { matchLabels: labels }, template } });
+    const metadata = { annotations: { 'deprecated.daemonset.template.generation': '1' } };
+    await create(resource, 'web', { metadata, spec: { selector: { matchLabels: labels }, template } });
   };
+
+  it('keeps its pod when its revision is relabelled, which only a DaemonSet then releases', async () => {
+    await start();
+    const before = all(pods);
+    await patch(controllerrevisions, firstName(controllerrevisions), { metadata: { labels: { app: null } } });
+    const isOwned = resource.kind === 'StatefulSet';
+    expect(all(controllerrevisions).map(({ metadata }) => metadata.ownerReferences?.length > 0)).toEqual([isOwned]);
+    expect(all(pods)).toEqual(before);
+  });
+
+  it('replaces a pod that has lost its hash only if nothing else tells its template', async () => {
+    await start();
+    const [{ metadata }] = all(pods);
+    await patch(pods, metadata.name, { metadata: { labels: { 'controller-revision-hash': null } } });
+    expect(all(pods).map((pod) => pod.metadata.uid === metadata.uid)).toEqual([resource.kind === 'DaemonSet']);
+  });
 
   it('restores a deleted revision', async () => {
     await start();

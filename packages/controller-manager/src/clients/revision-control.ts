@@ -1,7 +1,6 @@
 // The pods and ControllerRevisions of a StatefulSet or DaemonSet.
 import {
   type ControllerRevision,
-  controllerOf,
   ignoreErrors,
   isAlreadyExists,
   isNotFound,
@@ -11,7 +10,7 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
-import { adoptionPatch, claim } from '../pods/ownership.ts';
+import { adoptionPatch, claim, releasePatch } from '../pods/ownership.ts';
 import { canonicalJson } from '../pods/template-hash.ts';
 import type { CurrentRevision } from '../revisions/revisions.ts';
 import { forEachConcurrently } from '../runtime/batches.ts';
@@ -33,16 +32,17 @@ export async function claimPodsAndRevisions(
   const { sync, owner } = workload;
   const pods = claim(owner, selector, candidates);
   const revisions = claim(owner, selector, workload.candidates(controllerrevisions));
-  if (pods.adopt.length + pods.release.length + revisions.adopt.length === 0) {
+  // As upstream, a StatefulSet keeps the revisions that it no longer selects.
+  const released = owner.kind === 'DaemonSet' ? revisions.release : [];
+  if (pods.adopt.length + pods.release.length + revisions.adopt.length + released.length === 0) {
     return { pods: pods.owned, revisions: revisions.owned };
   }
   if (revisions.adopt.length > 0) await workload.confirmCanAdopt();
   await new PodControl().adoptAndRelease(workload, pods);
-  await forEachConcurrently(revisions.adopt, (revision) =>
-    sync.patch(controllerrevisions, revision, 'adopt', adoptionPatch(owner, revision.metadata.uid), {
-      type: 'strategic',
-    }),
-  );
+  const patch = (revision: ControllerRevision, verb: string, body: object) =>
+    sync.patch(controllerrevisions, revision, verb, body, { type: 'strategic' });
+  await forEachConcurrently(revisions.adopt, (one) => patch(one, 'adopt', adoptionPatch(owner, one.metadata.uid)));
+  await forEachConcurrently(released, (one) => patch(one, 'release', releasePatch(owner, one.metadata.uid)));
   return workload.requeueAfterAdoption(pods);
 }
 
@@ -60,8 +60,7 @@ export async function ensureRevision(
     case 'create': {
       if (await sync.create(controllerrevisions, step.of).catch(ignoreErrors(isAlreadyExists))) return true;
       const found = await sync.get(controllerrevisions, objectKey(step.of));
-      const ours = controllerOf(found.metadata)?.uid === controllerOf(step.of.metadata)?.uid;
-      return ours && canonicalJson(found.data) === canonicalJson(step.of.data);
+      return canonicalJson(found.data) === canonicalJson(step.of.data);
     }
   }
 }

@@ -8,6 +8,7 @@ import {
   each,
   fields,
   labels,
+  last,
   reowned,
   resized,
   specs,
@@ -67,12 +68,10 @@ const daemons = (name: string) => {
 const waiting = (name: string) => {
   const [a, b, c, d] = ['a', 'b', 'c', 'd'].map((own) => `${name}.${own}`);
   const on = (host: string) => ({ nodeSelector: { [HOST]: host } });
-  const term = (type: string, app: string) => ({
+  const term = (type: string, app: string, topologyKey = 'room') => ({
     affinity: {
       [type]: {
-        requiredDuringSchedulingIgnoredDuringExecution: [
-          { topologyKey: 'room', labelSelector: { matchLabels: { app } } },
-        ],
+        requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey, labelSelector: { matchLabels: { app } } }],
       },
     },
   });
@@ -106,7 +105,7 @@ const waiting = (name: string) => {
         placed('listener', 'a', port),
         placed('idle'),
         placed('foe'),
-        placed('shunning', 'a', term('podAntiAffinity', 'shunned')),
+        placed('shunning', 'a', term('podAntiAffinity', 'shunned', HOST)),
         placed('zones-1', 'zones'),
         placed('racks-1', 'racks'),
       ],
@@ -114,9 +113,8 @@ const waiting = (name: string) => {
     ],
     until: pending.map(({ metadata }) => `Pod ${metadata.name}:status.conditions.PodScheduled.reason=Unschedulable`),
     changes: [
-      ...['Pod/hog', 'Pod/listener', 'Pod/foe', 'Pod/shunning', 'Pod/zones-1', `Node/${b}`].flatMap((one) =>
-        deleted(one),
-      ),
+      ...['Pod/hog', 'Pod/listener', 'Pod/foe', 'Pod/zones-1', `Node/${b}`].flatMap((one) => deleted(one)),
+      ...last(deleted('Pod/shunning')),
       ...states('Pod/hog', 'exit-0'),
       resized('Pod/hog', '1'),
       resized('Pod/large', '1'),
@@ -161,7 +159,8 @@ const attached = (name: string) => {
       `Node ${a}:status.volumesAttached.length=1`,
     ],
     changes: [
-      ...['Pod/first', `VolumeAttachment/${name}.idle`, 'VolumeAttachment/csi-*'].flatMap((one) => deleted(one)),
+      ...['Pod/first', `VolumeAttachment/${name}.idle`].flatMap((one) => deleted(one)),
+      ...last(deleted('VolumeAttachment/csi-*')),
       ...states('Pod/first', 'exit-0'),
       ...specs(`CSINode/${a}`, { drivers: [] }),
       ...created(using('sharing', 'first')),

@@ -30,6 +30,13 @@ export function daemonPod(set: DaemonSet, owner: Owner, hash: string, node: stri
   };
 }
 
+/** Whether the pod is of the current template: by its hash, or else by its template generation (upstream's IsPodUpdated). */
+export function isPodUpdated(set: DaemonSet, hash: string, { metadata }: Pod): boolean {
+  const generation = set.metadata?.annotations?.[GENERATION_ANNOTATION];
+  const { labels = {} } = metadata ?? {};
+  return labels[REVISION_LABEL] === hash || (generation !== undefined && labels[GENERATION_LABEL] === generation);
+}
+
 /** Replaces the required terms: the controller has already checked that the node matches them. */
 function pinTo(node: string, affinity: NodeAffinity | undefined): NodeAffinity {
   const matchFields = [{ key: 'metadata.name', operator: 'In', values: [node] }];

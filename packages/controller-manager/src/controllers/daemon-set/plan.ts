@@ -17,7 +17,7 @@ import { nextAvailabilityMs } from '../../pods/readiness.ts';
 import { type CurrentRevision, findCurrentRevision, surplusRevisions } from '../../revisions/revisions.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
-import { daemonPod, REVISION_LABEL } from './new-pods.ts';
+import { daemonPod, isPodUpdated, REVISION_LABEL } from './new-pods.ts';
 import { type Placement, placementOn, targetNode } from './placement.ts';
 
 const OPTIONAL_COUNTS = ['updatedNumberScheduled', 'numberAvailable', 'numberUnavailable'] as const;
@@ -178,8 +178,8 @@ function surplus(view: View, alive: readonly Stored<Pod>[]): readonly DaemonDele
   const sorted = [...alive].sort((left, right) => sortKey(left) - sortKey(right));
   const keep = new Set<Stored<Pod>>();
   if (view.surge > 0) {
-    const updatedPod = sorted.find((pod) => hashOf(pod) === view.hash);
-    const old = sorted.find((pod) => hashOf(pod) !== view.hash);
+    const updatedPod = sorted.find((pod) => isUpdated(view, pod));
+    const old = sorted.find((pod) => !isUpdated(view, pod));
     if (updatedPod !== undefined) keep.add(updatedPod);
     // A ready old pod is kept until its replacement is available.
     if (old !== undefined && (updatedPod === undefined || (isPodReady(old) && !isAvailable(view, updatedPod))))
@@ -249,13 +249,17 @@ function versions(
 ): { readonly updatedPod: Stored<Pod> | undefined; readonly old: Stored<Pod> | undefined } {
   const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
   return {
-    updatedPod: alive.find((pod) => hashOf(pod) === view.hash),
-    old: alive.find((pod) => hashOf(pod) !== view.hash),
+    updatedPod: alive.find((pod) => isUpdated(view, pod)),
+    old: alive.find((pod) => !isUpdated(view, pod)),
   };
 }
 
 function isAvailable(view: View, pod: Stored<Pod>): boolean {
   return isPodAvailable(pod, view.minReadySeconds, view.nowMs);
+}
+
+function isUpdated({ set, hash }: View, pod: Stored<Pod>): boolean {
+  return isPodUpdated(set, hash, pod);
 }
 
 function hashOf(pod: Stored<Pod>): string {
@@ -275,7 +279,7 @@ function computeStatus(view: View): DaemonSetStatus {
     counts.current++;
     counts.ready += Number(isPodReady(oldest));
     counts.available += Number(isAvailable(view, oldest));
-    counts.updated += Number(hashOf(oldest) === view.hash);
+    counts.updated += Number(isUpdated(view, oldest));
   }
   const { collisionCount, conditions } = view.set.status ?? {};
   return {
