@@ -61,7 +61,7 @@ describe.each(['SIGKILL', 'ENOSPC'])('with %s at each write', (kind) => {
   });
 
   test('pki renew', async () => {
-    expect(await atEachWrite(['pki', 'renew', 'clients/admin', 'apiserver'])).toContain('apiserver.crt');
+    expect(await atEachWrite(['pki', 'renew', 'clients/admin', 'apiserver'])).toContain('.crt');
     await cluster.wherryOk(['up']);
     expect(await cluster.secretNames()).toEqual(['first', 'second']);
   });
@@ -106,14 +106,6 @@ describe.each(['SIGKILL', 'ENOSPC'])('with %s at each write', (kind) => {
     expect(await cluster.secretNames()).toEqual(['first']);
   });
 
-  test('pki rotate-ca', async () => {
-    const before = readFileSync(cluster.path('pki/ca.crt'), 'utf8');
-    expect(await atEachWrite(['pki', 'rotate-ca'])).toContain('rotation.json');
-    expect(readFileSync(cluster.path('pki/ca.crt'), 'utf8')).not.toContain(before);
-    expect(await cluster.secretNames()).toEqual(['first']);
-    expect(globSync('{.,pki,pki/*,run,kubeconfigs}/.*.tmp', { cwd: cluster.path() })).toEqual([]);
-  });
-
   test('store recover', async () => {
     await cluster.wherryOk(['down']);
     for (const name of ['store-2', 'store-3']) rmSync(cluster.path('data', name), { recursive: true });
@@ -121,6 +113,14 @@ describe.each(['SIGKILL', 'ENOSPC'])('with %s at each write', (kind) => {
     expect(await atEachWrite(['store', 'recover', '--yes'], { isDone })).toContain('store-1.before-recover-');
     await atEachWrite(['up']);
     expect(await cluster.secretNames()).toEqual(['first']);
+  });
+
+  test('pki rotate-ca', async () => {
+    const before = readFileSync(cluster.path('pki/ca.crt'), 'utf8');
+    expect(await atEachWrite(['pki', 'rotate-ca'])).toContain('rotation.json');
+    expect(readFileSync(cluster.path('pki/ca.crt'), 'utf8')).not.toContain(before);
+    expect(await cluster.secretNames()).toEqual(['first']);
+    expect(globSync('{.,pki,pki/*,run,kubeconfigs}/.*.tmp', { cwd: cluster.path() })).toEqual([]);
   });
 
   test('down --delete', async () => {

@@ -8,6 +8,10 @@ const { FAULT_LOG: log = '', FAULT_KIND: kind, FAULT_FOLDER: folder = '' } = pro
 const isOperation = process.argv[2] === 'operate';
 const isCommand = process.argv[1]?.endsWith('/launch.ts');
 
+/** One loop writes some fifty of these. Unless $WHERRY_TEST_EVERY_WRITE is set, the first of each ending stands for all. */
+const IN_LOOP = /(?<=\/)(?:pki\/(?!\.?(?:etcd\/\.?|front-proxy-)?ca\.|\.?sa\.).*(?=\.(?:crt|key))|kubeconfigs\/.*(?=\.conf))/;
+const isSampled = (name) => process.env.WHERRY_TEST_EVERY_WRITE === undefined && IN_LOOP.test(name);
+
 const counts = new Map();
 let hasStruck = false;
 
@@ -16,7 +20,7 @@ function before(action, path) {
   // Without what differs from run to run: times, PIDs and the hashes of keys.
   const name = `${action} ${relative(folder, String(path)).replace(/\.\d+-\d+\.tmp$|\d{10,}(-[0-9a-f]{8})?/g, '#')}`;
   counts.set(name, (counts.get(name) ?? 0) + 1);
-  const line = `${name} ${counts.get(name)}`;
+  const line = isSampled(name) ? name.replace(IN_LOOP, '*') : `${name} ${counts.get(name)}`;
   if (fs.readFileSync(log, 'utf8').split('\n').includes(line)) return;
   hasStruck = true;
   fs.appendFileSync(log, `${line}\n`);

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { seededRandom } from '@wherry/daemon';
+import { resolve, join } from 'node:path';
+import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, withoutUndefined } from '@wherry/formats';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import {
@@ -20,7 +20,7 @@ import type { Context } from '../context/context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterConfig } from '../state/config.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
 import { chosenComponents, type OfficialFlags, officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
 import { findExperiment, isExperimentFile } from './experiments.ts';
@@ -32,6 +32,8 @@ import { saveRun } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
 import { ownSite } from './sites/local-cluster.ts';
 import { checkOfficialExperiment } from './sites/official-faults.ts';
+import { rm } from 'node:fs/promises';
+import { holdsCluster, namesIn } from '../state/folder-contents.ts';
 
 export interface RunFlags extends OfficialFlags {
   readonly yes?: true;
@@ -139,8 +141,14 @@ async function start(
   { cluster }: Experiment,
   { profile, bug = [], official, officialDir, yes }: RunFlags,
 ): Promise<void> {
-  // Left by a killed run, so its state is unknown.
-  if (existsSync(layout.folder)) await remove(context, layout);
+  // Tells the cluster of a killed or kept run, whose state is unknown, from a user's cluster of this name.
+  const mark = join(layout.folder, 'made-by-lab-run');
+  if (existsSync(mark)) await remove(context, layout);
+  else if (namesIn(layout.folder).length > 0)
+    throw new Failure(
+      `Cannot make cluster "${layout.name}" for this run: ${layout.folder} exists. Use --cluster ${layout.name}, or remove it with "${commandFor(layout, 'down --delete')}"`,
+    );
+  await writeAtomically(mark, '');
   const { runUp } = await import('../operations/up.ts');
   // Suppress the "Next:" hints of `up`.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
@@ -151,6 +159,9 @@ async function start(
     bug,
     enableFaultInjection: true,
     bindAddress: LOOPBACK,
+  }).catch(async (error: unknown) => {
+    if (!holdsCluster(layout)) await rm(layout.folder, { recursive: true, force: true });
+    throw error;
   });
 }
 

@@ -7,6 +7,8 @@ import { readRemains } from '../state/folder-contents.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { flagsFromRemains } from './lost-config.ts';
+import { runLab } from '../lab/run-lab.ts';
+import { seededRandom } from '@wherry/daemon';
 
 let [home, layout] = [];
 beforeEach(() => {
@@ -50,4 +52,12 @@ test.each([
   create(file);
   await expect(reset({ home }, 'x', true)).rejects.toThrow('holds a cluster of this machine');
   expect(existsSync(join(layout.folder, file))).toBe(true);
+});
+
+test("lab run leaves a user's cluster with the name of its own alone", async () => {
+  layout = clusterLayout(home, 'lab-quorum-lost');
+  create('data/store-1/member/0.wal');
+  const context = { home, root: join(import.meta.dirname, '../../../..'), random: seededRandom(1) };
+  await expect(runLab(context, 'quorum-lost', {})).rejects.toThrow('Cannot make cluster "lab-quorum-lost"');
+  expect(existsSync(layout.data)).toBe(true);
 });

@@ -45,10 +45,8 @@ export async function doctor(context: Context, { name, output }: DoctorFlags): P
 }
 
 async function runChecks(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
-  const [record, config] = [
-    readContainerRecord(layout),
-    hasClusterData(layout) ? requireConfig(layout) : readConfig(layout),
-  ];
+  const record = readContainerRecord(layout);
+  const config = readConfig(layout) ?? (hasClusterData(layout) ? requireConfig(layout) : undefined);
   const hasRealNodes = config !== undefined && nodeNetwork(config) !== undefined;
   const endpoint = record?.engine ?? findEndpoint(context);
   const host = readHostFacts(context);

@@ -3,9 +3,10 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { flagValue } from '../state/daemon-spec.ts';
-import { unlessDamaged } from '../state/format-version.ts';
-import { clusterLayout } from '../state/layout.ts';
+import { clusterLayout, type ClusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
+import { Damaged } from '../state/format-version.ts';
+import { type ClusterConfig } from '../state/config.ts';
 
 export interface ConnectionFlags {
   readonly name: string;
@@ -32,12 +33,7 @@ export function storeConnection(context: Context, flags: ConnectionFlags): Store
   const pki = (file: string): string => join(layout.pki, 'etcd', file);
   const { cacert, cert, key } = flags;
   const isComplete = [flags.endpoints, cacert, cert, key].every((value) => value !== undefined);
-  // A backup must be possible without cluster.json, and the daemons' records know where the members listen.
-  const running = observeDaemons(layout).flatMap(({ record: { spec } }) =>
-    spec.kind === 'store' ? [flagValue(spec, 'advertise-client-urls')] : [],
-  );
-  const read = () => requireConfig(layout);
-  const config = isComplete ? undefined : running.length > 0 ? unlessDamaged(read) : read();
+  const config = isComplete ? undefined : usableConfig(layout);
   const etcd = config?.etcd;
   if (etcd !== undefined && (etcd.cafile === undefined || etcd.certfile === undefined || etcd.keyfile === undefined)) {
     throw new Failure(`The etcd of cluster "${flags.name}" is not reached by certificates: use etcdctl`);
@@ -46,11 +42,26 @@ export function storeConnection(context: Context, flags: ConnectionFlags): Store
     flags.endpoints?.split(',').map((url) => url.trim()) ??
     etcd?.servers ??
     config?.ports.stores.map(({ client }) => `https://127.0.0.1:${client}`) ??
-    running;
+    recordedEndpoints(layout);
   return {
     endpoints,
     ca: cacert ?? etcd?.cafile ?? pki('ca.crt'),
     cert: cert ?? etcd?.certfile ?? pki('healthcheck-client.crt'),
     key: key ?? etcd?.keyfile ?? pki('healthcheck-client.key'),
   };
+}
+
+const recordedEndpoints = (layout: ClusterLayout): readonly string[] =>
+  observeDaemons(layout).flatMap(({ record: { spec } }) =>
+    spec.kind === 'store' ? [flagValue(spec, 'advertise-client-urls')] : [],
+  );
+
+/** A backup must be possible without cluster.json, and the daemons' records say where the members listen. */
+function usableConfig(layout: ClusterLayout): ClusterConfig | undefined {
+  try {
+    return requireConfig(layout);
+  } catch (error) {
+    if (error instanceof Damaged && recordedEndpoints(layout).length > 0) return undefined;
+    throw error;
+  }
 }
