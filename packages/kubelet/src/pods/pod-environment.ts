@@ -94,8 +94,8 @@ export interface PodState {
   readonly messages: Map<string, string>;
   /** Cancels a running sync when the pod must terminate, or the kubelet stops. */
   readonly cancelSync: AbortController;
-  /** Aborts hooks and waits when the grace period is shortened. */
-  graceShortened: AbortController;
+  /** Aborts hooks and waits when a grace period that was shortened during the termination is over. */
+  readonly graceOver: AbortController;
   graceMs: number;
 }
 
@@ -123,7 +123,7 @@ export function newPodState(identity: PodIdentity, pod: BoundPod | undefined, no
     startFailures: new Map(),
     messages: new Map(),
     cancelSync: new AbortController(),
-    graceShortened: new AbortController(),
+    graceOver: new AbortController(),
     graceMs: 0,
   };
 }

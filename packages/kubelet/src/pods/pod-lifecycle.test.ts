@@ -17,7 +17,7 @@ async function run(options: Omit<TestPodOptions, 'name'>, logger = silentLogger)
   const kubelet = await startTestKubelet({ runtime, logger, adapters: { clock } });
   onTestFinished(async () => void (await Promise.all([kubelet[Symbol.asyncDispose](), clock.advance(1_000)])));
   const { api } = kubelet;
-  /** Hook commands and SIGTERMs, with their times. */
+  /** Hook commands and signals, with their times. */
   const calls: [what: string, atMs: number][] = [];
   const stop = runtime.stopContainer.bind(runtime);
   vi.spyOn(runtime, 'exec').mockImplementation(async (_id, command = []) => {
@@ -26,7 +26,7 @@ async function run(options: Omit<TestPodOptions, 'name'>, logger = silentLogger)
   });
   vi.spyOn(runtime, 'stopContainer').mockImplementation(async (id, graceMs) => {
     const name = (await runtime.list())[0]?.containers.find((one) => one.id === id)?.name;
-    calls.push([`stop ${name}`, clock.monotonicMs()]);
+    calls.push([`${graceMs === 0 ? 'kill' : 'stop'} ${name}`, clock.monotonicMs()]);
     return stop(id, graceMs);
   });
   const advanceUntil = async (holds: () => unknown) => {
@@ -132,19 +132,39 @@ it.each([
   ['is shortened to 1 s', [30, 1]],
   ['is shortened to 0 s', [30, 0]],
 ])('a container has 2 s before SIGKILL when its grace period %s', async (_, graces) => {
-  const { api, clock, runtime, advanceUntil } = await run({
+  const { api, clock, runtime, advanceUntil, timeline } = await run({
     annotations: { 'hollow.wherry.io/stop-time': 'never' },
     spec: { terminationGracePeriodSeconds: Math.max(...graces) },
   });
   await advanceUntil(() => containerOf(api, 'a')?.ready);
-  const { calls } = vi.mocked(runtime.stopContainer).mock;
-  for (const [index, seconds] of graces.entries()) {
+  for (const seconds of graces) {
     api.delete('pods', 'default', 'a', seconds);
-    await advanceUntil(() => calls.length > index);
+    await advanceUntil(() => timeline().length > 0);
   }
-  const graceMs = calls.at(-1)?.[1];
   await clock.advance(30_000);
-  expect(graceMs).toBe(2_000);
+  // Each call has its SIGKILL at the end of its own grace period.
+  const graceOf = (index) => vi.mocked(runtime.stopContainer).mock.calls[index][1] / 1000;
+  expect(Math.min(...timeline().map((line, index) => Number.parseInt(line, 10) + graceOf(index)))).toBe(2);
+});
+
+it.each([
+  ['after SIGTERM', {}, ['0s stop c', '10s kill c', '10s stop s']],
+  ['in a hook that then ends', { preStop: { sleep: { seconds: 5 } } }, ['0s stop c', '5s kill c', '5s stop s']],
+  ['in a hook that outlasts it', { preStop: { sleep: { seconds: 50 } } }, ['0s stop c', '0s stop s', '2s kill c']],
+])('a grace period that is shortened %s gives one SIGTERM, and keeps the order', async (_, lifecycle, expected) => {
+  const { api, clock, advanceUntil, timeline } = await run({
+    annotations: { 'hollow.wherry.io/stop-time.c': 'never' },
+    container: { lifecycle },
+    spec: { terminationGracePeriodSeconds: 60, initContainers: [{ name: 's', image: 'x:1', restartPolicy: 'Always' }] },
+  });
+  await advanceUntil(() => containerOf(api, 'a')?.ready);
+  for (const seconds of [60, 10]) {
+    api.delete('pods', 'default', 'a', seconds);
+    await clock.advance(200);
+  }
+  await advanceUntil(() => podOf(api, 'a') === undefined);
+  expect(timeline().filter((line) => !line.endsWith('kill s')).sort()).toEqual(expected);
+  await clock.advance(60_000);
 });
 
 it('an engine that goes down while a pod terminates causes warnings, not errors', async () => {
@@ -156,9 +176,7 @@ it('an engine that goes down while a pod terminates causes warnings, not errors'
   for (const method of ['pod', 'stopContainer']) vi.spyOn(runtime, method).mockRejectedValue(new Error('down'));
   api.delete('pods', 'default', 'a', 10);
   const warnings = () => logger.warn.mock.calls.map(([, message]) => message);
-  await advanceUntil(
-    () => logger.error.mock.calls.length > 0 || warnings().includes('cannot report a terminating pod'),
-  );
+  await advanceUntil(() => logger.error.mock.calls.length > 0 || warnings().includes('syncing a pod failed, will retry'));
   expect(logger.error).not.toHaveBeenCalled();
-  expect(warnings()).toContain('cannot shorten the grace period of a container');
+  expect(warnings()).toContain('cannot report a terminating pod');
 });

@@ -8,7 +8,8 @@ import { waitAtMost } from '../concurrency/deadline.ts';
 import { containerNamed } from '../podspec/pod-containers.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { runHook } from './lifecycle-hooks.ts';
-import { drainDelayMs, graceAfterHookMs, podGraceSeconds, terminationWaves } from './plan/termination.ts';
+import { allocatedPod } from './plan/resize.ts';
+import { drainDelayMs, graceAfterHookMs, graceAfterHookMsMin, podGraceSeconds, terminationWaves } from './plan/termination.ts';
 import { computeStatus, orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { withTerminationMessages } from './termination-messages.ts';
 
@@ -39,7 +40,7 @@ export async function killContainer(
   const { cache, clock, events, logger, place, runtime } = environment;
   if (pod !== undefined) events.container(pod, kill.name, 'Normal', 'Killing', kill.message);
   const startedAtMs = clock.monotonicMs();
-  const interrupted = AbortSignal.any([signal, state.graceShortened.signal]);
+  const interrupted = AbortSignal.any([signal, state.graceOver.signal]);
   const container = containerNamed(pod, kill.name);
   const drainMs = kill.drainMs ?? 0;
   const drained = drainMs > 0 ? pause(clock, drainMs, interrupted) : undefined;
@@ -65,11 +66,18 @@ export async function killContainer(
     await waitAtMost(clock, leftMs, kill.predecessors, interrupted);
   }
   signal.throwIfAborted();
-  // If the grace period was shortened meanwhile, the new one counts from now.
-  const graceMs = state.graceShortened.signal.aborted
-    ? graceAfterHookMs(state.graceMs, 0)
-    : graceAfterHookMs(kill.graceMs, clock.monotonicMs() - startedAtMs);
-  await orAborted(runtime.stopContainer(kill.id, graceMs), signal);
+  const signalledAtMs = clock.monotonicMs();
+  const stopping = runtime.stopContainer(kill.id, graceAfterHookMs(kill.graceMs, signalledAtMs - startedAtMs));
+  try {
+    await orAborted(stopping, interrupted);
+  } catch (error) {
+    if (signal.aborted || !interrupted.aborted) throw error;
+    // A shortened grace period is over. No second SIGTERM is sent, which many programs take as an order to exit at once.
+    const leftMs = Math.max(0, signalledAtMs + graceAfterHookMsMin - clock.monotonicMs());
+    await waitAtMost(clock, leftMs, stopping, signal);
+    signal.throwIfAborted();
+    await orAborted(runtime.stopContainer(kill.id, 0), signal);
+  }
 }
 
 function isSelected(pod: BoundPod, environment: PodEnvironment): boolean {
@@ -162,8 +170,13 @@ export async function syncTerminatingPod(
   const stopped = { ...after, sandboxes: after.sandboxes.map((sandbox) => ({ ...sandbox, ready: false })) };
   status.set(
     state.pod,
-    computeStatus(state.pod, stopped, environment, { terminal: true, termination: state.termination }),
+    computeStatus(withAllocation(state.pod, state), stopped, environment, { terminal: true, termination: state.termination }),
   );
+}
+
+/** A resize that is pending, or comes during the termination, is never allocated. */
+function withAllocation(pod: BoundPod, { allocation }: PodState): BoundPod {
+  return allocation === undefined ? pod : allocatedPod(pod, allocation);
 }
 
 /** Updates the status of a terminating pod: which containers still run, and whether they are ready. */
@@ -172,7 +185,7 @@ export async function reportTerminating(state: PodState, environment: PodEnviron
   if (state.phase !== 'terminating' || state.pod === undefined || state.removed || isPodTerminal(state.pod)) return;
   // The final status follows at once.
   if (!now.containers.some(({ phase }) => phase === 'running')) return;
-  const next = computeStatus(state.pod, now, environment);
+  const next = computeStatus(withAllocation(state.pod, state), now, environment, { pendingResize: state.pendingResize });
   // A terminal phase is reported only when all containers have stopped.
   if (next.phase === 'Running' || next.phase === 'Pending') environment.status.set(state.pod, next);
 }

@@ -132,6 +132,19 @@ describe('a resize', () => {
     ]);
   });
 
+  it('that was refused is not shown as allocated while the pod terminates, or afterwards', async () => {
+    const { api, run, change } = await start();
+    await run({ name: 'a', container: asks({ cpu: '1' }), annotations: { 'hollow.wherry.io/stop-time': '300ms' } });
+    change('a', resized({ cpu: '3' }));
+    await until('it is refused', () => conditionOf(api, 'a', 'PodResizePending'));
+    const written = vi.spyOn(api, 'put');
+    api.delete('pods', 'default', 'a');
+    await until('it is gone', () => podOf(api, 'a') === undefined);
+    const statuses = written.mock.calls.flatMap(([collection, pod]) => (collection === 'pods' ? pod.status : []));
+    expect(statuses.at(-1).phase).toBe('Succeeded');
+    expect(new Set(statuses.map(({ containerStatuses }) => containerStatuses[0].allocatedResources.cpu))).toEqual(new Set(['1']));
+  });
+
   it('that was deferred goes to the pod with the highest priority, and then to the one that waits longest', async () => {
     const { api, run, change } = await start();
     const priorities = { low: 0, late: 5, early: 5 };
@@ -148,6 +161,14 @@ describe('a resize', () => {
     await until('one is granted', () => granted().length > 0);
     expect(granted()).toEqual(['early']);
   });
+});
+
+it('a pod that another client has marked as Failed is stopped, and stays Failed', async () => {
+  const { api, run } = await start();
+  await run({ name: 'a' });
+  api.put('pods', { ...podOf(api, 'a'), status: { ...statusOf(api, 'a'), phase: 'Failed' } });
+  await until('its container has ended', () => containerOf(api, 'a').state.terminated);
+  expect(statusOf(api, 'a').phase).toBe('Failed');
 });
 
 it('the labels of the system and architecture are restored on the Node, and no others', async () => {

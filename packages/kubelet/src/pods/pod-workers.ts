@@ -11,7 +11,6 @@ import { identityOf, type PodIdentity } from '../runtime/runtime.ts';
 import { AllocationManager } from './allocation-manager.ts';
 import { removeOrphanedVolumes } from './orphaned-volumes.ts';
 import type { TerminationReason } from './plan/pod-status.ts';
-import { graceAfterHookMs } from './plan/termination.ts';
 import { newPodState, type PodEnvironment, type PodState } from './pod-environment.ts';
 import {
   currentGraceMs,
@@ -85,13 +84,11 @@ export class PodWorkers {
       // Batches containers that exit at about the same time.
       await this.#environment.clock.sleep(reportDelayMs);
       state.isReporting = false;
-      await reportTerminating(state, this.#environment).catch(this.#warn(state, 'cannot report a terminating pod'));
+      // It fails while the engine is down. The worker itself retries the termination.
+      await reportTerminating(state, this.#environment).catch((error: unknown) =>
+        this.#environment.logger.warn({ err: error, podUid: state.identity.uid }, 'cannot report a terminating pod'),
+      );
     });
-  }
-
-  /** For work beside a pod's worker that fails while the engine is down. The worker itself retries the termination. */
-  #warn({ identity }: PodState, message: string): (error: unknown) => void {
-    return (error) => this.#environment.logger.warn({ err: error, podUid: identity.uid }, message);
   }
 
   wakeAll(): void {
@@ -216,19 +213,12 @@ export class PodWorkers {
   #deleting(state: PodState): void {
     state.cancelSync.abort();
     if (state.phase !== 'terminating') return;
-    const runtime = this.#environment.cache.get(state.identity.uid);
-    const graceMs = state.removed ? 1_000 : currentGraceMs(state, runtime);
-    if (graceMs >= state.graceMs || runtime === undefined) return;
+    const graceMs = state.removed ? 1_000 : currentGraceMs(state, this.#environment.cache.get(state.identity.uid));
+    if (graceMs >= state.graceMs) return;
     state.graceMs = graceMs;
-    state.graceShortened.abort();
-    for (const container of runtime.containers) {
-      if (container.phase !== 'running') continue;
-      this.#options.scope.run('shorten grace period', () =>
-        this.#environment.runtime
-          .stopContainer(container.id, graceAfterHookMs(graceMs, 0))
-          .catch(this.#warn(state, 'cannot shorten the grace period of a container')),
-      );
-    }
+    this.#options.scope.run('shorten grace period', async (signal) => {
+      if (await pause(this.#environment.clock, graceMs, signal)) state.graceOver.abort();
+    });
   }
 
   async #sync(uid: string, stop: AbortSignal): Promise<number | undefined> {

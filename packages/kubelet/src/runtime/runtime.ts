@@ -218,7 +218,7 @@ export interface Runtime {
   updateContainer(id: string, cgroup: CgroupSettings): Promise<void>;
   /** Changes a pod's limits. @throws RuntimeError when the kernel rejects them */
   resizePod(sandboxId: string, limits: CgroupLimits): Promise<void>;
-  /** Sends the stop signal, and SIGKILL after the grace period. Resolves when the container has exited. */
+  /** Sends the stop signal, and SIGKILL after the grace period; with 0, only SIGKILL. Resolves when the container has exited. */
   stopContainer(id: string, graceMs: number): Promise<void>;
   /**
    * Removes a container or sandbox, and kills it if it runs. Succeeds if it does not exist. A CRI runtime only stops a

@@ -155,7 +155,10 @@ export function rejectedStatus(pod: Pod, rejection: Rejection, nowMs: number): P
 export function withReported(pod: Pod, reported: PodStatus | undefined): Pod {
   if (reported === undefined) return pod;
   const foreign = (pod.status?.conditions ?? []).filter(({ type }) => !getCondition(reported.conditions, type));
-  return { ...pod, status: { ...pod.status, ...reported, conditions: [...(reported.conditions ?? []), ...foreign] } };
+  // A terminal phase that another client set is final.
+  const phase = wasTerminal(pod);
+  const conditions = [...(reported.conditions ?? []), ...foreign];
+  return { ...pod, status: { ...pod.status, ...reported, ...(phase !== undefined && { phase }), conditions } };
 }
 
 /** Conditions that are removed instead of set to False. */

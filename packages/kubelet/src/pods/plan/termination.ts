@@ -5,7 +5,7 @@ import { isSidecar } from '@wherry/api';
 import type { RuntimeContainer, RuntimePod } from '../../runtime/plan/runtime-state.ts';
 
 /** Upstream's minimumGracePeriodInSeconds: SIGKILL never follows SIGTERM sooner, whatever the grace period is. */
-const graceAfterHookMsMin = 2_000;
+export const graceAfterHookMsMin = 2_000;
 
 /** The pod's grace period, taken from its deletion if it is being deleted. At least 1. */
 export function podGraceSeconds(pod: Pod): number {

@@ -186,8 +186,9 @@ export class DockerRuntime implements Runtime {
     return this.#groups.resize(sandboxId, limits).catch(throwRefused);
   }
 
-  stopContainer(id: string, graceMs: number): Promise<void> {
-    return this.#engine.stop(id, graceMs, () => this.stopSandbox(id));
+  async stopContainer(id: string, graceMs: number): Promise<void> {
+    if (graceMs === 0) await this.#engine.kill(id);
+    await this.#engine.stop(id, graceMs, () => this.stopSandbox(id));
   }
 
   async stopSandbox(id: string): Promise<void> {
