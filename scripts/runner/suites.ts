@@ -73,6 +73,12 @@ const full: Queue = [
     packages: [...nodes, 'containerd', 'containernetworking-plugins'],
     needsKubectl: true,
   },
+  {
+    name: 'kubelet-changes',
+    ...among('kubelet-oracle', ['changes']),
+    packages: [...nodes, 'containerd', 'openssl'],
+    needsKubectl: true,
+  },
   { name: 'netns', packages: ['nftables', 'iptables', 'iproute2', 'conntrack'] },
   { name: 'firewalls', packages: nodes, needsKubectl: true },
   { name: 'compose', packages: nodes, needsKubectl: true },

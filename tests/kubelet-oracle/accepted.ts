@@ -44,7 +44,7 @@ const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /lastState\.terminated: official nothing/,
-    cases: /^(restart-|init-|delete-restarted)/,
+    cases: /^(restart-|init-|delete-restarted|change-|seed-)/,
     reason: 'Upstream removes the earlier run of a container that has ended again, and forgets how that ended',
   },
   {
@@ -98,8 +98,8 @@ const accepted: readonly AcceptedDifference[] = [
     reason: 'containerd drops the group of `USER uid:gid` and runs with group 0; Wherry keeps it',
   },
   {
-    difference: /^output main only \w+: "Cap\w+:\\t00000(1ff|03f)feff/,
-    cases: /^context-(privileged|add-all)/,
+    difference: /^output \w+ only \w+: "Cap\w+:\\t00000(1ff|03f)feff/,
+    cases: /^(context-(privileged|add-all)|seed-)/,
     reason: 'Docker 20.10 does not grant PERFMON, BPF and CHECKPOINT_RESTORE as part of ALL',
   },
   {
@@ -122,10 +122,42 @@ const accepted: readonly AcceptedDifference[] = [
     reason: 'Wherry reads pull secrets only when it needs them',
   },
   {
-    difference: /^event only \w+: Normal ResizeCompleted/,
+    difference: /^event only official: Normal ResizeCompleted/,
     cases: /^resize-/,
+    reason: 'v1.34 may also report the sizes before a resize',
+  },
+  {
+    difference: /^event only wherry: \w+ Resize(Started|Error|Infeasible)/,
+    reason: 'v1.35 added these events',
+  },
+  {
+    difference: /^status\.conditions: official "(PodResize\w+),(.*)" \| wherry "\2,\1"$/,
+    reason: 'Upstream lists a resize condition first; Wherry adds it at the end',
+  },
+  {
+    difference: /^event only official: Warning FailedMount .*failed to sync (secret|configmap) cache/,
+    reason: 'Upstream gives a new watch one second, and tries again',
+  },
+  {
+    difference: /^status\.PodResizePending\.message: .*capacity: memory/,
+    cases: /^change-resize-infeasible$/,
+    reason: "Upstream's capacity for a resize includes the eviction threshold; Wherry's is the Node's allocatable",
+  },
+  {
+    difference: /^output main at [12] only \w+: "\d+\\n"$/,
+    cases: /^change-resize-infeasible$/,
+    reason: "Upstream's downward API volume shows the requests of a refused resize; Wherry's shows those in force",
+  },
+  {
+    difference: /^output main at 1/,
+    cases: /^change-immutable-map$/,
+    reason: 'Upstream never reads an immutable ConfigMap again, even if it is replaced; Wherry does',
+  },
+  {
+    difference: /^(status\.containerStatuses\[\]\.state|output main)/,
+    cases: /^change-deadline-in-init$/,
     reason:
-      'The JSON in the message has another order and the generation; v1.34 also reports the sizes before the resize',
+      'The last init container exits with 0 on SIGTERM; upstream judges by an earlier status, and leaves the rest waiting',
   },
   {
     difference: /^output main only official: "kubernetes\.io\/config\.(seen|source)/,

@@ -17,6 +17,9 @@ const variable: readonly (readonly [RegExp, string])[] = [
   [/(-IP):[3-6]\d{4}\b/g, '$1:PORT'],
   [/kube-api-access-\w{5}/g, 'kube-api-access'],
   [/, used: \d+/g, ', used: BY-OTHER-PODS'],
+  // v1.35 added it to the events of a resize.
+  [/,\\"generation\\":\d+/g, ''],
+  [/current usage \(\d+\)/g, 'current usage (BYTES)'],
   [/kube-(probe|lifecycle)\/1\.\d+/g, 'kube-$1/VERSION'],
 ];
 
@@ -25,19 +28,24 @@ const masked = (text: string): string => variable.reduce((old, [pattern, word]) 
 /** The differences, worded alike for equal causes so that the report can group them. */
 export function differencesOf(official: Observation, wherry: Observation): readonly string[] {
   const outputs = [...new Set([...Object.keys(official.output), ...Object.keys(wherry.output)])];
+  const cut = new Set(official.earlier?.length ? [...cutTypes(official), ...cutTypes(wherry)] : []);
   return [
     ...(official.unmet === undefined ? [] : [`official timed out waiting for ${JSON.stringify(official.unmet)}`]),
     ...(wherry.unmet === undefined ? [] : [`wherry timed out waiting for ${JSON.stringify(wherry.unmet)}`]),
-    ...compare(statusOf(official), statusOf(wherry), 'status'),
-    ...onlyOnOneSide('event', eventsOf(withNewerMessages(official)), eventsOf(wherry)),
+    ...new Set(
+      statusesOf(official).flatMap((status, at) => compare(status, statusesOf(wherry)[at] ?? status, 'status')),
+    ),
+    ...onlyOnOneSide('event', eventsOf(withNewerMessages(official), cut), eventsOf(wherry, cut)),
     ...outputs.flatMap((name) =>
       compareOutput(name, masked(official.output[name] ?? ''), masked(withoutReturns(wherry.output[name] ?? ''))),
     ),
   ];
 }
 
+const statusesOf = ({ earlier = [], status }: Observation): readonly unknown[] => [...earlier, status].map(comparable);
+
 /** Conditions by their type, so that a difference names it. */
-function statusOf({ status }: Observation): unknown {
+function comparable(status: Observation['status']): unknown {
   const { conditions = [], ...rest } = JSON.parse(sortedJson(status), (_, value) =>
     typeof value === 'string' ? masked(value) : value,
   );
@@ -45,13 +53,24 @@ function statusOf({ status }: Observation): unknown {
   return { ...rest, ...Object.fromEntries(types.map((type, at) => [type, conditions[at]])), conditions: types.join() };
 }
 
-/** How often an event was repeated depends on timing. */
-const eventsOf = ({ events }: Observation): readonly string[] =>
-  events.map(({ type, reason, involvedObject, message, source }) =>
-    masked(
-      `${type} ${reason} ${involvedObject.fieldPath ?? 'pod'} by ${source['component']}@${source['host']}: ${JSON.stringify(message.replace(mountStages, 'MOUNT FAILED: '))}`,
-    ),
+/** client-go's spam filter lets this many events of one type through for an object. */
+const eventBurst = 25;
+
+/** The types of which some events may have been dropped in a long series of changes. Which ones depends on timing. */
+const cutTypes = ({ events }: Observation): readonly string[] =>
+  [...Map.groupBy(events, ({ type }) => type)].flatMap(([type, ofType]) =>
+    ofType.reduce((sum, { count = 1 }) => sum + count, 0) >= eventBurst ? type : [],
   );
+
+/** How often an event was repeated depends on timing. */
+const eventsOf = ({ events }: Observation, cut: ReadonlySet<string>): readonly string[] =>
+  events
+    .filter(({ type }) => !cut.has(type))
+    .map(({ type, reason, involvedObject, message, source }) =>
+      masked(
+        `${type} ${reason} ${involvedObject.fieldPath ?? 'pod'} by ${source['component']}@${source['host']}: ${JSON.stringify(message.replace(mountStages, 'MOUNT FAILED: '))}`,
+      ),
+    );
 
 function compareOutput(name: string, official: string, wherry: string): readonly string[] {
   if (official === wherry) return [];

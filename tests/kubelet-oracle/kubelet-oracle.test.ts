@@ -1,12 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { condaPrograms } from '../harness/conda-programs.ts';
 import { unaccepted } from './accepted.ts';
 import { groups } from './cases/index.ts';
 import { differencesOf } from './differences.ts';
-import { withNodes } from './nodes.ts';
+import { canRun, withNodes } from './nodes.ts';
 import { observe } from './observe.ts';
-import { officialVersion, place } from './official-node.ts';
+import { place } from './official-node.ts';
 
 /** Pods that run once and end, so that their outcome does not depend on timing. `npm run oracle:kubelet` runs all. */
 const share = [
@@ -18,9 +17,6 @@ const share = [
   'log-bytes',
 ];
 const cases = Object.assign({}, ...Object.values(groups));
-
-const hasCgroupV1 = existsSync('/sys/fs/cgroup/cpuset/cpuset.cpus');
-const canRun = hasCgroupV1 && (await condaPrograms([`kubernetes-node=${officialVersion}`])) !== undefined;
 
 test.skipIf(!canRun)(
   'pods have the status and logs that the official kubelet gives them (cgroup v1 only)',

@@ -5,12 +5,11 @@ import { parseArgs } from 'node:util';
 import { classesOf, reportText } from '../oracle/report.ts';
 import { unaccepted } from './accepted.ts';
 import { groups } from './cases/index.ts';
+import { seeded } from './cases/seeded.ts';
 import { differencesOf } from './differences.ts';
 import { withNodes } from './nodes.ts';
 import { folder, keep, kept, type NamedCase, type SideName } from './observations.ts';
-import { observe, type Side } from './observe.ts';
-
-const podsAtOnce = 14;
+import { inTurns, observe, type Side } from './observe.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -22,8 +21,10 @@ const { positionals, values } = parseArgs({
   },
 });
 
-const all = Object.entries(groups).flatMap(([group, cases]) =>
-  Object.entries(cases).map(([name, podCase]) => ({ group, name, podCase })),
+// Any seed can be named, such as one that the suite kubelet-changes drew.
+const drawn = positionals.flatMap((word) => (/^seed-\d+$/.test(word) ? seeded(Number(word.slice(5)), 1) : []));
+const all = Object.entries({ ...groups, seeded: Object.assign({}, groups['seeded'], ...drawn) }).flatMap(
+  ([group, cases]) => Object.entries(cases).map(([name, podCase]) => ({ group, name, podCase })),
 );
 const unknown = positionals.filter((word) => !all.some(({ group, name }) => word === group || word === name));
 if (unknown.length > 0)
@@ -38,19 +39,14 @@ function differences(named: NamedCase): readonly string[] {
   return unaccepted(named.name, differencesOf(official, wherry));
 }
 
-async function observeAll(sideName: SideName, side: Side, cases: readonly NamedCase[]): Promise<void> {
-  const waiting = cases.values();
-  const work = async (): Promise<void> => {
-    for (const named of waiting) {
-      const observation = await observe(side, named.name, named.podCase).catch((error: Error) => {
-        process.stderr.write(`${named.name} on ${side.node}: ${error.message}\n`);
-        return undefined;
-      });
-      keep(sideName, named, observation);
-    }
-  };
-  await Promise.all(Array.from({ length: podsAtOnce }, work));
-}
+const observeAll = (sideName: SideName, side: Side, cases: readonly NamedCase[]): Promise<void> =>
+  inTurns(cases, async (named) => {
+    const observation = await observe(side, named.name, named.podCase).catch((error: Error) => {
+      process.stderr.write(`${named.name} on ${side.node}: ${error.message}\n`);
+      return undefined;
+    });
+    keep(sideName, named, observation);
+  });
 
 for (const containerd2 of values.report ? [] : [false, true]) {
   const due = chosen

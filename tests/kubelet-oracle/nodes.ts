@@ -1,15 +1,17 @@
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { Cluster } from '../harness/cluster.ts';
+import { condaPrograms } from '../harness/conda-programs.ts';
 import { eventually } from '../harness/eventually.ts';
 import { longTimers } from '../harness/long-timers.ts';
 import { testFolder } from '../harness/test-folder.ts';
+import { testRuntime } from '../harness/test-runtime.ts';
 import { ApiClient } from '../oracle/api-client.ts';
-import { makeImages, removeImages } from './images.ts';
-import { create, type Side, send } from './observe.ts';
-import { removeOfficialNode, startOfficialNode } from './official-node.ts';
+import { images, makeImages, removeImages } from './images.ts';
+import { create, makeNamespace, type Side, send } from './observe.ts';
+import { officialVersion, removeOfficialNode, startOfficialNode } from './official-node.ts';
 import { fixtures } from './pod-case.ts';
 import { detachLoopDevices, startDrivers } from './storage.ts';
 
@@ -19,7 +21,12 @@ const registryPort = 17_792;
 /** Has no images. On the official node, whose loopback is its own, it does not answer. */
 export const emptyRegistry = `127.0.0.1:${registryPort}`;
 
-const cluster = new Cluster({ name: 'kubelet-oracle', nodes: 1, port: 17_791, flags: longTimers });
+const hasCgroupV1 = existsSync('/sys/fs/cgroup/cpuset/cpuset.cpus');
+export const canRun = hasCgroupV1 && (await condaPrograms([`kubernetes-node=${officialVersion}`])) !== undefined;
+
+const onContainerd = testRuntime === 'containerd';
+const flags = [...longTimers, ...(onContainerd ? ['--runtime=containerd'] : [])];
+const cluster = new Cluster({ name: 'kubelet-oracle', nodes: 1, port: 17_791, flags });
 
 interface NodeStatus {
   readonly addresses: readonly { readonly type: string; readonly address: string }[];
@@ -43,6 +50,7 @@ export async function withNodes(
   try {
     await Promise.all([once(registry, 'listening'), cluster.up()]);
     await makeImages(scratch);
+    if (onContainerd) for (const image of images) await cluster.wherryOk(['image', 'load', image]);
     const api = new ApiClient(cluster.credentials().server, cluster.credentials());
     const side = (n: number, root: string, enter: readonly string[]): Side => ({
       cluster,
@@ -77,10 +85,9 @@ async function removeNodes(): Promise<void> {
 
 /** Makes the side's namespace, and waits until it and the node can take pods. */
 async function prepare(side: Side): Promise<NodeStatus> {
-  await send(side, { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: side.namespace } } });
+  await makeNamespace(side);
   for (const object of fixtures) await create(side, object);
   const isUsable = async (): Promise<NodeStatus> => {
-    await send(side, { method: 'GET', path: `/api/v1/namespaces/${side.namespace}/serviceaccounts/default` });
     const node = (await send(side, { method: 'GET', path: `/api/v1/nodes/${side.node}` })) as { status: NodeStatus };
     const ready = node.status.conditions.find(({ type }) => type === 'Ready');
     if (ready?.status !== 'True') throw new Error(JSON.stringify(ready));

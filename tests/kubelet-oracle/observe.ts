@@ -1,8 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Pod } from '@wherry/api';
 import type { Cluster } from '../harness/cluster.ts';
+import { eventually } from '../harness/eventually.ts';
 import { succeed } from '../harness/run.ts';
 import type { ApiClient, ApiRequest } from '../oracle/api-client.ts';
 import type { Fields, PodCase, Step } from './pod-case.ts';
+import { isSettled, runningNames } from './settled.ts';
 
 /** A node, and the namespace of its pods. */
 export interface Side {
@@ -20,6 +23,7 @@ export interface PodEvent {
   readonly type: string;
   readonly reason: string;
   readonly message: string;
+  readonly count?: number;
   readonly involvedObject: { readonly fieldPath?: string };
   readonly source: Fields;
 }
@@ -27,18 +31,15 @@ export interface PodEvent {
 /** What a user saw of one pod. Output has one character for each byte. */
 export interface Observation {
   readonly status: Fields;
+  /** The status at each `record` step. */
+  readonly earlier?: readonly Fields[];
   readonly events: readonly PodEvent[];
   readonly output: Readonly<Record<string, string>>;
   /** The step whose condition did not come true. */
   readonly unmet?: Step;
 }
 
-interface Pod {
-  readonly metadata: { readonly resourceVersion: string; readonly deletionGracePeriodSeconds?: number };
-  readonly spec: Readonly<Record<string, readonly { readonly name: string }[] | undefined>>;
-  readonly status: Fields;
-}
-
+const podsAtOnce = 14;
 const stepTimeoutMs = 100_000;
 const pollMs = 1000;
 const quietMs = 2000;
@@ -77,9 +78,36 @@ async function prepare(side: Side, { before, objects = [] }: PodCase): Promise<v
   }
 }
 
+/** Resolves when pods can be created in it. */
+export async function makeNamespace(side: Side): Promise<Side> {
+  await send(side, { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: side.namespace } } });
+  const path = `/api/v1/namespaces/${side.namespace}/serviceaccounts/default`;
+  await eventually(`${side.namespace} has its service account`, () => send(side, { method: 'GET', path }));
+  return side;
+}
+
+/** Works on several cases at a time, and then on those that must be alone. */
+export async function inTurns<Named extends { readonly podCase: PodCase }>(
+  cases: readonly Named[],
+  work: (named: Named) => Promise<void>,
+): Promise<void> {
+  const waiting = cases.filter(({ podCase }) => !podCase.isAlone).values();
+  const worker = async (): Promise<void> => {
+    for (const named of waiting) await work(named);
+  };
+  await Promise.all(Array.from({ length: podsAtOnce }, worker));
+  for (const named of cases.filter(({ podCase }) => podCase.isAlone)) await work(named);
+}
+
 /** Creates the pod, takes its steps, and deletes it. */
-export async function observe(side: Side, name: string, template: PodCase): Promise<Observation> {
-  const podCase: PodCase = JSON.parse(JSON.stringify(template).replaceAll('CASE', `${side.namespace}-${name}`));
+export async function observe(shared: Side, name: string, template: PodCase): Promise<Observation> {
+  const unique = `${shared.namespace}-${name}`;
+  const side = template.ownNamespace ? await makeNamespace({ ...shared, namespace: unique }) : shared;
+  const node = (await send(side, { method: 'GET', path: `/api/v1/nodes/${side.node}` })) as Pod;
+  const text = JSON.stringify(template).replaceAll('CASE', unique);
+  const podCase: PodCase = JSON.parse(
+    text.replaceAll('"NODE-UID"', `"${node.metadata.uid}"`).replaceAll('"NODE"', `"${side.node}"`),
+  );
   const { metadata, spec, steps } = podCase;
   await prepare(side, podCase);
   const run = new PodRun(side, name);
@@ -100,6 +128,7 @@ class PodRun {
   readonly #name: string;
   readonly #path: string;
   readonly #output: Record<string, string> = {};
+  readonly #earlier: Fields[] = [];
   #isDeleted = false;
 
   constructor(side: Side, name: string) {
@@ -122,15 +151,49 @@ class PodRun {
       const progress = ({ metadata, status }: Pod) => `${metadata.deletionGracePeriodSeconds} ${status['phase']}`;
       return matches('^0 (Succeeded|Failed)', async () => progress(await this.#pod()));
     }
+    if ('record' in step) return this.#record(step.record === true);
+    const node = `/api/v1/nodes/${this.#side.node}`;
+    if ('nodeIs' in step)
+      return matches(step.nodeIs, async () => sortedJson(await send(this.#side, { method: 'GET', path: node })));
+    const pathOf = ({ kind, name }) => `/api/v1/namespaces/${this.#side.namespace}/${kind.toLowerCase()}s/${name}`;
     if ('patch' in step) await this.#patch(step.patch, step.subresource);
+    else if ('add' in step) await this.#change(this.#path, 'json', [{ op: 'add', path: step.add, value: step.value }]);
+    else if ('update' in step) await this.#change(pathOf(step.update), 'merge', step.with);
+    else if ('node' in step) await this.#change(node, 'merge', step.node);
+    else if ('remove' in step) await send(this.#side, { method: 'DELETE', path: pathOf(step.remove) });
+    else if ('deleting' in step) await send(this.#side, { method: 'DELETE', path: this.#path, body: step.deleting });
+    else if ('pauseMs' in step) await sleep(step.pauseMs);
     else if ('create' in step) await create(this.#side, step.create);
     else if ('query' in step) this.#output[`log?${step.query}`] = await this.#log(step.query);
     else await this.#kubectl(step.kubectl, step.input ?? '');
     return true;
   }
 
+  async #record(withViews: boolean): Promise<boolean> {
+    const number = this.#earlier.length;
+    // The official kubelet refreshes a pod's volumes side by side, so the first view may show some as they were.
+    for (const step of withViews ? [`${number}-first`, `${number}`] : []) {
+      await this.#patch({ metadata: { annotations: { step } } });
+      if (!(await matches('^true$', async () => String(await this.#readViews(step, number))))) return false;
+    }
+    this.#earlier.push((await this.#quietPod()).status);
+    return true;
+  }
+
+  /** @returns whether the pod has settled, and each container that runs has printed its view of this step */
+  async #readViews(step: string, number: number): Promise<boolean> {
+    const pod = await this.#pod();
+    if (!isSettled(pod)) return false;
+    for (const name of runningNames(pod)) {
+      const view = new RegExp(`^view ${step}\\n(.*)^end ${step}$`, 'ms').exec(await this.#log(`container=${name}`));
+      if (view === null) return false;
+      this.#output[`${name} at ${number}`] = view[1];
+    }
+    return true;
+  }
+
   /** Once the pod has not changed for a while. */
-  async observation(): Promise<Observation> {
+  async #quietPod(): Promise<Pod> {
     // The sandbox of a pod that has ended is stopped a little later.
     await matches('^false$', async () => String(isSandboxLeft(await this.#pod())));
     let pod = await this.#pod();
@@ -139,12 +202,18 @@ class PodRun {
       await sleep(quietMs);
       pod = await this.#pod();
     }
+    return pod;
+  }
+
+  async observation(): Promise<Observation> {
+    const pod = await this.#quietPod();
     // A deleted pod's containers may be removed at any moment.
     const lists = this.#isDeleted ? [] : ['initContainers', 'containers', 'ephemeralContainers'];
     for (const { name } of lists.flatMap((list) => pod.spec[list] ?? [])) {
-      this.#output[name] = await this.#log(`container=${name}`);
+      // Which views a run has printed depends on when it started.
+      this.#output[name] = (await this.#log(`container=${name}`)).replace(/^view .*/ms, '');
     }
-    return { status: pod.status, events: await this.#events(), output: this.#output };
+    return { status: pod.status, earlier: this.#earlier, events: await this.#events(), output: this.#output };
   }
 
   async remove(): Promise<void> {
@@ -162,7 +231,11 @@ class PodRun {
 
   #patch(body: Fields, subresource?: string): Promise<unknown> {
     const path = subresource === undefined ? this.#path : `${this.#path}/${subresource}`;
-    const headers = { 'content-type': 'application/strategic-merge-patch+json' };
+    return this.#change(path, 'strategic-merge', body);
+  }
+
+  #change(path: string, type: string, body: object): Promise<unknown> {
+    const headers = { 'content-type': `application/${type}-patch+json` };
     return send(this.#side, { method: 'PATCH', path, headers, body });
   }
 

@@ -2,6 +2,12 @@ import { imageOf } from './images.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
+/** A namespaced object of the core group. */
+interface Neighbour {
+  readonly kind: string;
+  readonly name: string;
+}
+
 export type Step =
   /** Waits until the pod's status as JSON, or its events or its log, match an expression. */
   | { readonly status: string }
@@ -9,9 +15,21 @@ export type Step =
   | { readonly log: string }
   /** Deletes the pod, and waits until its kubelet has confirmed that. A finalizer keeps its last status. */
   | { readonly delete: Fields }
+  /** Deletes the pod, and does not wait. */
+  | { readonly deleting: Fields }
   /** A strategic merge patch of the pod. */
   | { readonly patch: Fields; readonly subresource?: string }
+  /** Adds a value to the pod at a JSON pointer. */
+  | { readonly add: string; readonly value: Fields }
   | { readonly create: Fields }
+  /** A merge patch of another object, or of the Node. */
+  | { readonly update: Neighbour; readonly with: Fields }
+  | { readonly node: Fields }
+  | { readonly nodeIs: string }
+  | { readonly remove: Neighbour }
+  | { readonly pauseMs: number }
+  /** Records the status. With `true`, once the pod has settled, and also what its containers see (changing-pod.ts). */
+  | { readonly record: true | 'status' }
   /** Records the log that a query gives. */
   | { readonly query: string }
   /** Records what kubectl prints. POD stands for the pod's name. */
@@ -20,7 +38,7 @@ export type Step =
 /** After the last step the status, the events and the logs of all containers are recorded. */
 export interface PodCase {
   readonly metadata?: Fields;
-  /** Here and below, NAMESPACE stands for the pod's namespace, and CASE for a name that only this pod uses. */
+  /** Here and below, NAMESPACE stands for the pod's namespace, NODE and NODE-UID for its node, and CASE for a name that only this pod uses. */
   readonly spec: Fields;
   /** A shell script that runs on the machine before the pod is created. */
   readonly before?: string;
@@ -28,6 +46,10 @@ export interface PodCase {
   readonly objects?: readonly Fields[];
   /** The official node needs containerd 2 for it. */
   readonly containerd2?: boolean;
+  /** It has a namespace to itself, without the fixtures. */
+  readonly ownNamespace?: boolean;
+  /** It changes the Node, so no other pod runs meanwhile. */
+  readonly isAlone?: boolean;
   readonly steps: readonly Step[];
 }
 

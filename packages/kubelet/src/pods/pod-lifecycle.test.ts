@@ -163,7 +163,11 @@ it.each([
     await clock.advance(200);
   }
   await advanceUntil(() => podOf(api, 'a') === undefined);
-  expect(timeline().filter((line) => !line.endsWith('kill s')).sort()).toEqual(expected);
+  expect(
+    timeline()
+      .filter((line) => !line.endsWith('kill s'))
+      .sort(),
+  ).toEqual(expected);
   await clock.advance(60_000);
 });
 
@@ -176,7 +180,9 @@ it('an engine that goes down while a pod terminates causes warnings, not errors'
   for (const method of ['pod', 'stopContainer']) vi.spyOn(runtime, method).mockRejectedValue(new Error('down'));
   api.delete('pods', 'default', 'a', 10);
   const warnings = () => logger.warn.mock.calls.map(([, message]) => message);
-  await advanceUntil(() => logger.error.mock.calls.length > 0 || warnings().includes('syncing a pod failed, will retry'));
+  await advanceUntil(
+    () => logger.error.mock.calls.length > 0 || warnings().includes('syncing a pod failed, will retry'),
+  );
   expect(logger.error).not.toHaveBeenCalled();
   expect(warnings()).toContain('cannot report a terminating pod');
 });

@@ -9,7 +9,13 @@ import { containerNamed } from '../podspec/pod-containers.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { runHook } from './lifecycle-hooks.ts';
 import { allocatedPod } from './plan/resize.ts';
-import { drainDelayMs, graceAfterHookMs, graceAfterHookMsMin, podGraceSeconds, terminationWaves } from './plan/termination.ts';
+import {
+  drainDelayMs,
+  graceAfterHookMs,
+  graceAfterHookMsMin,
+  podGraceSeconds,
+  terminationWaves,
+} from './plan/termination.ts';
 import { computeStatus, orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { withTerminationMessages } from './termination-messages.ts';
 
@@ -170,7 +176,10 @@ export async function syncTerminatingPod(
   const stopped = { ...after, sandboxes: after.sandboxes.map((sandbox) => ({ ...sandbox, ready: false })) };
   status.set(
     state.pod,
-    computeStatus(withAllocation(state.pod, state), stopped, environment, { terminal: true, termination: state.termination }),
+    computeStatus(withAllocation(state.pod, state), stopped, environment, {
+      terminal: true,
+      termination: state.termination,
+    }),
   );
 }
 
@@ -185,7 +194,9 @@ export async function reportTerminating(state: PodState, environment: PodEnviron
   if (state.phase !== 'terminating' || state.pod === undefined || state.removed || isPodTerminal(state.pod)) return;
   // The final status follows at once.
   if (!now.containers.some(({ phase }) => phase === 'running')) return;
-  const next = computeStatus(withAllocation(state.pod, state), now, environment, { pendingResize: state.pendingResize });
+  const next = computeStatus(withAllocation(state.pod, state), now, environment, {
+    pendingResize: state.pendingResize,
+  });
   // A terminal phase is reported only when all containers have stopped.
   if (next.phase === 'Running' || next.phase === 'Pending') environment.status.set(state.pod, next);
 }

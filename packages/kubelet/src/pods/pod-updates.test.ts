@@ -142,7 +142,9 @@ describe('a resize', () => {
     await until('it is gone', () => podOf(api, 'a') === undefined);
     const statuses = written.mock.calls.flatMap(([collection, pod]) => (collection === 'pods' ? pod.status : []));
     expect(statuses.at(-1).phase).toBe('Succeeded');
-    expect(new Set(statuses.map(({ containerStatuses }) => containerStatuses[0].allocatedResources.cpu))).toEqual(new Set(['1']));
+    expect(new Set(statuses.map(({ containerStatuses }) => containerStatuses[0].allocatedResources.cpu))).toEqual(
+      new Set(['1']),
+    );
   });
 
   it('that was deferred goes to the pod with the highest priority, and then to the one that waits longest', async () => {
