@@ -1,5 +1,5 @@
-import { watch } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
+import { pause } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { logPath } from '../daemons/logs.ts';
@@ -11,8 +11,8 @@ import { select } from './daemon.ts';
 const CHUNK_BYTES = 1 << 16;
 /** How far back `--tail` looks. */
 const TAIL_BYTES_MAX = 8 << 20;
-/** A fallback for file systems without change notifications. */
-const POLL_MS = 1000;
+/** The log is polled, since a user's inotify instances may be used up. */
+const POLL_MS = 100;
 
 /** Prints a daemon's log and, with `follow`, new lines until interrupted. */
 export async function showLog(
@@ -31,7 +31,7 @@ export async function showLog(
     let position = options.tail === undefined ? 0 : await tailStart(file, options.tail);
     position = await copy(context, file, position);
     while (options.follow && !context.signal.aborted) {
-      await waitForChange(context, logPath(layout, name));
+      await pause(context.clock, POLL_MS, context.signal);
       position = await copy(context, file, position);
     }
   } finally {
@@ -68,18 +68,4 @@ async function tailStart(file: FileHandle, lines: number): Promise<number> {
   for (let left = lines; left > 0 && offset >= 0; left--)
     offset = offset === 0 ? -1 : buffer.lastIndexOf(10, offset - 1);
   return size - length + Math.max(0, offset + 1);
-}
-
-function waitForChange(context: Context, path: string): Promise<void> {
-  return new Promise((resolve) => {
-    const done = (): void => {
-      watcher.close();
-      timer.cancel();
-      context.signal.removeEventListener('abort', done);
-      resolve();
-    };
-    const watcher = watch(path, done);
-    const timer = context.clock.setTimer(POLL_MS, done);
-    context.signal.addEventListener('abort', done, { once: true });
-  });
 }
