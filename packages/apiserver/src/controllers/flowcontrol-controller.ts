@@ -1,32 +1,48 @@
 // Upstream: pkg/registry/flowcontrol/rest/storage_flowcontrol.go.
 import { type ApiObject, type FlowSchema, type PriorityLevelConfiguration, resources, type Stored } from '@wherry/api';
-import { type Clock, type Logger, pause } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { AUTO_UPDATE, mandatoryLevels, mandatorySchemas, suggestedLevels, suggestedSchemas } from '@wherry/kinds';
 import type { ControllerContext } from './context.ts';
 import { changeIfPresent, createOrChange } from './loopback-writes.ts';
+import { Wakeups } from './wakeups.ts';
 
 /** The period of upstream's configuration producer. */
 const EVERY_MS = 60_000;
+const RETRY_MS = 1_000;
 const GROUP = 'flowcontrol.apiserver.k8s.io';
 
 type Configured = FlowSchema | PriorityLevelConfiguration;
 
-/** Maintains the default FlowSchemas and priority levels, and the Dangling condition of all FlowSchemas. */
+/** Restores the default FlowSchemas and priority levels each minute, and sets the Dangling conditions on each change. */
 export async function runFlowControlController(
   server: ControllerContext,
   clock: Clock,
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
+  const { reader } = server.registry;
+  const wakeups = new Wakeups(clock);
+  reader.onChange(resources.flowschemas, () => wakeups.wake());
+  reader.onChange(resources.prioritylevelconfigurations, () => wakeups.wake());
+  let maintainAtMs = clock.monotonicMs();
+  let retryMs = RETRY_MS;
   do {
+    let waitMs = EVERY_MS;
     try {
-      for (const step of flowControlSteps(server)) await step();
-      for (const schema of server.registry.reader.all(resources.flowschemas)) await setDangling(server, schema, clock);
+      if (clock.monotonicMs() >= maintainAtMs) {
+        maintainAtMs = clock.monotonicMs() + EVERY_MS;
+        for (const step of flowControlSteps(server)) await step();
+      }
+      for (const schema of [...reader.all(resources.flowschemas)]) await setDangling(server, schema, clock);
+      retryMs = RETRY_MS;
     } catch (error) {
       logger.warn({ err: error }, 'cannot reconcile the flow control objects');
+      waitMs = retryMs;
+      retryMs *= 2;
     }
-  } while (await pause(clock, EVERY_MS, signal));
+    await wakeups.next(Math.max(0, Math.min(waitMs, maintainAtMs - clock.monotonicMs())), signal);
+  } while (!signal.aborted);
 }
 
 /**

@@ -154,16 +154,25 @@ describe('runFlowControlController', () => {
     expect(await shares(test, 'node-high')).toMatchObject({ nominalConcurrencyShares: 40 });
   });
 
-  it('sets the Dangling condition', async () => {
+  it('sets the Dangling condition when a schema or a level changes', async () => {
     await using test = await startTestServer();
-    await addLevel(test, { type: 'Reject' });
-    const dangling = async () => {
-      await keep(test);
-      const schema = test.server.registry.reader.read(resources.flowschemas, '', 'testers');
-      return schema?.status?.conditions?.map(({ type, status, reason }) => [type, status, reason]);
-    };
-    expect(await dangling()).toEqual([['Dangling', 'False', 'Found']]);
-    await test.request('DELETE', `${flowcontrol}/prioritylevelconfigurations/slow`);
-    expect(await dangling()).toEqual([['Dangling', 'True', 'NotFound']]);
+    const scope = new Scope('test', silentLogger);
+    // Only the pause that gathers changes passes on this clock, never the period of a minute.
+    const clock = Object.assign(new VirtualClock(), { sleep: (ms: number) => systemClock.sleep(ms) });
+    scope.run('controller', (signal) => runFlowControlController(test.server, clock, silentLogger, signal));
+    const dangling = (name: string) =>
+      expect.poll(() => {
+        const schema = test.server.registry.reader.read(resources.flowschemas, '', name);
+        return schema?.status?.conditions?.map(({ type, status, reason }) => [type, status, reason]);
+      });
+    try {
+      await dangling('exempt').toEqual([['Dangling', 'False', 'Found']]);
+      await addLevel(test, { type: 'Reject' });
+      await dangling('testers').toEqual([['Dangling', 'False', 'Found']]);
+      await test.request('DELETE', `${flowcontrol}/prioritylevelconfigurations/slow`);
+      await dangling('testers').toEqual([['Dangling', 'True', 'NotFound']]);
+    } finally {
+      await scope.close();
+    }
   });
 });
