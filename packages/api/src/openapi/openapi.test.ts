@@ -22,6 +22,10 @@ describe('OpenAPI v3', () => {
   const apps = openApiV3Document('apis/apps/v1');
   const core = openApiV3Document('api/v1');
 
+  it('leaves out an empty list of parameters', () => {
+    expect(JSON.stringify([apps, core, openApiV2Document()])).not.toContain('"parameters":[]');
+  });
+
   it('lists a document per group and version', () => {
     expect(paths).toContain('api/v1');
     expect(paths).toContain('apis/apps/v1');

@@ -77,7 +77,7 @@ function pathDocument({ pathParameters, operations, mediaTypes }: PathItem): Jso
   const parameters = pathParameters.map((name) => parameter(name, name === 'pretty' ? 'query' : 'path'));
   return {
     ...Object.fromEntries(operations.map((operation) => [operation.method, operationDocument(operation, mediaTypes)])),
-    parameters,
+    ...(parameters.length === 0 ? {} : { parameters }),
   };
 }
 
