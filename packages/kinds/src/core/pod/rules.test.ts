@@ -272,6 +272,22 @@ describe('changing a pod', () => {
     ]);
   });
 
+  it('cannot resize into other containers or another order', () => {
+    const pod = (...names: string[]) => ({
+      metadata: { name: 'p', namespace: 'n' },
+      spec: { containers: names.map((name) => ({ name, image: 'i' })) },
+    });
+    const forbidden = (next: Pod) =>
+      subresourceErrors(podStrategy, 'resize', pod('a', 'b'), next).filter((text) => text.includes('Forbidden'));
+    expect(forbidden(pod('b', 'a'))).toEqual([
+      'spec.containers[0].name: Forbidden: containers may not be renamed or reordered on resize',
+      'spec.containers[1].name: Forbidden: containers may not be renamed or reordered on resize',
+    ]);
+    expect(forbidden(pod('a'))).toEqual([
+      'spec.containers: Forbidden: containers may not be added or removed on resize',
+    ]);
+  });
+
   it('cannot resize with pod-level resources, or into another QoS class', () => {
     const whole = created(podStrategy, pod({ resources: { requests: { cpu: '1' } } }));
     expect(resized(whole, {})).toEqual([': Forbidden: pods with pod-level resources cannot be resized']);

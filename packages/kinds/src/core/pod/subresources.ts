@@ -57,6 +57,7 @@ export const resizeSubresource: SubresourceOptions<Pod> = {
     if (podQosClass(next) !== (old.status?.qosClass ?? podQosClass(old))) {
       errors.push(invalid('spec', next.status?.qosClass, 'Pod QOS Class may not change as a result of resizing'));
     }
+    if (!validateSameContainers(errors, next, old)) return;
     const sidecars = validateResized(errors, next, old, 'initContainers');
     const containers = validateResized(errors, next, old, 'containers');
     if (errors.length > 0) return;
@@ -71,6 +72,21 @@ function unresizableMessage(next: Pod, old: Pod): string | undefined {
   if (hasPodLevelResources(old) || hasPodLevelResources(next)) return 'pods with pod-level resources cannot be resized';
   if (isMirror(old)) return 'static pods cannot be resized';
   return old.spec?.os?.name === 'windows' ? 'windows pods cannot be resized' : undefined;
+}
+
+/** Returns false if the containers cannot be compared by index. */
+function validateSameContainers(errors: ErrorList, next: Pod, old: Pod): boolean {
+  const found = (['containers', 'initContainers'] as const).flatMap((field) => {
+    const [after, before] = [next.spec?.[field] ?? [], old.spec?.[field] ?? []];
+    if (after.length !== before.length)
+      return [forbidden(`spec.${field}`, `${field} may not be added or removed on resize`)];
+    const detail = `${field} may not be renamed or reordered on resize`;
+    return before.flatMap(({ name }, index) =>
+      after[index]?.name === name ? [] : [forbidden(`spec.${field}[${index}].name`, detail)],
+    );
+  });
+  for (const error of found) errors.push(error);
+  return found.length === 0;
 }
 
 /**
