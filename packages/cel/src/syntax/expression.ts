@@ -101,11 +101,14 @@ export function qualifiedName(expression: Expression): string | undefined {
 
 /** All subexpressions in pre-order, starting with the expression itself. */
 export function* walk(expression: Expression): Generator<Expression> {
-  yield expression;
-  for (const child of children(expression)) yield* walk(child);
+  const waiting = [expression];
+  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    yield next;
+    for (const child of children(next).toReversed()) waiting.push(child);
+  }
 }
 
-function children(expression: Expression): readonly Expression[] {
+export function children(expression: Expression): readonly Expression[] {
   switch (expression.kind) {
     case 'literal':
     case 'identifier':

@@ -3,12 +3,13 @@
 import {
   type Call,
   call,
+  children,
   type Expression,
   type ListLiteral,
   type MapLiteral,
   type ObjectLiteral,
 } from './expression.ts';
-import type { Issue } from './issue.ts';
+import { ISSUES_MAX, type Issue, NO_OFFSET } from './issue.ts';
 import { literalValue } from './literals.ts';
 import { expandMacro } from './macros.ts';
 import { type Token, tokenize } from './tokens.ts';
@@ -16,6 +17,10 @@ import { type Token, tokenize } from './tokens.ts';
 /** Upstream's limits on the length and nesting of a source. */
 const SOURCE_LENGTH_MAX = 100_000;
 const DEPTH_MAX = 250;
+/** Levels of the tree with its macros expanded and every operator counted. Checker and planner recurse over them. */
+const TREE_DEPTH_MAX = 1_010;
+/** `optMap` repeats its target, so a chain of them doubles the tree with each call. */
+const TREE_NODES_MAX = 250_000;
 
 const RESERVED = new Set(
   'as break const continue else for function if import let loop package namespace return var void while'.split(' '),
@@ -31,11 +36,15 @@ export function parse(source: string, bind: boolean): Parsed {
   if (length > SOURCE_LENGTH_MAX) {
     return {
       issues: [
-        { message: `expression code point size exceeds limit: size: ${length}, limit ${SOURCE_LENGTH_MAX}`, offset: 0 },
+        {
+          message: `expression code point size exceeds limit: size: ${length}, limit ${SOURCE_LENGTH_MAX}`,
+          offset: NO_OFFSET,
+        },
       ],
     };
   }
   const { tokens, issues } = tokenize(source);
+  if (issues.length >= ISSUES_MAX) return { issues };
   const parser = new Parser(tokens, [...issues], bind);
   const expression = parser.parseSource();
   return expression === undefined || parser.issues.length > 0 ? { issues: parser.issues } : { expression };
@@ -48,6 +57,8 @@ class Parser {
   readonly #tokens: readonly Token[];
   readonly issues: Issue[];
   readonly #bind: boolean;
+  /** The nodes that count towards `DEPTH_MAX` although a loop builds them, as in `a + b + c` and `a.b.c`. */
+  readonly #counted = new Set<Expression>();
   #position = 0;
   #depth = 0;
 
@@ -60,12 +71,37 @@ class Parser {
   parseSource(): Expression | undefined {
     try {
       const expression = this.#expression();
-      if (this.#next.kind === 'end') return expression;
+      if (this.#next.kind === 'end') return this.#checkSize(expression);
       return this.#unexpected('<EOF>', ({ kind }) => kind === 'end');
     } catch (error) {
       if (error instanceof SyntaxStop) return undefined;
       throw error;
     }
+  }
+
+  #checkSize(root: Expression): Expression {
+    const waiting = [{ expression: root, depth: 1, countedAbove: 0 }];
+    let nodes = 0;
+    for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+      if (++nodes > TREE_NODES_MAX)
+        this.#tooLarge(`the expression has more than ${TREE_NODES_MAX} parts with its macros expanded`);
+      const counted = next.countedAbove + Number(this.#counted.has(next.expression));
+      if (counted > DEPTH_MAX || next.depth > TREE_DEPTH_MAX) this.#tooLarge('max recursion depth exceeded');
+      for (const expression of children(next.expression)) {
+        waiting.push({ expression, depth: next.depth + 1, countedAbove: counted });
+      }
+    }
+    return root;
+  }
+
+  #count(expression: Expression): Expression {
+    this.#counted.add(expression);
+    return expression;
+  }
+
+  #tooLarge(message: string): never {
+    this.issues.push({ message, offset: NO_OFFSET });
+    throw new SyntaxStop();
   }
 
   get #next(): Token {
@@ -107,17 +143,14 @@ class Parser {
 
   #expression(): Expression {
     this.#depth += 1;
-    if (this.#depth > DEPTH_MAX) {
-      this.issues.push({ message: `expression recursion limit exceeded: ${DEPTH_MAX}`, offset: this.#next.offset });
-      throw new SyntaxStop();
-    }
+    if (this.#depth > DEPTH_MAX) this.#tooLarge(`expression recursion limit exceeded: ${DEPTH_MAX}`);
     const condition = this.#logical('||');
     const question = this.#accept('?');
     let result = condition;
     if (question !== undefined) {
       const ifTrue = this.#logical('||');
       this.#expect(':');
-      result = call('_?_:_', question.offset, condition, ifTrue, this.#expression());
+      result = this.#count(call('_?_:_', question.offset, condition, ifTrue, this.#expression()));
     }
     this.#depth -= 1;
     return result;
@@ -143,7 +176,7 @@ class Parser {
   #leftToRight(symbols: readonly string[], operand: () => Expression): Expression {
     let left = operand();
     for (let operator = this.#accept(...symbols); operator !== undefined; operator = this.#accept(...symbols)) {
-      left = call(operator.text === 'in' ? '@in' : `_${operator.text}_`, operator.offset, left, operand());
+      left = this.#count(call(operator.text === 'in' ? '@in' : `_${operator.text}_`, operator.offset, left, operand()));
     }
     return left;
   }
@@ -164,7 +197,7 @@ class Parser {
     for (;;) {
       const dot = this.#accept('.');
       if (dot !== undefined) {
-        result = this.#selection(result, dot);
+        result = this.#count(this.#selection(result, dot));
         continue;
       }
       const bracket = this.#accept('[');
@@ -172,7 +205,7 @@ class Parser {
       const optional = this.#accept('?') !== undefined;
       const index = this.#expression();
       this.#expect(']');
-      result = call(optional ? '_[?_]' : '_[_]', bracket.offset, result, index);
+      result = this.#count(call(optional ? '_[?_]' : '_[_]', bracket.offset, result, index));
     }
   }
 

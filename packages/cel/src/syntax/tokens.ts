@@ -1,4 +1,4 @@
-import type { Issue } from './issue.ts';
+import { ISSUES_MAX, type Issue } from './issue.ts';
 
 /** Keywords and operators have the kind 'symbol'. `text` is the token's source text. */
 export interface Token {
@@ -37,7 +37,7 @@ export function tokenize(source: string): { readonly tokens: readonly Token[]; r
   const tokens: Token[] = [];
   const issues: Issue[] = [];
   let offset = skipWhitespace(source, 0);
-  while (offset < source.length) {
+  while (offset < source.length && issues.length < ISSUES_MAX) {
     const token = tokenAt(source, offset);
     if (token === undefined) {
       const length = unknownLength(source, offset);
