@@ -16,6 +16,7 @@ export * from './json/own-keys.ts';
 export { jsonSyntaxProblem } from './json/syntax.ts';
 export { isList, isObject, type Json, type JsonObject, jsonEqual, omit, pick } from './json/values.ts';
 export * from './net/host-port.ts';
+export * from './net/http-headers.ts';
 export * from './net/ip.ts';
 export * from './net/ip-numbers.ts';
 export { ByteReader, readFields } from './protobuf/byte-reader.ts';

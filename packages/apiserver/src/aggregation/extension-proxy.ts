@@ -15,6 +15,8 @@ import type { ExtensionServer, ExtensionServers } from './extension-servers.ts';
 
 /** A shorter timeout for `/apis/group/version`, because kubectl waits for all of discovery. */
 const DISCOVERY_MS_MAX = 5_000;
+/** Upstream's --request-timeout. */
+const RESPONSE_MS_MAX = 60_000;
 
 export interface ExtensionProxyOptions {
   readonly servers: ExtensionServers;
@@ -61,7 +63,7 @@ export class ExtensionProxy {
         headers,
         body: request.bodyStream(),
         signal,
-        ...(isDiscovery && { responseTimeoutMs: DISCOVERY_MS_MAX }),
+        responseTimeoutMs: isDiscovery ? DISCOVERY_MS_MAX : RESPONSE_MS_MAX,
       });
       return proxiedResponse(response, {});
     } catch (error) {

@@ -2,7 +2,7 @@
 
 import { dns1123SubdomainProblems } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { parseJson, rfc3339Micro } from '@wherry/formats';
+import { parseJson, rfc3339Micro, textOfHeader } from '@wherry/formats';
 import { apiUserInfo, type UserInfo } from '../auth/user.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import type { RequestInfo } from '../request/request-info.ts';
@@ -142,7 +142,7 @@ export class AuditTrail {
       user: userOf(this.#caller),
       ...(this.#user === this.#caller ? {} : { impersonatedUser: userOf(this.#user) }),
       sourceIPs: [request.peer.address],
-      userAgent: request.header('user-agent'),
+      userAgent: textOfHeader(request.header('user-agent') ?? '') || undefined,
       ...(info.isResourceRequest ? { objectRef: objectRef(info, written?.name) } : {}),
       ...(response === undefined ? {} : { responseStatus: { metadata: {}, code: response.status } }),
       ...(requestObject === undefined ? {} : { requestObject }),

@@ -1,4 +1,5 @@
 import { type FieldError, invalidValue, tooLong } from '@wherry/api';
+import { textOfHeader } from '@wherry/formats';
 
 const NAME_BYTES_MAX = 128;
 
@@ -10,7 +11,7 @@ const plain = /^[ -~]{0,128}$/;
 
 /** The manager of a write: the fieldManager parameter, or else the program in the User-Agent. */
 export function managerName(fieldManager: string, userAgent: string | undefined): string {
-  return fieldManager === '' ? programName(userAgent ?? '') : fieldManager;
+  return fieldManager === '' ? programName(textOfHeader(userAgent ?? '')) : fieldManager;
 }
 
 /** The printable characters of the User-Agent before its first slash. */

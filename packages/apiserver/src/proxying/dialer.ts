@@ -1,7 +1,11 @@
 import { connect } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'node:tls';
+import type { Clock } from '@wherry/daemon';
 import type { PodName, PodTunnels } from './pod-tunnel.ts';
+
+/** Go's dial timeout. */
+const CONNECT_MS_MAX = 30_000;
 
 export interface Destination {
   readonly host: string;
@@ -39,4 +43,20 @@ export class Dialer {
   #tunnel({ pod, port }: Destination): Duplex | undefined {
     return pod === undefined ? undefined : this.#tunnels?.open(pod, port);
   }
+}
+
+/** A connection that fails unless it is established in time. @param tls undefined for plain TCP */
+export function connectInTime(
+  destination: Destination,
+  tls: ConnectionOptions | undefined,
+  dialer: Dialer,
+  clock: Clock,
+): Duplex {
+  const socket = tls === undefined ? dialer.plain(destination) : dialer.secure(destination, tls);
+  const timer = clock.setTimer(CONNECT_MS_MAX, () =>
+    socket.destroy(new Error(`no connection in ${CONNECT_MS_MAX} ms`)),
+  );
+  socket.once(tls === undefined ? 'connect' : 'secureConnect', () => timer.cancel());
+  socket.once('close', () => timer.cancel());
+  return socket;
 }

@@ -1,7 +1,8 @@
 import type { IncomingMessage } from 'node:http';
-import { setOwn } from '@wherry/formats';
+import { headersByName, setOwn } from '@wherry/formats';
 import type { ApiRequest, ChunksResponse, Headers } from '../request/exchange.ts';
 
+/** Hop-by-hop headers (RFC 9110, section 7.6.1). */
 const hopHeaders = new Set([
   'connection',
   'keep-alive',
@@ -10,6 +11,8 @@ const hopHeaders = new Set([
   'trailer',
   'upgrade',
   'proxy-authenticate',
+  'proxy-connection',
+  'http2-settings',
   // This server has already answered it.
   'expect',
 ]);
@@ -17,29 +20,29 @@ const callerHeaders = new Set(['authorization', 'host', 'proxy-authorization']);
 /** Extension API servers trust x-remote-*, so clients must not be able to send them. */
 const callerPrefixes = [':', 'impersonate-', 'x-remote-'];
 
-/** Whether a header is hop-by-hop (RFC 9110, section 7.6.1). */
-export function isHopByHop(name: string): boolean {
-  return hopHeaders.has(name.toLowerCase());
-}
-
 /** The headers to forward: all but hop-by-hop headers and those that carry credentials or an identity. */
 export function forwardedHeaders(request: ApiRequest): Record<string, readonly string[]> {
   const headers: Record<string, readonly string[]> = {};
   for (const name of request.headerNames()) {
-    if (!isHopByHop(name) && !callerHeaders.has(name) && !callerPrefixes.some((prefix) => name.startsWith(prefix))) {
+    if (
+      !hopHeaders.has(name) &&
+      !callerHeaders.has(name) &&
+      !callerPrefixes.some((prefix) => name.startsWith(prefix))
+    ) {
       setOwn(headers, name, request.headers(name));
     }
   }
   return headers;
 }
 
+/** The headers of a backend's response that are for the client. */
+export function endToEndHeaders({ rawHeaders }: IncomingMessage): Headers {
+  const kept = [...headersByName(rawHeaders)].filter(([name]) => !hopHeaders.has(name));
+  return Object.fromEntries(kept.map(([name, values]) => [name, values.length === 1 ? String(values[0]) : values]));
+}
+
 /** Streams a backend's response to the client. */
 export function proxiedResponse(response: IncomingMessage, defaults: Headers): ChunksResponse {
-  const headers: Headers = { ...defaults };
-  for (const [name, value] of Object.entries(response.headers)) {
-    if (value !== undefined && !isHopByHop(name)) {
-      headers[name] = value;
-    }
-  }
+  const headers = { ...defaults, ...endToEndHeaders(response) };
   return { kind: 'chunks', status: response.statusCode ?? 502, headers, chunks: response, compressible: false };
 }

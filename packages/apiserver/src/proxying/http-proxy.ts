@@ -1,10 +1,9 @@
-import { request as httpRequest, type IncomingMessage } from 'node:http';
-import { request as httpsRequest } from 'node:https';
+import type { IncomingMessage } from 'node:http';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import type { ApiRequest } from '../request/exchange.ts';
-import type { Destination, Dialer } from './dialer.ts';
-import { pump, unreachable } from './send-request.ts';
+import { connectInTime, type Destination, type Dialer } from './dialer.ts';
+import { openRequest, pump, unreachable } from './send-request.ts';
 
 export interface ProxyTarget extends Destination {
   readonly secure: boolean;
@@ -12,9 +11,7 @@ export interface ProxyTarget extends Destination {
   readonly kubelet?: true;
 }
 
-const RESPONSE_TIMEOUT_MS = 30_000;
-
-/** Proxies HTTP and HTTPS requests to pods and Services. As upstream, their certificates are not verified. */
+/** Proxies requests to pods and Services. As upstream, certificates are not verified, and a response may take any time. */
 export class HttpProxy {
   readonly #dialer: Dialer;
   readonly #clock: Clock;
@@ -40,17 +37,10 @@ export class HttpProxy {
         headers: { ...headers, host: formatHostPort(target.host, target.port) } as Record<string, string | string[]>,
         signal,
       };
-      const outgoing = target.secure
-        ? httpsRequest(
-            { ...options, createConnection: () => this.#dialer.secure(target, { rejectUnauthorized: false }) },
-            resolve,
-          )
-        : httpRequest({ ...options, createConnection: () => this.#dialer.plain(target) }, resolve);
-      const timer = this.#clock.setTimer(RESPONSE_TIMEOUT_MS, () =>
-        outgoing.destroy(new Error(`no answer in ${RESPONSE_TIMEOUT_MS} ms`)),
-      );
-      outgoing.once('close', () => timer.cancel());
-      outgoing.once('response', () => timer.cancel());
+      const createConnection = () =>
+        connectInTime(target, target.secure ? { rejectUnauthorized: false } : undefined, this.#dialer, this.#clock);
+      const outgoing = openRequest(target.secure ? 'https' : 'http', { ...options, createConnection });
+      outgoing.once('response', resolve);
       outgoing.on('error', (cause) => reject(unreachable(target, cause)));
       void pump(incoming.bodyStream(), outgoing);
     });

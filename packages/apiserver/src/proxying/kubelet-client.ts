@@ -43,7 +43,7 @@ export class KubeletClient {
     };
   }
 
-  /** Sends a request and resolves with its response, whatever its status. */
+  /** Sends a request and resolves with its response, whatever its status. A proxied one, with `body`, may take any time. */
   request(
     address: KubeletAddress,
     method: string,
@@ -53,7 +53,16 @@ export class KubeletClient {
     signal: AbortSignal,
   ): Promise<IncomingMessage> {
     const { host, port } = address;
-    const options = { agent: this.#agent, host, port, method, path, headers, signal };
+    const options = {
+      agent: this.#agent,
+      host,
+      port,
+      method,
+      path,
+      headers,
+      signal,
+      isLongRunning: body !== undefined,
+    };
     return sendRequest(options, body, this.#options.clock);
   }
 

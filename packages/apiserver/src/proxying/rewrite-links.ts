@@ -2,7 +2,7 @@
 // Upstream: k8s.io/apimachinery/pkg/util/proxy/transport.go.
 
 import type { IncomingMessage } from 'node:http';
-import { pipeline, type Readable, type Transform } from 'node:stream';
+import { pipeline, type Readable, Transform, type TransformCallback } from 'node:stream';
 import { createGunzip, createInflate } from 'node:zlib';
 import { ownValue } from '@wherry/formats';
 import type { ChunksResponse } from '../request/exchange.ts';
@@ -85,7 +85,27 @@ async function rewritten(page: Readable, encoding: string, proxied: Proxied): Pr
   const decoder = ownValue(decoders, encoding)?.();
   // An error destroys the last stream, which aborts the response.
   const ended = (): void => undefined;
-  return decoder === undefined
-    ? pipeline(page.setEncoding('utf8'), rewriter, ended)
-    : pipeline(page, decoder.setEncoding('utf8'), rewriter, ended);
+  const source = decoder === undefined ? page : pipeline(page, decoder, ended);
+  // The rewriter flows from the start, so only a pipe gets all its output.
+  return pipeline(textOf(source), rewriter, new Transform({ transform: toBytes }), ended);
+}
+
+/** A page may have any encoding, so its bytes outside ASCII pass the parser as characters for private use. */
+const BYTE_OFFSET = 0xf700;
+
+async function* textOf(page: AsyncIterable<Buffer>): AsyncGenerator<string> {
+  for await (const chunk of page) {
+    yield chunk
+      .toString('latin1')
+      .replace(/[\x80-\xff]/g, (byte) => String.fromCharCode(byte.charCodeAt(0) + BYTE_OFFSET));
+  }
+}
+
+/** Latin-1 keeps the low byte of those characters. Any other comes from a character reference, and becomes one again. */
+function toBytes(text: Buffer, _encoding: string, done: TransformCallback): void {
+  const referenced = String(text).replace(
+    /[^\p{ASCII}\uf780-\uf7ff]/gu,
+    (character) => `&#${character.codePointAt(0)};`,
+  );
+  done(null, Buffer.from(referenced, 'latin1'));
 }

@@ -1,8 +1,8 @@
-import type { ClientRequest, IncomingMessage } from 'node:http';
-import { type Agent, request as httpsRequest } from 'node:https';
+import { type ClientRequest, request as httpRequest, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
+import { type Agent, request as httpsRequest, type RequestOptions } from 'node:https';
 import { serviceUnavailable } from '@wherry/api';
 import { type Clock, readAtMost } from '@wherry/daemon';
-import { formatHostPort, messageOf } from '@wherry/formats';
+import { formatHostPort, HEADER_BYTES_MAX, messageOf, withLengthLast } from '@wherry/formats';
 import { drained } from '../request/drained.ts';
 
 /** Timeout until the response headers arrive. */
@@ -18,6 +18,8 @@ export interface OutgoingRequest {
   readonly headers: Readonly<Record<string, string | readonly string[]>>;
   readonly signal: AbortSignal;
   readonly responseTimeoutMs?: number;
+  /** The timeout ends once there is a connection, as for upstream's long-running requests. */
+  readonly isLongRunning?: boolean;
 }
 
 /** Sends a request and resolves with its response, whatever its status. @throws StatusError ServiceUnavailable */
@@ -26,11 +28,11 @@ export function sendRequest(
   body: AsyncIterable<Uint8Array> | undefined,
   clock: Clock,
 ): Promise<IncomingMessage> {
-  const { responseTimeoutMs = RESPONSE_TIMEOUT_MS, headers, ...target } = request;
+  const { responseTimeoutMs = RESPONSE_TIMEOUT_MS, isLongRunning, headers, ...target } = request;
   return new Promise((resolve, reject) => {
     const options = { ...target, headers: headers as Record<string, string | string[]> };
     let canRetry = target.method === 'GET' && body === undefined;
-    const outgoing = httpsRequest(options, (response) => {
+    const outgoing = openRequest('https', options).once('response', (response) => {
       canRetry = false;
       timer.cancel();
       resolve(response);
@@ -40,6 +42,11 @@ export function sendRequest(
         new Error(`no answer from ${formatHostPort(target.host, target.port)} in ${responseTimeoutMs} ms`),
       ),
     );
+    if (isLongRunning) {
+      outgoing.once('socket', (socket) =>
+        outgoing.reusedSocket ? timer.cancel() : socket.once('secureConnect', () => timer.cancel()),
+      );
+    }
     outgoing.on('error', (cause: NodeJS.ErrnoException) => {
       timer.cancel();
       // The server may close an idle connection just as it is reused. Each retry uses up one pooled connection.
@@ -48,6 +55,13 @@ export function sendRequest(
     });
     void pump(body, outgoing);
   });
+}
+
+/** Node's `request`, but with Go's limits on the headers of the response, and with header values sent as they are. */
+export function openRequest(scheme: 'http' | 'https', options: RequestOptions): ClientRequest {
+  const headers = withLengthLast({ ...options.headers } as OutgoingHttpHeaders);
+  const send = scheme === 'http' ? httpRequest : httpsRequest;
+  return Object.assign(send({ ...options, headers, maxHeaderSize: HEADER_BYTES_MAX }), { maxHeadersCount: 0 });
 }
 
 /** Streams a body to a request and ends it. */

@@ -1,15 +1,14 @@
 // Upstream: k8s.io/apimachinery/pkg/util/proxy/upgradeaware.go.
-import { request as httpRequest, type IncomingMessage } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
 import type { ConnectionOptions } from 'node:tls';
 import type { Clock } from '@wherry/daemon';
-import { formatHostPort } from '@wherry/formats';
+import { formatHostPort, responseHead } from '@wherry/formats';
 import type { ApiRequest, UpgradeResponse } from '../request/exchange.ts';
-import type { Destination, Dialer } from './dialer.ts';
-import { forwardedHeaders, isHopByHop } from './forwarding.ts';
+import { connectInTime, type Destination, type Dialer } from './dialer.ts';
+import { endToEndHeaders, forwardedHeaders } from './forwarding.ts';
+import { openRequest } from './send-request.ts';
 import type { SpdyTranslation } from './spdy-translation.ts';
-
-const CONNECT_MS_MAX = 10_000;
 
 /** The backend of an upgraded connection. */
 export interface UpgradeTarget extends Destination {
@@ -47,10 +46,10 @@ export function upgradeTo(
       };
       const send = ({ method, headers, upgraded, rejected }: Attempt): void => {
         try {
-          const backend = connect(target, dialer, clock);
+          const backend = connectInTime(target, target.tls, dialer, clock);
           backend.once('error', failed);
           client.once('close', () => backend.destroy());
-          const outgoing = httpRequest({ createConnection: () => backend, method, path: target.path, headers });
+          const outgoing = openRequest('http', { createConnection: () => backend, method, path: target.path, headers });
           // A socket error, or a close without a response.
           outgoing.on('error', failed);
           outgoing.once('upgrade', (response, _connection, head) => {
@@ -65,7 +64,8 @@ export function upgradeTo(
         }
       };
       const relay = (response: IncomingMessage, backend: Duplex): void => {
-        client.write(responseHead(response, [...endToEnd(response.rawHeaders), 'Connection', 'close']));
+        const headers = { ...endToEndHeaders(response), connection: 'close' };
+        client.write(responseHead(`${response.statusCode} ${response.statusMessage}`, headers));
         pipeline(response, client, () => backend.destroy());
       };
       const { translation } = target;
@@ -78,7 +78,7 @@ export function upgradeTo(
             client.destroy();
           });
           backend.once('close', () => client.end());
-          client.write(responseHead(response, response.rawHeaders));
+          client.write(responseHead(`101 ${response.statusMessage}`, response.rawHeaders));
           client.write(head);
           backend.write(clientHead);
           client.pipe(backend);
@@ -110,16 +110,6 @@ interface Attempt {
   readonly headers: Record<string, string | string[]>;
   upgraded(response: IncomingMessage, backend: Duplex, head: Buffer): void;
   rejected(response: IncomingMessage, backend: Duplex): void;
-}
-
-function connect(target: UpgradeTarget, dialer: Dialer, clock: Clock): Duplex {
-  const backend = target.tls === undefined ? dialer.plain(target) : dialer.secure(target, target.tls);
-  const timer = clock.setTimer(CONNECT_MS_MAX, () =>
-    backend.destroy(new Error(`no connection in ${CONNECT_MS_MAX} ms`)),
-  );
-  backend.once(target.tls === undefined ? 'connect' : 'secureConnect', () => timer.cancel());
-  backend.once('close', () => timer.cancel());
-  return backend;
 }
 
 function spdyHeaders({ host, port }: UpgradeTarget, protocol: string): Record<string, string> {
@@ -155,17 +145,6 @@ function withoutToken(protocols: string): string {
     .map((part) => part.trim())
     .filter((part) => !part.startsWith('base64url.bearer.authorization.k8s.io.'))
     .join(', ');
-}
-
-/** @param headers alternating names and values */
-function responseHead({ statusCode, statusMessage }: IncomingMessage, headers: readonly string[]): string {
-  const lines = [`HTTP/1.1 ${statusCode} ${statusMessage}`];
-  for (let index = 0; index + 1 < headers.length; index += 2) lines.push(`${headers[index]}: ${headers[index + 1]}`);
-  return `${lines.join('\r\n')}\r\n\r\n`;
-}
-
-function endToEnd(headers: readonly string[]): readonly string[] {
-  return headers.filter((_, index) => !isHopByHop(headers[index - (index % 2)] ?? ''));
 }
 
 function badGateway(error: Error, { host, port }: UpgradeTarget): string {

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TLSSocket } from 'node:tls';
 import type { Logger } from '@wherry/daemon';
+import { headersByName, withLengthLast } from '@wherry/formats';
 import type { ApiRequest, ApiResponse, Handle, Peer } from '../request/exchange.ts';
 import { peerOf } from './peer.ts';
 import { bodyTooLarge, connectionClosed, type ResponseSender, readWhole } from './streams.ts';
@@ -11,6 +12,7 @@ export class Http1Request implements ApiRequest {
   readonly query: string;
   readonly peer: Peer;
   readonly #message: IncomingMessage;
+  #byName: ReadonlyMap<string, readonly string[]> | undefined;
 
   constructor(message: IncomingMessage) {
     const target = message.url ?? '/';
@@ -28,8 +30,8 @@ export class Http1Request implements ApiRequest {
   }
 
   headers(name: string): readonly string[] {
-    const { rawHeaders } = this.#message;
-    return rawHeaders.filter((_, index) => index % 2 === 1 && rawHeaders[index - 1]?.toLowerCase() === name);
+    this.#byName ??= headersByName(this.#message.rawHeaders);
+    return this.#byName.get(name) ?? [];
   }
 
   headerNames(): Iterable<string> {
@@ -86,7 +88,7 @@ export function respond(
   closed: AbortSignal,
   sender: ResponseSender,
 ): void {
-  const headers = response.headers as Record<string, string | string[]>;
+  const headers = withLengthLast(response.headers) as Record<string, string | string[]>;
   switch (response.kind) {
     case 'bytes':
       output.writeHead(response.status, { ...headers, 'content-length': String(response.body.length) });
@@ -100,7 +102,8 @@ export function respond(
     case 'stream':
       output.writeHead(response.status, headers);
       // A watch may have no events for a long time, and the client must learn at once that it is established.
-      output.flushHeaders();
+      // `flushHeaders` would encode the bytes of the headers as UTF-8.
+      output.write('', 'latin1');
       sender.sendStream(response, output, closed);
       return;
     case 'upgrade':

@@ -1,6 +1,7 @@
 import { constants, type IncomingHttpHeaders, type ServerHttp2Stream } from 'node:http2';
 import type { TLSSocket } from 'node:tls';
 import type { Logger } from '@wherry/daemon';
+import { headersByName } from '@wherry/formats';
 import type { ApiRequest, ApiResponse, Handle, Peer } from '../request/exchange.ts';
 import { peerOf } from './peer.ts';
 import { connectionClosed, type ResponseSender, readWhole } from './streams.ts';
@@ -19,6 +20,7 @@ class Http2Request implements ApiRequest {
   readonly #stream: ServerHttp2Stream;
   readonly #headers: IncomingHttpHeaders;
   readonly #rawHeaders: readonly string[];
+  #byName: ReadonlyMap<string, readonly string[]> | undefined;
 
   constructor(stream: ServerHttp2Stream, { headers, rawHeaders }: Head) {
     const target = String(headers[':path'] ?? '/');
@@ -40,7 +42,8 @@ class Http2Request implements ApiRequest {
   headers(name: string): readonly string[] {
     // HTTP/2 may split a cookie header, and RFC 9113 §8.2.3 has the parts joined again.
     if (name === 'cookie' && this.#headers.cookie !== undefined) return [this.#headers.cookie];
-    return this.#rawHeaders.filter((_, index, raw) => index % 2 === 1 && raw[index - 1] === name);
+    this.#byName ??= headersByName(this.#rawHeaders);
+    return this.#byName.get(name) ?? [];
   }
 
   headerNames(): Iterable<string> {

@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import {
   createServer as createPlainServer,
@@ -15,8 +16,9 @@ import { connect as connectTls } from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
+import { headersByName } from '@wherry/formats';
 import { controlPlaneCertificates, ensureTree, nodeCertificates } from '@wherry/pki';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
@@ -51,9 +53,15 @@ beforeAll(async () => {
     for await (const chunk of message) response.write(chunk);
     response.end();
   };
-  pod = createPlainServer(echo);
+  pod = createPlainServer({ maxHeaderSize: 1 << 20 }, (message, response) => {
+    if (message.url === '/mirror') mirror(message, '200 OK');
+    else if (message.url === '/latin1') response.setHeader('content-type', 'text/html').end(latin1Page(''));
+    else void echo(message, response);
+  });
+  pod.maxHeadersCount = 0;
   securePod = createServer(await pair('apiserver'), echo);
   pod.on('upgrade', (message, socket) => {
+    if (message.url === '/mirror') return mirror(message, String(message.headers['x-status']));
     if (message.url === '/stays') {
       socket.write('HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nno');
       socket.on('data', (chunk) => seen.push(String(chunk)));
@@ -99,6 +107,16 @@ afterAll(async () => {
   }
   await rm(folder, { recursive: true });
 });
+
+/** Responds with the request's own headers, byte for byte and in their order. */
+function mirror({ rawHeaders, socket }: IncomingMessage, status: string): void {
+  const lines = rawHeaders.map((part, index) => (index % 2 === 0 ? `${part}: ` : `${part}\r\n`)).join('');
+  const others = lines.replace(/^content-length.*\r\n/im, '');
+  socket.end(`HTTP/1.1 ${status}\r\ncontent-length: 2\r\n${others}\r\nok`, 'latin1');
+}
+
+const latin1Page = (prefix: string, entity = '&euro;') =>
+  Buffer.from(`<p>\xdcbung \xc3\x9c</p><a href="${prefix}/\xe4" title="${entity}">`, 'latin1');
 
 async function fakeKubelet(pair: { cert: string; key: string }): Promise<Server> {
   const options = { ...pair, ca, requestCert: true, rejectUnauthorized: true, maxHeaderSize: 512 * 1024 };
@@ -266,6 +284,17 @@ describe('HttpServer', () => {
     outgoing.end(body);
     expect(await answers).toEqual(Array(2).fill('299 - "unknown field \\"日本\\""'));
     session.close();
+  });
+
+  it('keeps a connection whose client ends thousands of streams at once', async () => {
+    const session = connect(`https://127.0.0.1:${server.address.port}`, { ca });
+    onTestFinished(() => session.destroy());
+    for (let round = 0; round < 7; round++) {
+      const streams = Array.from({ length: 200 }, () => session.request({ ':path': '/api', ':method': 'POST' }));
+      await Promise.all(streams.map((stream) => once(stream, 'response')));
+      for (const stream of streams) stream.close(8);
+    }
+    expect((await http2(session, '/api')).status).toBe(401);
   });
 
   it('ignores an h2c upgrade offer', async () => {
@@ -440,6 +469,50 @@ describe('connections to nodes', () => {
     const path = '/api/v1/namespaces/default/pods/p:80/proxy/stays';
     expect(await upgrade(path, admin, 'GET /further')).toMatch(/^HTTP\/1\.1 200 OK\r\n.*\r\n\r\nno$/s);
     expect(seen).not.toContain('GET /further');
+  });
+
+  describe.each([
+    ['UTF-8', { 'content-disposition': [Buffer.from('Übung-資料.pdf').toString('latin1')] }],
+    ['Latin-1', { 'content-disposition': ['Übung.pdf'], 'x-name': ['ÿ'] }],
+    ['repeated names', { 'www-authenticate': ['a', 'b'], 'content-language': ['de', 'fr'], 'x-a': ['1', '2'] }],
+    ['100 kB', { 'x-a': ['a'.repeat(50_000)], 'x-b': ['a'.repeat(50_000)] }],
+    ['3,000 lines', { 'x-a': Array.from({ length: 3_000 }, (_, index) => `${index}`) }],
+  ])('passes headers of %s to a pod and back', (_, sent) => {
+    const path = '/api/v1/namespaces/default/pods/p:80/proxy/mirror';
+    const lines = Object.entries(sent).flatMap(([name, values]) => values.map((value) => `${name}: ${value}`));
+    const upgrade = ['connection: upgrade', 'upgrade: websocket'];
+
+    it.each([
+      ['HTTP/1.1', 200, ['connection: close']],
+      ['an upgrade', 101, [...upgrade, 'x-status: 101 Switching Protocols']],
+      ['a declined upgrade', 403, [...upgrade, 'x-status: 403 Forbidden']],
+    ])('in %s', async (_, status, more) => {
+      const socket = connectTls({ host: '127.0.0.1', port: server.address.port, ca, ...admin });
+      socket.write(
+        [`POST ${path} HTTP/1.1`, 'host: a', 'content-length: 1', ...more, ...lines, '', 'x'].join('\r\n'),
+        'latin1',
+      );
+      const answer = Buffer.concat(await socket.toArray()).toString('latin1');
+      expect(answer).toMatch(`HTTP/1.1 ${status} `);
+      expect(answer).toContain(`\r\n${lines.join('\r\n')}\r\n`);
+    });
+
+    it('in HTTP/2', async () => {
+      const limits = { maxHeaderListPairs: 5_000, maxSendHeaderBlockLength: 1 << 20, strictSingleValueFields: false };
+      const settings = { maxHeaderListSize: 1 << 20 };
+      const session = connect(`https://127.0.0.1:${server.address.port}`, { ca, ...admin, ...limits, settings });
+      onTestFinished(() => session.destroy());
+      await once(session, 'localSettings');
+      const [, , raw] = await once(session.request({ ':path': path, ...sent }), 'response');
+      expect(Object.fromEntries(headersByName(raw))).toMatchObject({ ':status': ['200'], ...sent });
+    });
+  });
+
+  it('keeps the bytes of a page in any encoding', async () => {
+    const prefix = '/api/v1/namespaces/default/pods/p:80/proxy';
+    const outgoing = request({ host: '127.0.0.1', port: server.address.port, path: `${prefix}/latin1`, ca, ...admin });
+    const [response] = await once(outgoing.end(), 'response');
+    expect(Buffer.concat(await response.toArray())).toEqual(latin1Page(prefix, '&#8364;'));
   });
 
   it('answers when the backend is unreachable', async () => {

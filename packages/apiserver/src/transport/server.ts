@@ -9,6 +9,7 @@ import {
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type Clock, closeOnReset, closerOf, endOfTurn, type Logger } from '@wherry/daemon';
+import { HEADER_BYTES_MAX } from '@wherry/formats';
 import type { Handle } from '../request/exchange.ts';
 import { createApp } from './app.ts';
 import { serveHttp2 } from './http2.ts';
@@ -34,8 +35,9 @@ export interface ServerOptions {
 /** Streams one HTTP/2 connection may have open (Go's default). */
 const STREAMS_PER_CONNECTION_MAX = 250;
 const SESSION_MEGABYTES_MAX = 64;
-/** The request line of an exec holds the whole command, and one argument may have 128 KiB on Linux. */
-const HTTP1_HEADER_BYTES_MAX = 512 * 1024;
+/** A client resets a stream whenever it ends a watch. Node's default closes the connection after 1,000, or 33 a second. */
+const RESETS_AT_ONCE_MAX = 10_000;
+const RESETS_PER_SECOND_MAX = 1_000;
 const CONNECTIONS_MAX = 20_000;
 /** Upstream's idle timeout, which clients that keep connections open rely on. */
 const IDLE_MS_MAX = 90_000;
@@ -63,7 +65,11 @@ export class HttpServer {
     // The HTTP/2 server takes these as properties only, though they are options of Node's HTTP/1.
     const http1 = {
       shouldUpgradeCallback: isUpgrade,
-      maxHeaderSize: HTTP1_HEADER_BYTES_MAX,
+      maxHeaderSize: HEADER_BYTES_MAX,
+      // Node's default drops the headers after the first thousand without a word.
+      maxHeadersCount: 0,
+      // A proxied upload may take any time. Other requests have their deadline.
+      requestTimeout: 0,
       keepAliveTimeout: IDLE_MS_MAX,
     };
     const server = Object.assign(secureServer(options), http1);
@@ -133,10 +139,20 @@ function secureServer(options: ServerOptions): Http2SecureServer {
     rejectUnauthorized: false,
     minVersion: 'TLSv1.2',
     ...socketOptions,
-    settings: { maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX, initialWindowSize: 1024 * 1024 },
+    settings: {
+      maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX,
+      initialWindowSize: 1024 * 1024,
+      maxHeaderListSize: HEADER_BYTES_MAX,
+    },
     // A client's watches share one connection; Node's default of 10 MB would make it refuse further streams.
     maxSessionMemory: SESSION_MEGABYTES_MAX,
-    maxHeaderListPairs: 512,
+    // HTTP/2 counts 32 bytes for each header.
+    maxHeaderListPairs: HEADER_BYTES_MAX / 32,
+    maxSendHeaderBlockLength: 2 * HEADER_BYTES_MAX,
+    streamResetBurst: RESETS_AT_ONCE_MAX,
+    streamResetRate: RESETS_PER_SECOND_MAX,
+    // A proxied response may repeat any header.
+    ...{ strictSingleValueFields: false },
   });
 }
 

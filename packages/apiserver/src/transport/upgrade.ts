@@ -2,6 +2,7 @@ import { type IncomingMessage, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Logger } from '@wherry/daemon';
+import { responseHead } from '@wherry/formats';
 import type { ApiResponse, Handle, UpgradeResponse } from '../request/exchange.ts';
 import { Http1Request } from './http1.ts';
 import { connectionClosed } from './streams.ts';
@@ -43,20 +44,15 @@ export function serveUpgrade(
 
 /** Writes an ordinary response to the raw socket and closes it. */
 async function writeResponse(socket: Duplex, response: Exclude<ApiResponse, UpgradeResponse>): Promise<void> {
-  const lines = [`HTTP/1.1 ${response.status} ${STATUS_CODES[response.status] ?? ''}`];
-  for (const [name, value] of Object.entries(response.headers)) {
-    for (const item of typeof value === 'string' ? [value] : value) {
-      lines.push(`${name}: ${item}`);
-    }
-  }
-  const head = `${lines.join('\r\n')}\r\nconnection: close\r\n`;
+  const status = `${response.status} ${STATUS_CODES[response.status] ?? ''}`;
+  const headers = { ...response.headers, connection: 'close' };
   if (response.kind === 'bytes') {
-    socket.write(`${head}content-length: ${response.body.length}\r\n\r\n`);
+    socket.write(responseHead(status, { ...headers, 'content-length': String(response.body.length) }));
     socket.end(response.body);
     return;
   }
   // Closing the connection ends the body.
-  socket.write(`${head}\r\n`);
+  socket.write(responseHead(status, headers));
   if (response.kind === 'chunks') await pipeline(response.chunks, socket);
   else socket.end();
 }

@@ -9,8 +9,8 @@ import type { WebhookAddress } from './address.ts';
 import { decodeCaBundle } from './ca-bundle.ts';
 import type { Credentials } from './credentials.ts';
 
-/** Per webhook server. Further calls wait for a connection while their timeout runs. */
-const CONNECTIONS_MAX = 100;
+/** Per webhook server, and above the requests that flow control admits. Further calls wait while their timeout runs. */
+const CONNECTIONS_MAX = 1_000;
 /** Go's idle connection timeout. */
 const IDLE_MS_MAX = 90_000;
 /** Upstream's size of the client cache; the least recently used agent is evicted. */

@@ -5,13 +5,13 @@ import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type 
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { readConnection, readYaml, type ServerConnection } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
-import { formatDuration, isObject, type JsonObject, messageOf } from '@wherry/formats';
+import { formatDuration, HEADER_BYTES_MAX, isObject, type JsonObject, messageOf } from '@wherry/formats';
 import { goErrorText } from './go-error-text.ts';
 import { ResponseError, readResponse } from './response.ts';
 
 const RESPONSE_BYTES_MAX = 1 << 20;
 /** Per endpoint. Further calls wait for a connection while their timeout runs. */
-const CONNECTIONS_MAX = 100;
+const CONNECTIONS_MAX = 1_000;
 const IDLE_MS_MAX = 90_000;
 const ATTEMPTS_MAX = 5;
 export const WEBHOOK_TIMEOUT_MS = 30_000;
@@ -117,7 +117,12 @@ export class Endpoint {
 
   #send(url: URL, body: string | undefined, signal: AbortSignal): Promise<IncomingMessage> {
     return new Promise((done, fail) => {
-      const options = { ...this.#options, method: body === undefined ? 'GET' : 'POST', signal };
+      const options = {
+        ...this.#options,
+        method: body === undefined ? 'GET' : 'POST',
+        signal,
+        maxHeaderSize: HEADER_BYTES_MAX,
+      };
       const request = (url.protocol === 'http:' ? httpRequest : httpsRequest)(url, options, done);
       if (body !== undefined) request.setHeader('content-type', 'application/json');
       request.on('error', (error: NodeJS.ErrnoException) => {

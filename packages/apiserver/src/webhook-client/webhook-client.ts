@@ -2,12 +2,13 @@
 // loopback identity for default/kubernetes; a kubeConfigFile can name one for `kubernetes.default.svc`.
 // Upstream: k8s.io/apiserver/pkg/util/webhook/client.go.
 import type { IncomingMessage } from 'node:http';
-import { type Agent, request as httpsRequest, type RequestOptions } from 'node:https';
+import type { Agent, RequestOptions } from 'node:https';
 import type { WebhookClientConfig } from '@wherry/api';
 import type { Clock, Random } from '@wherry/daemon';
 import { formatDuration, messageOf } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Dialer } from '../proxying/dialer.ts';
+import { openRequest } from '../proxying/send-request.ts';
 import { addressOf, serversOf, type WebhookAddress } from './address.ts';
 import { WebhookConnections } from './connections.ts';
 import { type CredentialsByHost, credentialsFor } from './credentials.ts';
@@ -131,7 +132,7 @@ function send(options: RequestOptions, body: string, signal: AbortSignal): Promi
     'user-agent': 'kube-apiserver-admission',
   };
   return new Promise((resolve, reject) => {
-    const request = httpsRequest({ ...options, method: 'POST', headers, signal }, resolve);
+    const request = openRequest('https', { ...options, method: 'POST', headers, signal }).once('response', resolve);
     request.on('error', (error: NodeJS.ErrnoException) => {
       // The server closed an idle connection just as it was reused, so the request was not read and can be retried.
       const isStaleConnection = request.reusedSocket && error.code === 'ECONNRESET';

@@ -1,6 +1,7 @@
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { connect } from 'node:tls';
 import type { FaultInjector } from '@wherry/daemon';
+import { HEADER_BYTES_MAX } from '@wherry/formats';
 import { Agent, type buildConnector, type Dispatcher } from 'undici';
 import type { TlsOptions } from './shared-connections.ts';
 import { connectionError } from './transport.ts';
@@ -24,6 +25,7 @@ export function createAgent(options: AgentOptions): Agent {
     connections: options.connectionsMax,
     allowH2: false,
     pipelining: 1,
+    maxHeaderSize: HEADER_BYTES_MAX,
     headersTimeout: options.responseTimeoutMs,
     bodyTimeout: 0,
     keepAliveTimeout: options.keepAliveMs,

@@ -1,18 +1,18 @@
 import { Agent } from 'undici';
+import { HEAD_BYTES_MAX } from './headers.ts';
 
-/** Concurrent requests to one endpoint; further ones are queued. */
-const CONNECTIONS_MAX = 256;
 const CONNECT_MS_MAX = 2_000;
 /** Below the 5 s idle timeout of Node.js servers, so that no request is sent on a connection that is being closed. */
 const KEEP_ALIVE_MS = 4_000;
 
 /**
- * Creates the pool of keep-alive connections to endpoints.
+ * Creates the pool of keep-alive connections to endpoints. It has no limit of its own, since a stream holds its
+ * connection while it lasts: each client connection uses one for each of its open requests.
  * @param answerMsMax the timeout for response headers
  */
 export function openConnections(answerMsMax: number): Agent {
   return new Agent({
-    connections: CONNECTIONS_MAX,
+    maxHeaderSize: HEAD_BYTES_MAX,
     pipelining: 1,
     allowH2: false,
     keepAliveTimeout: KEEP_ALIVE_MS,

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { headerOfText } from '@wherry/formats';
 import type { Dispatcher } from 'undici';
 import type { HeaderChanges } from '../routing/target.ts';
 import { responseHeaders } from './headers.ts';
@@ -51,6 +52,11 @@ function hasBody({ headers }: IncomingMessage): boolean {
   return headers['transfer-encoding'] !== undefined || Number(headers['content-length'] ?? 0) > 0;
 }
 
+/** undici has decoded the phrase as UTF-8. Where that lost bytes, or Node would refuse it, the usual one is sent. */
+function reasonPhrase(text = ''): string | undefined {
+  return /[\p{Cc}\ufffd]/u.test(text) ? undefined : headerOfText(text);
+}
+
 class Relay implements Dispatcher.DispatchHandler {
   readonly #origin: string;
   readonly #message: Message;
@@ -100,9 +106,9 @@ class Relay implements Dispatcher.DispatchHandler {
     if (status < 200) return;
     this.#status = status;
     this.#response.on('drain', () => controller.resume());
-    this.#response.writeHead(status, statusText, responseHeaders(headers, this.#message.responseChanges));
-    // The body of a streaming response may start long after its headers.
-    this.#response.flushHeaders();
+    this.#response.writeHead(status, reasonPhrase(statusText), responseHeaders(headers, this.#message.responseChanges));
+    // The body of a streaming response may start long after its headers. `flushHeaders` would encode them as UTF-8.
+    this.#response.write('', 'latin1');
   }
 
   onResponseData(controller: Dispatcher.DispatchController, chunk: Buffer): void {

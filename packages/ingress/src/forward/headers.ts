@@ -1,4 +1,8 @@
+import { withLengthLast } from '@wherry/formats';
 import type { HeaderChanges } from '../routing/target.ts';
+
+/** The first line and the headers of a request or a response. Node's default is 16 KiB, which cookies can exceed. */
+export const HEAD_BYTES_MAX = 128 * 1024;
 
 /** Hop-by-hop headers (RFC 9110, section 7.6.1), which are not forwarded. */
 const HOP_BY_HOP = new Set([
@@ -71,20 +75,15 @@ export function responseHeaders(
   changes?: HeaderChanges,
 ): Record<string, string | string[]> {
   const kept = new Map<string, string | string[]>();
+  const dropped = connectionHeaders(['connection', String(headers['connection'] ?? '')]);
   for (const [name, value] of Object.entries(headers)) {
-    if (value === undefined || HOP_BY_HOP.has(name)) continue;
+    if (value === undefined || HOP_BY_HOP.has(name) || dropped.has(name)) continue;
     kept.set(name, typeof value === 'string' ? value : [...value]);
   }
   for (const name of changes?.remove ?? []) kept.delete(name);
   for (const [name, value] of changes?.set ?? []) kept.set(name, value);
   for (const [name, value] of changes?.add ?? []) kept.set(name, [kept.get(name) ?? [], value].flat());
-  return Object.fromEntries(kept);
-}
-
-/** The head of a response that is written straight to the socket of an Upgrade request. */
-export function responseHead(status: string, headers: Readonly<Record<string, string | readonly string[]>>): string {
-  const lines = Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => `${name}: ${text}`));
-  return [`HTTP/1.1 ${status}`, ...lines, '', ''].join('\r\n');
+  return withLengthLast(Object.fromEntries(kept));
 }
 
 /** The headers that the Connection header declares as hop-by-hop. */

@@ -1,8 +1,9 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { type Duplex, pipeline } from 'node:stream';
+import { responseHead } from '@wherry/formats';
 import type { Message } from './forward.ts';
-import { responseHead, responseHeaders } from './headers.ts';
+import { HEAD_BYTES_MAX, responseHeaders } from './headers.ts';
 
 const ANSWER_MS_MAX = 10_000;
 
@@ -18,20 +19,24 @@ export function forwardUpgrade(
   client: Duplex,
   head: Buffer,
 ): Promise<number> {
-  const writeHead = ({ statusCode, statusMessage, headers }: IncomingMessage, more: Record<string, string>) =>
+  const writeHead = ({ statusCode, statusMessage, headersDistinct }: IncomingMessage, more: Record<string, string>) =>
     client.write(
-      responseHead(`${statusCode} ${statusMessage}`, { ...responseHeaders(headers, responseChanges), ...more }),
+      responseHead(`${statusCode} ${statusMessage}`, { ...responseHeaders(headersDistinct, responseChanges), ...more }),
     );
   return new Promise((resolve, reject) => {
     const send = origin.startsWith('https:') ? httpsRequest : httpRequest;
     const upgradeHeaders = ['connection', 'Upgrade', 'upgrade', request.headers.upgrade ?? ''];
-    const outgoing = send(`${origin}${url}`, {
+    const outgoing = send(origin, {
+      // In a URL, dot segments would be resolved, after the route was chosen by the path as it was sent.
+      path: url,
+      maxHeaderSize: HEAD_BYTES_MAX,
       method: request.method,
       headers: [...headers, ...upgradeHeaders],
       agent: false,
       rejectUnauthorized: false,
       timeout: ANSWER_MS_MAX,
     });
+    outgoing.maxHeadersCount = 0;
     outgoing.once('timeout', () => outgoing.destroy(new Error(`no answer in ${ANSWER_MS_MAX} ms`)));
     outgoing.once('error', reject);
     client.once('close', () => outgoing.destroy());

@@ -1,4 +1,4 @@
-import { ownValue } from '@wherry/formats';
+import { ownValue, textOfHeader } from '@wherry/formats';
 import { ofHost } from './hosts.ts';
 import type { Conditions, PathRoute, RoutingTable, ValueMatcher } from './routing-table.ts';
 import type { Target } from './target.ts';
@@ -32,16 +32,20 @@ function matchesPath({ path, isExact }: PathRoute, requested: string): boolean {
 function matchesConditions({ pattern, method, headers, query }: Conditions, path: string, head: RequestHead): boolean {
   if (method !== undefined && method !== head.method) return false;
   if (pattern !== undefined && !pattern.test(path)) return false;
-  if (!headers.every(([name, matcher]) => matchesValue(ownValue(head.headers, name), matcher))) return false;
+  if (!headers.every(([name, matcher]) => matchesValue(headerText(head, name), matcher))) return false;
   if (query.length === 0) return true;
   const [, text = ''] = /\?([^#]*)/.exec(head.url ?? '') ?? [];
   const given = new URLSearchParams(text);
   return query.every(([name, matcher]) => matchesValue(given.get(name) ?? undefined, matcher));
 }
 
-function matchesValue(value: string | readonly string[] | undefined, matcher: ValueMatcher): boolean {
-  if (value === undefined) return false;
-  const text = typeof value === 'string' ? value : value.join(',');
+function headerText({ headers }: RequestHead, name: string): string | undefined {
+  const value = ownValue(headers, name);
+  return value === undefined ? undefined : textOfHeader(String(value));
+}
+
+function matchesValue(text: string | undefined, matcher: ValueMatcher): boolean {
+  if (text === undefined) return false;
   return typeof matcher === 'string' ? text === matcher : matcher.test(text);
 }
 

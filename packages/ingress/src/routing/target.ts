@@ -43,7 +43,7 @@ export interface PathChange {
   readonly prefixLength: number | 'whole';
 }
 
-/** Names are in lower case. */
+/** Names are in lower case. Values have one character for each byte. */
 export interface HeaderChanges {
   readonly set: readonly (readonly [name: string, value: string])[];
   readonly add: readonly (readonly [name: string, value: string])[];

@@ -3,6 +3,7 @@ import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import type { SecureContext } from 'node:tls';
 import { type Clock, listenOn } from '@wherry/daemon';
+import { HEAD_BYTES_MAX } from '../forward/headers.ts';
 import type { CertificatePair } from '../tls/certificates.ts';
 import type { RequestRouter } from './request-router.ts';
 
@@ -10,6 +11,7 @@ import type { RequestRouter } from './request-router.ts';
 const KEEP_ALIVE_MS = 75_000;
 /** A request is aborted after this long without any traffic. A slow transfer is not limited. */
 const IDLE_MS_MAX = 300_000;
+const HTTP_OPTIONS = { shouldUpgradeCallback: isUpgrade, maxHeaderSize: HEAD_BYTES_MAX };
 
 export interface ListenersOptions {
   readonly addresses: readonly string[];
@@ -42,7 +44,7 @@ export class Listeners {
   constructor(options: ListenersOptions) {
     this.#options = options;
     this.#servers = options.addresses.flatMap((address) => [
-      { address, port: options.httpPort, server: createServer({ shouldUpgradeCallback: isUpgrade }) },
+      { address, port: options.httpPort, server: createServer(HTTP_OPTIONS) },
       { address, port: options.httpsPort, server: this.#secure() },
     ]);
     for (const { server } of this.#servers) this.#prepare(server);
@@ -79,7 +81,7 @@ export class Listeners {
   #secure(): Server {
     const server = createTlsServer({
       ALPNProtocols: ['http/1.1'],
-      shouldUpgradeCallback: isUpgrade,
+      ...HTTP_OPTIONS,
       SNICallback: (name, done) => {
         const context = this.#options.certificateFor(name.toLowerCase());
         if (context === undefined) done(new Error(`no certificate for ${name}`));
@@ -101,6 +103,8 @@ export class Listeners {
     server.keepAliveTimeout = KEEP_ALIVE_MS;
     // An upload has no time limit. The timeout for request headers still applies.
     server.requestTimeout = 0;
+    // Node's default drops the headers after the first thousand without a word.
+    server.maxHeadersCount = 0;
     server.timeout = idleMsMax;
     server.on('connection', (socket) => {
       this.#connections.add(socket);

@@ -1,7 +1,8 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import { type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import type { Clock, Logger, Random } from '@wherry/daemon';
+import { responseHead } from '@wherry/formats';
 import type { Dispatcher } from 'undici';
 import { forward, type Message, type Outcome } from '../forward/forward.ts';
 import { type ClientFacts, changedHeaders, requestHeaders, responseHeaders } from '../forward/headers.ts';
@@ -104,11 +105,8 @@ export class RequestRouter {
         }
       }
     }
-    const lines = Object.entries(refusal.headers ?? {}).flatMap(([name, value]) =>
-      [value].flat().map((single) => `${name}: ${single}\r\n`),
-    );
-    lines.push('connection: close\r\n', 'content-length: 0\r\n');
-    client.end(`HTTP/1.1 ${refusal.status} ${refusal.message}\r\n${lines.join('')}\r\n`);
+    const headers = { ...refusal.headers, connection: 'close', 'content-length': '0' };
+    client.end(responseHead(`${refusal.status} ${STATUS_CODES[refusal.status]}`, headers));
     this.#record(request, routed, refusal.status, undefined, failure);
   }
 
@@ -207,5 +205,6 @@ function refuse(response: ServerResponse, { status, message, headers }: LocalRes
   if (response.destroyed) return;
   // The rest of the request body is not read, so the connection cannot be reused.
   response.writeHead(status, { ...headers, 'content-type': 'text/plain; charset=utf-8', connection: 'close' });
-  response.end(`${status} ${message}\n`);
+  // With a string, Node would encode the headers as UTF-8 too.
+  response.end(Buffer.from(`${status} ${message}\n`));
 }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type RequestListener, request, type Server } from 'node:http';
-import { type AddressInfo, Socket } from 'node:net';
+import { type AddressInfo, connect, Socket } from 'node:net';
 import { createMetrics, seededRandom, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
@@ -65,7 +65,7 @@ beforeEach(async ({ task }) => {
     addresses: ['127.0.0.1'],
     httpPort: 0,
     httpsPort: 0,
-    connectionsMax: 100,
+    connectionsMax: 1_000,
     certificateFor,
     unnamedCertificate: () => undefined,
     router,
@@ -85,7 +85,8 @@ afterEach(async () => {
 });
 
 async function backend(listener: RequestListener): Promise<string> {
-  const server = createServer({ keepAliveTimeout: 0 }, listener).listen(0, '127.0.0.1');
+  const server = createServer({ keepAliveTimeout: 0, maxHeaderSize: 1 << 20 }, listener).listen(0, '127.0.0.1');
+  server.maxHeadersCount = 0;
   backends.push(server);
   await once(server, 'listening');
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -200,6 +201,45 @@ describe('requests', () => {
     expect(String((await once(response, 'data'))[0])).toBe('first');
     finish();
     expect(String((await once(response, 'data'))[0])).toBe('last');
+  });
+});
+
+it('a request is served beside 300 open streams to its endpoint', async () => {
+  const origin = await backend(({ url }, response) => (url === '/events' ? response.write('1') : response.end('ok')));
+  destination = { kind: 'endpoints', origins: [origin] };
+  const options = { port: listeners.ports[0], host: '127.0.0.1', path: '/events', headers: { host: 'a.test' } };
+  const streams = Array.from({ length: 300 }, () => request(options).end());
+  await Promise.all(streams.map((stream) => once(stream, 'response')));
+  expect(await ask('/')).toMatchObject({ status: 200, text: 'ok' });
+  for (const stream of streams) stream.destroy();
+});
+
+describe.each([
+  ['UTF-8', [Buffer.from('content-disposition: Übung-資料.pdf').toString('latin1')]],
+  ['Latin-1', ['content-disposition: Übung.pdf', 'x-name: ÿ']],
+  ['repeated names', ['www-authenticate: a', 'www-authenticate: b', 'etag: a', 'etag: b']],
+  ['100 kB', [`cookie: ${'a'.repeat(100_000)}`]],
+  ['3,000 lines', Array.from({ length: 3_000 }, (_, index) => `x-a: ${index}`)],
+])('headers of %s pass unchanged', (_, lines) => {
+  const upgrade = ['connection: upgrade', 'upgrade: websocket'];
+  it.each([
+    ['a response', Buffer.from('200 Gültig 好').toString('latin1'), ['connection: close']],
+    ['an upgrade', '101 Switching Protocols', upgrade],
+    ['a declined upgrade', '403 Forbidden', upgrade],
+  ])('in %s', async (_, status, more) => {
+    let received = '';
+    const respond = ({ url, rawHeaders, socket }: IncomingMessage) => {
+      received = `${url} ${rawHeaders.map((part, index) => (index % 2 === 0 ? `${part}: ` : `${part}\r\n`)).join('')}`;
+      socket.end([`HTTP/1.1 ${status}`, 'content-length: 2', ...more, ...lines, '', 'ok'].join('\r\n'), 'latin1');
+    };
+    destination = { kind: 'endpoints', origins: [await backend(respond)] };
+    const socket = connect(listeners.ports[0], '127.0.0.1');
+    socket.write(['GET /a/../b HTTP/1.1', 'host: a.test', ...more, ...lines, '', ''].join('\r\n'), 'latin1');
+    const answer = Buffer.concat(await socket.toArray()).toString('latin1');
+    expect(received).toMatch(/^\/a\/\.\.\/b /);
+    expect(received).toContain(lines.join('\r\n'));
+    expect(answer).toContain(`HTTP/1.1 ${status}\r\n`);
+    expect(answer).toContain(`\r\n${lines.join('\r\n')}\r\n`);
   });
 });
 

@@ -17,7 +17,7 @@ import {
   type Metrics,
   openExtraListeners,
 } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { HEADER_BYTES_MAX, messageOf } from '@wherry/formats';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import { readySandbox } from '../runtime/plan/runtime-state.ts';
@@ -101,7 +101,7 @@ export class KubeletServer {
     const { cert, key, clientCa } = options.tls;
     this.#server = createServer(
       // The request line carries the whole command of an exec.
-      { cert, key, ca: clientCa, requestCert: true, rejectUnauthorized: false, maxHeaderSize: 512 * 1024 },
+      { cert, key, ca: clientCa, requestCert: true, rejectUnauthorized: false, maxHeaderSize: HEADER_BYTES_MAX },
       (request, response) => {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { forbidden, internalError, type StatusError, statusErrorOf, unauthorized } from '@wherry/api';
 import type { Access, AccessAttributes } from '@wherry/client';
 import { closerOf, type Health, type Logger, levelOfFailure, listenOn, type Metrics } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { HEADER_BYTES_MAX, messageOf } from '@wherry/formats';
 import { type Authorities, callerOf } from '../access/delegated-auth.ts';
 import { answer, documentAt, type Sources, type Target, targetOf, verbOf } from './handler.ts';
 import { GROUP, VERSION } from './resources.ts';
@@ -34,7 +34,7 @@ export class MetricsServer {
     this.#options = options;
     this.#authorities = options.authorities;
     this.#server = createServer(
-      { ...this.#secureContext(), requestCert: true, rejectUnauthorized: false },
+      { ...this.#secureContext(), requestCert: true, rejectUnauthorized: false, maxHeaderSize: HEADER_BYTES_MAX },
       (request, response) => {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },

@@ -1,4 +1,4 @@
-import { parseDuration } from '@wherry/formats';
+import { headerOfText, parseDuration } from '@wherry/formats';
 import { prefixOf } from '../../routing/routing-table.ts';
 import type { Handling, HeaderChanges, Limits, PathChange } from '../../routing/target.ts';
 import type { HeaderFilter, NamedValue, PathModifier, RouteFilter, RouteMatch, RouteRule } from './types.ts';
@@ -59,7 +59,7 @@ export function checkFilters({ filters = [], backendRefs = [] }: RouteRule): voi
 
 /** The CRDs do not validate these, and an invalid character in a header would corrupt the message. */
 const NAME = /^[!#$%&'*+.^_`|~0-9A-Za-z-]+$/;
-const VALUE = /^[\t\x20-\x7e\x80-\xff]*$/;
+const VALUE = /^[\t\x20-\x7e\x80-\uffff]*$/;
 const PATH = /^[\x21-\x7e]*$/;
 
 function pathChangeOf(modifier: PathModifier, { path }: RouteMatch): PathChange {
@@ -80,7 +80,7 @@ function headerChangesOf(
   if (set.length + add.length + remove.length + more.length === 0) return undefined;
   const pair = ({ name, value }: NamedValue) => {
     if (!NAME.test(name) || !VALUE.test(value)) throw new Unsupported(`header ${JSON.stringify(`${name}: ${value}`)}`);
-    return [name.toLowerCase(), value] as const;
+    return [name.toLowerCase(), headerOfText(value)] as const;
   };
   return {
     set: [...more, ...set.map(pair)],

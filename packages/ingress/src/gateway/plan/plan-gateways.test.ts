@@ -336,3 +336,15 @@ it('conditions keep their lastTransitionTime', () => {
     },
   ]);
 });
+
+it('matches and sets header values as UTF-8', () => {
+  const set = [{ name: 'x-city', value: 'Łódź' }];
+  const filters = [{ type: 'RequestHeaderModifier', requestHeaderModifier: { set } }];
+  const matches = [{ headers: [...set, { name: 'x-sign', type: 'RegularExpression', value: '.' }] }];
+  const { claims } = plan({ routes: [route('r', { rules: [{ ...to('r'), matches, filters }] })] });
+  const [city, sign] = ['Łódź', '好'].map((text) => Buffer.from(text).toString('latin1'));
+  const found = matchRequest(planRoutes([], claims.http), 'a.test', '/', {
+    headers: { 'x-city': city, 'x-sign': sign },
+  });
+  expect(found?.handling?.requestHeaders?.set).toEqual([['x-city', city]]);
+});

@@ -12,7 +12,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import { posix } from 'node:path';
 import { unescape as percentDecode } from 'node:querystring';
 import { pipeline } from 'node:stream';
-import { messageOf, withoutUndefined } from '@wherry/formats';
+import { HEADER_BYTES_MAX, messageOf, responseHead, withLengthLast, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -34,7 +34,7 @@ export function proxy(context: Context, flags: ProxyFlags): Promise<void> {
       else forward(session, request, path, response, head).catch(fail);
     };
     const sockets = new Set<Socket>();
-    const server = createServer({ requestTimeout: 0 }, serve)
+    const server = createServer({ requestTimeout: 0, maxHeaderSize: HEADER_BYTES_MAX }, serve)
       .on('connection', (socket) => sockets.add(socket.once('close', () => sockets.delete(socket))))
       .on('upgrade', (request, _, head) => {
         const { socket } = request;
@@ -103,17 +103,19 @@ async function forward(
   const upstream: ClientRequest = (server.startsWith('https:') ? httpsRequest : httpRequest)(server, {
     ...withoutUndefined({ method: request.method, ca, cert, key, servername: tlsServerName }),
     path,
-    headers: { ...authorization, ...headers, ...session.headers },
+    headers: withLengthLast({ ...authorization, ...headers, ...session.headers }),
+    maxHeaderSize: HEADER_BYTES_MAX,
     rejectUnauthorized: insecureSkipTlsVerify !== true,
   });
   upstream.on('error', (error) => refuse(response, 502, error.message));
   upstream.on('response', (answer) => {
-    response.writeHead(answer.statusCode ?? 502, answer.rawHeaders).flushHeaders();
+    // `flushHeaders` would encode the bytes of the headers as UTF-8.
+    response.writeHead(answer.statusCode ?? 502, withLengthLast(answer.headersDistinct)).write('', 'latin1');
     // On an error, pipeline destroys both streams, which tells the peer.
     pipeline(answer, response, () => {});
   });
   upstream.on('upgrade', (answer, socket, answerHead) => {
-    response.writeHead(101, answer.rawHeaders).flushHeaders();
+    request.socket.write(responseHead(`101 ${answer.statusMessage}`, answer.rawHeaders));
     socket.unshift(answerHead);
     if (head !== undefined) socket.write(head);
     pipeline(request.socket, socket, request.socket, () => {});

@@ -2,7 +2,7 @@
 // headers.
 // Upstream: pkg/probe/http/request.go.
 import { type Container, type HTTPGetAction, quote } from '@wherry/api';
-import { formatHostPort } from '@wherry/formats';
+import { formatHostPort, headerOfText } from '@wherry/formats';
 
 type Header = readonly [name: string, value: string];
 
@@ -26,11 +26,6 @@ export function portNumber(container: Container, port: number | string): number 
   return value;
 }
 
-/** One character for each byte of the text's UTF-8. */
-function bytesOf(text: string): string {
-  return Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join('');
-}
-
 function percentEncoded(bytes: string, which: RegExp): string {
   return bytes.replace(which, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`);
 }
@@ -41,7 +36,7 @@ const controlByte = /[^ -~\x80-\xff]/;
 
 /** As Go's `url.Parse` and `URL.String`: dot segments stay, and what cannot be parsed is a path as a whole. */
 function requestTarget(given: string): string {
-  const bytes = bytesOf(given);
+  const bytes = headerOfText(given);
   const [, path = '', query = ''] = /^(?:(?:[a-z][a-z\d+.-]*:)?\/\/[^/?#]+)?([^?#]*)([^#]*)/i.exec(bytes) ?? [];
   const rooted = (text: string) => (text === '' || text.startsWith('/') ? text : `/${text}`);
   if (controlByte.test(bytes) || /%(?![\da-f]{2})/i.test(path)) return rooted(percentEncoded(bytes, escapedInPath));
@@ -115,7 +110,7 @@ export function requestText({ host, port, target, headers }: HttpRequest): strin
   const lines = all.map(([name, value]) => {
     if (!/^[\w!#$%&'*+.^`|~-]+$/.test(name)) throw new Error(`net/http: invalid header field name ${quote(name)}`);
     if (/[^\t -~\x80-\uffff]/.test(value)) throw new Error(`net/http: invalid header field value for ${quote(name)}`);
-    return `${name}: ${value.trim()}\r\n`;
+    return `${name}: ${value.replace(/^[ \t]+|(?<![ \t])[ \t]+$/g, '')}\r\n`;
   });
   return `GET ${target.startsWith('/') ? '' : '/'}${target} HTTP/1.1\r\n${lines.join('')}\r\n`;
 }
