@@ -12,7 +12,7 @@ import {
   unsupportedMediaType,
 } from '@wherry/api';
 import { readYaml, yamlProblem } from '@wherry/client';
-import { isObject, type Json, jsonSyntaxProblem, parseJson } from '@wherry/formats';
+import { isObject, type Json, type JsonObject, jsonSyntaxProblem, omit, parseJson } from '@wherry/formats';
 import { mediaTypes } from './negotiate.ts';
 import { decodeProtobuf } from './protobuf/decode.ts';
 import { ProtobufError } from './protobuf/errors.ts';
@@ -84,6 +84,18 @@ export function checkNesting(value: Json): void {
   if (isNestedTooDeeply(value)) {
     throw badRequest(`the body is nested deeper than ${NESTING_MAX} levels`);
   }
+}
+
+/**
+ * Leaves out managedFields, which the server adds, so that an object that could be created can be sent back.
+ * @throws StatusError BadRequest
+ */
+export function checkObjectNesting(object: JsonObject): void {
+  if (!isNestedTooDeeply(object, NESTING_MAX)) return;
+  checkNesting(object);
+  const { metadata } = object;
+  const own = isObject(metadata) ? { ...object, metadata: omit(metadata, 'managedFields') } : object;
+  if (isNestedTooDeeply(own, NESTING_MAX)) throw badRequest(`the object is nested deeper than ${NESTING_MAX} levels`);
 }
 
 const parsers: Readonly<Record<BodyType, (bytes: Buffer, expected: BodyKind) => Body>> = {

@@ -1,17 +1,9 @@
 import { notAcceptable, type Status, type StatusError } from '@wherry/api';
-import { parseJson } from '@wherry/formats';
-import { DUMP_SCHEMA, dump, intYaml11Tag } from 'js-yaml';
+import { headerOfText, parseJson } from '@wherry/formats';
 import type { BytesResponse, Headers } from '../request/exchange.ts';
+import { indentedJson, yamlOf } from './indented.ts';
 import { mediaTypes, type Representation } from './negotiate.ts';
 import { encodeObject, NotEncodable } from './protobuf/encode.ts';
-
-const intTag = DUMP_SCHEMA.tags.find(({ tagName }) => tagName === intYaml11Tag.tagName) as typeof intYaml11Tag;
-const yamlOptions = {
-  schema: DUMP_SCHEMA.withTags({ ...intTag, identify: (value) => typeof value === 'bigint' || intTag.identify(value) }),
-  noRefs: true,
-  lineWidth: -1,
-  sortKeys: true,
-};
 
 export function bytesResponse(status: number, headers: Headers, body: Uint8Array = Buffer.alloc(0)): BytesResponse {
   return { kind: 'bytes', status, headers, body };
@@ -38,11 +30,8 @@ function encodeValue(value: object, representation: Representation): Buffer {
   if (representation.encoding === 'protobuf') {
     return encodeAsProtobuf(value);
   }
-  if (representation.encoding === 'yaml') {
-    // The JSON round trip drops undefined fields and expands managedFields that are held as text.
-    return Buffer.from(dump(parseJson(JSON.stringify(value)), yamlOptions));
-  }
-  return Buffer.from(representation.pretty ? JSON.stringify(value, null, 2) : JSON.stringify(value));
+  if (representation.encoding === 'yaml') return Buffer.from(yamlOf(value));
+  return Buffer.from(representation.pretty ? indentedJson(value) : JSON.stringify(value));
 }
 
 function encodeAsProtobuf(value: object): Buffer {
@@ -86,14 +75,16 @@ const TRUNCATED_WARNING_LENGTH = 256;
 /** Deduplicated Warning headers. If they are too long in total, each is truncated and the last ones are dropped. */
 export function warningHeaders(warnings: readonly string[]): readonly string[] {
   const texts = [...new Set(warnings)].filter((text) => text !== '');
-  const lengthOf = (all: readonly string[]) => all.reduce((sum, text) => sum + text.length, 0);
-  if (lengthOf(texts) <= WARNINGS_LENGTH_MAX) return texts.map(warningHeader);
+  // Upstream counts code points, of which a text has at least half its length.
+  const all = texts.join('');
+  if (all.length <= 2 * WARNINGS_LENGTH_MAX && [...all].length <= WARNINGS_LENGTH_MAX) return texts.map(warningHeader);
   const headers: string[] = [];
   let length = 0;
   for (const text of texts) {
     if (length >= WARNINGS_LENGTH_MAX) break;
-    headers.push(warningHeader(text.slice(0, TRUNCATED_WARNING_LENGTH)));
-    length += Math.min(text.length, TRUNCATED_WARNING_LENGTH);
+    const kept = [...text.slice(0, 2 * TRUNCATED_WARNING_LENGTH)].slice(0, TRUNCATED_WARNING_LENGTH);
+    headers.push(warningHeader(kept.join('')));
+    length += kept.length;
   }
   return headers;
 }
@@ -102,6 +93,5 @@ export function warningHeaders(warnings: readonly string[]): readonly string[] {
 function warningHeader(text: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the point is to replace them
   const clean = text.replace(/[\u0000-\u001f\u007f]/g, ' ').replace(/["\\]/g, '\\$&');
-  // Node writes each character of a header as one byte and rejects larger code points.
-  return Buffer.from(`299 - "${clean}"`).toString('latin1');
+  return headerOfText(`299 - "${clean}"`);
 }

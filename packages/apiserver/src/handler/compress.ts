@@ -1,4 +1,4 @@
-import { Readable } from 'node:stream';
+import { pipeline, Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { constants, createGzip, gzip } from 'node:zlib';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
@@ -25,7 +25,12 @@ export function compress(request: ApiRequest, response: ApiResponse): ApiRespons
   if (!response.compressible || !acceptsGzip(request)) {
     return response;
   }
-  const compressed = Readable.from(response.chunks, { objectMode: false }).pipe(createGzip({ level }));
+  // An error of the source destroys the last stream, which aborts the response.
+  const compressed = pipeline(
+    Readable.from(response.chunks, { objectMode: false }),
+    createGzip({ level }),
+    () => undefined,
+  );
   return { ...response, headers: { ...response.headers, 'content-encoding': 'gzip' }, chunks: compressed };
 }
 

@@ -17,7 +17,7 @@ import {
 import { YAML_STRICT_ERRORS } from '@wherry/client';
 import { isList, isObject, type Json, type JsonObject } from '@wherry/formats';
 import type { CustomResourceDecoder } from '@wherry/kinds';
-import { BODY_BYTES_MAX, bodyType, parseBody, unrecognized } from '../codecs/body.ts';
+import { BODY_BYTES_MAX, bodyType, checkObjectNesting, parseBody, unrecognized } from '../codecs/body.ts';
 import { messageOfKind } from '../codecs/protobuf/messages.ts';
 import { resetsManagerList } from '../managedfields/reset-fields.ts';
 import type { ApiRequest } from '../request/exchange.ts';
@@ -107,6 +107,7 @@ export function decodeValue(
   if (decoder === undefined && countListItems(value) > LIST_ITEMS_MAX) {
     throw requestEntityTooLarge(`an object may have at most ${LIST_ITEMS_MAX} list items`);
   }
+  checkObjectNesting(value);
   const resetsManagers = resetsManagedFields(value);
   const decoded = decoder?.decode(value, fieldValidation) ?? decodeObject(expected.node, value, { fieldValidation });
   if (decoded.error !== undefined) {

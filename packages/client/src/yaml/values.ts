@@ -4,8 +4,8 @@ import { jsonInteger } from '@wherry/formats';
 import { EVENT_ID, type Event, getScalarValue, SCALAR_STYLE, type ScalarEvent } from 'js-yaml';
 import { keyText, plainScalar, type Scalar, taggedScalar } from './scalars.ts';
 
-/** Maximum nesting depth, with aliases expanded. */
-export const YAML_DEPTH_MAX = 500;
+/** Maximum nesting depth, with aliases expanded: above that of any object of the API server. */
+export const YAML_DEPTH_MAX = 1_020;
 
 /** Characters that aliases may add to a document: the size limit of a request body. Upstream counts only nodes. */
 const ALIASED_CHARACTERS_MAX = 3 * 1024 * 1024;

@@ -96,8 +96,8 @@ describe('readYaml', () => {
     ['aliases of aliases', ['a0: &a0 x', ...levels(30, (alias) => `[${alias}, ${alias}]`)], 'excessive aliasing'],
     ['merges of merges', ['a0: &a0 {}', ...levels(30, (alias) => `{<<: [${alias}, ${alias}]}`)], 'excessive aliasing'],
     ['aliases of a long string', [`a: &a ${'x'.repeat(100_000)}`, `b: [${'*a,'.repeat(40)}]`], 'excessive aliasing'],
-    ['deep nesting', ['['.repeat(100_000)], 'maxDepth (500)'],
-    ['deep nesting by aliases', ['a0: &a0 x', ...levels(9, (a) => '['.repeat(99) + a + ']'.repeat(99))], 'max depth'],
+    ['deep nesting', ['['.repeat(100_000)], 'maxDepth (1020)'],
+    ['deep nesting by aliases', ['a0: &a0 x', ...levels(11, (a) => '['.repeat(99) + a + ']'.repeat(99))], 'max depth'],
     ['lines far from their key', [`${' '.repeat(10_000)}a: [${'\n'.repeat(10_000)}]`], 'too many lines'],
   ])('stops at %s', (_, lines, message) => expect(() => readYaml(lines.join('\n'))).toThrow(message));
 

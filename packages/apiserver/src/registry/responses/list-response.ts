@@ -1,5 +1,6 @@
 import { type ListMeta, notAcceptable } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
+import { indentedJson, yamlOf } from '../../codecs/indented.ts';
 import { mediaTypes } from '../../codecs/negotiate.ts';
 import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
@@ -12,8 +13,14 @@ import { tableOf } from './table.ts';
 
 /** Lists up to this size are sent in one piece. */
 const UNCHUNKED_BYTES_MAX = 64 * 1024;
-const COMMA = Buffer.from(',');
-const LIST_END = Buffer.from(']}\n');
+
+/** A list as text, in parts that are encoded one item at a time. */
+interface ListText {
+  readonly start: string;
+  readonly item: (entry: Entry) => Buffer;
+  readonly separator: string;
+  readonly end: string;
+}
 
 export async function listResponse(
   context: StoredContext,
@@ -37,27 +44,41 @@ export async function listResponse(
   if (representation.encoding === 'protobuf') {
     return protobufList(context, entries, head);
   }
-  if (representation.encoding !== 'json' || representation.pretty) {
-    const items = entries.map((entry) =>
-      partial ? partialOf(entry.object(), representation) : servedObject(kind, entry),
-    );
-    return valueResponse(200, { ...head, items }, representation);
-  }
-  const headBytes = Buffer.from(`${JSON.stringify(head).slice(0, -1)},"items":[`);
-  const encode = jsonEncoder(context);
-  const headers = { 'content-type': mediaTypes.json };
+  const isCompact = representation.encoding === 'json' && !representation.pretty;
+  if (!isCompact && entries.length === 0) return valueResponse(200, { ...head, items: [] }, representation);
+  const text = listText(context, head);
+  const headers = { 'content-type': mediaTypes[representation.encoding] };
   if (sizeWithin(entries, UNCHUNKED_BYTES_MAX)) {
-    return { kind: 'bytes', status: 200, headers, body: Buffer.concat([...chunks(headBytes, entries, encode)]) };
+    return { kind: 'bytes', status: 200, headers, body: Buffer.concat([...chunks(text, entries)]) };
   }
-  return { kind: 'chunks', status: 200, headers, chunks: chunks(headBytes, entries, encode), compressible: true };
+  return { kind: 'chunks', status: 200, headers, chunks: chunks(text, entries), compressible: true };
 }
 
-function jsonEncoder({ representation, kind }: StoredContext): (entry: Entry) => Buffer {
-  if (representation.form === 'partial') {
-    return (entry) => Buffer.from(JSON.stringify(partialOf(entry.object(), representation)));
+function listText({ representation, kind }: StoredContext, head: { readonly apiVersion: string }): ListText {
+  const isPartial = representation.form === 'partial';
+  const objectOf = (entry: Entry) =>
+    isPartial ? partialOf(entry.object(), representation) : servedObject(kind, entry);
+  if (representation.encoding === 'yaml') {
+    const { apiVersion, ...rest } = head;
+    const item = (entry: Entry) => Buffer.from(yamlItem(objectOf(entry)));
+    return { start: `${yamlOf({ apiVersion })}items:\n`, item, separator: '', end: yamlOf(rest) };
+  }
+  if (representation.pretty) {
+    const start = `${indentedJson(head).slice(0, -2)},\n  "items": [\n    `;
+    const item = (entry: Entry) => Buffer.from(indentedJson(objectOf(entry), '    '));
+    return { start, item, separator: ',\n    ', end: '\n  ]\n}' };
   }
   const isStoredVersion = kind.conversion === undefined && kind.custom?.converter === undefined;
-  return isStoredVersion ? (entry) => entry.bytes : (entry) => servedBytes(kind, entry);
+  const item = (entry: Entry): Buffer => {
+    if (isPartial) return Buffer.from(JSON.stringify(objectOf(entry)));
+    return isStoredVersion ? entry.bytes : servedBytes(kind, entry);
+  };
+  return { start: `${JSON.stringify(head).slice(0, -1)},"items":[`, item, separator: ',', end: ']}\n' };
+}
+
+function yamlItem(object: object): string {
+  const text = yamlOf([object]);
+  return text.startsWith('[') ? `- ${text.slice(1, -2)}\n` : text;
 }
 
 function sizeWithin(entries: readonly Entry[], limit: number): boolean {
@@ -72,16 +93,17 @@ function sizeWithin(entries: readonly Entry[], limit: number): boolean {
 }
 
 /** Joins cached bytes into chunks on demand, so that the whole list is never in memory at once. */
-function* chunks(head: Buffer, entries: readonly Entry[], encode: (entry: Entry) => Buffer): Generator<Buffer> {
-  let parts: Buffer[] = [head];
-  let size = head.length;
+function* chunks({ start, item, separator, end }: ListText, entries: readonly Entry[]): Generator<Buffer> {
+  const between = Buffer.from(separator);
+  let parts: Buffer[] = [Buffer.from(start)];
+  let size = start.length;
   let first = true;
   for (const entry of entries) {
     if (!first) {
-      parts.push(COMMA);
+      parts.push(between);
     }
     first = false;
-    const bytes = encode(entry);
+    const bytes = item(entry);
     parts.push(bytes);
     size += bytes.length + 1;
     if (size >= CHUNK_BYTES) {
@@ -90,6 +112,6 @@ function* chunks(head: Buffer, entries: readonly Entry[], encode: (entry: Entry)
       size = 0;
     }
   }
-  parts.push(LIST_END);
+  parts.push(Buffer.from(end));
   yield Buffer.concat(parts);
 }
