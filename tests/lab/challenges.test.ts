@@ -73,7 +73,7 @@ const plays: readonly Play[] = [
   {
     name: 'dead-after-restart',
     symptom: 'hang or fail',
-    after: async () => expect(await student.types('wherry daemon logs store-1')).toContain('CERT_HAS_EXPIRED'),
+    after: async () => expect(await student.types('wherry daemon logs store-1')).toContain('certificate has expired'),
   },
   {
     name: 'nothing-is-saved',

@@ -29,6 +29,14 @@ describe('boundaries', () => {
     expect(found).toEqual([]);
   });
 
+  it('reads certificates in one place, so that no two readers can find two identities', () => {
+    const readers = production.filter(
+      ({ path }) => !path.includes('/testing/') && !path.endsWith('tls/verify-peer.ts'),
+    );
+    const other = /getPeer\w*Certificate|X509Certificate|\.authorized\b|rejectUnauthorized: (?!false)/g;
+    expect(offences(readers, ({ text }) => codeOnly(text).match(other) ?? [])).toEqual([]);
+  });
+
   it('lets no package reach into another by path', () => {
     const found = offences(sources, ({ path, imports }) =>
       imports

@@ -1,6 +1,6 @@
-import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
+import { parseBundle } from '@wherry/formats';
 import { flags, readConfig } from './config/config.ts';
 import { assemble } from './server/assemble.ts';
 
@@ -26,7 +26,7 @@ function readAuthority(path: string | undefined): string {
   if (path === undefined) return '';
   try {
     const text = readFileSync(path, 'utf8');
-    new X509Certificate(text);
+    parseBundle(text);
     return text;
   } catch (cause) {
     throw new Error(`Cannot read the authority in --backend-ca-file ${path}`, { cause });

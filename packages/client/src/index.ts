@@ -1,11 +1,22 @@
+export { type Authorities, callerOf } from './access/caller-of.ts';
 export {
   type Access,
   type AccessAttributes,
-  authenticated,
-  type Caller,
   type Credentials,
   DelegatedAccess,
 } from './access/delegated-access.ts';
+export {
+  authenticated,
+  bearerToken,
+  type Caller,
+  CREDENTIAL_ID,
+  certificateUser,
+  extraOf,
+  type FrontProxy,
+  headerTexts,
+  isIdentityHeader,
+  proxiedUser,
+} from './access/request-user.ts';
 export { ApiClient } from './api/api-client.ts';
 export { createClient } from './api/create-client.ts';
 export type * from './api/options.ts';

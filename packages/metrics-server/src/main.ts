@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { type Node, type ObjectMeta, type Pod, resources, type Stored, type StoredMeta } from '@wherry/api';
 import {
   type ApiClient,
+  type Authorities,
   createClient,
   DelegatedAccess,
   EndpointPublisher,
@@ -11,7 +12,7 @@ import {
 } from '@wherry/client';
 import { Health, type Host, pause, runDaemon } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
-import { type Authorities, authoritiesIn } from './access/delegated-auth.ts';
+import { authoritiesIn } from './access/delegated-auth.ts';
 import { MetricsServer } from './api/server.ts';
 import { type Flags, flags } from './flags.ts';
 import { Kubelets } from './scrape/kubelets.ts';

@@ -29,6 +29,8 @@ it('decodes a group that is encoded as a BMPString', async () => {
 it('rejects other PEM blocks and malformed DER', async () => {
   const block = (type, body) => `-----BEGIN ${type}-----\n${body}\n-----END ${type}-----\n`;
   await expect(parseCertificateRequest(block('CERTIFICATE', 'MAA='))).rejects.toThrow('PEM block type must be');
-  await expect(parseCertificateRequest(block('CERTIFICATE REQUEST', 'bm8='))).rejects.toThrow('asn1: structure error');
+  await expect(parseCertificateRequest(block('CERTIFICATE REQUEST', 'bm8='))).rejects.toThrow(
+    'malformed certificate request',
+  );
   await expect(parseCertificateRequest(block('CERTIFICATE REQUEST', 'MAA='))).rejects.toThrow();
 });

@@ -1,4 +1,14 @@
-import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { checkSignature } from '@wherry/daemon';
+import {
+  type Certificate,
+  hostnameProblem,
+  jsonEqual,
+  messageOf,
+  parseCertificates,
+  parseKeyPair,
+  rfc3339,
+  signatureProblem,
+} from '@wherry/formats';
 import type { CertificateSpec } from './certificate-specs.ts';
 
 export interface Pair {
@@ -23,38 +33,37 @@ export function checkCertificate(
   marginMs = RENEW_BEFORE_EXPIRY_MS,
 ): CertificateCheck {
   if (pair === undefined) return { fits: false, reason: 'missing' };
-  let certificate: X509Certificate;
+  let certificate: Certificate;
   try {
-    certificate = new X509Certificate(pair.cert);
-    if (!certificate.checkPrivateKey(createPrivateKey(pair.key)))
-      return { fits: false, reason: 'key does not match the certificate' };
+    ({ certificate } = parseKeyPair(pair.cert, pair.key));
   } catch (error) {
-    return { fits: false, reason: `unreadable: ${error instanceof Error ? error.message : String(error)}` };
+    const isMismatch = messageOf(error).includes('does not match');
+    return {
+      fits: false,
+      reason: isMismatch ? 'key does not match the certificate' : `unreadable: ${messageOf(error)}`,
+    };
   }
-  const endMs = Date.parse(certificate.validTo);
-  if (endMs <= nowMs) return { fits: false, reason: `expired ${certificate.validTo}` };
-  if (endMs - nowMs < marginMs) return { fits: false, reason: `expires soon (${certificate.validTo})` };
-  if (issuer !== undefined && !isSignedBy(certificate, issuer))
+  const { notAfterMs, subject } = certificate;
+  if (notAfterMs <= nowMs) return { fits: false, reason: `expired ${rfc3339(notAfterMs)}` };
+  if (notAfterMs - nowMs < marginMs) return { fits: false, reason: `expires soon (${rfc3339(notAfterMs)})` };
+  if (issuer !== undefined && !isSignedBy(certificate, parseCertificates(issuer)[0]))
     return { fits: false, reason: 'signed by another authority' };
-  if (!sameSubject(certificate, spec)) return { fits: false, reason: 'different subject' };
-  const missingName =
-    spec.dnsNames.find((name) => certificate.checkHost(name) === undefined) ??
-    spec.ipAddresses.find((address) => certificate.checkIP(address) === undefined);
+  const isSameSubject =
+    subject.commonName === spec.commonName &&
+    jsonEqual(subject.organizations.toSorted(), spec.organizations.toSorted());
+  if (!isSameSubject) return { fits: false, reason: 'different subject' };
+  const isMissing = (name: string): boolean =>
+    !certificate.names.dnsNames.includes(name) && hostnameProblem(certificate, name) !== undefined;
+  const missingName = [...spec.dnsNames, ...spec.ipAddresses].find(isMissing);
   return missingName === undefined ? { fits: true } : { fits: false, reason: `lacks the name ${missingName}` };
 }
 
 /** The certificate's notAfter, in milliseconds since the epoch. */
 export function endsAtMs(cert: string): number {
-  return Date.parse(new X509Certificate(cert).validTo);
+  return parseCertificates(cert)[0].notAfterMs;
 }
 
-function isSignedBy(certificate: X509Certificate, issuer: string): boolean {
-  const authority = new X509Certificate(issuer);
-  return certificate.issuer === authority.subject && certificate.verify(authority.publicKey);
-}
-
-function sameSubject(certificate: X509Certificate, spec: CertificateSpec): boolean {
-  const lines = certificate.subject.split('\n').sort();
-  const wanted = [`CN=${spec.commonName}`, ...spec.organizations.map((name) => `O=${name}`)].sort();
-  return lines.length === wanted.length && lines.every((line, index) => line === wanted[index]);
+export function isSignedBy(certificate: Certificate, authority: Certificate): boolean {
+  const isNamed = Buffer.compare(certificate.rawIssuer, authority.rawSubject) === 0;
+  return isNamed && signatureProblem(certificate, authority.publicKey, checkSignature, false) === undefined;
 }

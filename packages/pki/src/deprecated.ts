@@ -8,6 +8,7 @@ export {
   /** @deprecated Use `writeAtomically` of `@wherry/daemon`. */
   writeAtomically as writeWhole,
 } from '@wherry/daemon';
+export { parseCertificateRequest } from './certificate-request.ts';
 export {
   /** @deprecated Use `CertificateSpec`. */
   type CertificateSpec as CertificateWish,

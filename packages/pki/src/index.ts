@@ -1,4 +1,3 @@
-export { parseCertificateRequest } from './certificate-request.ts';
 export {
   type ApiserverNames,
   type AuthorityName,

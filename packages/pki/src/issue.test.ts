@@ -20,14 +20,14 @@ const spec = {
 test('another library reads a certificate as its spec says, and encodes the same extensions', async () => {
   const { cert } = issue(spec, loadIssuer(authority), nowMs);
   const [leaf, ca] = [new x509.X509Certificate(cert), new x509.X509Certificate(authority.cert)];
-  expect([leaf.subject, leaf.issuer]).toEqual(['O=a, O=b, CN=system:node:jürgen_1', 'CN=kubernetes']);
+  expect([leaf.subject, leaf.issuer]).toEqual(['O=a+O=b, CN=system:node:jürgen_1', 'CN=kubernetes']);
   expect([leaf.notBefore, leaf.notAfter, ca.notAfter].map((date) => date.toISOString())).toEqual([
     '2045-03-04T05:01:07.000Z',
     '2046-03-04T05:06:07.000Z',
     '2055-03-02T05:06:07.000Z',
   ]);
   const { digitalSignature, keyEncipherment, keyCertSign, cRLSign } = x509.KeyUsageFlags;
-  const hex = (extensions) => extensions.map(({ rawData }) => Buffer.from(rawData).toString('hex'));
+  const hex = (extensions) => extensions.map(({ rawData }) => Buffer.from(rawData).toString('hex')).sort();
   expect(hex(leaf.extensions)).toEqual(
     hex([
       new x509.BasicConstraintsExtension(false, undefined, true),
@@ -50,8 +50,8 @@ test('another library reads a certificate as its spec says, and encodes the same
   expect(new X509Certificate(cert).verify(new X509Certificate(authority.cert).publicKey)).toBe(true);
 });
 
-test('an address that is none, and an authority with another kind of key, are refused', () => {
+test('an address that is none, and an authority with another key, are refused', () => {
   expect(() => issue({ ...spec, ipAddresses: ['host'] }, undefined, nowMs)).toThrow('"host" into a certificate');
   const key = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
-  expect(() => loadIssuer({ cert: authority.cert, key })).toThrow('not ECDSA P-256');
+  expect(() => loadIssuer({ cert: authority.cert, key })).toThrow('private key type does not match');
 });

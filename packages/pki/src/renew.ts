@@ -1,7 +1,8 @@
-import { X509Certificate } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { type Certificate, extendedUsageIds, parseCertificates } from '@wherry/formats';
 import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
+import { isSignedBy } from './check-certificate.ts';
 import { readPair, writePair } from './files.ts';
 import { issue, loadIssuer } from './issue.ts';
 
@@ -13,7 +14,7 @@ export interface CertificateInfo {
   readonly signedBy: AuthorityName | undefined;
 }
 
-const purposes = { '1.3.6.1.5.5.7.3.1': 'server', '1.3.6.1.5.5.7.3.2': 'client' } as const;
+const purposes = ['server', 'client'] as const;
 
 /** Lists all certificates in a folder with kubeadm's `pki` layout, sorted by name. */
 export async function listTree(folder: string): Promise<readonly CertificateInfo[]> {
@@ -22,8 +23,8 @@ export async function listTree(folder: string): Promise<readonly CertificateInfo
   return Promise.all(
     files.map(async (file) => {
       const name = file.slice(0, -'.crt'.length);
-      const certificate = new X509Certificate((await readPair(folder, name))?.cert ?? '');
-      return { name, endsAtMs: Date.parse(certificate.validTo), signedBy: findSigner(certificate, signers) };
+      const [certificate] = parseCertificates((await readPair(folder, name))?.cert ?? '');
+      return { name, endsAtMs: certificate.notAfterMs, signedBy: findSigner(certificate, signers) };
     }),
   );
 }
@@ -36,7 +37,7 @@ export async function listTree(folder: string): Promise<readonly CertificateInfo
 export async function renew(folder: string, name: string, validityMs: number, nowMs: number): Promise<void> {
   const pair = await readPair(folder, name);
   if (pair === undefined) throw new Error(`There is no certificate ${join(folder, name)}.crt`);
-  const certificate = new X509Certificate(pair.cert);
+  const [certificate] = parseCertificates(pair.cert);
   const signedBy = findSigner(certificate, await readAuthorities(folder));
   const signer = signedBy === undefined ? undefined : await readPair(folder, signedBy);
   if (signedBy === undefined || signer === undefined) {
@@ -48,40 +49,27 @@ export async function renew(folder: string, name: string, validityMs: number, no
   await writePair(folder, name, issue(spec, loadIssuer(signer), nowMs, validityMs));
 }
 
-async function readAuthorities(folder: string): Promise<ReadonlyMap<AuthorityName, X509Certificate>> {
-  const found = new Map<AuthorityName, X509Certificate>();
+async function readAuthorities(folder: string): Promise<ReadonlyMap<AuthorityName, Certificate>> {
+  const found = new Map<AuthorityName, Certificate>();
   for (const { name } of authorities) {
     const pair = await readPair(folder, name);
-    if (pair !== undefined) found.set(name as AuthorityName, new X509Certificate(pair.cert));
+    if (pair !== undefined) found.set(name as AuthorityName, parseCertificates(pair.cert)[0]);
   }
   return found;
 }
 
 function findSigner(
-  certificate: X509Certificate,
-  signers: ReadonlyMap<AuthorityName, X509Certificate>,
+  certificate: Certificate,
+  signers: ReadonlyMap<AuthorityName, Certificate>,
 ): AuthorityName | undefined {
-  for (const [name, authority] of signers) {
-    if (certificate.issuer !== authority.subject || certificate.subject === authority.subject) continue;
-    if (certificate.verify(authority.publicKey)) return name;
-  }
-  return undefined;
+  return certificate.isSelfIssued
+    ? undefined
+    : [...signers].find(([, authority]) => isSignedBy(certificate, authority))?.[0];
 }
 
-function specFromCertificate(name: string, certificate: X509Certificate, signedBy: AuthorityName): CertificateSpec {
-  const subject = (key: string) =>
-    certificate.subject.split('\n').flatMap((line) => (line.startsWith(`${key}=`) ? [line.slice(key.length + 1)] : []));
-  const names = (kind: string) =>
-    (certificate.subjectAltName ?? '')
-      .split(', ')
-      .flatMap((text) => (text.startsWith(`${kind}:`) ? [text.slice(kind.length + 1)] : []));
-  return {
-    name,
-    signedBy,
-    commonName: subject('CN')[0] ?? '',
-    organizations: subject('O'),
-    usages: (certificate.keyUsage ?? []).flatMap((oid) => purposes[oid as keyof typeof purposes] ?? []),
-    dnsNames: names('DNS'),
-    ipAddresses: names('IP Address'),
-  };
+function specFromCertificate(name: string, certificate: Certificate, signedBy: AuthorityName): CertificateSpec {
+  const usages = purposes.filter((purpose) =>
+    certificate.extendedUsages.includes(extendedUsageIds[`${purpose} auth`] ?? ''),
+  );
+  return { name, signedBy, usages, ...certificate.subject, ...certificate.names };
 }

@@ -1,7 +1,7 @@
-import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
+import { parseKeyPair } from '@wherry/formats';
 import type { CertificateSpec } from './certificate-specs.ts';
 import { endsAtMs, type Pair } from './check-certificate.ts';
 import { readIfExists, readPair } from './files.ts';
@@ -90,8 +90,8 @@ async function readRotation(folder: string): Promise<Rotation | undefined> {
     const rotation: Rotation = JSON.parse(text);
     // Checked before they replace the CAs' files.
     const pairs = rotation.successions.flatMap(({ old, next }) => [old, next]);
-    const isWhole = pairs.every(({ cert, key }) => new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)));
-    if (!isWhole || !rotationPhases.includes(rotation.phase)) throw new Error('its phase or a key is wrong');
+    for (const { cert, key } of pairs) parseKeyPair(cert, key);
+    if (!rotationPhases.includes(rotation.phase)) throw new Error('its phase is wrong');
     return rotation;
   } catch (cause) {
     throw new Error(`Cannot read ${statePath(folder)} (delete it, and begin the rotation again)`, { cause });

@@ -84,7 +84,7 @@ async function readAuthority(
   const found = await readPair(folder, spec.name);
   const privateKey = found?.cert === '' ? parsed(() => createPrivateKey(found.key)) : undefined;
   if (privateKey?.asymmetricKeyDetails?.namedCurve !== 'prime256v1') return found;
-  const pair = issue(spec, undefined, nowMs, undefined, { privateKey, publicKey: createPublicKey(privateKey) });
+  const pair = issue(spec, undefined, nowMs, undefined, found?.key);
   await writePair(folder, spec.name, pair);
   issued.push({ name: spec.name, reason: 'only its key was there' });
   return pair;

@@ -93,13 +93,14 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const scheduling = startScheduling(parts);
   const health = new Health();
   health.addReady('informer-sync', () => (scheduling.hasSynced() ? undefined : 'caches have not synced'));
+  const secure = tlsOptions(flags);
   const ops = await startOpsServer({
     host: flags['bind-address'],
     port: flags['secure-port'],
     health,
     metrics,
-    extra: attemptsEndpoint(attempts, new DelegatedAccess(client, clock)),
-    ...tlsOptions(flags),
+    extra: attemptsEndpoint(attempts, new DelegatedAccess(client, clock), secure.tls?.clientCa),
+    ...secure,
   });
   scope.onClose(() => ops.close());
   const { election } = settings;

@@ -2,7 +2,8 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { Agent } from 'node:https';
-import type { Clock, Random } from '@wherry/daemon';
+import { type Clock, type Random, TlsClient } from '@wherry/daemon';
+import { headerOfText } from '@wherry/formats';
 import type { UserInfo } from '../auth/user.ts';
 import type { Destination, Dialer } from '../proxying/dialer.ts';
 import { DialingAgent } from '../proxying/dialing-agent.ts';
@@ -17,13 +18,32 @@ export interface ProxyCredentials {
 
 export type CallerHeaders = Readonly<Record<string, readonly string[]>>;
 
-/** The front-proxy headers that identify the user; see the --requestheader-* flags. */
+/**
+ * The front-proxy headers that identify the user; see the --requestheader-* flags.
+ * @throws Error for a value that a header would change: its reader would take `system:masters ` for `system:masters`
+ */
 export function callerHeaders({ name, uid, groups, extra }: UserInfo): CallerHeaders {
   const headers: Record<string, readonly string[]> = { 'X-Remote-User': [name] };
   if (uid !== '') headers['X-Remote-Uid'] = [uid];
   if (groups.length > 0) headers['X-Remote-Group'] = groups;
-  for (const [key, values] of Object.entries(extra)) headers[`X-Remote-Extra-${encodeURIComponent(key)}`] = values;
-  return headers;
+  for (const [key, values] of Object.entries(extra)) headers[`X-Remote-Extra-${escapedKey(key)}`] = values;
+  return Object.fromEntries(
+    Object.entries(headers).map(([header, texts]) => {
+      const values = texts.map(headerOfText);
+      if (values.some((value) => /^[ \t]|[ \t]$|[^\t -~\x80-\xff]/.test(value))) {
+        throw new Error(`net/http: invalid header field value for "${header}"`);
+      }
+      return [header, values];
+    }),
+  );
+}
+
+/** Parentheses cannot stand in a header's name. */
+function escapedKey(key: string): string {
+  return encodeURIComponent(key.toWellFormed()).replace(
+    /[()]/g,
+    (character) => `%${character.charCodeAt(0).toString(16)}`,
+  );
 }
 
 interface CachedAgent {
@@ -53,13 +73,15 @@ export class ExtensionClient {
     return addresses.length === 0 ? undefined : addresses[this.#random.integer(addresses.length)];
   }
 
-  tls({ service, namespace, authority, skipsTlsVerify }: ExtensionServer) {
-    return {
-      ...(this.#credentials && { cert: this.#credentials.certificate, key: this.#credentials.key }),
-      ...(authority !== undefined && { ca: authority }),
-      rejectUnauthorized: !skipsTlsVerify,
-      servername: `${service}.${namespace}.svc`,
-    };
+  /** @throws Error for a caBundle without certificates */
+  tls({ service, namespace, authority, skipsTlsVerify }: ExtensionServer): TlsClient {
+    const pair = { cert: this.#credentials?.certificate, key: this.#credentials?.key };
+    return new TlsClient({
+      ...pair,
+      ca: authority,
+      tlsServerName: `${service}.${namespace}.svc`,
+      insecureSkipTlsVerify: skipsTlsVerify,
+    });
   }
 
   /** @throws StatusError ServiceUnavailable when the server cannot be reached */
@@ -70,8 +92,9 @@ export class ExtensionClient {
 
   #agent(server: ExtensionServer): Agent {
     const cached = this.#agents.get(server.name);
-    const isSame =
-      cached?.server.authority === server.authority && cached?.server.skipsTlsVerify === server.skipsTlsVerify;
+    const isSame = (['service', 'namespace', 'authority', 'skipsTlsVerify'] as const).every(
+      (field) => cached?.server[field] === server[field],
+    );
     if (cached !== undefined && isSame) return cached.agent;
     cached?.agent.destroy();
     const agent = new DialingAgent(this.dialer, this.tls(server));

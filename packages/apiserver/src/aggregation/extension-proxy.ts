@@ -1,9 +1,9 @@
 // Proxies requests to the extension API server of their group version.
 // Upstream: k8s.io/kube-aggregator/pkg/apiserver/handler_proxy.go.
 
+import { type FrontProxy, isIdentityHeader } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { type FrontProxy, isIdentityHeader } from '../auth/front-proxy.ts';
 import type { UserInfo } from '../auth/user.ts';
 import { textResponse } from '../codecs/respond.ts';
 import { forwardedHeaders, proxiedResponse } from '../proxying/forwarding.ts';
@@ -47,16 +47,16 @@ export class ExtensionProxy {
     const path = `${request.path}${request.query === '' ? '' : `?${request.query}`}`;
     // The server trusts these headers from us, so the client's own are sent with no values, which omits them.
     const claimed = [...request.headerNames()].filter((name) => frontProxy && isIdentityHeader(name, frontProxy));
-    const caller = { ...Object.fromEntries(claimed.map((name) => [name, []])), ...callerHeaders(user) };
-    if (request.header('upgrade') !== undefined) {
-      const target = { ...address, path, tls: client.tls(server), headers: caller };
-      return upgradeTo(request, target, client.dialer, clock, (error) =>
-        logger.warn({ err: error, apiService: server.name }, 'upgraded connection to an extension API server failed'),
-      );
-    }
     const isDiscovery = request.path.split('/').filter((part) => part !== '').length === 3;
-    const headers = { ...forwardedHeaders(request), ...caller };
     try {
+      const caller = { ...Object.fromEntries(claimed.map((name) => [name, []])), ...callerHeaders(user) };
+      if (request.header('upgrade') !== undefined) {
+        const target = { ...address, path, tls: client.tls(server), headers: caller };
+        return upgradeTo(request, target, client.dialer, clock, (error) =>
+          logger.warn({ err: error, apiService: server.name }, 'upgraded connection to an extension API server failed'),
+        );
+      }
+      const headers = { ...forwardedHeaders(request), ...caller };
       const response = await client.request(server, address, {
         method: request.method,
         path,

@@ -1,9 +1,10 @@
 import { unauthorized } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
-import type { ApiRequest, Peer } from '../request/exchange.ts';
+import { bearerToken, certificateUser, type FrontProxy, proxiedUser } from '@wherry/client';
+import type { ClientCertificate, Clock } from '@wherry/daemon';
+import type { ApiRequest } from '../request/exchange.ts';
 import type { BearerTokens } from './bearer-tokens.ts';
-import { type FrontProxy, proxiedUser } from './front-proxy.ts';
-import { anonymous, CREDENTIAL_ID, groups, type UserInfo } from './user.ts';
+import { anonymous, type UserInfo } from './user.ts';
+import { webSocketToken } from './websocket-token.ts';
 
 /** The paths that reveal nothing about the cluster. By default all others answer 401 without credentials. */
 const anonymousPaths = /^\/(healthz|livez|readyz|version)(\/|$)/;
@@ -50,24 +51,21 @@ export class Authenticator {
 
   /** @throws StatusError Unauthorized; the reason is logged but not sent to the client */
   async authenticate(request: ApiRequest): Promise<UserInfo> {
-    const proxied = this.#frontProxy && proxiedUser(request, this.#frontProxy, this.#clock.now());
-    if (proxied !== undefined) return proxied;
-    const certificate = this.#checkExpiry(request.peer.certificate);
-    if (certificate.kind === 'trusted') {
-      return {
-        name: certificate.commonName,
-        uid: '',
-        groups: [...certificate.organizations, groups.authenticated],
-        extra: { [CREDENTIAL_ID]: [`X509SHA256=${certificate.fingerprint}`] },
-      };
+    const { certificate, proxyCertificate } = request.peer;
+    const proxied =
+      this.#frontProxy &&
+      proxyCertificate &&
+      proxiedUser(request, this.#checkExpiry(proxyCertificate), this.#frontProxy);
+    const user = proxied ?? certificateUser(this.#checkExpiry(certificate));
+    if (typeof user === 'object') return user;
+    const token = bearerToken(request);
+    const sent = token === undefined ? webSocketToken(request) : { token };
+    if (sent !== undefined) {
+      if ('problem' in sent) throw this.#unauthorized(sent.problem);
+      return this.#fromToken(sent.token);
     }
-    // As upstream, another scheme or an empty token counts as no credentials.
-    const [scheme = '', token] = request.header('authorization')?.trim().split(/\s+/, 2) ?? [];
-    if (scheme.toLowerCase() === 'bearer' && token) {
-      return this.#fromToken(token);
-    }
-    if (certificate.kind === 'untrusted') {
-      throw this.#unauthorized(`client certificate: ${certificate.reason}`);
+    if (user !== undefined) {
+      throw this.#unauthorized(`client certificate: ${user}`);
     }
     if (this.#isOpen(request.path)) {
       return anonymous;
@@ -80,8 +78,8 @@ export class Authenticator {
     return this.#configured === 'all' || this.#configured.includes(path);
   }
 
-  /** Checks the expiry on every request, because a connection can outlive its certificate. */
-  #checkExpiry(certificate: Peer['certificate']): Peer['certificate'] {
+  /** By this server's clock, which a fault may have set apart from the machine's. */
+  #checkExpiry(certificate: ClientCertificate): ClientCertificate {
     if (certificate.kind !== 'trusted' || this.#clock.now() <= certificate.expiresAtMs) return certificate;
     return { kind: 'untrusted', reason: `expired on ${new Date(certificate.expiresAtMs).toISOString()}` };
   }

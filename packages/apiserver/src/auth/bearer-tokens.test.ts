@@ -22,12 +22,29 @@ describe('--token-auth-file', () => {
     expect(await ask(api, 'secret-3')).toBe(401);
   });
 
+  it('takes # within a line for a part of a name', async () => {
+    await using api = await startTestServer({ tokenFile: 'a#b,jane,u1,system:masters#2\n' });
+    expect(await ask(api, 'a#b')).toMatchObject({ groups: ['system:masters#2', 'system:authenticated'] });
+  });
+
   it.each([
     ['a,b', /entry 1 of the token file: it has 2 columns/],
     ['x,b,c\n,b,c', /entry 2 of the token file: the token is empty/],
   ])('refuses %j', (text, message) => {
     expect(() => readTokenFile(text)).toThrow(message);
   });
+});
+
+it('a WebSocket may have its token in a subprotocol, beside another', async () => {
+  await using api = await startTestServer({ tokenFile: 'sécret?,jane,u1\n' });
+  const token = `base64url.bearer.authorization.k8s.io.${Buffer.from('sécret?').toString('base64url')}`;
+  const answer = async (protocols, upgrade = 'websocket') =>
+    (await api.request('GET', secrets, { user: null, headers: { upgrade, 'sec-websocket-protocol': protocols } })).json
+      .message;
+  expect(await answer(`${token}, binary.k8s.io`)).toContain('User "jane" cannot list');
+  for (const protocols of [token, `${token}, ${token}`, `${token}=, binary.k8s.io`])
+    expect(await answer(protocols)).toBe('Unauthorized');
+  expect(await answer(`${token}, binary.k8s.io`, 'SPDY/3.1')).toBe('Unauthorized');
 });
 
 describe('the token of a Secret', () => {

@@ -1,5 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/filters, WithImpersonation.
+
 import { forbidden, internalError } from '@wherry/api';
+import { extraOf, headerTexts } from '@wherry/client';
 import type { ApiRequest } from '../request/exchange.ts';
 import { type AuthorizationAttributes, type Authorizer, forbiddenText, forResource } from './authorizer.ts';
 import { anonymous, groups, parseServiceAccountUser, serviceAccountGroups, type UserInfo } from './user.ts';
@@ -10,9 +12,9 @@ const GROUP = 'authentication.k8s.io';
 /** The user named by the Impersonate-* headers, or the caller if there are none. @throws StatusError Forbidden */
 export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: Authorizer): UserInfo {
   if (!hasHeader(request, 'impersonate-')) return caller;
-  const name = request.header('impersonate-user') ?? '';
-  const requestedGroups = request.headers('impersonate-group');
-  const uid = request.header('impersonate-uid') ?? '';
+  const [name = ''] = headerTexts(request, 'impersonate-user');
+  const requestedGroups = headerTexts(request, 'impersonate-group');
+  const [uid = ''] = headerTexts(request, 'impersonate-uid');
   const extra = extraOf(request, [EXTRA_PREFIX]);
   if (name === '') {
     if (requestedGroups.length > 0 || uid !== '' || Object.keys(extra).length > 0) {
@@ -54,30 +56,8 @@ function hasHeader(request: ApiRequest, prefix: string): boolean {
   return false;
 }
 
-/** A user's extra attributes, from the headers that begin with one of these prefixes in lower case. */
-export function extraOf(request: ApiRequest, prefixes: readonly string[]): UserInfo['extra'] {
-  const extra = new Map<string, readonly string[]>();
-  for (const prefix of prefixes) {
-    for (const name of request.headerNames()) {
-      if (!name.startsWith(prefix)) continue;
-      const key = unescaped(name.slice(prefix.length));
-      extra.set(key, [...(extra.get(key) ?? []), ...request.headers(name)]);
-    }
-  }
-  return Object.fromEntries(extra);
-}
-
-/** A key with invalid percent-encoding is used as it is. */
-function unescaped(key: string): string {
-  try {
-    return decodeURIComponent(key);
-  } catch {
-    return key;
-  }
-}
-
 /** Adds system:authenticated (system:unauthenticated for the anonymous user) unless the groups already state it. */
-export function withAuthenticationGroup(name: string, userGroups: readonly string[]): readonly string[] {
+function withAuthenticationGroup(name: string, userGroups: readonly string[]): readonly string[] {
   const states = name === anonymous.name ? [groups.unauthenticated] : [groups.authenticated, groups.unauthenticated];
   return userGroups.some((group) => states.some((state) => state === group))
     ? userGroups

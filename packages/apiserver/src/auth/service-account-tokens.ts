@@ -1,13 +1,15 @@
 // Upstream: pkg/serviceaccount/jwt.go and claims.go.
+
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { type ApiObject, notFound, type Resource, resources } from '@wherry/api';
+import { CREDENTIAL_ID } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
 import { signToken, tokenAlgorithm, tokenKeyId } from '@wherry/pki';
 import { decodeJwt, decodeProtectedHeader, exportJWK, type JWK, type JWTPayload, jwtVerify } from 'jose';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { quotedList } from './rbac-rules.ts';
-import { CREDENTIAL_ID, groups, serviceAccountGroups, serviceAccountUser, type UserInfo } from './user.ts';
+import { groups, serviceAccountGroups, serviceAccountUser, type UserInfo } from './user.ts';
 
 /** Size of the cache of verified signatures. The bound objects are still checked on every request. */
 const VERIFIED_MAX = 4_096;

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
+import { authenticated } from '@wherry/client';
 import { parse } from 'csv-parse/sync';
-import { groups, type UserInfo } from './user.ts';
+import type { UserInfo } from './user.ts';
 
 /**
  * Parses --token-auth-file: CSV lines of token, user name, uid and optionally a quoted list of groups.
@@ -13,6 +14,8 @@ export function readTokenFile(text: string): ReadonlyMap<string, UserInfo> {
     skipEmptyLines: true,
     trim: true,
     comment: '#',
+    // Within a line it is part of a name: `system:masters#2` is another group.
+    comment_no_infix: true,
   });
   for (const [index, line] of lines.entries()) {
     const [token = '', name = '', uid = '', list = ''] = line;
@@ -24,7 +27,7 @@ export function readTokenFile(text: string): ReadonlyMap<string, UserInfo> {
       throw new Error(`Cannot use entry ${index + 1} of the token file: the token is empty`);
     }
     const userGroups = list === '' ? [] : list.split(',').map((group) => group.trim());
-    users.set(fingerprint(token), { name, uid, groups: [...userGroups, groups.authenticated], extra: {} });
+    users.set(fingerprint(token), authenticated({ name, uid, groups: userGroups, extra: {} }));
   }
   return users;
 }

@@ -16,9 +16,6 @@ export const groups = {
   serviceAccounts: 'system:serviceaccounts',
 } as const;
 
-/** The key in a user's `extra` that identifies the certificate or token used. */
-export const CREDENTIAL_ID = 'authentication.kubernetes.io/credential-id';
-
 export const anonymous: UserInfo = {
   name: 'system:anonymous',
   uid: '',

@@ -1,3 +1,4 @@
+import type { FrontProxy } from '@wherry/client';
 import type { Clock, FaultRegistry, Health, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { AdmissionMetrics } from '../admission/admission-metrics.ts';
 import { AdmissionChain } from '../admission/chain.ts';
@@ -13,7 +14,6 @@ import { Authenticator, clusterInfoPath } from '../auth/authenticate.ts';
 import { type Authorizer, AuthorizerChain } from '../auth/authorizer.ts';
 import { BearerTokens } from '../auth/bearer-tokens.ts';
 import { BootstrapTokens } from '../auth/bootstrap-tokens.ts';
-import type { FrontProxy } from '../auth/front-proxy.ts';
 import { NodeAuthorizer } from '../auth/node-authorizer.ts';
 import { RbacAuthorizer } from '../auth/rbac.ts';
 import { SecretTokens } from '../auth/secret-tokens.ts';

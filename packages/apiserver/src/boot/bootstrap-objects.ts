@@ -1,5 +1,5 @@
 import type { ConfigMap, Namespace, Service, ServiceCIDR } from '@wherry/api';
-import type { FrontProxy } from '../auth/front-proxy.ts';
+import type { FrontProxy } from '@wherry/client';
 
 /** The namespaces that every cluster has. */
 export const systemNamespaces: readonly Namespace[] = ['default', 'kube-system', 'kube-public', 'kube-node-lease'].map(

@@ -9,9 +9,9 @@ import {
   type Service,
   type ServiceCIDR,
 } from '@wherry/api';
+import type { FrontProxy } from '@wherry/client';
 import { type Json, jsonEqual } from '@wherry/formats';
 import { bootstrapPolicy, systemPriorityClasses } from '@wherry/kinds';
-import type { FrontProxy } from '../auth/front-proxy.ts';
 import { flowControlSteps } from '../controllers/flowcontrol-controller.ts';
 import { changeExisting, changeIfPresent, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
 import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.ts';

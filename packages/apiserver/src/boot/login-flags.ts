@@ -23,7 +23,7 @@ export const loginFlags = {
   ),
   'oidc-issuer-url': optional('https URL of an OpenID Connect issuer whose ID tokens are accepted'),
   'oidc-client-id': optional('audience that ID tokens must have'),
-  'oidc-ca-file': optional("CA of the issuer (PEM); by default Node's root CAs"),
+  'oidc-ca-file': optional("CA of the issuer (PEM); by default the machine's CAs"),
   'oidc-username-claim': { kind: 'string', default: 'sub', help: 'claim with the user name' },
   'oidc-username-prefix': optional(
     'prefix of user names, - for none; by default the issuer and #, unless the claim is email',

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { readYaml } from '@wherry/client';
+import { type FrontProxy, readYaml } from '@wherry/client';
 import { bugParts, Health, type Host, pause } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import {
@@ -10,7 +10,6 @@ import {
 } from '../admission/plugins/configuration.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
 import type { Auditor } from '../audit/auditor.ts';
-import type { FrontProxy } from '../auth/front-proxy.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import type { UserInfo } from '../auth/user.ts';
 import { KubeletClient } from '../proxying/kubelet-client.ts';
@@ -74,7 +73,7 @@ export async function startApiserver(given: StartOptions): Promise<HttpServer> {
     port: flags['secure-port'],
     certificate: files.certificate,
     key: files.key,
-    clientAuthorities: [files.clientAuthority],
+    authorities: { clients: files.clientAuthority, frontProxy: files.frontProxy?.authority },
     clock: host.clock,
     logger,
     onHandshakeError: () => handshakeErrors.inc(),

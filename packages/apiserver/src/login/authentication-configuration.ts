@@ -1,10 +1,9 @@
 // Upstream: k8s.io/apiserver/pkg/apis/apiserver/validation/validation.go, ValidateAuthenticationConfiguration.
 import { aggregateText, type FieldError, forbiddenField, invalidValue, required, tooMany } from '@wherry/api';
 import { BOOL, DYN, type Expression, kubernetesEnvironment, listOf, mapOf, objectType, STRING } from '@wherry/cel';
-import { messageOf } from '@wherry/formats';
+import { messageOf, parseCertificates } from '@wherry/formats';
 import { validateDomainPath } from '@wherry/kinds';
 import { checkKind, type Decoded, decode } from '../codecs/go-struct.ts';
-import { decodeCaBundle } from '../webhook-client/ca-bundle.ts';
 import { compileField, duplicates } from './field-checks.ts';
 
 const ISSUERS_MAX = 64;
@@ -115,8 +114,7 @@ function readIssuer(issuer: IssuerEntry, disallowed: readonly string[], path: st
     refuse('audienceMatchPolicy', audienceMatchPolicy, `audienceMatchPolicy must be ${rule}`);
   }
   try {
-    if (certificateAuthority !== '')
-      decodeCaBundle(Buffer.from(certificateAuthority.replaceAll('\r', '')).toString('base64'));
+    if (certificateAuthority !== '') parseCertificates(certificateAuthority);
   } catch (error) {
     refuse('certificateAuthority', '<omitted>', messageOf(error));
   }

@@ -1,8 +1,10 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authenticator/token/oidc/oidc.go, AuthenticateToken.
+
 import { quote } from '@wherry/api';
 import { Budget, type Expression, fromJson, NotJson, run, toJson, type Variables } from '@wherry/cel';
+import { CREDENTIAL_ID } from '@wherry/client';
 import { isObject, ownValue } from '@wherry/formats';
-import { CREDENTIAL_ID, type UserInfo } from '../auth/user.ts';
+import type { UserInfo } from '../auth/user.ts';
 import type { JwtIssuer, Mapping, Rule } from './authentication-configuration.ts';
 
 export type Claims = Readonly<Record<string, unknown>>;

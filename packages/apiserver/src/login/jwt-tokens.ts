@@ -1,9 +1,10 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authenticator/token/oidc/oidc.go, and github.com/coreos/go-oidc, verify.go.
+
 import { quote } from '@wherry/api';
+import { authenticated } from '@wherry/client';
 import type { Host } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { decodeJwt, decodeProtectedHeader } from 'jose';
-import { withAuthenticationGroup } from '../auth/impersonate.ts';
 import { invalidToken, type TokenResult } from '../auth/service-account-tokens.ts';
 import type { JwtIssuer } from './authentication-configuration.ts';
 import { type Claims, userOfClaims } from './claims.ts';
@@ -11,6 +12,8 @@ import { IssuerKeys } from './issuer-keys.ts';
 
 export const SIGNING_ALGORITHMS = ['ES256', 'ES384', 'ES512', 'PS256', 'PS384', 'PS512', 'RS256', 'RS384', 'RS512'];
 const NOT_BEFORE_LEEWAY_MS = 60_000;
+/** Its tokens may name their issuer without the scheme. */
+const GOOGLE = 'accounts.google.com';
 
 type JwtHost = Pick<Host, 'clock' | 'logger'>;
 
@@ -42,7 +45,7 @@ export class JwtTokens {
 
   async authenticate(token: string, wanted: readonly string[]): Promise<TokenResult> {
     const claims = unverifiedClaims(token);
-    const found = this.#issuers.get(claims['iss']);
+    const found = this.#issuers.get(claims['iss'] === GOOGLE ? `https://${GOOGLE}` : claims['iss']);
     // The user is valid for this API server only, whatever the token's own audience.
     const audiences = wanted.filter((audience) => this.#apiAudiences.includes(audience));
     if (found === undefined || audiences.length === 0) return { kind: 'foreign' };
@@ -51,8 +54,7 @@ export class JwtTokens {
       const problem = this.#problem(found.issuer, claims, String(alg));
       if (problem !== undefined) return invalidToken(`oidc: verify token: oidc: ${problem}`);
       await found.keys.verify(token, kid, alg);
-      const user = userOfClaims(found.issuer, claims);
-      return { kind: 'user', user: { ...user, groups: withAuthenticationGroup(user.name, user.groups) }, audiences };
+      return { kind: 'user', user: authenticated(userOfClaims(found.issuer, claims)), audiences };
     } catch (error) {
       return invalidToken(messageOf(error));
     }

@@ -1,8 +1,8 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authenticator/token/webhook/webhook.go.
+import { authenticated } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { ExternalTokens } from '../auth/bearer-tokens.ts';
-import { withAuthenticationGroup } from '../auth/impersonate.ts';
 import { invalidToken, type TokenResult } from '../auth/service-account-tokens.ts';
 import { decode } from '../codecs/go-struct.ts';
 import type { Endpoint } from '../webhook-client/endpoint.ts';
@@ -35,7 +35,7 @@ export function tokenWebhook({ endpoint, version, ttlMs, apiAudiences, clock }: 
     if (audiences.length === 0) return { kind: 'foreign' };
     if (!status.authenticated) return status.error ? invalidToken(status.error) : { kind: 'foreign' };
     const { username: name = '', uid = '', groups = [], extra = {} } = status.user ?? {};
-    return { kind: 'user', user: { name, uid, groups: withAuthenticationGroup(name, groups), extra }, audiences };
+    return { kind: 'user', user: authenticated({ name, uid, groups, extra }), audiences };
   }
 
   return async (token, audiences) => {

@@ -1,11 +1,14 @@
 import { connect } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'node:tls';
-import type { Clock } from '@wherry/daemon';
+import type { TLSSocket } from 'node:tls';
+import { type Clock, TlsClient } from '@wherry/daemon';
 import type { PodName, PodTunnels } from './pod-tunnel.ts';
 
 /** Go's dial timeout. */
 const CONNECT_MS_MAX = 30_000;
+
+/** For pods and Services, whose certificates upstream does not verify either. */
+export const unverifiedTls = (): TlsClient => new TlsClient({ insecureSkipTlsVerify: true });
 
 export interface Destination {
   readonly host: string;
@@ -29,13 +32,13 @@ export class Dialer {
   }
 
   /** Emits `secureConnect`. */
-  secure(destination: Destination, tls: ConnectionOptions): TLSSocket {
-    const direct = { ...tls, host: destination.host, port: destination.port, noDelay: true };
+  secure(destination: Destination, tls: TlsClient): TLSSocket {
+    const direct = { host: destination.host, port: destination.port, noDelay: true, ALPNProtocols: ['http/1.1'] };
     const tunnel = this.#tunnel(destination);
     if (tunnel === undefined) {
-      return connectTls(direct);
+      return tls.connect(direct);
     }
-    const secured = connectTls({ ...direct, socket: tunnel });
+    const secured = tls.connect({ ...direct, socket: tunnel });
     tunnel.once('error', (error) => secured.destroy(error));
     return secured;
   }
@@ -48,7 +51,7 @@ export class Dialer {
 /** A connection that fails unless it is established in time. @param tls undefined for plain TCP */
 export function connectInTime(
   destination: Destination,
-  tls: ConnectionOptions | undefined,
+  tls: TlsClient | undefined,
   dialer: Dialer,
   clock: Clock,
 ): Duplex {

@@ -1,15 +1,15 @@
 import type { ClientRequestArgs } from 'node:http';
 import { Agent, type AgentOptions } from 'node:https';
 import type { Duplex } from 'node:stream';
-import type { ConnectionOptions } from 'node:tls';
+import type { TlsClient } from '@wherry/daemon';
 import type { Destination, Dialer } from './dialer.ts';
 
 /** A keep-alive agent that opens its connections through the Dialer. */
 export class DialingAgent extends Agent {
   readonly #dialer: Dialer;
-  readonly #tls: ConnectionOptions;
+  readonly #tls: TlsClient;
 
-  constructor(dialer: Dialer, tls: ConnectionOptions, limits: Pick<AgentOptions, 'maxSockets' | 'timeout'> = {}) {
+  constructor(dialer: Dialer, tls: TlsClient, limits: Pick<AgentOptions, 'maxSockets' | 'timeout'> = {}) {
     super({ ...limits, keepAlive: true });
     this.#dialer = dialer;
     this.#tls = tls;

@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import type { ApiRequest } from '../request/exchange.ts';
-import { connectInTime, type Destination, type Dialer } from './dialer.ts';
+import { connectInTime, type Destination, type Dialer, unverifiedTls } from './dialer.ts';
 import { openRequest, pump, unreachable } from './send-request.ts';
 
 export interface ProxyTarget extends Destination {
@@ -38,7 +38,7 @@ export class HttpProxy {
         signal,
       };
       const createConnection = () =>
-        connectInTime(target, target.secure ? { rejectUnauthorized: false } : undefined, this.#dialer, this.#clock);
+        connectInTime(target, target.secure ? unverifiedTls() : undefined, this.#dialer, this.#clock);
       const outgoing = openRequest(target.secure ? 'https' : 'http', { ...options, createConnection });
       outgoing.once('response', resolve);
       outgoing.on('error', (cause) => reject(unreachable(target, cause)));

@@ -1,7 +1,6 @@
 import type { IncomingMessage } from 'node:http';
-import { Agent } from 'node:https';
 import { type KubeletAddress, kubeletAddressOf, type Node, serviceUnavailable } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
+import { type Clock, TlsAgent, TlsClient } from '@wherry/daemon';
 import { sendRequest } from './send-request.ts';
 
 export interface KubeletClientOptions {
@@ -18,11 +17,14 @@ export interface KubeletClientOptions {
 /** Connections to kubelets, with the API server's client certificate. */
 export class KubeletClient {
   readonly #options: KubeletClientOptions;
-  readonly #agent: Agent;
+  readonly tls: TlsClient;
+  readonly #agent: TlsAgent;
 
   constructor(options: KubeletClientOptions) {
     this.#options = options;
-    this.#agent = new Agent({ keepAlive: true, ...this.tls() });
+    const { certificate: cert, key, authority: ca } = options;
+    this.tls = new TlsClient({ cert, key, ca, insecureSkipTlsVerify: ca === undefined });
+    this.#agent = new TlsAgent(this.tls, { keepAlive: true });
   }
 
   /** @throws StatusError ServiceUnavailable when the node has no address of the preferred types */
@@ -32,15 +34,6 @@ export class KubeletClient {
     throw serviceUnavailable(
       `node ${node.metadata?.name ?? ''} has no address of the types ${this.#options.addressTypes.join(', ')}`,
     );
-  }
-
-  tls() {
-    const { certificate, key, authority } = this.#options;
-    return {
-      cert: certificate,
-      key,
-      ...(authority === undefined ? { rejectUnauthorized: false } : { ca: authority }),
-    };
   }
 
   /** Sends a request and resolves with its response, whatever its status. A proxied one, with `body`, may take any time. */

@@ -2,6 +2,7 @@
 
 import { Duplex } from 'node:stream';
 import { type Endpoint, resources, serviceUnavailable } from '@wherry/api';
+import { TlsAgent } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { WebSocket } from 'ws';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -43,7 +44,7 @@ export class PodTunnels {
     }
     const kubelet = this.#kubelets.addressOf(node);
     const path = portForwardPath(pod, new URLSearchParams({ ports: String(port) }));
-    const options = { ...this.#kubelets.tls(), perMessageDeflate: false };
+    const options = { agent: new TlsAgent(this.#kubelets.tls), perMessageDeflate: false };
     return new PodTunnel(
       new WebSocket(`wss://${formatHostPort(kubelet.host, kubelet.port)}${path}`, [PROTOCOL], options),
     );

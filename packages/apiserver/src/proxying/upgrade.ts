@@ -1,9 +1,10 @@
 // Upstream: k8s.io/apimachinery/pkg/util/proxy/upgradeaware.go.
+
 import type { IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
-import type { ConnectionOptions } from 'node:tls';
-import type { Clock } from '@wherry/daemon';
+import type { Clock, TlsClient } from '@wherry/daemon';
 import { formatHostPort, responseHead } from '@wherry/formats';
+import { BEARER_PROTOCOL } from '../auth/websocket-token.ts';
 import type { ApiRequest, UpgradeResponse } from '../request/exchange.ts';
 import { connectInTime, type Destination, type Dialer } from './dialer.ts';
 import { endToEndHeaders, forwardedHeaders } from './forwarding.ts';
@@ -15,7 +16,7 @@ export interface UpgradeTarget extends Destination {
   /** Path and query. */
   readonly path: string;
   /** Undefined: plain TCP. */
-  readonly tls: ConnectionOptions | undefined;
+  readonly tls: TlsClient | undefined;
   /** Added to the client's headers. */
   readonly headers?: Readonly<Record<string, readonly string[]>>;
   /** The fallback if the backend rejects the client's WebSocket. */
@@ -143,7 +144,7 @@ function withoutToken(protocols: string): string {
   return protocols
     .split(',')
     .map((part) => part.trim())
-    .filter((part) => !part.startsWith('base64url.bearer.authorization.k8s.io.'))
+    .filter((part) => !part.startsWith(BEARER_PROTOCOL))
     .join(', ');
 }
 

@@ -1,4 +1,4 @@
-import type { Clock, FaultRegistry, Logger, Random } from '@wherry/daemon';
+import { type Clock, checkSignature, type FaultRegistry, type Logger, type Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import type { StrategyContext } from '@wherry/kinds';
 import type { AdmissionChain, AdmissionContext } from '../admission/chain.ts';
@@ -55,6 +55,7 @@ export function strategyContext(registry: Registry, user: UserInfo): StrategyCon
     uuid: registry.random.uuid(),
     user,
     serviceFamilies: registry.allocation.families,
+    checkSignature,
   };
 }
 

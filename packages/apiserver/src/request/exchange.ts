@@ -1,5 +1,7 @@
 // The request and response types between the transports and the handler chain.
+
 import type { Duplex } from 'node:stream';
+import type { ClientCertificate } from '@wherry/daemon';
 
 /** A request without its socket. The HTTP/1.1 and HTTP/2 transports implement it, and so do tests. */
 export interface ApiRequest {
@@ -22,23 +24,11 @@ export interface ApiRequest {
 
 export interface Peer {
   readonly address: string;
-  readonly certificate: PeerCertificate;
-  /** The client's certificate, trusted or not. */
-  readonly der?: Buffer | undefined;
+  /** As verified by the client CA. */
+  readonly certificate: ClientCertificate;
+  /** The same certificate, as verified by the front proxy's CA. */
+  readonly proxyCertificate?: ClientCertificate;
 }
-
-export type PeerCertificate =
-  | { readonly kind: 'none' }
-  /** Expired, or not signed by a trusted CA. */
-  | { readonly kind: 'untrusted'; readonly reason: string }
-  | {
-      readonly kind: 'trusted';
-      readonly commonName: string;
-      readonly organizations: readonly string[];
-      /** SHA-256 of the certificate, hexadecimal. */
-      readonly fingerprint: string;
-      readonly expiresAtMs: number;
-    };
 
 export type Headers = Record<string, string | readonly string[]>;
 

@@ -1,5 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
+import type { FrontProxy } from '@wherry/client';
 import type { FaultRegistry } from '@wherry/daemon';
 import { createMetrics, Health, Scope, seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
@@ -8,7 +9,6 @@ import { defaultConfiguration } from '../admission/plugins/configuration.ts';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
 import type { Auditor } from '../audit/auditor.ts';
-import type { FrontProxy } from '../auth/front-proxy.ts';
 import type { TokenOptions } from '../auth/service-account-tokens.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import { type Apiserver, assemble, loadFromStore } from '../boot/assemble.ts';

@@ -20,7 +20,7 @@ export async function startTlsServer(
     port: 0,
     certificate: cert,
     key,
-    clientAuthorities: [],
+    authorities: {},
     clock: stallFreeClock,
     logger: silentLogger,
     onHandshakeError: () => undefined,

@@ -8,13 +8,15 @@ import fastify, {
 } from 'fastify';
 import type { Handle } from '../request/exchange.ts';
 import { closeSignal, Http1Request, respond, serveHttp1 } from './http1.ts';
+import type { ClientAuthorities } from './peer.ts';
 import type { ResponseSender } from './streams.ts';
 
 export interface AppOptions {
   readonly handle: Handle;
   readonly sender: ResponseSender;
   readonly logger: Logger;
-  /** Absent in tests, which use `inject`. */
+  /** Both are absent in tests, which use `inject`. */
+  readonly authorities?: ClientAuthorities;
   readonly serverFactory?: FastifyServerFactory;
 }
 
@@ -36,11 +38,11 @@ function noSchemas(): never {
  * The fastify app that receives all HTTP/1.1 requests. Its routes pass the same handler chain as any other request, so
  * they are authenticated, authorized, audited and counted alike.
  */
-export function createApp({ handle, sender, logger, serverFactory }: AppOptions): FastifyInstance {
+export function createApp({ handle, sender, logger, authorities, serverFactory }: AppOptions): FastifyInstance {
   // API requests leave fastify before it parses or rejects anything: their errors must be upstream's.
   const bypass = (request: FastifyRequest, reply: FastifyReply): void => {
     reply.hijack();
-    serveHttp1(handle, request.raw, reply.raw, sender, logger);
+    serveHttp1(handle, new Http1Request(request.raw, authorities), reply.raw, sender, logger);
   };
   const app = fastify({
     ...(serverFactory && { serverFactory }),
@@ -52,7 +54,7 @@ export function createApp({ handle, sender, logger, serverFactory }: AppOptions)
   app.addHook('onRequest', (request, reply, next) => (request.is404 ? bypass(request, reply) : next()));
 
   const serve = async ({ raw }: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
-    const request = new Http1Request(raw);
+    const request = new Http1Request(raw, authorities);
     const closed = closeSignal(reply.raw, logger);
     const response = await handle(request, closed);
     if (response.kind === 'bytes' && response.body.length < reply.raw.writableHighWaterMark) {

@@ -1,9 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { TLSSocket } from 'node:tls';
 import type { Logger } from '@wherry/daemon';
 import { headersByName, withLengthLast } from '@wherry/formats';
 import type { ApiRequest, ApiResponse, Handle, Peer } from '../request/exchange.ts';
-import { peerOf } from './peer.ts';
+import { type ClientAuthorities, peerOf } from './peer.ts';
 import { bodyTooLarge, connectionClosed, type ResponseSender, readWhole } from './streams.ts';
 
 export class Http1Request implements ApiRequest {
@@ -14,13 +13,13 @@ export class Http1Request implements ApiRequest {
   readonly #message: IncomingMessage;
   #byName: ReadonlyMap<string, readonly string[]> | undefined;
 
-  constructor(message: IncomingMessage) {
+  constructor(message: IncomingMessage, authorities: ClientAuthorities = {}) {
     const target = message.url ?? '/';
     const mark = target.indexOf('?');
     this.method = message.method ?? 'GET';
     this.path = mark === -1 ? target : target.slice(0, mark);
     this.query = mark === -1 ? '' : target.slice(mark + 1);
-    this.peer = peerOf(message.socket as TLSSocket);
+    this.peer = peerOf(message.socket, authorities);
     this.#message = message;
   }
 
@@ -58,13 +57,12 @@ export class Http1Request implements ApiRequest {
 
 export function serveHttp1(
   handle: Handle,
-  message: IncomingMessage,
+  request: Http1Request,
   output: ServerResponse,
   sender: ResponseSender,
   logger: Logger,
 ): void {
   const closed = closeSignal(output, logger);
-  const request = new Http1Request(message);
   handle(request, closed)
     .then((response) => respond(output, request, response, closed, sender))
     .catch((error: unknown) => {

@@ -1,9 +1,9 @@
 import { constants, type IncomingHttpHeaders, type ServerHttp2Stream } from 'node:http2';
-import type { TLSSocket } from 'node:tls';
+import type { Socket } from 'node:net';
 import type { Logger } from '@wherry/daemon';
 import { headersByName } from '@wherry/formats';
 import type { ApiRequest, ApiResponse, Handle, Peer } from '../request/exchange.ts';
-import { peerOf } from './peer.ts';
+import { type ClientAuthorities, peerOf } from './peer.ts';
 import { connectionClosed, type ResponseSender, readWhole } from './streams.ts';
 
 interface Head {
@@ -22,13 +22,13 @@ class Http2Request implements ApiRequest {
   readonly #rawHeaders: readonly string[];
   #byName: ReadonlyMap<string, readonly string[]> | undefined;
 
-  constructor(stream: ServerHttp2Stream, { headers, rawHeaders }: Head) {
+  constructor(stream: ServerHttp2Stream, { headers, rawHeaders }: Head, authorities: ClientAuthorities) {
     const target = String(headers[':path'] ?? '/');
     const mark = target.indexOf('?');
     this.method = String(headers[':method'] ?? 'GET');
     this.path = mark === -1 ? target : target.slice(0, mark);
     this.query = mark === -1 ? '' : target.slice(mark + 1);
-    this.peer = peerOf(stream.session?.socket as TLSSocket);
+    this.peer = peerOf(stream.session?.socket as Socket, authorities);
     this.#stream = stream;
     this.#headers = headers;
     this.#rawHeaders = rawHeaders;
@@ -61,6 +61,7 @@ class Http2Request implements ApiRequest {
 
 export function serveHttp2(
   handle: Handle,
+  authorities: ClientAuthorities,
   stream: ServerHttp2Stream,
   head: Head,
   sender: ResponseSender,
@@ -69,7 +70,7 @@ export function serveHttp2(
   const closed = new AbortController();
   stream.on('error', (error) => logger.debug({ err: error }, 'HTTP/2 stream failed'));
   stream.on('close', () => closed.abort(connectionClosed));
-  const request = new Http2Request(stream, head);
+  const request = new Http2Request(stream, head, authorities);
   handle(request, closed.signal)
     .then((response) => respond(stream, request, response, closed.signal, sender))
     .catch((error: unknown) => {

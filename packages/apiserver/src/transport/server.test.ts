@@ -90,7 +90,7 @@ beforeAll(async () => {
     port: 0,
     certificate: serving.cert,
     key: serving.key,
-    clientAuthorities: [ca],
+    authorities: { clients: ca },
     clock: stallFreeClock,
     logger: silentLogger,
     onHandshakeError: () => undefined,
@@ -453,6 +453,13 @@ describe('connections to nodes', () => {
       },
     });
     expect((await http1(`/api/v1/namespaces/default/services/${name}:80/proxy/x`, admin)).status).toBe(status);
+  });
+
+  it.each(['127.0.0.1', '169.254.1.1', '::1'])('does not proxy to a pod that claims the address %s', async (ip) => {
+    await hasAddress('p', ip);
+    onTestFinished(() => hasAddress('p', '192.0.2.77'));
+    const { status, text } = await http1('/api/v1/namespaces/default/pods/p:80/proxy/x', admin);
+    expect([status, text]).toEqual([400, expect.stringContaining('address not allowed')]);
   });
 
   it('frames a proxied body, so that it cannot smuggle requests', async () => {

@@ -8,12 +8,13 @@ import {
 } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type Clock, closeOnReset, closerOf, endOfTurn, type Logger } from '@wherry/daemon';
+import { type Clock, closeOnReset, closerOf, endOfTurn, type Logger, serverOptions } from '@wherry/daemon';
 import { HEADER_BYTES_MAX } from '@wherry/formats';
 import type { Handle } from '../request/exchange.ts';
 import { createApp } from './app.ts';
 import { serveHttp2 } from './http2.ts';
 import { listenOnAll, sharedPort, socketOptions } from './listeners.ts';
+import type { ClientAuthorities } from './peer.ts';
 import { ResponseSender } from './streams.ts';
 import { serveUpgrade } from './upgrade.ts';
 
@@ -25,7 +26,7 @@ export interface ServerOptions {
   /** PEM texts. */
   readonly certificate: string;
   readonly key: string;
-  readonly clientAuthorities: readonly string[];
+  readonly authorities: ClientAuthorities;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Called for each failed TLS handshake. */
@@ -59,7 +60,7 @@ export class HttpServer {
   static async listen(given: ServerOptions): Promise<HttpServer> {
     const handle: Handle = (request, signal) => endOfTurn().then(() => given.handle(request, signal));
     const options = { ...given, handle };
-    const { logger } = options;
+    const { authorities, logger } = options;
     const drain = new AbortController();
     const sender = new ResponseSender(options.clock, drain.signal);
     // The HTTP/2 server takes these as properties only, though they are options of Node's HTTP/1.
@@ -78,6 +79,7 @@ export class HttpServer {
       handle,
       sender,
       logger,
+      authorities,
       serverFactory: (listener) => server.on('request', listener as never) as never,
     });
     // After the 'request' listener, whose addition makes Node install its compatibility layer.
@@ -87,7 +89,7 @@ export class HttpServer {
       logger.debug({ err: error }, 'TLS handshake failed');
     });
     server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-      serveUpgrade(handle, request, socket, head, drain.signal, logger);
+      serveUpgrade(handle, authorities, request, socket, head, drain.signal, logger);
     });
     const [host = '', ...others] = options.host.split(',');
     const address = await sharedPort(host, options.port);
@@ -131,12 +133,7 @@ function isUpgrade({ headers }: IncomingMessage): boolean {
 function secureServer(options: ServerOptions): Http2SecureServer {
   return createSecureServer({
     allowHTTP1: true,
-    cert: options.certificate,
-    key: options.key,
-    ca: [...options.clientAuthorities],
-    requestCert: true,
-    // As upstream, a bad client certificate gets 401 from the authenticator instead of failing the handshake.
-    rejectUnauthorized: false,
+    ...serverOptions({ cert: options.certificate, key: options.key }, Object.values(options.authorities)),
     minVersion: 'TLSv1.2',
     ...socketOptions,
     settings: {
@@ -159,13 +156,13 @@ function secureServer(options: ServerOptions): Http2SecureServer {
 /** HTTP/2 streams bypass fastify and Node's compatibility layer, which cost CPU on every request (see DESIGN.md). */
 function useNativeStreams(
   server: Http2SecureServer,
-  { handle, clock, logger }: ServerOptions,
+  { handle, authorities, clock, logger }: ServerOptions,
   sender: ResponseSender,
   drain: AbortSignal,
 ): void {
   server.removeAllListeners('stream');
   server.on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, _flags: number, rawHeaders: string[]) =>
-    serveHttp2(handle, stream, { headers, rawHeaders }, sender, logger),
+    serveHttp2(handle, authorities, stream, { headers, rawHeaders }, sender, logger),
   );
   server.on('session', (session) => {
     session.setLocalWindowSize?.(8 * 1024 * 1024);

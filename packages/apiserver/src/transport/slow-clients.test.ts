@@ -35,7 +35,7 @@ async function serving(answer: ApiResponse) {
     signal.addEventListener('abort', gone.resolve);
     return answer;
   };
-  const place = { host: '127.0.0.1', port: 0, clientAuthorities: [ca], onHandshakeError: () => undefined };
+  const place = { host: '127.0.0.1', port: 0, authorities: { clients: ca }, onHandshakeError: () => undefined };
   const server = await HttpServer.listen({ ...pair, ...place, handle, clock, logger: silentLogger });
   const url = `https://127.0.0.1:${server.address.port}`;
   const session = connect(url, { ca });

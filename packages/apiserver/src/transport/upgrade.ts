@@ -5,6 +5,7 @@ import type { Logger } from '@wherry/daemon';
 import { responseHead } from '@wherry/formats';
 import type { ApiResponse, Handle, UpgradeResponse } from '../request/exchange.ts';
 import { Http1Request } from './http1.ts';
+import type { ClientAuthorities } from './peer.ts';
 import { connectionClosed } from './streams.ts';
 import { chunksOverWebSocket } from './websocket-log.ts';
 import { isWebSocket, watchOverWebSocket } from './websocket-watch.ts';
@@ -12,6 +13,7 @@ import { isWebSocket, watchOverWebSocket } from './websocket-watch.ts';
 /** Serves a request with an Upgrade header: it passes the handler chain, then the socket is handed over. */
 export function serveUpgrade(
   handle: Handle,
+  authorities: ClientAuthorities,
   message: IncomingMessage,
   socket: Duplex,
   head: Buffer,
@@ -22,7 +24,7 @@ export function serveUpgrade(
   socket.on('close', () => closed.abort(connectionClosed));
   socket.on('error', (error) => logger.debug({ err: error }, 'upgraded connection failed'));
   drain.addEventListener('abort', () => socket.destroy(), { once: true, signal: closed.signal });
-  handle(new Http1Request(message), closed.signal)
+  handle(new Http1Request(message, authorities), closed.signal)
     .then((response) => {
       if (response.kind === 'upgrade') {
         response.join(socket, head);

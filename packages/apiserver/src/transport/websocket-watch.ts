@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { BEARER_PROTOCOL } from '../auth/websocket-token.ts';
 import { mediaTypes } from '../codecs/negotiate.ts';
 import type { StreamResponse } from '../request/exchange.ts';
 
@@ -8,14 +9,12 @@ import type { StreamResponse } from '../request/exchange.ts';
 const WAITING_BYTES_MAX = 1024 * 1024;
 /** Limit on client messages, which are ignored. */
 const CLIENT_BYTES_MAX = 1024;
-/** Browser clients send their token as a subprotocol, which must not be echoed. */
-const BEARER = 'base64url.bearer.authorization.k8s.io.';
 
 const server = new WebSocketServer({
   noServer: true,
   perMessageDeflate: false,
   maxPayload: CLIENT_BYTES_MAX,
-  handleProtocols: (protocols) => [...protocols].find((name) => !name.startsWith(BEARER)) ?? false,
+  handleProtocols: (protocols) => [...protocols].find((name) => !name.startsWith(BEARER_PROTOCOL)) ?? false,
 });
 
 export function isWebSocket(message: IncomingMessage): boolean {

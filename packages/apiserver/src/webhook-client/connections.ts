@@ -1,12 +1,10 @@
 import type { Agent } from 'node:https';
-import { isIP } from 'node:net';
-import type { ConnectionOptions } from 'node:tls';
 import type { WebhookClientConfig } from '@wherry/api';
+import { TlsClient } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
 import type { Dialer } from '../proxying/dialer.ts';
 import { DialingAgent } from '../proxying/dialing-agent.ts';
 import type { WebhookAddress } from './address.ts';
-import { decodeCaBundle } from './ca-bundle.ts';
 import type { Credentials } from './credentials.ts';
 
 /** Per webhook server, and above the requests that flow control admits. Further calls wait while their timeout runs. */
@@ -33,22 +31,14 @@ export class WebhookConnections {
     { certificate, key: privateKey }: Credentials = {},
   ): Agent {
     const key = `${host} ${caBundle ?? ''} ${certificate ?? ''}`;
-    const clientCertificate = certificate !== undefined &&
-      privateKey !== undefined && { cert: certificate, key: privateKey };
-    const agent = this.#agents.get(key) ?? this.#open(host, caBundle, clientCertificate || {});
+    const open = (): Agent => {
+      const pair = certificate !== undefined && privateKey !== undefined && { cert: certificate, key: privateKey };
+      const tls = new TlsClient({ ...pair, ca: atob(caBundle ?? ''), tlsServerName: host });
+      return new DialingAgent(this.#dialer, tls, { maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX });
+    };
+    const agent = this.#agents.get(key) ?? open();
     // An evicted agent's calls in flight continue, and its connections close once idle.
     setNewest(this.#agents, key, agent, WEBHOOKS_MAX);
     return agent;
-  }
-
-  #open(host: string, caBundle: string | undefined, clientCertificate: ConnectionOptions): Agent {
-    const tls = {
-      ...clientCertificate,
-      ALPNProtocols: ['http/1.1'],
-      // SNI cannot carry an IP address; the certificate is still verified against it.
-      ...(isIP(host) === 0 && { servername: host }),
-      ...(caBundle !== undefined && { ca: decodeCaBundle(caBundle) }),
-    };
-    return new DialingAgent(this.#dialer, tls, { maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX });
   }
 }

@@ -2,9 +2,9 @@
 // Upstream: k8s.io/apiserver/pkg/util/webhook/webhook.go.
 import { readFileSync } from 'node:fs';
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
-import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
+import { request as httpsRequest } from 'node:https';
 import { readConnection, readYaml, type ServerConnection } from '@wherry/client';
-import { type Clock, pause } from '@wherry/daemon';
+import { type Clock, pause, TlsAgent, TlsClient } from '@wherry/daemon';
 import { formatDuration, HEADER_BYTES_MAX, isObject, type JsonObject, messageOf } from '@wherry/formats';
 import { goErrorText } from './go-error-text.ts';
 import { ResponseError, readResponse } from './response.ts';
@@ -34,12 +34,12 @@ export class Endpoint {
   readonly #options: RequestOptions;
 
   /** @throws Error for a URL that is not HTTP or HTTPS */
-  constructor({ server, token, ca, cert, key, tlsServerName, insecureSkipTlsVerify }: ServerConnection, clock: Clock) {
+  constructor(connection: ServerConnection, clock: Clock) {
+    const { server, token } = connection;
     const url = URL.parse(server);
     if (url === null || !/^https?:$/.test(url.protocol)) throw new Error(`${server} is not an HTTP or HTTPS URL`);
     const pool = { keepAlive: true, maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX };
-    const tls = { ca, cert, key, rejectUnauthorized: !insecureSkipTlsVerify };
-    const agent = () => new HttpsAgent({ ...pool, ...tls, ...(tlsServerName && { servername: tlsServerName }) });
+    const agent = () => new TlsAgent(new TlsClient(connection), pool);
     const headers = { accept: 'application/json, */*', 'user-agent': 'kube-apiserver' };
     this.#url = url;
     this.#clock = clock;
@@ -107,7 +107,7 @@ export class Endpoint {
       if (error instanceof ResponseError) throw error;
       const cause = deadline.signal.aborted ? deadline.signal.reason : error;
       const shown = `${url.origin}${url.pathname}${url.search}`;
-      throw new Error(`${body === undefined ? 'Get' : 'Post'} "${shown}": ${goErrorText(cause, url.hostname)}`, {
+      throw new Error(`${body === undefined ? 'Get' : 'Post'} "${shown}": ${goErrorText(cause)}`, {
         cause,
       });
     } finally {

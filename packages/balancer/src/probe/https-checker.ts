@@ -1,5 +1,6 @@
-import { Agent, request } from 'node:https';
+import { type Agent, request } from 'node:https';
 import type { Socket } from 'node:net';
+import { TlsAgent, TlsClient } from '@wherry/daemon';
 import type { HostPort } from '@wherry/formats';
 
 /** How much of a response body is kept for the log. */
@@ -40,15 +41,13 @@ export class HttpsChecker implements Checker {
 
   constructor(options: HttpsCheckerOptions) {
     this.#options = options;
-    this.#agent = new Agent({
+    const tls = new TlsClient({ ca: options.authority, ...options.client, tlsServerName: options.serverName });
+    this.#agent = new TlsAgent(tls, {
       keepAlive: true,
       maxSockets: CONNECTIONS_MAX,
       maxFreeSockets: CONNECTIONS_MAX,
       // A resumed session would skip the check of the certificate.
       maxCachedSessions: 0,
-      ca: options.authority,
-      ...options.client,
-      ...(options.serverName === undefined ? {} : { servername: options.serverName }),
     });
   }
 

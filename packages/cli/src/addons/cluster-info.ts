@@ -1,5 +1,6 @@
-import { createHash, X509Certificate } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { readYaml, YamlError } from '@wherry/client';
+import { type Certificate, parseCertificates } from '@wherry/formats';
 
 /** The ConfigMap that joining hosts read, as in kubeadm. */
 export const CLUSTER_INFO = { namespace: 'kube-public', name: 'cluster-info' } as const;
@@ -50,14 +51,11 @@ export function parseClusterInfo(text: string): ClusterInfo | undefined {
 }
 
 /** `sha256:…` of a CA's SubjectPublicKeyInfo (RFC 7469), as kubeadm pins it. */
-export function authorityHash(pem: string): string {
-  const key = new X509Certificate(pem).publicKey.export({ type: 'spki', format: 'der' });
-  return `sha256:${createHash('sha256').update(key).digest('hex')}`;
+function authorityHash({ publicKey }: Certificate): string {
+  return `sha256:${createHash('sha256').update(publicKey.raw).digest('hex')}`;
 }
 
-const block = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g;
-
-/** The hashes of all CAs in a PEM bundle. */
+/** The hashes of all CAs in a PEM bundle. @throws Error if one is malformed, or there is none */
 export function authorityHashes(bundle: string): readonly string[] {
-  return (bundle.match(block) ?? []).map(authorityHash);
+  return parseCertificates(bundle).map(authorityHash);
 }

@@ -22,6 +22,7 @@ const leanUndici = `
 const Dispatcher = require('undici/lib/dispatcher/dispatcher.js');
 Dispatcher.prototype.request = require('undici/lib/api/api-request.js');
 exports.Agent = require('undici/lib/dispatcher/agent.js');
+exports.buildConnector = require('undici/lib/core/connect.js');
 `;
 
 /** Keeps unused library code out of the bundles, because every process holds its bundle in memory. */

@@ -4,8 +4,8 @@ import { Agent } from 'node:http';
 import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { Duplex } from 'node:stream';
-import { connect } from 'node:tls';
 import { withTimeout } from '@wherry/client';
+import { TlsClient } from '@wherry/daemon';
 import { describeError, Failure, hasCode, isUnreachable } from '@wherry/kubectl/failure';
 import Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
@@ -40,9 +40,9 @@ export function connectEngine({ host, tls }: Endpoint): Docker {
   if (tls === undefined) return dockerThrough(async () => createConnection(Number(url.port), hostname));
   const [ca, cert, key] = ['ca.pem', 'cert.pem', 'key.pem']
     .map((name) => join(tls.folder, name))
-    .map((path) => (existsSync(path) ? readFileSync(path) : undefined));
-  const options = { host: hostname, port: Number(url.port), ca, cert, key, rejectUnauthorized: tls.verify };
-  return dockerThrough(async () => connect(options));
+    .map((path) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined));
+  const client = new TlsClient({ ca, cert, key, insecureSkipTlsVerify: !tls.verify });
+  return dockerThrough(async () => client.connect({ host: hostname, port: Number(url.port) }));
 }
 
 /** A client that sends its requests over the connections that `open` returns. */

@@ -1,6 +1,5 @@
-import { X509Certificate } from 'node:crypto';
 import { writeAtomically } from '@wherry/daemon';
-import { readIfExists } from '@wherry/pki';
+import { endsAtMs, readIfExists } from '@wherry/pki';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import type { Context } from '../context/context.ts';
 import { type TokenText, tokenText } from './bootstrap-token.ts';
@@ -43,7 +42,7 @@ function bootstrapKubeconfig({ server, authority }: ClusterInfo, token: TokenTex
 export async function hasCertificate(context: Context, path: string): Promise<boolean> {
   const pem = await readIfExists(path);
   try {
-    return pem !== undefined && new X509Certificate(pem).validToDate.getTime() > context.clock.now();
+    return pem !== undefined && endsAtMs(pem) > context.clock.now();
   } catch {
     return false;
   }

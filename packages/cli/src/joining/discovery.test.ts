@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { controlPlaneCertificates, detachedSignature, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { authorityHash, parseClusterInfo, renderClusterInfo } from '../addons/cluster-info.ts';
+import { authorityHashes, parseClusterInfo, renderClusterInfo } from '../addons/cluster-info.ts';
 import type { Context } from '../context/context.ts';
 import { discover } from './discovery.ts';
 
@@ -73,6 +73,7 @@ function find(pins: readonly string[], more: { readonly port?: number; readonly 
   });
 }
 
+const authorityHash = (pem) => authorityHashes(pem)[0];
 const pin = () => authorityHash(authority);
 
 describe('discovery', () => {

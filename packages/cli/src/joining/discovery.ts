@@ -1,7 +1,9 @@
 // Upstream: cmd/kubeadm/app/discovery/token/token.go.
+
 import type { ConfigMap } from '@wherry/api';
 import { resources } from '@wherry/api';
 import { objectPath, readBody, type ServerConnection, undiciTransport } from '@wherry/client';
+import { UNTRUSTED_SERVER } from '@wherry/daemon';
 import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import { isDetachedSignature } from '@wherry/pki';
 import {
@@ -63,8 +65,12 @@ function checkSignature({ data = {} }: ConfigMap, { id, secret }: TokenText): st
 }
 
 function checkPins(authority: string, pins: readonly string[]): void {
-  const hashes = authorityHashes(authority);
-  if (hashes.length === 0) throw new Failure(`failed to parse cluster CA from the ${CLUSTER_INFO.name} ConfigMap`);
+  let hashes: readonly string[];
+  try {
+    hashes = authorityHashes(authority);
+  } catch (error) {
+    throw new Failure(`failed to parse cluster CA from the ${CLUSTER_INFO.name} ConfigMap: ${describeError(error)}`);
+  }
   if (hashes.some((hash) => pins.includes(hash))) return;
   const found = hashes.map((hash) => `"${hash}"`).join(', ');
   throw new Failure(
@@ -137,27 +143,17 @@ function statusErrorText(server: string, status: number): string {
   return `${what}: it answered ${status}`;
 }
 
-const clockCodes = ['CERT_NOT_YET_VALID', 'CERT_HAS_EXPIRED'];
-const trustCodes = [
-  'ERR_TLS_CERT_ALTNAME_INVALID',
-  'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
-  'SELF_SIGNED_CERT_IN_CHAIN',
-  'DEPTH_ZERO_SELF_SIGNED_CERT',
-  'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
-  'CERT_SIGNATURE_FAILURE',
-];
-
 function connectionProblem({ server }: ServerConnection, error: unknown): Outcome {
-  const has = (codes: readonly string[]): boolean =>
-    hasCode(error, ...codes) || (error instanceof Error && hasCode(error.cause, ...codes));
+  const isUntrusted =
+    hasCode(error, UNTRUSTED_SERVER) || (error instanceof Error && hasCode(error.cause, UNTRUSTED_SERVER));
   const message = describeError(error);
-  if (has(clockCodes)) {
+  if (isUntrusted && message.includes('expired or is not yet valid')) {
     return {
       kind: 'fatal',
       why: `the certificate of ${server} is not valid now (${message}): is this host's clock right?`,
     };
   }
-  if (has(trustCodes)) return { kind: 'fatal', why: `the certificate of ${server} is not to be trusted: ${message}` };
+  if (isUntrusted) return { kind: 'fatal', why: `the certificate of ${server} is not to be trusted: ${message}` };
   return {
     kind: 'retry',
     why: `failed to request the ${CLUSTER_INFO.name} ConfigMap: cannot reach ${server}: ${message}`,

@@ -1,8 +1,8 @@
-import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
+import { encodePem, parseCertificates } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   type CertificateSpec,
@@ -39,8 +39,8 @@ export async function ensureIdentities(
   const issued = await ensureTree(layout.pki, clusterCertificates(config), nowMs);
   await writeKubeconfigs(config, layout);
   if (config.official?.['controller-manager'] !== undefined) {
-    const first = new X509Certificate(await readFile(join(layout.pki, 'ca.crt')));
-    await writeAtomically(signerFile(layout), first.toString(), 0o644);
+    const [first] = parseCertificates(await readFile(join(layout.pki, 'ca.crt'), 'utf8'));
+    await writeAtomically(signerFile(layout), encodePem('CERTIFICATE', first.raw), 0o644);
   }
   return issued;
 }

@@ -1,18 +1,13 @@
 // Delegated authentication and authorization, for daemons that serve HTTP themselves: TokenReview and
 // SubjectAccessReview, with cached results so that a frequent scraper does not load the API server.
 // Upstream: k8s.io/apiserver/pkg/authorization/authorizerfactory/delegating.go.
+
 import { createHash } from 'node:crypto';
 import { resources, type SubjectAccessReview, type TokenReview } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { setNewest, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
-
-export interface Caller {
-  readonly name: string;
-  readonly uid?: string;
-  readonly groups: readonly string[];
-  readonly extra?: Readonly<Record<string, readonly string[]>>;
-}
+import { authenticated, type Caller } from './request-user.ts';
 
 /** The action to authorize, in the form of a SubjectAccessReview. */
 export type AccessAttributes = Pick<
@@ -85,11 +80,19 @@ export class DelegatedAccess implements Access {
     this.#permissions = new TtlCache(clock);
   }
 
-  /** Authenticates and authorizes a request for a non-resource path. @returns undefined when it is allowed */
+  /** @deprecated Use `callerOf` and `refuseCaller`. */
   async refuse({ certificate, token }: Credentials, verb: string, path: string): Promise<Denial | undefined> {
     const byCertificate =
       certificate && authenticated({ name: certificate.commonName, groups: certificate.organizations });
-    const caller = byCertificate ?? (token === undefined ? undefined : await this.authenticate(token));
+    return this.refuseCaller(
+      byCertificate ?? (token === undefined ? undefined : await this.authenticate(token)),
+      verb,
+      path,
+    );
+  }
+
+  /** Authorizes a request for a non-resource path. @returns undefined when it is allowed */
+  async refuseCaller(caller: Caller | undefined, verb: string, path: string): Promise<Denial | undefined> {
     if (caller === undefined) return { code: 401, message: 'Unauthorized' };
     const { allowed } = await this.permit(caller, { nonResourceAttributes: { verb, path } });
     if (allowed) return undefined;
@@ -121,13 +124,4 @@ export class DelegatedAccess implements Access {
     };
     return this.#permissions.get(JSON.stringify(spec), load, ({ allowed }) => (allowed ? allowedMs : deniedMs));
   }
-}
-
-/** Adds system:authenticated, unless the caller is anonymous or its groups say which it is. Upstream: AuthenticatedGroupAdder. */
-export function authenticated(caller: Caller): Caller {
-  const isStated = caller.groups.some(
-    (group) => group === 'system:authenticated' || group === 'system:unauthenticated',
-  );
-  if (isStated || caller.name === 'system:anonymous') return caller;
-  return { ...caller, groups: [...caller.groups, 'system:authenticated'] };
 }

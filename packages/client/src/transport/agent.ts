@@ -1,13 +1,11 @@
 import { validateHeaderName, validateHeaderValue } from 'node:http';
-import { connect } from 'node:tls';
-import type { FaultInjector } from '@wherry/daemon';
+import type { FaultInjector, TlsClient } from '@wherry/daemon';
 import { HEADER_BYTES_MAX } from '@wherry/formats';
-import { Agent, type buildConnector, type Dispatcher } from 'undici';
-import type { TlsOptions } from './shared-connections.ts';
+import { Agent, buildConnector, type Dispatcher } from 'undici';
 import { connectionError } from './transport.ts';
 
 interface AgentOptions {
-  readonly tls: TlsOptions;
+  readonly tls: TlsClient;
   readonly faults: FaultInjector | undefined;
   /** Further requests wait for a free connection, in order. */
   readonly connectionsMax: number;
@@ -31,7 +29,15 @@ export function createAgent(options: AgentOptions): Agent {
     keepAliveTimeout: options.keepAliveMs,
     connect:
       faults === undefined
-        ? { ...tls, timeout: connectTimeoutMs, keepAlive: true, keepAliveInitialDelay: 15_000 }
+        ? tls.connector(
+            buildConnector({
+              ...tls.options,
+              allowH2: false,
+              timeout: connectTimeoutMs,
+              keepAlive: true,
+              keepAliveInitialDelay: 15_000,
+            }),
+          )
         : faultInjectingConnector(options, faults),
   });
 }
@@ -60,7 +66,7 @@ function faultInjectingConnector(
 ): buildConnector.connector {
   return ({ hostname, port }, done) => {
     const target = { host: hostname, port: Number(port || 443) };
-    const socket = connect({ ...tls, ...target, socket: faults.connect(target), ALPNProtocols: ['http/1.1'] });
+    const socket = tls.connect({ ...target, socket: faults.connect(target), ALPNProtocols: ['http/1.1'] });
     socket.setTimeout(connectTimeoutMs, () =>
       socket.destroy(connectionError('ETIMEDOUT', `No connection in ${connectTimeoutMs} ms`)),
     );

@@ -7,7 +7,8 @@ import {
 } from 'node:http2';
 import { createServer as createHttps } from 'node:https';
 import { type AddressInfo, connect, createServer, type Server, Socket } from 'node:net';
-import { createSecureContext, createServer as createTls } from 'node:tls';
+import { createServer as createTls } from 'node:tls';
+import { TlsClient } from '@wherry/daemon';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { selfSigned } from '../testing/self-signed.ts';
 import { SharedConnections } from './shared-connections.ts';
@@ -64,7 +65,7 @@ describe('multiplexed requests', () => {
     const request = { method: 'GET', path: '/api/v1/pods', whole: true } as const;
     expect(await text((await transport.request(request)).body)).toBe('http/1.1');
     const untrusting = undiciTransport({ server: `https://127.0.0.1:${server.address().port}` });
-    await expect(untrusting.request(request)).rejects.toThrow('self-signed certificate');
+    await expect(untrusting.request(request)).rejects.toThrow('x509: certificate signed by unknown authority');
   });
 
   it('get another connection when there are many', async () => {
@@ -116,7 +117,7 @@ describe('multiplexed requests', () => {
   });
 
   describe('to an unresponsive peer', () => {
-    const trusting = () => ({ secureContext: createSecureContext({ ca: pair.cert }) });
+    const trusting = () => new TlsClient({ ca: pair.cert });
     /** None of these expires by itself during a test. */
     const timeouts = { connectTimeoutMs: 60_000, headersTimeoutMs: 60_000, silentMsMax: 3_600_000 };
     let peers: Socket[];

@@ -5,8 +5,8 @@ import {
   constants,
   type OutgoingHttpHeaders,
 } from 'node:http2';
-import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls';
-import { closeOnReset, type FaultInjector } from '@wherry/daemon';
+import type { TLSSocket } from 'node:tls';
+import { closeOnReset, type FaultInjector, type TlsClient } from '@wherry/daemon';
 import { type ApiRequest, type ApiResponse, connectionError } from './transport.ts';
 
 /** Streams per connection; further streams open another connection. The API server allows 250. */
@@ -22,17 +22,10 @@ const SESSION_MEGABYTES_MAX = 2 * (CONNECTION_WINDOW_BYTES >> 20);
 /** Interval between PINGs. A connection that has not acknowledged one by the next is closed. */
 const SILENT_MS_MAX = 30_000;
 
-/** Empty for plain HTTP. */
-export interface TlsOptions {
-  readonly secureContext?: SecureContext;
-  readonly rejectUnauthorized?: boolean;
-  readonly servername?: string;
-}
-
 export interface SharedConnectionOptions {
   /** For example `https://127.0.0.1:6443`. */
   readonly server: string;
-  readonly tls: TlsOptions;
+  readonly tls: TlsClient;
   readonly faults?: FaultInjector | undefined;
   /** Covers the TLS handshake and the server's first SETTINGS frame. */
   readonly connectTimeoutMs: number;
@@ -174,8 +167,7 @@ export class SharedConnections {
     const { hostname, port } = new URL(server);
     const target = { host: hostname.replace(/^\[|\]$/g, ''), port: port === '' ? 443 : Number(port) };
     return new Promise((resolve, reject) => {
-      const socket = connectTls({
-        ...tls,
+      const socket = tls.connect({
         ...target,
         socket: faults?.connect(target),
         ALPNProtocols: ['h2', 'http/1.1'],

@@ -1,8 +1,6 @@
-import { createSecureContext } from 'node:tls';
-import type { FaultInjector } from '@wherry/daemon';
-import { withoutUndefined } from '@wherry/formats';
+import { type FaultInjector, TlsClient } from '@wherry/daemon';
 import type { Agent } from 'undici';
-import type { SharedConnections, TlsOptions } from './shared-connections.ts';
+import type { SharedConnections } from './shared-connections.ts';
 import type { Transport } from './transport.ts';
 import { requestWhole } from './whole-request.ts';
 
@@ -40,7 +38,8 @@ const KEEP_ALIVE_MS = 30_000;
  */
 export function undiciTransport(connection: ServerConnection, responseTimeoutMs = HEADERS_TIMEOUT_MS): Transport {
   const { faults } = connection;
-  const tls = tlsOptions(connection);
+  const isTls = connection.server.startsWith('https:');
+  const tls = new TlsClient(isTls ? connection : {});
   const options = {
     tls,
     faults,
@@ -64,7 +63,6 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     ...connection.headers,
   };
   if (connection.token !== undefined) defaultHeaders['authorization'] = `Bearer ${connection.token}`;
-  const isTls = connection.server.startsWith('https:');
   return {
     async request(request) {
       const { method, path, body, signal } = request;
@@ -88,16 +86,5 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
       (await shared)?.close();
       await (await agent)?.destroy();
     },
-  };
-}
-
-/** Parses the certificates once per client: a secure context per connection costs memory and CPU. */
-function tlsOptions(connection: ServerConnection): TlsOptions {
-  const { ca, cert, key, tlsServerName, insecureSkipTlsVerify } = connection;
-  if (!connection.server.startsWith('https:')) return {};
-  return {
-    secureContext: createSecureContext(withoutUndefined({ ca, cert, key })),
-    rejectUnauthorized: insecureSkipTlsVerify !== true,
-    ...(tlsServerName === undefined ? {} : { servername: tlsServerName }),
   };
 }

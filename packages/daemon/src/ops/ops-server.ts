@@ -1,7 +1,8 @@
 import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
-import { createServer as createTlsServer, type ServerOptions } from 'node:https';
+import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { formatHostPort, messageOf } from '@wherry/formats';
+import { serverOptions } from '../tls/options.ts';
 import type { Health } from './health.ts';
 import { closerOf, listenHost, listenOn } from './listen.ts';
 import type { Metrics } from './metrics.ts';
@@ -36,15 +37,10 @@ export async function startOpsServer(options: OpsServerOptions): Promise<OpsServ
       response.end(messageOf(error));
     });
   };
-  const server: Server = options.tls ? createTlsServer(tlsOptions(options.tls), listener) : createServer(listener);
-  const { host, port } = options;
+  const { host, port, tls } = options;
+  const server: Server = tls ? createTlsServer(serverOptions(tls, [tls.clientCa]), listener) : createServer(listener);
   const close = closerOf(server);
   return { address: await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port)), close };
-}
-
-function tlsOptions({ cert, key, clientCa }: NonNullable<OpsServerOptions['tls']>): ServerOptions {
-  if (clientCa === undefined) return { cert, key };
-  return { cert, key, ca: clientCa, requestCert: true, rejectUnauthorized: false };
 }
 
 async function handle(options: OpsServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {

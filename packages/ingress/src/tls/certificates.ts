@@ -1,6 +1,6 @@
-import { createSecureContext, type SecureContext } from 'node:tls';
+import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
 import type { Ingress, Secret } from '@wherry/api';
-import type { Logger } from '@wherry/daemon';
+import { contextOptions, type Logger } from '@wherry/daemon';
 import { type ByHost, ofHost } from '../routing/hosts.ts';
 
 /** The key of the TLS Secret for each host. */
@@ -15,10 +15,7 @@ export interface ListenerCertificate {
 }
 
 /** PEM, as in the Secret. */
-export interface CertificatePair {
-  readonly cert: Buffer;
-  readonly key: Buffer;
-}
+export type CertificatePair = SecureContextOptions;
 
 interface Usable {
   readonly context: SecureContext;
@@ -96,9 +93,9 @@ export class Certificates {
   }
 
   #open({ data }: Secret, key: string): Usable | 'invalid' {
-    const text = (name: string) => Buffer.from(data?.[name] ?? '', 'base64');
-    const pair = { cert: text('tls.crt'), key: text('tls.key') };
     try {
+      const pair = contextOptions({ cert: atob(data?.['tls.crt'] ?? ''), key: atob(data?.['tls.key'] ?? '') });
+      if (pair.cert === undefined) throw new Error('it has no tls.crt and tls.key');
       return { context: createSecureContext(pair), pair };
     } catch (error) {
       this.#logger.warn({ err: error, secret: key }, 'cannot use the certificate of a Secret');

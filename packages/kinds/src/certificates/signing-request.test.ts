@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { created, createErrors, row, subresourceErrors, testContext } from '../testing/validation-cases.ts';
 import { signingRequestStrategy } from './signing-request.ts';
 
-const pem = btoa('-----BEGIN CERTIFICATE REQUEST-----\nMIIB\n-----END CERTIFICATE REQUEST-----\n');
+const pem = btoa(
+  '-----BEGIN CERTIFICATE REQUEST-----\nMIGMMEACAQAwDTELMAkGA1UEAwwCbWUwKjAFBgMrZXADIQDGepFufclBS53fKb8oQj3Kmpd2zJKD2qAi80oMf1D2zaAAMAUGAytlcANBAOHbtjlHORwq1YtA4PUzcM5LmsiMXk1k/LmJOlgp5aqNdWGbO7ZvXT6sgwXuGkvAuDN+YFWna2R6ciZU7D3o3w4=\n-----END CERTIFICATE REQUEST-----\n',
+);
 const approved: CertificateSigningRequestCondition = { type: 'Approved', status: 'True', reason: 'Ours' };
 
 function request(change: Partial<CertificateSigningRequest['spec']> = {}): CertificateSigningRequest {
@@ -92,7 +94,9 @@ describe('a signing request', () => {
     ]);
   });
 
-  const certificate = btoa('-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n');
+  const certificate = btoa(
+    '-----BEGIN CERTIFICATE-----\nMIIBMDCB46ADAgECAhReL6BVeR0zMFBPvjzxdF77oA85eDAFBgMrZXAwDTELMAkGA1UEAwwCbWUwIBcNMjYxMjI5MjE0NzU3WhgPMjEyNjEyMDUyMTQ3NTdaMA0xCzAJBgNVBAMMAm1lMCowBQYDK2VwAyEAxnqRbn3JQUud3ym/KEI9ypqXdsySg9qgIvNKDH9Q9s2jUzBRMB0GA1UdDgQWBBQO38nUXWAyb5pV5DiLwdbtsgKVPDAfBgNVHSMEGDAWgBQO38nUXWAyb5pV5DiLwdbtsgKVPDAPBgNVHRMBAf8EBTADAQH/MAUGAytlcANBAA69r2gYRJbrPrcPL4PhEfrkNZp06SdAvvo/BWSmxXAHCySrWkmiqTP38GWoKCBqbw22cZ7IFA+lmmMzOVS23Qs=\n-----END CERTIFICATE-----\n',
+  );
   const signed = (text: string) => ({ ...request(), status: { certificate: text } });
   const denied = { ...approved, type: 'Denied' };
   const writes: readonly (readonly [
@@ -146,6 +150,13 @@ describe('a signing request', () => {
       [
         'status.certificate: Invalid value: "<certificate data>": only CERTIFICATE PEM blocks are allowed, found "CERTIFICATE REQUEST"',
       ],
+    ],
+    [
+      'signed with bytes that are no certificate',
+      'status',
+      request(),
+      signed(btoa('-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n')),
+      ['status.certificate: Invalid value: "<certificate data>": x509: malformed certificate'],
     ],
     [
       'signed with nothing',

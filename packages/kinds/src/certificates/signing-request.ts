@@ -4,7 +4,15 @@ import type {
   CertificateSigningRequestCondition,
   CertificateSigningRequestSpec,
 } from '@wherry/api';
-import { humanDuration } from '@wherry/formats';
+import {
+  type CheckSignature,
+  decodePem,
+  humanDuration,
+  messageOf,
+  parseCertificate,
+  parseRequest,
+  signatureProblem,
+} from '@wherry/formats';
 import { age, nameColumn, none, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
@@ -49,7 +57,8 @@ export const signingRequestStrategy = defineStrategy<CertificateSigningRequest>(
   validateName: asPrefix(pathSegment),
   prepareForCreate: (request, context) => ({ ...request, spec: withRequestor(request.spec ?? emptySpec, context) }),
   prepareForUpdate: (next, old) => ({ ...next, spec: old.spec }),
-  validateCreate: (errors, request) => validateSpec(errors, request.spec ?? emptySpec),
+  validateCreate: (errors, request, { checkSignature }) =>
+    validateSpec(errors, request.spec ?? emptySpec, checkSignature),
   prepareForStatus: (next, old, context) =>
     withTimes({ ...next, status: { ...next.status, conditions: withOldApprovals(old, next) } }, old, context),
   validateStatus: (errors, next, old) => {
@@ -131,8 +140,8 @@ function withTimes(
   return { ...next, status: stamped.length === 0 ? status : { ...status, conditions: stamped } };
 }
 
-function validateSpec(errors: ErrorList, spec: CertificateSigningRequestSpec): void {
-  const problem = pemProblem(spec.request);
+function validateSpec(errors: ErrorList, spec: CertificateSigningRequestSpec, check: CheckSignature): void {
+  const problem = requestProblem(decoded(spec.request), check);
   if (problem !== undefined) errors.push(invalid('spec.request', spec.request, problem));
   const requested = spec.usages ?? [];
   if (requested.length === 0) errors.push(required('spec.usages'));
@@ -183,19 +192,28 @@ function validateCertificate(errors: ErrorList, next: string, old: string): void
   }
 }
 
-/** Validates only the PEM structure, not the certificates in it. */
-function certificateProblem(text: string): string | undefined {
-  const blocks = [...text.matchAll(/^-----BEGIN ([^-]+)-----\s([^-]*)-----END \1-----\s*$/gm)];
-  const other = blocks.find(([, type]) => type !== 'CERTIFICATE');
-  if (other !== undefined) return `only CERTIFICATE PEM blocks are allowed, found ${JSON.stringify(other[1])}`;
-  if (blocks.some(([, , body = '']) => body.includes(':'))) return 'no PEM block headers are permitted';
+function certificateProblem(pem: string): string | undefined {
+  const blocks = decodePem(pem);
+  for (const { type, hasHeaders, bytes } of blocks) {
+    if (type !== 'CERTIFICATE') return `only CERTIFICATE PEM blocks are allowed, found ${JSON.stringify(type)}`;
+    if (hasHeaders) return 'no PEM block headers are permitted';
+    if (bytes.length === 0) return 'found CERTIFICATE PEM block containing 0 certificates';
+    try {
+      parseCertificate(bytes);
+    } catch (error) {
+      return messageOf(error);
+    }
+  }
   return blocks.length === 0 ? 'must contain at least one CERTIFICATE PEM block' : undefined;
 }
 
-/** Validates only the PEM structure. The signer parses the request, and can reject it. */
-function pemProblem(encoded: string): string | undefined {
-  const block = /^\s*-----BEGIN CERTIFICATE REQUEST-----[\sA-Za-z0-9+/=:,-]*-----END CERTIFICATE REQUEST-----\s*$/;
-  return block.test(decoded(encoded)) ? undefined : 'PEM block type must be CERTIFICATE REQUEST';
+function requestProblem(pem: string, check: CheckSignature): string | undefined {
+  try {
+    const request = parseRequest(pem);
+    return signatureProblem(request, request.publicKey, check, true);
+  } catch (error) {
+    return messageOf(error);
+  }
 }
 
 /** Returns '' for invalid base64, which decoding of the request reports. */

@@ -1,6 +1,6 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateConfigMap, ValidateSecret.
 import type { ConfigMap, Secret } from '@wherry/api';
-import { jsonSyntaxProblem } from '@wherry/formats';
+import { jsonSyntaxProblem, messageOf, parseKeyPair } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
@@ -42,12 +42,15 @@ export const secretStrategy = defineStrategy<Secret>({
   ],
 });
 
-/** A TLS Secret without PEM data gets a warning but is stored. */
+/** A TLS Secret whose pair cannot be used gets a warning but is stored. */
 function certificateWarnings({ data = {}, type }: Secret): readonly string[] {
   if (type !== 'kubernetes.io/tls') return [];
-  const hasPem = (key: string): boolean => /-----BEGIN [^\n]*-----/.test(atob(data[key] ?? ''));
-  if (!hasPem('tls.crt')) return ['tls: failed to find any PEM data in certificate input'];
-  return hasPem('tls.key') ? [] : ['tls: failed to find any PEM data in key input'];
+  try {
+    parseKeyPair(atob(data['tls.crt'] ?? ''), atob(data['tls.key'] ?? ''));
+    return [];
+  } catch (error) {
+    return [messageOf(error)];
+  }
 }
 
 function validateConfigMap(errors: ErrorList, map: ConfigMap): void {

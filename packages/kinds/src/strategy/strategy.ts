@@ -1,7 +1,7 @@
 // The contract between the API server's generic registry and a kind.
 // Upstream: k8s.io/apiserver/pkg/registry/rest, RESTCreateStrategy, RESTUpdateStrategy, RESTGracefulDeleteStrategy.
 import type { ApiObject, FieldError, TableRowCondition } from '@wherry/api';
-import type { IpFamily } from '@wherry/formats';
+import type { CheckSignature, IpFamily } from '@wherry/formats';
 
 /**
  * What is specific to a kind; the registry does everything that all kinds share. This is the only contract that the
@@ -77,6 +77,7 @@ export interface StrategyContext {
   readonly user: StrategyUser;
   /** The IP families of the cluster's Service ranges, the default first. */
   readonly serviceFamilies: readonly IpFamily[];
+  readonly checkSignature: CheckSignature;
 }
 
 export interface StrategyUser {

@@ -8,6 +8,7 @@ export const testContext: StrategyContext = {
   uuid: '6b1ecf2e-95a4-4a4f-9d3c-2d2c2a7a8f01',
   user: { name: 'alice', uid: 'u-1', groups: ['dev', 'system:authenticated'], extra: { scope: ['a'] } },
   serviceFamilies: ['IPv4'],
+  checkSignature: () => true,
 };
 
 /** The object as the registry passes it to a strategy: defaulted, with a uid and a creation timestamp. */

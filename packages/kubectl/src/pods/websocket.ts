@@ -1,5 +1,5 @@
 import type { ServerConnection } from '@wherry/client';
-import { withoutUndefined } from '@wherry/formats';
+import { TlsAgent, TlsClient } from '@wherry/daemon';
 import { WebSocket } from 'ws';
 import { CommandError } from '../errors/command-error.ts';
 
@@ -8,11 +8,10 @@ const BUFFERED_BYTES_MAX = 1024 * 1024;
 
 /** Opens a WebSocket to the API server with the session's credentials. Handle errors with `onSocketError`. */
 export function openSocket(connection: ServerConnection, path: string, protocols: readonly string[]): WebSocket {
-  const { ca, cert, key, token, tlsServerName, headers } = connection;
-  return new WebSocket(connection.server.replace(/^http/, 'ws') + path, [...protocols], {
-    ...withoutUndefined({ ca, cert, key, servername: tlsServerName }),
+  const { server, token, headers } = connection;
+  return new WebSocket(server.replace(/^http/, 'ws') + path, [...protocols], {
+    ...(server.startsWith('https:') && { agent: new TlsAgent(new TlsClient(connection)) }),
     headers: { ...headers, ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) },
-    rejectUnauthorized: connection.insecureSkipTlsVerify !== true,
   });
 }
 

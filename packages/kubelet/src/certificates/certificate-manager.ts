@@ -1,8 +1,10 @@
 // Upstream: staging/src/k8s.io/client-go/util/certificate/certificate_manager.go.
+
 import type { ApiClient } from '@wherry/client';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import type { CertificateStore } from './certificate-store.ts';
+import { newRequest } from './generate.ts';
 import { type ParsedKeyPair, readPair } from './key-pair.ts';
 import { type CertificateTemplate, renewAtMs } from './plan/rotation.ts';
 import { requestCertificate } from './signing-request.ts';
@@ -74,8 +76,7 @@ export class CertificateManager {
 
   async #renew(signal: AbortSignal): Promise<void> {
     const { name, store, template, signerName, usages, withClient, onChange, clock, random, logger } = this.#options;
-    const { newRequest } = await import('./generate.ts');
-    const { request, key } = await newRequest(template);
+    const { request, key } = newRequest(template);
     const usable = this.#current !== undefined && this.#current.info.notAfterMs > clock.now();
     const spec = { request, signerName, usages };
     const cert = await withClient(usable ? this.#current : undefined, (client) =>

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type Clock, renameDurably, writeAtomically } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { unlessMissing } from '../host/errors.ts';
-import { type Pair, type ParsedKeyPair, readPair, splitPair } from './key-pair.ts';
+import { type Pair, type ParsedKeyPair, readPair } from './key-pair.ts';
 
 export class CertificateStore {
   readonly #directory: string;
@@ -30,7 +30,7 @@ export class CertificateStore {
     const text = await readFile(this.path, 'utf8').catch(unlessMissing);
     if (text === undefined) return undefined;
     try {
-      return readPair(splitPair(text));
+      return readPair({ cert: text, key: text });
     } catch (cause) {
       throw new Error(`Cannot use ${this.path}`, { cause });
     }

@@ -24,7 +24,7 @@ import {
 import { dump } from 'js-yaml';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
-import { type ParsedKeyPair, readPair, splitPair } from './key-pair.ts';
+import { type ParsedKeyPair, readPair } from './key-pair.ts';
 import { nodeTemplate } from './plan/rotation.ts';
 
 export interface ClientCredentialsOptions {
@@ -102,7 +102,7 @@ async function ownCredentials(options: ClientCredentialsOptions, store: Certific
   const { kubeconfig, bootstrapKubeconfig, rotate, clock } = options;
   const connection = kubeletConnection(kubeconfig);
   const { cert, key } = connection;
-  const named = cert === undefined || key === undefined ? undefined : readPair(splitPair(`${cert}\n${key}`));
+  const named = cert === undefined || key === undefined ? undefined : readPair({ cert, key });
   const renewed = rotate ? await store.current() : undefined;
   const pair = renewed !== undefined && renewed.info.notAfterMs > clock.now() ? renewed : named;
   if (bootstrapKubeconfig !== undefined && pair !== undefined && pair.info.notAfterMs <= clock.now()) {

@@ -7,6 +7,7 @@ import type { ApiClient } from '@wherry/client';
 import { type Clock, type Logger, type Random, type Scope, writeAtomically } from '@wherry/daemon';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
+import { newSelfSigned } from './generate.ts';
 import { type Pair, type ParsedKeyPair, readPair } from './key-pair.ts';
 import { type CertificateTemplate, nodeTemplate } from './plan/rotation.ts';
 
@@ -65,8 +66,7 @@ async function selfSigned(options: ServingCredentialsOptions, template: Certific
     found.info.notAfterMs > clock.now() &&
     template.ipAddresses.every((address) => found.info.ipAddresses.includes(address));
   if (fits) return found;
-  const { newSelfSigned } = await import('./generate.ts');
-  const pair = await newSelfSigned(template, clock.now(), random);
+  const pair = newSelfSigned(template, clock.now(), random);
   await writeAtomically(keyPath, pair.key);
   await writeAtomically(certPath, pair.cert, 0o644);
   return pair;

@@ -1,5 +1,5 @@
-import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { parseCertificates } from '@wherry/formats';
 import type { KeyPair } from '../server/kubelet-server.ts';
 
 /**
@@ -16,8 +16,7 @@ export async function certificatesByAddress(
   const byAddress = new Map<string, KeyPair>();
   for (const [index, file] of certificateFiles.entries()) {
     const pair = { cert: await readFile(file, 'utf8'), key: await readFile(keyFiles[index] ?? '', 'utf8') };
-    const { subjectAltName = '' } = new X509Certificate(pair.cert);
-    for (const [address] of subjectAltName.matchAll(/(?<=IP Address:)[^,]+/g)) byAddress.set(address, pair);
+    for (const address of parseCertificates(pair.cert)[0].names.ipAddresses) byAddress.set(address, pair);
   }
   return byAddress;
 }

@@ -2,8 +2,7 @@
 // certificates. Other callers, with a client certificate or a token, need a SubjectAccessReview for this node.
 // Upstream: pkg/kubelet/server/auth.go.
 import type { IncomingMessage } from 'node:http';
-import { TLSSocket } from 'node:tls';
-import type { Access, Caller } from '@wherry/client';
+import { type Access, callerOf } from '@wherry/client';
 
 export type Authorization =
   | { readonly kind: 'allowed'; readonly user: string }
@@ -40,22 +39,13 @@ export function urlOf({ url = '/' }: IncomingMessage): URL {
   return new URL(url, 'https://kubelet');
 }
 
-function asList(value: string | readonly string[] | undefined): readonly string[] {
-  if (value === undefined) return [];
-  return typeof value === 'string' ? [value] : value;
-}
-
-async function authenticate({ socket, headers }: IncomingMessage, access: Access): Promise<Caller | undefined> {
-  if (socket instanceof TLSSocket && socket.authorized) {
-    const { CN, O } = socket.getPeerCertificate().subject;
-    return { name: asList(CN)[0] ?? '', groups: [...asList(O), 'system:authenticated'] };
-  }
-  const token = /^Bearer (\S+)$/i.exec(headers.authorization ?? '')?.[1];
-  return token === undefined ? undefined : await access.authenticate(token);
-}
-
-export async function authorize(request: IncomingMessage, nodeName: string, access: Access): Promise<Authorization> {
-  const caller = await authenticate(request, access);
+export async function authorize(
+  request: IncomingMessage,
+  nodeName: string,
+  clientCa: string,
+  access: Access,
+): Promise<Authorization> {
+  const caller = await callerOf(request, { clients: clientCa }, access);
   if (caller === undefined) return { kind: 'refused', status: 401, message: 'Unauthorized' };
   const { name: user, groups } = caller;
   if (user === apiServerUser || groups.some((group) => adminGroups.includes(group))) return { kind: 'allowed', user };

@@ -16,6 +16,7 @@ import {
   listenOn,
   type Metrics,
   openExtraListeners,
+  serverOptions,
 } from '@wherry/daemon';
 import { HEADER_BYTES_MAX, messageOf } from '@wherry/formats';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
@@ -98,10 +99,9 @@ export class KubeletServer {
 
   constructor(options: KubeletServerOptions) {
     this.#options = options;
-    const { cert, key, clientCa } = options.tls;
     this.#server = createServer(
       // The request line carries the whole command of an exec.
-      { cert, key, ca: clientCa, requestCert: true, rejectUnauthorized: false, maxHeaderSize: HEADER_BYTES_MAX },
+      { ...serverOptions(options.tls, [options.tls.clientCa]), maxHeaderSize: HEADER_BYTES_MAX },
       (request, response) => {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },
@@ -144,9 +144,9 @@ export class KubeletServer {
   }
 
   /** Serves with another certificate from the next connection on. */
-  useCertificate({ cert, key }: KeyPair): void {
-    const { clientCa: ca, sessionTimeout } = this.#options.tls;
-    this.#server.setSecureContext({ cert, key, ca, sessionTimeout });
+  useCertificate(pair: KeyPair): void {
+    const { clientCa, sessionTimeout } = this.#options.tls;
+    this.#server.setSecureContext({ ...serverOptions(pair, [clientCa]), sessionTimeout });
   }
 
   async close(): Promise<void> {
@@ -185,7 +185,7 @@ export class KubeletServer {
   /** @throws HttpError 401 or 403 */
   async #authorized(request: IncomingMessage): Promise<ServedNode> {
     const served = this.#servedBy(request);
-    const authorization = await authorize(request, served.nodeName, this.#options.access);
+    const authorization = await authorize(request, served.nodeName, this.#options.tls.clientCa, this.#options.access);
     if (authorization.kind === 'refused') throw new HttpError(authorization.status, authorization.message);
     return served;
   }

@@ -67,6 +67,7 @@ beforeAll(async () => {
       authority: `${(await testAuthority('successor')).cert}\n${proxies.cert}`,
       allowedNames: ['front-proxy-client'],
       userHeaders: ['X-Remote-User'],
+      uidHeaders: [],
       groupHeaders: ['X-Remote-Group'],
       extraPrefixes: ['x-remote-extra-'],
     },

@@ -4,10 +4,17 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { forbidden, internalError, type StatusError, statusErrorOf, unauthorized } from '@wherry/api';
-import type { Access, AccessAttributes } from '@wherry/client';
-import { closerOf, type Health, type Logger, levelOfFailure, listenOn, type Metrics } from '@wherry/daemon';
+import { type Access, type AccessAttributes, type Authorities, callerOf } from '@wherry/client';
+import {
+  closerOf,
+  type Health,
+  type Logger,
+  levelOfFailure,
+  listenOn,
+  type Metrics,
+  serverOptions,
+} from '@wherry/daemon';
 import { HEADER_BYTES_MAX, messageOf } from '@wherry/formats';
-import { type Authorities, callerOf } from '../access/delegated-auth.ts';
 import { answer, documentAt, type Sources, type Target, targetOf, verbOf } from './handler.ts';
 import { GROUP, VERSION } from './resources.ts';
 
@@ -34,7 +41,7 @@ export class MetricsServer {
     this.#options = options;
     this.#authorities = options.authorities;
     this.#server = createServer(
-      { ...this.#secureContext(), requestCert: true, rejectUnauthorized: false, maxHeaderSize: HEADER_BYTES_MAX },
+      { ...serverOptions(options.tls), requestCert: true, maxHeaderSize: HEADER_BYTES_MAX },
       (request, response) => {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },
@@ -46,15 +53,9 @@ export class MetricsServer {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Replaces the trusted CAs for new connections. */
+  /** Replaces the trusted CAs. */
   trust(authorities: Authorities): void {
     this.#authorities = authorities;
-    this.#server.setSecureContext(this.#secureContext());
-  }
-
-  #secureContext() {
-    const { clients, frontProxy } = this.#authorities;
-    return { ...this.#options.tls, ca: [clients, ...(frontProxy === undefined ? [] : [frontProxy.authority])] };
   }
 
   async listen(): Promise<void> {

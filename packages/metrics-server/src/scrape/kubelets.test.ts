@@ -27,5 +27,5 @@ it('verifies a kubelet against its CA, unless verification is disabled', async (
 });
 
 it.runIf(process.platform === 'linux')('rejects a certificate for another address', async () => {
-  await expect(ask('127.0.0.10', ours.cert)).rejects.toThrow("is not in the cert's list");
+  await expect(ask('127.0.0.10', ours.cert)).rejects.toThrow('is valid for 127.0.0.1, not 127.0.0.10');
 });

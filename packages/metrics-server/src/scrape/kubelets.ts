@@ -1,10 +1,9 @@
 // The client for the kubelets' /metrics/resource.
 
 import type { IncomingMessage } from 'node:http';
-import { Agent, request } from 'node:https';
-import { createSecureContext } from 'node:tls';
+import { type Agent, request } from 'node:https';
 import { kubeletAddressOf, type Node } from '@wherry/api';
-import { type Clock, readAtMost } from '@wherry/daemon';
+import { type Clock, readAtMost, TlsAgent, TlsClient } from '@wherry/daemon';
 
 export interface KubeletCredentials {
   readonly cert: string | undefined;
@@ -40,12 +39,8 @@ export class Kubelets {
   constructor(options: KubeletsOptions) {
     this.#options = options;
     const { cert, key, authority } = options.credentials;
-    this.#agent = new Agent({
-      maxCachedSessions: sessionsMax,
-      // Created once; otherwise the key and CA would be parsed for each connection.
-      secureContext: createSecureContext({ cert, key, ca: authority, ecdhCurve: curves }),
-      rejectUnauthorized: authority !== undefined,
-    });
+    const settings = { cert, key, ca: authority, insecureSkipTlsVerify: authority === undefined };
+    this.#agent = new TlsAgent(new TlsClient(settings, { ecdhCurve: curves }), { maxCachedSessions: sessionsMax });
   }
 
   /** @throws when the node has no address, times out, or responds with an error */

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
+import { TlsClient, type TlsSettings } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
-import { Agent } from 'undici';
+import { Agent, buildConnector } from 'undici';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
 import { Extender } from './extender.ts';
 
@@ -11,7 +12,9 @@ const RESPONSE_BYTES_MAX = 64 << 20;
 export function connectExtender(configuration: ExtenderConfiguration): { extender: Extender; close(): Promise<void> } {
   const { urlPrefix, httpTimeout } = configuration;
   const timeoutMs = (httpTimeout === undefined ? 0 : parseDuration(httpTimeout)) || TIMEOUT_MS_DEFAULT;
-  const agent = new Agent({ connect: tlsOptions(configuration), maxResponseSize: RESPONSE_BYTES_MAX });
+  const tls = new TlsClient(tlsSettings(configuration));
+  const connect = tls.connector(buildConnector({ ...tls.options, allowH2: false }));
+  const agent = new Agent({ connect, maxResponseSize: RESPONSE_BYTES_MAX });
   const extender = new Extender(configuration, async (verb, body, signal) => {
     const url = `${urlPrefix.replace(/\/+$/, '')}/${verb}`;
     const { origin, pathname: path } = new URL(url);
@@ -30,20 +33,18 @@ export function connectExtender(configuration: ExtenderConfiguration): { extende
   return { extender, close: () => agent.destroy() };
 }
 
-function tlsOptions({ enableHTTPS, tlsConfig = {} }: ExtenderConfiguration): object {
+function tlsSettings({ enableHTTPS, tlsConfig = {} }: ExtenderConfiguration): TlsSettings {
   const pem = (data: string | undefined, file: string | undefined): string | undefined => {
     if (data !== undefined) return Buffer.from(data, 'base64').toString('utf8');
     return file === undefined ? undefined : readFileSync(file, 'utf8');
   };
   const ca = pem(tlsConfig.caData, tlsConfig.caFile);
-  const cert = pem(tlsConfig.certData, tlsConfig.certFile);
-  const key = pem(tlsConfig.keyData, tlsConfig.keyFile);
   return {
-    ...(ca !== undefined && { ca }),
-    ...(cert !== undefined && { cert }),
-    ...(key !== undefined && { key }),
-    ...(tlsConfig.serverName !== undefined && { servername: tlsConfig.serverName }),
+    ca,
+    cert: pem(tlsConfig.certData, tlsConfig.certFile),
+    key: pem(tlsConfig.keyData, tlsConfig.keyFile),
+    tlsServerName: tlsConfig.serverName,
     // As upstream, enableHTTPS without a CA skips certificate verification.
-    rejectUnauthorized: tlsConfig.insecure !== true && !(enableHTTPS === true && ca === undefined),
+    insecureSkipTlsVerify: tlsConfig.insecure === true || (enableHTTPS === true && ca === undefined),
   };
 }

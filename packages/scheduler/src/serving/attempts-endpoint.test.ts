@@ -1,6 +1,5 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { DelegatedAccess } from '@wherry/client';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { AttemptLog } from '../explanation/attempt-log.ts';
@@ -20,10 +19,11 @@ beforeEach(async () => {
     const attempt = new SchedulingCycle(defaultProfile, () => 0).attempt(info, view);
     log.add(buildRecord({ info, attempt, count: 1, time: 'now', durationMs: 1 }, view));
   }
-  const access: Pick<DelegatedAccess, 'refuse'> = {
-    refuse: async ({ token }) => (token === 'good' ? undefined : { code: 401, message: 'Unauthorized' }),
+  const access = {
+    authenticate: async (token) => (token === 'good' ? { name: 'ann', groups: [] } : undefined),
+    refuseCaller: async (caller) => (caller ? undefined : { code: 401, message: 'Unauthorized' }),
   };
-  server = createServer(attemptsEndpoint(log, access as DelegatedAccess));
+  server = createServer(attemptsEndpoint(log, access));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
 });
 afterEach(() => new Promise((resolve) => server.close(resolve)));

@@ -1,6 +1,5 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
-import { TLSSocket } from 'node:tls';
-import type { Credentials, DelegatedAccess } from '@wherry/client';
+import { callerOf, type DelegatedAccess } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
 import type { AttemptLog } from '../explanation/attempt-log.ts';
 import type { AttemptRecord } from '../explanation/attempt-record.ts';
@@ -9,9 +8,13 @@ import { numbersText } from '../explanation/numbers.ts';
 const PATH = '/attempts';
 
 /** Serves `GET /attempts?pod=namespace/name`: the pod's recent scheduling attempts, newest first. */
-export function attemptsEndpoint(attempts: AttemptLog, access: DelegatedAccess): RequestListener {
+export function attemptsEndpoint(
+  attempts: AttemptLog,
+  access: DelegatedAccess,
+  clientCa: string | undefined,
+): RequestListener {
   return (request, response) => {
-    handle(attempts, access, request, response).catch((error: unknown) =>
+    handle(attempts, access, clientCa, request, response).catch((error: unknown) =>
       send(response, 500, { message: messageOf(error) }),
     );
   };
@@ -20,28 +23,18 @@ export function attemptsEndpoint(attempts: AttemptLog, access: DelegatedAccess):
 async function handle(
   attempts: AttemptLog,
   access: DelegatedAccess,
+  clientCa: string | undefined,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const url = new URL(request.url ?? '/', 'http://scheduler');
   if (url.pathname !== PATH) return send(response, 404, { message: 'page not found' });
   if (request.method !== 'GET') return send(response, 405, { message: 'method not allowed' });
-  const refused = await access.refuse(credentialsOf(request), 'get', PATH);
+  const refused = await access.refuseCaller(await callerOf(request, { clients: clientCa }, access), 'get', PATH);
   if (refused !== undefined) return send(response, refused.code, { message: refused.message });
   const pod = url.searchParams.get('pod');
   if (pod === null) return send(response, 400, { message: 'name a pod: ?pod=namespace/name' });
   send(response, 200, { attempts: attempts.of(pod).map(toJson) });
-}
-
-/** The TLS listener accepts any client certificate, so use only one that the client CA verified. */
-function credentialsOf({ socket, headers }: IncomingMessage): Credentials {
-  if (socket instanceof TLSSocket && socket.authorized) {
-    const { CN, O = [] } = socket.getPeerCertificate().subject;
-    const [commonName = ''] = [CN].flat();
-    return { certificate: { commonName, organizations: [O].flat() } };
-  }
-  const token = /^Bearer (\S+)$/i.exec(headers.authorization ?? '')?.[1];
-  return token === undefined ? {} : { token };
 }
 
 /** Lists refusals by node, formats their amounts, and converts typed arrays, which JSON would encode as objects. */

@@ -1,7 +1,6 @@
-import { connect as connectPlain, isIP } from 'node:net';
+import { connect as connectPlain } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { connect as connectTls, createSecureContext } from 'node:tls';
-import type { FaultInjector } from '@wherry/daemon';
+import { type FaultInjector, TlsClient } from '@wherry/daemon';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 
 export interface Dialed {
@@ -29,8 +28,7 @@ const DEFAULT_PORT = 2379;
  * the cheaper framed one, and etcd picks gRPC.
  */
 export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreConnector {
-  // Created once, because parsing keys and certificates takes longer than a handshake.
-  const secureContext = createSecureContext({ ...tls, minVersion: 'TLSv1.2' });
+  const client = new TlsClient(tls);
   return (endpoint, signal) =>
     new Promise((resolve, reject) => {
       const { hostname, port, protocol } = new URL(endpoint);
@@ -38,11 +36,9 @@ export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreCo
       const host = hostname.replace(/^\[|\]$/g, '');
       const address = { host, port: port === '' ? DEFAULT_PORT : Number(port) };
       const socket = isSecure
-        ? connectTls({
+        ? client.connect({
             ...address,
             socket: faults?.connect(address),
-            secureContext,
-            ...(isIP(host) === 0 ? { servername: host } : {}),
             ALPNProtocols: [CLIENT_PROTOCOL, GRPC_PROTOCOL],
           })
         : connectPlain(address);

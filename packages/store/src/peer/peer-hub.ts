@@ -1,11 +1,11 @@
-import { connect, createSecureContext, createServer, type SecureContext, type TLSSocket } from 'node:tls';
-import type { Clock, FaultInjector, Logger } from '@wherry/daemon';
+import type { TLSSocket } from 'node:tls';
+import { type Clock, type FaultInjector, type Logger, TlsClient } from '@wherry/daemon';
 import type { Message, MessageOf, NodeId } from '../raft/types.ts';
 import type { ClusterState } from '../replica/cluster-state.ts';
 import { type Address, addressOf, isValidUrl, removedText } from '../replica/identity.ts';
 import type { PeerEvents, Peers } from '../replica/peers.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
-import { type Listener, listen, refusal, type TlsFiles } from '../transport/listen.ts';
+import { type Listener, listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
 import { writeClusterDescription } from './joining.ts';
 import type { Hello, Rejection } from './peer-frames.ts';
 import { PeerInbox } from './peer-inbox.ts';
@@ -44,7 +44,7 @@ export interface PeerHubOptions {
 export class PeerHub implements Peers {
   readonly #options: PeerHubOptions;
   /** Created once, because reconnecting is on the critical path of a failover. */
-  readonly #secureContext: SecureContext;
+  readonly #tls: TlsClient;
   readonly #links = new Map<NodeId, PeerLink>();
   readonly #inboxes = new Set<PeerInbox>();
   /** URLs that peers have advertised since this process started. */
@@ -63,7 +63,7 @@ export class PeerHub implements Peers {
 
   private constructor(options: PeerHubOptions) {
     this.#options = options;
-    this.#secureContext = createSecureContext({ ...options.tls, minVersion: 'TLSv1.3' });
+    this.#tls = new TlsClient(options.tls, { minVersion: 'TLSv1.3' });
   }
 
   start(events: PeerEvents): void {
@@ -169,10 +169,10 @@ export class PeerHub implements Peers {
 
   async #listen(): Promise<void> {
     const { tls, logger, allowedCommonName } = this.#options;
-    const server = createServer(
-      { ...tls, requestCert: true, rejectUnauthorized: true, minVersion: 'TLSv1.3', ALPNProtocols: [PEER_PROTOCOL] },
-      (socket) => {
-        const { CN: commonName } = socket.getPeerCertificate().subject;
+    const server = mutualTlsServer(
+      tls,
+      { ALPNProtocols: [PEER_PROTOCOL] },
+      (socket, commonName) => {
         if (allowedCommonName !== undefined && commonName !== allowedCommonName) {
           logger.warn({ commonName, allowedCommonName }, "peer refused: its certificate is not a member's");
           socket.destroy();
@@ -180,8 +180,8 @@ export class PeerHub implements Peers {
         }
         this.#accept(socket);
       },
+      (fields) => logger.warn(fields, 'peer refused'),
     );
-    server.on('tlsClientError', (error, socket) => logger.warn(refusal(error, socket), 'peer refused'));
     this.#listener = await listen(server, this.#options.listen);
   }
 
@@ -240,8 +240,7 @@ export class PeerHub implements Peers {
   }
 
   #connect({ host, port }: Address): TLSSocket {
-    const socket = connect({
-      secureContext: this.#secureContext,
+    const socket = this.#tls.connect({
       host,
       port,
       socket: this.#options.faults?.connect({ host, port }),

@@ -1,9 +1,8 @@
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http';
-import { createServer } from 'node:tls';
 import { type GrpcServerParts, serveGrpc } from '../etcd/server/grpc-server.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { Page, Pages } from '../service/pages.ts';
-import { type Listener, listen, refusal, type TlsFiles } from '../transport/listen.ts';
+import { type Listener, listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
 import { FramedSession, type SessionParts } from './framed-session.ts';
 
 /** Connections served at once. */
@@ -27,12 +26,9 @@ export function listenForClients(
   parts: SessionParts & { readonly sessions: Set<FramedSession>; readonly grpc: GrpcServerParts },
 ): Promise<Listener> {
   const pages = pagesServer(parts.grpc.pages);
-  const server = createServer(
+  const server = mutualTlsServer(
+    tls,
     {
-      ...tls,
-      requestCert: true,
-      rejectUnauthorized: true,
-      minVersion: 'TLSv1.3',
       ALPNProtocols: [CLIENT_PROTOCOL, GRPC_PROTOCOL, HTTP1_PROTOCOL],
       handshakeTimeout: HANDSHAKE_MS_MAX,
     },
@@ -51,9 +47,9 @@ export function listenForClients(
       parts.sessions.add(session);
       socket.on('close', () => parts.sessions.delete(session));
     },
+    (fields) => parts.logger.warn(fields, 'client refused'),
   );
   server.maxConnections = CONNECTIONS_MAX;
-  server.on('tlsClientError', (error, socket) => parts.logger.warn(refusal(error, socket), 'client refused'));
   return listen(server, address);
 }
 

@@ -1,6 +1,13 @@
 import { join } from 'node:path';
-import { connect, createSecureContext } from 'node:tls';
-import type { Clock, FaultInjector, Health, Logger, Metrics, Random } from '@wherry/daemon';
+import {
+  type Clock,
+  type FaultInjector,
+  type Health,
+  type Logger,
+  type Metrics,
+  type Random,
+  TlsClient,
+} from '@wherry/daemon';
 import { createEtcdApi, type EtcdApi } from '../etcd/server/etcd-api.ts';
 import { bootstrapFromPeers } from '../peer/joining.ts';
 import { PeerHub } from '../peer/peer-hub.ts';
@@ -74,9 +81,9 @@ function bootstrap(
   { clock, logger }: StoreServerParts,
 ): Bootstrap | Promise<Bootstrap> {
   if (known !== undefined || !options.joinsExisting) return bootstrapFromFlags(options, known);
-  const secureContext = createSecureContext({ ...options.peerTls, minVersion: 'TLSv1.3' });
+  const tls = new TlsClient(options.peerTls, { minVersion: 'TLSv1.3' });
   return bootstrapFromPeers(options, {
-    connect: (address) => connect({ ...address, secureContext, ALPNProtocols: [PEER_PROTOCOL] }),
+    connect: (address) => tls.connect({ ...address, ALPNProtocols: [PEER_PROTOCOL] }),
     clock,
     logger,
     ownPeerUrls: options.advertisePeerUrls,

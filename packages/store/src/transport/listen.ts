@@ -1,5 +1,5 @@
-import type { Server, TLSSocket } from 'node:tls';
-import { closerOf, listenOn } from '@wherry/daemon';
+import { createServer, type Server, type TLSSocket, type TlsOptions } from 'node:tls';
+import { clientCertificate, closerOf, type LogFields, listenOn, serverOptions } from '@wherry/daemon';
 
 /** PEM texts for one side of a mutual TLS connection. */
 export interface TlsFiles {
@@ -26,9 +26,22 @@ export async function listen(
 }
 
 /**
- * Log fields that say why a handshake failed. When Node rejects a certificate it closes the socket and reports only
- * "socket hang up"; the reason, such as CERT_HAS_EXPIRED, is on the socket.
+ * A TLS 1.3 server that closes the connections of clients without a certificate from the CA, before it reads from them.
+ * @param refused gets the log fields that say why
  */
-export function refusal(error: Error, { authorizationError, remoteAddress: remote }: TLSSocket) {
-  return authorizationError ? { certificateError: String(authorizationError), remote } : { err: error, remote };
+export function mutualTlsServer(
+  tls: TlsFiles,
+  options: TlsOptions,
+  accept: (socket: TLSSocket, commonName: string) => void,
+  refused: (fields: LogFields) => void,
+): Server {
+  const server = createServer({ ...serverOptions(tls, [tls.ca]), minVersion: 'TLSv1.3', ...options }, (socket) => {
+    const certificate = clientCertificate(socket, tls.ca);
+    if (certificate.kind === 'trusted') return accept(socket, certificate.commonName);
+    const certificateError =
+      certificate.kind === 'none' ? "tls: client didn't provide a certificate" : certificate.reason;
+    refused({ certificateError, remote: socket.remoteAddress });
+    socket.destroy();
+  });
+  return server.on('tlsClientError', (error, socket) => refused({ err: error, remote: socket.remoteAddress }));
 }

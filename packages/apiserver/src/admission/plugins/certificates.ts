@@ -1,8 +1,7 @@
 // Upstream: plugin/pkg/admission/certificates.
 import { type CertificateSigningRequest, type ClusterTrustBundle, forbidden, type StatusError } from '@wherry/api';
-import { messageOf } from '@wherry/formats';
+import { messageOf, parseRequest } from '@wherry/formats';
 import { semanticEqual } from '@wherry/kinds';
-import { parseCertificateRequest } from '@wherry/pki';
 import { type Authorizer, forResource, settled } from '../../auth/authorizer.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, isCreate, objectName } from '../chain.ts';
 import { changesOnlyGcFields } from './gc-fields.ts';
@@ -57,20 +56,20 @@ export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
 export const certificateSubjectRestriction: AdmissionPlugin = {
   name: 'CertificateSubjectRestriction',
   resources: requests,
-  async validate(attributes) {
+  validate(attributes) {
     const { spec } = (attributes.object ?? {}) as CertificateSigningRequest;
     if (!isCreate(attributes) || spec.signerName !== CLIENT_SIGNER) {
       return;
     }
-    if ((await organizationsOf(attributes, spec.request)).includes('system:masters')) {
+    if (organizationsOf(attributes, spec.request).includes('system:masters')) {
       throw deny(attributes, `use of ${CLIENT_SIGNER} signer with system:masters group is not allowed`);
     }
   },
 };
 
-async function organizationsOf(attributes: AdmissionAttributes, request: string): Promise<readonly string[]> {
+function organizationsOf(attributes: AdmissionAttributes, request: string): readonly string[] {
   try {
-    return (await parseCertificateRequest(Buffer.from(request, 'base64').toString())).organizations;
+    return parseRequest(atob(request)).subject.organizations;
   } catch (error) {
     throw deny(attributes, `failed to parse CSR: ${messageOf(error)}`);
   }

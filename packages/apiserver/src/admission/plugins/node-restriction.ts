@@ -11,9 +11,8 @@ import {
   type ResourceSlice,
   resources,
 } from '@wherry/api';
-import { messageOf } from '@wherry/formats';
+import { messageOf, parseRequest } from '@wherry/formats';
 import { semanticEqual } from '@wherry/kinds';
-import { parseCertificateRequest } from '@wherry/pki';
 import type { Authorizer } from '../../auth/authorizer.ts';
 import { LEASE_NAMESPACE } from '../../auth/node-authorizer.ts';
 import { nodeOf } from '../../auth/user.ts';
@@ -197,12 +196,12 @@ function checkSlice({ operation, object, old }: AdmissionAttributes, node: strin
   return `can only ${operation.toLowerCase()} ResourceSlice with the same NodeName as the requesting node`;
 }
 
-async function checkCsr(attributes: AdmissionAttributes): Promise<Problem> {
+function checkCsr(attributes: AdmissionAttributes): Problem {
   const { spec } = (attributes.object ?? {}) as CertificateSigningRequest;
   if (!isCreate(attributes) || !KUBELET_SIGNERS.has(spec.signerName)) return undefined;
   const { name } = attributes.user;
   try {
-    const { commonName } = await parseCertificateRequest(Buffer.from(spec.request, 'base64').toString());
+    const { commonName } = parseRequest(atob(spec.request)).subject;
     return commonName === name ? undefined : `can only create a node CSR with CN=${name}`;
   } catch (error) {
     return `unable to parse csr: ${messageOf(error)}`;

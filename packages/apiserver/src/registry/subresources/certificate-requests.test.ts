@@ -1,8 +1,11 @@
+import { newPrivateKey, signerOf } from '@wherry/daemon';
+import { createCertificate, createRequest } from '@wherry/formats';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Peek, startTestServer, type TestServer } from '../../testing/test-server.ts';
 
 const target = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
-const pem = (type: string) => btoa(`-----BEGIN ${type}-----\nMIIB\n-----END ${type}-----\n`);
+const signer = signerOf(newPrivateKey());
+const subject = { commonName: 'e2e', organizations: [] };
 const selector = 'fieldSelector=spec.signerName%3Dexample.com/e2e';
 
 let api: TestServer;
@@ -25,7 +28,7 @@ function conditionsOf({ status }: Peek): readonly { readonly type: string }[] {
 /** The steps of upstream's "should support CSR API operations". */
 it('CertificateSigningRequests are created, approved, signed and deleted', async () => {
   const spec = {
-    request: pem('CERTIFICATE REQUEST'),
+    request: btoa(createRequest(subject, {}, signer)),
     signerName: 'example.com/e2e',
     expirationSeconds: 3600,
     usages: ['digital signature', 'key encipherment', 'server auth'],
@@ -56,7 +59,8 @@ it('CertificateSigningRequests are created, approved, signed and deleted', async
   });
   expect(conditionsOf(decided).map(({ type }) => type)).toEqual(['ApprovalPatch', 'Approved']);
 
-  const certificate = pem('CERTIFICATE');
+  const fields = { serialNumber: new Uint8Array(16), subject, names: {}, notBeforeMs: 0, notAfterMs: 0, usages: [] };
+  const certificate = btoa(createCertificate({ ...fields, publicKey: signer.publicKey }, signer));
   const signed = await call('PATCH', `${one}/status`, {
     metadata: { annotations: { patchedstatus: 'true' } },
     status: { certificate },
@@ -72,4 +76,15 @@ it('CertificateSigningRequests are created, approved, signed and deleted', async
   expect((await api.request('GET', one)).status).toBe(404);
   await call('DELETE', `${target}?${selector}`);
   expect((await call('GET', `${target}?${selector}`)).items).toEqual([]);
+});
+
+it('a request for a key that has not signed it is invalid', async () => {
+  const request = btoa(createRequest(subject, {}, { ...signer, publicKey: signerOf(newPrivateKey()).publicKey }));
+  const body = {
+    metadata: { name: 'stolen' },
+    spec: { request, signerName: 'example.com/e2e', usages: ['client auth'] },
+  };
+  expect((await api.request('POST', target, { body })).json.message).toMatch(
+    /spec.request: .*: x509: ECDSA verification failure$/,
+  );
 });

@@ -13,7 +13,7 @@ import {
 import type { Clock, Logger } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { bytesResponse } from '../../codecs/respond.ts';
-import type { Dialer } from '../../proxying/dialer.ts';
+import { type Dialer, unverifiedTls } from '../../proxying/dialer.ts';
 import { forwardedHeaders, proxiedResponse } from '../../proxying/forwarding.ts';
 import { HttpProxy, type ProxyTarget } from '../../proxying/http-proxy.ts';
 import type { KubeletClient } from '../../proxying/kubelet-client.ts';
@@ -90,7 +90,7 @@ export class ConnectHandler {
     const target = {
       ...address,
       path,
-      tls: this.#client().tls(),
+      tls: this.#client().tls,
       translation: spdyTranslation(context.request, kind, path),
     };
     return upgradeTo(context.request, target, this.#dialer, this.#clock, (error) => this.#failed(error, context));
@@ -104,7 +104,7 @@ export class ConnectHandler {
     const [, prefix = '', rest = ''] = proxyPath.exec(request.path) ?? [];
     const path = `${rest || '/'}${query}`;
     if (request.header('upgrade') !== undefined) {
-      const tls = target.kubelet ? this.#client().tls() : target.secure ? { rejectUnauthorized: false } : undefined;
+      const tls = target.kubelet ? this.#client().tls : target.secure ? unverifiedTls() : undefined;
       const backend = { ...target, path, tls };
       return upgradeTo(request, backend, this.#dialer, this.#clock, (error) => this.#failed(error, context));
     }
@@ -122,7 +122,7 @@ export class ConnectHandler {
 
   /** `nodes/<scheme:name:port>/proxy`: the kubelet, unless another port is named. */
   async #nodeTarget(context: RequestContext): Promise<ProxyTarget> {
-    const { name, port, scheme } = splitName(context.info.name);
+    const { name, port, scheme } = splitName(context.info);
     const kubelet = await this.#addressOf(context, name);
     if (port === '' || port === String(kubelet.port)) {
       return { ...kubelet, secure: true, kubelet: true };

@@ -11,8 +11,8 @@ import {
   type SubjectAccessReview,
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
-import { messageOf, pick, rfc3339 } from '@wherry/formats';
-import type { CertificateAuthority, RequestedSubject } from '../../clients/certificate-authority.ts';
+import { type CertificateRequest, messageOf, parseRequest, pick, rfc3339 } from '@wherry/formats';
+import { CertificateAuthority } from '../../clients/certificate-authority.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -27,6 +27,7 @@ import {
   kubeletRequests,
   NODE_PREFIX,
   needsSigning,
+  type RequestedSubject,
   retentionLeftMs,
   stateOf,
   validationError,
@@ -35,8 +36,6 @@ import { knownAddresses } from './serving-addresses.ts';
 
 /** As upstream. */
 const WORKERS = 5;
-/** The X.509 library is large and seldom needed, so it is loaded with the first request. */
-const loadAuthority = () => import('../../clients/certificate-authority.ts');
 
 export function startCertificateApproving(context: ControllerContext): void {
   const { caches, options } = context;
@@ -52,10 +51,9 @@ export function startCertificateApproving(context: ControllerContext): void {
   controller.run(WORKERS, [requests, nodes, slices, maps], async (name, sync) => {
     const request = requests.get(name);
     if (request === undefined || stateOf(request) !== 'pending') return undefined;
-    const { readRequest } = await loadAuthority();
     let subject: RequestedSubject;
     try {
-      subject = (await readRequest(decode(request.spec.request))).subject;
+      ({ subject } = read(request));
     } catch (error) {
       context.logger.info({ request: name, reason: messageOf(error) }, 'cannot parse a certificate signing request');
       return undefined;
@@ -130,15 +128,14 @@ export function startCertificateSigning(context: ControllerContext): void {
   }
   const requests = context.caches.of(resources.certificatesigningrequests);
   const controller = new Controller(context, 'certificatesigningrequest-signing-controller');
-  let authority: Promise<CertificateAuthority> | undefined;
+  let authority: CertificateAuthority | undefined;
   controller.watchPrimary(requests);
   controller.run(WORKERS, [requests], async (name, sync) => {
     const request = requests.get(name);
     if (request === undefined || !needsSigning(request)) return undefined;
-    const { CertificateAuthority: Authority, readRequest } = await loadAuthority();
-    authority ??= Authority.load(clusterSigning, context.random);
+    authority ??= new CertificateAuthority(clusterSigning, context.random);
     const now = rfc3339(context.clock.now());
-    const { request: pkcs10, subject } = await readRequest(decode(request.spec.request));
+    const { pkcs10, subject } = read(request);
     const problem = validationError(request, subject);
     if (problem !== undefined) {
       await writeStatus(sync, request, 'status', withCondition(request, failedCondition(problem, now)), problem);
@@ -146,8 +143,7 @@ export function startCertificateSigning(context: ControllerContext): void {
     }
     const { usages = [] } = request.spec;
     const lifeMs = durationMs(request, context.options.clusterSigningDurationMs);
-    const pem = await (await authority).sign(pkcs10, usages, context.clock.now(), lifeMs);
-    const certificate = Buffer.from(pem).toString('base64');
+    const certificate = btoa(authority.sign(pkcs10, usages, context.clock.now(), lifeMs));
     await writeStatus(sync, request, 'status', { ...request.status, certificate }, 'the request is approved');
     return undefined;
   });
@@ -189,6 +185,10 @@ async function writeStatus(
   sync.logPlan([request], why);
 }
 
-function decode(base64: string): string {
-  return Buffer.from(base64, 'base64').toString('utf8');
+function read({ spec }: CertificateSigningRequest): {
+  readonly pkcs10: CertificateRequest;
+  readonly subject: RequestedSubject;
+} {
+  const pkcs10 = parseRequest(atob(spec.request));
+  return { pkcs10, subject: { ...pkcs10.subject, ...pkcs10.names } };
 }

@@ -1,6 +1,5 @@
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '@wherry/api';
-import { parseApiTime } from '@wherry/formats';
-import type { RequestedSubject } from '../../clients/certificate-authority.ts';
+import { type AlternativeNames, parseApiTime, type Subject } from '@wherry/formats';
 
 const HOUR_MS = 3_600_000;
 /** How long a request is kept in each state, as upstream. */
@@ -19,6 +18,9 @@ const SIGNERS: ReadonlySet<string> = new Set([
   'kubernetes.io/kubelet-serving',
   'kubernetes.io/legacy-unknown',
 ]);
+
+/** What a request asks for. */
+export type RequestedSubject = Subject & AlternativeNames;
 
 export type State = keyof typeof RETENTION_MS;
 

@@ -1,5 +1,6 @@
 // Validation of a CustomResourceDefinition. Its versions are in versions.ts, its schemas in structural-schema.ts.
 // Upstream: k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
+
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionNames,
@@ -7,6 +8,7 @@ import type {
   CustomResourceDefinitionVersion,
   JSONSchemaProps,
 } from '@wherry/api';
+import { messageOf, parseBundle } from '@wherry/formats';
 import { type ErrorList, forbidden, invalid, invalidWithoutValue, required } from '../../validation/errors.ts';
 import { validateImmutable, validateOneOf, validateRequired } from '../../validation/fields.ts';
 import { dns1035Label, dns1123Subdomain, type NameRule } from '../../validation/names.ts';
@@ -82,8 +84,8 @@ export function validateDefinitionUpdate(
   validateImmutable(errors, next.spec.group, old.spec.group, 'spec.group');
   validateImmutable(errors, next.spec.names.plural, old.spec.names.plural, 'spec.names.plural');
   const caBundle = conversionCaBundle(next);
-  if (!isPem(caBundle) && isPem(conversionCaBundle(old))) {
-    const detail = 'unable to load root certificates: unable to parse bytes as PEM block';
+  const detail = bundleProblem(caBundle);
+  if (detail !== undefined && bundleProblem(conversionCaBundle(old)) === undefined) {
     errors.push(invalid('spec.conversion.webhookClientConfig.caBundle', caBundle, detail));
   }
   validateAfterSpec(errors, next, old);
@@ -94,8 +96,13 @@ function conversionCaBundle({ spec }: CustomResourceDefinition): string {
 }
 
 /** An empty bundle is valid. Only updates are validated, because a new CRD's bundle is often injected later. */
-function isPem(caBundle: string): boolean {
-  return caBundle === '' || atob(caBundle).includes('-----BEGIN CERTIFICATE-----');
+function bundleProblem(caBundle: string): string | undefined {
+  try {
+    if (caBundle !== '') parseBundle(atob(caBundle));
+    return undefined;
+  } catch (error) {
+    return messageOf(error);
+  }
 }
 
 export function validateNames(errors: ErrorList, names: Partial<CustomResourceDefinitionNames>, path: string): void {

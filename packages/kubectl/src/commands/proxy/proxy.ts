@@ -1,4 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/proxy/proxy_server.go.
+
 import { once } from 'node:events';
 import {
   type ClientRequest,
@@ -12,7 +13,8 @@ import type { AddressInfo, Socket } from 'node:net';
 import { posix } from 'node:path';
 import { unescape as percentDecode } from 'node:querystring';
 import { pipeline } from 'node:stream';
-import { HEADER_BYTES_MAX, messageOf, responseHead, withLengthLast, withoutUndefined } from '@wherry/formats';
+import { TlsAgent, TlsClient } from '@wherry/daemon';
+import { HEADER_BYTES_MAX, messageOf, responseHead, withLengthLast } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -97,15 +99,17 @@ async function forward(
   response: ServerResponse,
   head?: Buffer,
 ): Promise<void> {
-  const { server, ca, cert, key, token, tlsServerName, insecureSkipTlsVerify } = await session.authenticate();
+  const connection = await session.authenticate();
+  const { server, token } = connection;
+  const isTls = server.startsWith('https:');
   const { host: _, ...headers } = request.headersDistinct;
   const authorization = token === undefined ? {} : { authorization: `Bearer ${token}` };
-  const upstream: ClientRequest = (server.startsWith('https:') ? httpsRequest : httpRequest)(server, {
-    ...withoutUndefined({ method: request.method, ca, cert, key, servername: tlsServerName }),
+  const upstream: ClientRequest = (isTls ? httpsRequest : httpRequest)(server, {
+    method: request.method,
+    agent: isTls ? new TlsAgent(new TlsClient(connection)) : undefined,
     path,
     headers: withLengthLast({ ...authorization, ...headers, ...session.headers }),
     maxHeaderSize: HEADER_BYTES_MAX,
-    rejectUnauthorized: insecureSkipTlsVerify !== true,
   });
   upstream.on('error', (error) => refuse(response, 502, error.message));
   upstream.on('response', (answer) => {

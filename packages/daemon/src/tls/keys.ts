@@ -1,0 +1,40 @@
+// The arithmetic of certificates, which `@wherry/formats` leaves to the platform.
+import { constants, createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto';
+import type { CheckSignature, SignatureAlgorithm, Signer } from '@wherry/formats';
+
+/** Go signs with the hash that fits the curve. */
+const curveHashes: Readonly<Record<string, 'SHA384' | 'SHA512'>> = { secp384r1: 'SHA384', secp521r1: 'SHA512' };
+
+export const checkSignature: CheckSignature = ({ signedBytes, signature, algorithm }, { raw }) => {
+  const pss = algorithm.isPss && {
+    padding: constants.RSA_PKCS1_PSS_PADDING,
+    saltLength: constants.RSA_PSS_SALTLEN_DIGEST,
+  };
+  try {
+    const key = { key: Buffer.from(raw), format: 'der', type: 'spki', ...pss } as const;
+    return verify(algorithm.hash, signedBytes, key, signature);
+  } catch {
+    // OpenSSL cannot load the key, such as a point that is not on its curve. That key has signed nothing.
+    return false;
+  }
+};
+
+/** A new ECDSA P-256 key, as PEM. */
+export function newPrivateKey(): string {
+  const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
+  return privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+}
+
+/** @throws Error unless the PEM text holds an RSA, ECDSA or Ed25519 key */
+export function signerOf(pem: string): Signer {
+  const key = createPrivateKey(pem);
+  const algorithms: Readonly<Record<string, SignatureAlgorithm>> = {
+    rsa: { keyType: 'RSA', hash: 'SHA256' },
+    ec: { keyType: 'ECDSA', hash: curveHashes[key.asymmetricKeyDetails?.namedCurve ?? ''] ?? 'SHA256' },
+    ed25519: { keyType: 'Ed25519' },
+  };
+  const algorithm = algorithms[key.asymmetricKeyType ?? ''];
+  if (algorithm === undefined) throw new Error(`Cannot sign with a key of type ${key.asymmetricKeyType}`);
+  const publicKey = createPublicKey(key).export({ type: 'spki', format: 'der' });
+  return { algorithm, publicKey, sign: (bytes) => sign(algorithm.hash, bytes, key) };
+}

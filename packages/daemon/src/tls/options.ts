@@ -1,0 +1,34 @@
+// Options for Node's TLS from PEM texts, which are read as Go reads them. OpenSSL does the handshake, in which the peer
+// proves that it holds its key, but it never decides whom to trust: `verifyServer` and `clientCertificate` do.
+import { DEFAULT_CIPHERS, type SecureContextOptions, type TlsOptions } from 'node:tls';
+import { parseBundle, parseKeyPair } from '@wherry/formats';
+
+export interface OwnCertificate {
+  readonly cert?: string | undefined;
+  readonly key?: string | undefined;
+}
+
+/** Go allows RSA keys of 1024 bits, which OpenSSL's default security level refuses. Go has no DHE, which this level would weaken. */
+const AS_GO = '!DHE:@SECLEVEL=1';
+
+/** For `createSecureContext`. @throws Error with Go's message for a pair that cannot be used */
+export function contextOptions({ cert = '', key = '' }: OwnCertificate): SecureContextOptions {
+  // An empty list, or Node would load its own CAs.
+  if (cert === '' && key === '') return { ca: [] };
+  const pair = parseKeyPair(cert, key);
+  return { cert: pair.cert, key: pair.key, ca: [], ciphers: `${DEFAULT_CIPHERS}:${AS_GO}` };
+}
+
+/**
+ * For a server. The handshake succeeds with any client certificate or none, so that a bad one can get a 401. OpenSSL gets
+ * no CA, since Node discards the intermediates of a chain that OpenSSL has verified.
+ * @param clientAuthorities CA bundles; without any, no certificate is asked for
+ * @throws Error for a bundle without a certificate
+ */
+export function serverOptions(
+  own: OwnCertificate,
+  clientAuthorities: readonly (string | undefined)[] = [],
+): TlsOptions {
+  const authorities = clientAuthorities.flatMap((bundle) => (bundle ? parseBundle(bundle) : []));
+  return { ...contextOptions(own), requestCert: authorities.length > 0, rejectUnauthorized: false };
+}

@@ -1,0 +1,115 @@
+// Gets a peer's certificates from Node, which does not give them as they were sent, and verifies them as Go does.
+import type { DetailedPeerCertificate, TLSSocket } from 'node:tls';
+import * as tls from 'node:tls';
+import {
+  type Certificate,
+  CertificatePool,
+  getOrInsert,
+  parseBundle,
+  parseCertificate,
+  setNewest,
+  verifyCertificate,
+} from '@wherry/formats';
+import { checkSignature } from './keys.ts';
+
+/** In both caches the oldest entry is dropped first. */
+const POOLS_MAX = 256;
+const LEAVES_MAX = 4_096;
+/** How many bytes of certificates a process reads through `getPeerX509Certificate`, which never frees them. */
+const UNFREED_BYTES_MAX = 2 << 20;
+
+interface Connection {
+  readonly own: Buffer | undefined;
+  intermediates: readonly Uint8Array[];
+  /** Whether there is no point in looking for further ones. */
+  isComplete: boolean;
+}
+
+const pools = new Map<string, CertificatePool>();
+/** By leaf, for when the peer's cannot be read: a resumed session holds only the leaf. */
+const verifiedIntermediates = new Map<string, readonly Uint8Array[]>();
+const connections = new WeakMap<TLSSocket, Connection>();
+let unfreedBytes = 0;
+
+/** @param bundle PEM; empty for the machine's CAs. @throws Error for a bundle without a certificate */
+export function poolOf(bundle: string): CertificatePool {
+  const pool = pools.get(bundle) ?? new CertificatePool(parseBundle(bundle || machineBundle()));
+  setNewest(pools, bundle, pool, POOLS_MAX);
+  return pool;
+}
+
+/** The system's CAs as for Go (with `SSL_CERT_FILE` and `SSL_CERT_DIR`), and Node's own with `NODE_EXTRA_CA_CERTS`. */
+function machineBundle(): string {
+  return [...tls.getCACertificates('system'), ...tls.getCACertificates('default')].join('\n');
+}
+
+/**
+ * @param host what a server's certificate must name; undefined for a client's
+ * @returns the chain from the peer's certificate to one of the bundle; undefined if the peer sent none
+ * @throws Error with Go's message
+ */
+export function verifyPeer(
+  socket: TLSSocket,
+  bundle: string,
+  host: string | undefined,
+  nowMs: number,
+): readonly Certificate[] | undefined {
+  const connection = getOrInsert(connections, socket, () => {
+    const [own, ...intermediates] = linkedChain(socket);
+    return { own, intermediates, isComplete: false };
+  });
+  if (connection.own === undefined) return undefined;
+  const [leaf, key] = [parseCertificate(connection.own), connection.own.toString('latin1')];
+  const purpose = host === undefined ? ({ usage: 'client auth' } as const) : ({ usage: 'server auth', host } as const);
+  const verify = (): readonly Certificate[] => {
+    const intermediates = connection.intermediates.map((raw) => parseCertificate(raw));
+    const chain = verifyCertificate(leaf, { ...purpose, roots: poolOf(bundle), intermediates, nowMs, checkSignature });
+    if (chain.length > 2)
+      setNewest(
+        verifiedIntermediates,
+        key,
+        chain.slice(1, -1).map(({ raw }) => raw),
+        LEAVES_MAX,
+      );
+    return chain;
+  };
+  try {
+    return verify();
+  } catch (error) {
+    if (connection.isComplete) throw error;
+    const canRead = !socket.isSessionReused() && unfreedBytes <= UNFREED_BYTES_MAX;
+    const others = canRead ? allIntermediates(socket) : (verifiedIntermediates.get(key) ?? []);
+    if (others.length === 0) throw error;
+    connection.intermediates = others;
+    return verify();
+  } finally {
+    connection.isComplete = true;
+  }
+}
+
+/** The peer's certificate and, for each, the issuer that OpenSSL picks among those that were sent. It is nearly always Go's. */
+function linkedChain(socket: TLSSocket): readonly Buffer[] {
+  const chain = new Set<DetailedPeerCertificate>();
+  // A root is its own issuer.
+  for (
+    let next = socket.getPeerCertificate(true);
+    next?.raw !== undefined && !chain.has(next);
+    next = next.issuerCertificate
+  )
+    chain.add(next);
+  return [...chain].map(({ raw }) => raw);
+}
+
+/** Node gives them only once for a connection. */
+function allIntermediates(socket: TLSSocket): readonly Buffer[] {
+  const sent: Buffer[] = [];
+  for (
+    let next = socket.getPeerX509Certificate()?.issuerCertificate;
+    next !== undefined;
+    next = next.issuerCertificate
+  ) {
+    sent.push(next.raw);
+    unfreedBytes += next.raw.length;
+  }
+  return sent;
+}
