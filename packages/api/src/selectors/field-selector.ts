@@ -13,7 +13,9 @@ export interface FieldRequirement {
  * @throws SelectorError with upstream's message
  */
 export function parseFieldSelector(text: string): readonly FieldRequirement[] {
+  // Sorted, as upstream: of two terms for one field, the first is the one that is authorized.
   return splitTerms(text)
+    .sort()
     .filter((term) => term !== '')
     .map((term) => {
       const found = /^((?:[^\\=!]|\\.|!(?!=))*)(!=|==|=)(.*)$/s.exec(term);
@@ -44,8 +46,10 @@ export function escapeFieldValue(value: string): string {
 }
 
 function unescapeValue(value: string): string {
-  const sequences = /\\(.?)/gs;
-  return value.replace(sequences, (sequence, next: string) => {
+  const sequences = /\\(.?)|=/gs;
+  return value.replace(sequences, (sequence, next: string | undefined) => {
+    // Go prints the character as its number.
+    if (next === undefined) throw new SelectorError('invalid field selector: unescaped character in value: 61');
     if (next !== '\\' && next !== ',' && next !== '=') {
       throw new SelectorError(`invalid field selector: invalid escape sequence: ${sequence}`);
     }

@@ -31,9 +31,49 @@ describe('authentication', () => {
     expect((await api.request('GET', '/version', { user: user(-1) })).status).toBe(401);
   });
 
+  it('impersonates a user whose name is not ASCII', async () => {
+    const headers = { 'impersonate-user': Buffer.from('Zoë Łuk').toString('latin1') };
+    expect((await api.request('GET', '/metrics', { headers })).json.message).toContain('User "Zoë Łuk"');
+  });
+
   it('answers 401 to unknown tokens', async () => {
     const headers = { authorization: 'Bearer abc' };
     expect((await api.request('GET', '/version', { user: null, headers })).status).toBe(401);
+  });
+});
+
+describe('a permission for one Secret', () => {
+  const user = { name: 'bob', groups: [] };
+  const [secrets, watched] = ['/api/v1/namespaces/default/secrets', '/api/v1/watch/namespaces/default'];
+  beforeAll(async () => {
+    const rules = [
+      { verbs: ['*'], apiGroups: [''], resources: ['secrets'], resourceNames: ['own'] },
+      { verbs: ['watch'], apiGroups: [''], resources: ['pods/exec'] },
+    ];
+    const binding = { roleRef: { kind: 'Role', name: 'bob' }, subjects: [{ kind: 'User', name: 'bob' }] };
+    await api.request('POST', `${rbac}/namespaces/default/roles`, { body: { metadata: { name: 'bob' }, rules } });
+    await api.request('POST', `${rbac}/namespaces/default/rolebindings`, {
+      body: { metadata: { name: 'bob' }, ...binding },
+    });
+    for (const name of ['own', 'other']) await api.request('POST', secrets, { body: { metadata: { name } } });
+  });
+
+  it('lists that Secret by its name', async () => {
+    const { json } = await api.request('GET', `${secrets}?fieldSelector=metadata.name=own`, { user });
+    expect(json.items.map(({ metadata }) => metadata.name)).toEqual(['own']);
+  });
+
+  // The codes are the official kube-apiserver's.
+  it.each([
+    ['GET', `${secrets}?fieldSelector=type!=x\\,metadata.name=own`, 403],
+    ['DELETE', `${secrets}?fieldSelector=type!=x\\,metadata.name=own`, 403],
+    ['DELETE', `${secrets}?fieldSelector=metadata.name=own`, 403],
+    ['GET', `${watched}/secrets/own?fieldSelector=metadata.name!=own`, 400],
+    ['DELETECOLLECTION', `${secrets}/own`, 405],
+    ['GET', `${watched}/pods/p/exec`, 404],
+  ])('does not serve %s %s', async (method, target, code) => {
+    const { status, text } = await api.request(method, target, { user });
+    expect([status, text.includes('"p"')]).toEqual([code, false]);
   });
 });
 

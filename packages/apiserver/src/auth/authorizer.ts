@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/authorization/authorizer/interfaces.go and
 // k8s.io/apiserver/pkg/authorization/union/union.go.
-import { type FieldRequirement, type PolicyRule, parseFieldSelector, SelectorError } from '@wherry/api';
+import type { FieldRequirement, PolicyRule } from '@wherry/api';
 import type { RequestInfo } from '../request/request-info.ts';
 import type { UserInfo } from './user.ts';
 
@@ -53,11 +53,7 @@ export interface EffectiveRules {
   readonly error: string;
 }
 
-export function attributesOf(
-  user: UserInfo,
-  info: RequestInfo,
-  fields: readonly FieldRequirement[],
-): AuthorizationAttributes {
+export function attributesOf(user: UserInfo, info: RequestInfo): AuthorizationAttributes {
   return {
     user,
     verb: info.verb,
@@ -69,7 +65,7 @@ export function attributesOf(
     namespace: info.namespace,
     name: info.name,
     path: info.path,
-    fields,
+    fields: info.fields,
   };
 }
 
@@ -161,14 +157,4 @@ export class AuthorizerChain implements Authorizer {
 export function aggregated(texts: readonly string[]): string {
   const unique = [...new Set(texts)].filter((text) => text !== '');
   return unique.length < 2 ? (unique[0] ?? '') : `[${unique.join(', ')}]`;
-}
-
-/** An invalid selector is ignored, which checks the broader request; the verb reports the error. */
-export function selectedFields(selector: string): readonly FieldRequirement[] {
-  try {
-    return parseFieldSelector(selector);
-  } catch (error) {
-    if (error instanceof SelectorError) return [];
-    throw error;
-  }
 }

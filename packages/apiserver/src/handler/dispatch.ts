@@ -52,6 +52,8 @@ export class Dispatcher {
     }
     if (connectSubresources.has(info.subresource)) {
       this.#checkSubresource(context);
+      // Below /watch and /proxy they would be authorized for those verbs.
+      if (info.verb === 'watch' || info.verb === 'proxy') throw pageNotFound();
       return info.subresource === 'log' ? this.#options.nodes.connect(context) : this.#connect(context);
     }
     if (!this.#supports(context)) {
@@ -150,7 +152,5 @@ function isRoute({ info, kind, request }: RequestContext): boolean {
   if (info.verb === 'list' || info.verb === 'watch') {
     return request.method === 'GET';
   }
-  // A deletecollection's name comes from its field selector.
-  const isNamed = info.verb !== 'deletecollection' && info.name !== '';
-  return (!kind.resource.namespaced || info.namespace !== '') && namedVerbs.has(info.verb) === isNamed;
+  return (!kind.resource.namespaced || info.namespace !== '') && namedVerbs.has(info.verb) === (info.name !== '');
 }

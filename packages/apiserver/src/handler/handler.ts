@@ -1,12 +1,12 @@
 // Upstream: k8s.io/apiserver/pkg/server/config.go, DefaultBuildHandlerChain.
 
-import { badRequest, type FieldRequirement, forbidden, internalError, StatusError } from '@wherry/api';
+import { badRequest, forbidden, internalError, StatusError } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import type { ExtensionProxy } from '../aggregation/extension-proxy.ts';
 import type { Auditor, AuditTrail } from '../audit/auditor.ts';
 import type { AuthMetrics } from '../auth/auth-metrics.ts';
 import type { Authenticator } from '../auth/authenticate.ts';
-import { type Authorizer, attributesOf, forbiddenText, selectedFields } from '../auth/authorizer.ts';
+import { type Authorizer, attributesOf, forbiddenText } from '../auth/authorizer.ts';
 import { impersonated } from '../auth/impersonate.ts';
 import type { UserInfo } from '../auth/user.ts';
 import {
@@ -250,8 +250,7 @@ function authorize(
   info: RequestInfo,
   query: URLSearchParams,
 ): void {
-  const selector = query.get('fieldSelector');
-  const attributes = attributesOf(user, info, selector ? selectedFields(selector) : noFields);
+  const attributes = attributesOf(user, info);
   const labelSelector = authorizer.settle && query.get('labelSelector');
   const decision = authorizer.authorize(labelSelector ? { ...attributes, labelSelector } : attributes);
   authMetrics.decided(decision);
@@ -261,8 +260,6 @@ function authorize(
     throw forbidden(groupResource, info.name, forbiddenText(attributes, decision.reason));
   }
 }
-
-const noFields: readonly FieldRequirement[] = [];
 
 async function serveResource(
   options: HandlerOptions,

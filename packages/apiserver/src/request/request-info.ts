@@ -1,10 +1,18 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/request/requestinfo.go.
+import {
+  exactFieldValue,
+  type FieldRequirement,
+  parseFieldSelector,
+  pathSegmentProblems,
+  SelectorError,
+} from '@wherry/api';
+import { textOfHeader } from '@wherry/formats';
 
 /** What a request addresses, derived from its method and URL. */
 export interface RequestInfo {
   readonly path: string;
   readonly isResourceRequest: boolean;
-  /** API verb for resource requests (get, list, watch, create, update, patch, delete, deletecollection), else the lower-case method. */
+  /** API verb for resource requests (get, list, watch, create, update, patch, delete, deletecollection, or none), else the lower-case method. */
   readonly verb: string;
   readonly group: string;
   readonly version: string;
@@ -12,6 +20,8 @@ export interface RequestInfo {
   readonly resource: string;
   readonly subresource: string;
   readonly name: string;
+  /** The field selector; empty when absent or invalid. */
+  readonly fields: readonly FieldRequirement[];
   /** What follows the subresource, for proxies: `a/b`. */
   readonly rest: string;
 }
@@ -24,18 +34,22 @@ export class MalformedPath extends Error {
 /** After `namespaces/<name>/`, these are subresources of the namespace; anything else is a namespaced resource. */
 const namespaceSubresources = new Set(['status', 'finalize']);
 
-const verbs: Readonly<Record<string, string>> = {
-  POST: 'create',
-  GET: 'get',
-  HEAD: 'get',
-  PUT: 'update',
-  PATCH: 'patch',
-  DELETE: 'delete',
-};
+/** Other methods have no verb. HTTP/2 takes any word as a method, and `LIST` must not be authorized as a list. */
+const verbs: ReadonlyMap<string, string> = new Map([
+  ['POST', 'create'],
+  ['GET', 'get'],
+  ['HEAD', 'get'],
+  ['PUT', 'update'],
+  ['PATCH', 'patch'],
+  ['DELETE', 'delete'],
+]);
 
 export function parseRequestInfo(method: string, path: string, query: URLSearchParams): RequestInfo {
   const nonResourceInfo = nonResource(method, path);
-  const parts = path.split('/').filter((part) => part !== '');
+  // Decoded first, as in Go: an extension API server takes `%2F` for a slash too.
+  const parts = decode(path)
+    .split('/')
+    .filter((part) => part !== '');
   const first = parts[0];
   if (parts.length < 3 || (first !== 'api' && first !== 'apis') || (first === 'apis' && parts.length < 4)) {
     return nonResourceInfo;
@@ -43,8 +57,8 @@ export function parseRequestInfo(method: string, path: string, query: URLSearchP
   const grouped = first === 'apis';
   const group = grouped ? (parts[1] ?? '') : '';
   const version = (grouped ? parts[2] : parts[1]) ?? '';
-  let rest = parts.slice(grouped ? 3 : 2).map(decode);
-  let verb = verbs[method] ?? method.toLowerCase();
+  let rest = parts.slice(grouped ? 3 : 2);
+  let verb = verbs.get(method) ?? '';
   let legacyWatch = false;
   if (rest[0] === 'watch' || rest[0] === 'proxy') {
     if (rest.length < 2) {
@@ -62,9 +76,11 @@ export function parseRequestInfo(method: string, path: string, query: URLSearchP
     }
   }
   const [resource = '', name = '', subresource = '', ...tail] = rest;
+  const isRead = name === '' && verb === 'get';
   if (name === '' && !legacyWatch) {
     verb = collectionVerb(verb, query);
   }
+  const fields = selectedFields(query.get('fieldSelector') ?? '');
   return {
     path,
     isResourceRequest: true,
@@ -74,8 +90,8 @@ export function parseRequestInfo(method: string, path: string, query: URLSearchP
     namespace,
     resource,
     subresource,
-    name:
-      name === '' && (verb === 'list' || verb === 'watch' || verb === 'deletecollection') ? selectedName(query) : name,
+    name: isRead ? selectedName(fields) : name,
+    fields,
     rest: tail.join('/'),
   };
 }
@@ -89,16 +105,26 @@ function collectionVerb(verb: string, query: URLSearchParams): string {
 
 /** A boolean query parameter is true when present and neither `0` nor `false`. */
 export function isTrue(value: string | null): boolean {
-  return value !== null && value !== '0' && value !== 'false' && value !== 'False';
+  return value !== null && value !== '0' && value.toLowerCase() !== 'false';
+}
+
+/** Parses a field selector. An invalid one counts as absent. */
+export function selectedFields(selector: string): readonly FieldRequirement[] {
+  try {
+    return selector === '' ? [] : parseFieldSelector(selector);
+  } catch (error) {
+    if (error instanceof SelectorError) return [];
+    throw error;
+  }
 }
 
 /**
- * A collection request that selects one `metadata.name` is authorized for that name, so that `resourceNames` applies.
+ * A list or watch that selects one `metadata.name` is authorized for that name, so that `resourceNames` applies. The
+ * name must come from the parser that selects the objects.
  */
-function selectedName(query: URLSearchParams): string {
-  const selector = query.get('fieldSelector');
-  const found = selector === null ? null : /(?:^|,)metadata\.name==?([^,=!\\]+)(?:,|$)/.exec(selector);
-  return found?.[1] ?? '';
+function selectedName(fields: readonly FieldRequirement[]): string {
+  const name = exactFieldValue(fields, 'metadata.name') ?? '';
+  return pathSegmentProblems(name).length === 0 ? name : '';
 }
 
 function nonResource(method: string, path: string): RequestInfo {
@@ -112,19 +138,16 @@ function nonResource(method: string, path: string): RequestInfo {
     resource: '',
     subresource: '',
     name: '',
+    fields: [],
     rest: '',
   };
 }
 
-function decode(part: string): string {
-  if (!part.includes('%')) {
-    return part;
-  }
-  try {
-    return decodeURIComponent(part);
-  } catch (cause) {
-    throw new MalformedPath(`invalid URL escape in "${part}"`, { cause });
-  }
+function decode(path: string): string {
+  if (!path.includes('%')) return path;
+  const invalid = /%(?![0-9a-f]{2}).{0,2}/is.exec(path);
+  if (invalid !== null) throw new MalformedPath(`invalid URL escape "${invalid[0]}"`);
+  return textOfHeader(path.replace(/%(..)/g, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 16))));
 }
 
 const mutatingVerbs = new Set(['create', 'update', 'patch', 'delete', 'deletecollection', 'post', 'put']);

@@ -10,8 +10,9 @@ import {
   type Variables,
 } from '@wherry/cel';
 import { getOrInsert } from '@wherry/formats';
-import { type Authorizer, forPath, forResource, selectedFields } from '../../auth/authorizer.ts';
+import { type Authorizer, forPath, forResource } from '../../auth/authorizer.ts';
 import { serviceAccountGroups, serviceAccountUser, type UserInfo } from '../../auth/user.ts';
+import { selectedFields } from '../../request/request-info.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
 import type { TargetVersion } from './admission-request.ts';
 import { optionsOf, requestFields } from './request-fields.ts';

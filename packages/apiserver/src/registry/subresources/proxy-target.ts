@@ -1,12 +1,14 @@
 import { badRequest, type Pod, resources, type Service, type Stored, serviceUnavailable } from '@wherry/api';
+import { canonicalIp, isInCidr, parseIp } from '@wherry/formats';
 import type { Destination } from '../../proxying/dialer.ts';
 import type { ProxyTarget } from '../../proxying/http-proxy.ts';
 import { readyAddresses, serviceEndpoints } from '../../proxying/service-endpoints.ts';
+import type { RequestInfo } from '../../request/request-info.ts';
 import type { RequestContext } from '../context.ts';
 
 /** Resolves the backend of `pods/<scheme:name:port>/proxy` or `services/<scheme:name:port>/proxy`. */
 export async function proxyTarget(context: RequestContext): Promise<ProxyTarget> {
-  const { scheme, name, port } = splitName(context.info.name);
+  const { scheme, name, port } = splitName(context.info);
   const { reader } = context.registry;
   const { namespace } = context.info;
   const secure = scheme === 'https';
@@ -30,18 +32,29 @@ export async function proxyTarget(context: RequestContext): Promise<ProxyTarget>
   return { ...chosen, secure };
 }
 
-/** `name`, `name:port` or `scheme:name:port`. */
-export function splitName(text: string): { scheme: string; name: string; port: string } {
-  const parts = text.split(':');
-  if (parts.length === 3) {
-    return { scheme: parts[0] ?? '', name: parts[1] ?? '', port: parts[2] ?? '' };
-  }
-  return { scheme: '', name: parts[0] ?? '', port: parts[1] ?? '' };
+/** `name`, `name:port` or `scheme:name:port`. @throws StatusError BadRequest */
+export function splitName({ resource, name: text }: RequestInfo): { scheme: string; name: string; port: string } {
+  const [, scheme = '', name, port = ''] = /^(?:(https?|):(?=.*:))?([^:]+)(?::([^:]*))?$/s.exec(text) ?? [];
+  if (name === undefined) throw badRequest(`invalid ${resource.slice(0, -1)} request ${JSON.stringify(text)}`);
+  return { scheme, name, port };
 }
 
+/** Not global unicast. Whoever writes a pod's status must not reach the API server's own host or a metadata service. */
+const localRanges = [
+  '0.0.0.0/32',
+  '127.0.0.0/8',
+  '169.254.0.0/16',
+  '224.0.0.0/4',
+  '255.255.255.255/32',
+  '::/127',
+  'fe80::/10',
+  'ff00::/8',
+];
+
 function podAddress(pod: Stored<Pod>, port: string): Destination {
-  const host = pod.status?.podIP ?? '';
-  if (host === '') {
+  // Dialled as it was checked: the resolver would read `0177.0.0.1` as 127.0.0.1.
+  const host = canonicalIp(pod.status?.podIP ?? '');
+  if (parseIp(host) === undefined || localRanges.some((range) => isInCidr(host, range))) {
     throw badRequest('address not allowed');
   }
   const ports = (pod.spec?.containers ?? []).flatMap((container) => container.ports ?? []);

@@ -63,7 +63,7 @@ function applyToMissing(
   expected: ExpectedKind,
 ): DesiredObject {
   const { info, user, storedKind, registry } = context;
-  const attributes = attributesOf(user, { ...info, verb: 'create' }, []);
+  const attributes = attributesOf(user, { ...info, verb: 'create', fields: [] });
   const decision = registry.authorizer.authorize(attributes);
   if (decision.kind !== 'allow') {
     throw forbidden(storedKind, info.name, forbiddenText(attributes, decision.reason));

@@ -1,5 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/watch.go.
-import { expired, internalError, type Status } from '@wherry/api';
+import { badRequest, exactFieldValue, expired, internalError, type Status } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import type { WatchEncoder } from '../../cache/watch-encoder.ts';
 import { type WatchEnd, Watcher, type WatcherStart } from '../../cache/watcher.ts';
@@ -34,11 +34,11 @@ export async function watch(context: StoredContext, bookmarks: Bookmarks): Promi
   };
 }
 
+/** A watch is authorized for its name, so a selector of its own must select that name. */
 function withName(options: ListOptions, name: string): ListOptions {
-  if (name === '' || options.fields.some(({ field }) => field === 'metadata.name')) {
-    return options;
-  }
-  return { ...options, fields: [...options.fields, { field: 'metadata.name', operator: '=', value: name }] };
+  if (name === '' || exactFieldValue(options.fields, 'metadata.name') === name) return options;
+  if (options.fields.length > 0) throw badRequest("fieldSelector metadata.name doesn't match requested name");
+  return { ...options, fields: [{ field: 'metadata.name', operator: '=', value: name }] };
 }
 
 function run(
