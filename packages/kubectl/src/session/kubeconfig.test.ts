@@ -37,7 +37,7 @@ const contextOf = (...paths) => ({
   signal: new AbortController().signal,
 });
 
-it('merges files: the first entry of a name wins whole, and paths and changes go to its own file', () => {
+it('merges files: the first entry of a name wins whole, and paths and changes go to its own file', async () => {
   write('b/token', 'from-b\n');
   const a = write('a/config', { clusters: [{ name: 'c', cluster: { server: 'https://a' } }], contexts: null });
   const b = write('b/config', {
@@ -48,8 +48,8 @@ it('merges files: the first entry of a name wins whole, and paths and changes go
   });
   const context = contextOf(join(folder, 'missing'), a, b, write('c/config', { 'current-context': 'other' }));
   expect(resolveKubeconfig(context, {}).connection).toEqual({ server: 'https://a', token: 'from-b' });
-  setContext(context, undefined, { current: true, namespace: 'web' });
-  renameContext(context, 'x', 'y', {});
+  await setContext(context, undefined, { current: true, namespace: 'web' });
+  await renameContext(context, 'x', 'y', {});
   expect(readKubeconfigFile(a)).toEqual({ clusters: [expect.anything()], contexts: null, 'current-context': 'y' });
   expect(readKubeconfigFile(b).contexts).toEqual([
     { name: 'y', context: { cluster: 'c', user: 'u', namespace: 'web' } },
