@@ -12,6 +12,7 @@ const among = (folder: string, names: readonly string[]): Pick<Suite, 'config' |
 
 // These draw their inputs from the seed, so `test:full` runs them again with a new one.
 const unit: Suite = { name: 'unit', config: 'vitest.config.ts' };
+const identityOracle: Suite = { name: 'identity-oracle', ...among('identity-oracle', ['identities']) };
 const simulations: Queue = [{ name: 'simulation' }, { name: 'control-plane' }];
 
 const test: readonly Queue[] = [
@@ -35,6 +36,7 @@ const system: readonly Queue[] = [
   [
     { name: 'compose-tour', ...among('compose', ['tour']), packages: nodes, needsKubectl: true },
     { name: 'console', packages: ['chromium'] },
+    identityOracle,
   ],
   // These need no package, so they run while those of the others are installed.
   [
@@ -50,6 +52,8 @@ const system: readonly Queue[] = [
 const full: Queue = [
   unit,
   ...simulations,
+  identityOracle,
+  { name: 'x509-oracle', ...among('identity-oracle', ['go']) },
   { name: 'integration', needsKubectl: true },
   { name: 'hollow', ...among('integration', ['hollow']), needsKubectl: true },
   { name: 'robustness' },
