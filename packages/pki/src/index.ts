@@ -26,5 +26,5 @@ export { type KubeconfigOptions, renderKubeconfig } from './kubeconfig.ts';
 export { type CertificateInfo, listTree, renew } from './renew.ts';
 export { advanceRotation, beginRotation, type RotationPhase, rotationPhases } from './rotation.ts';
 export { serviceCertificate } from './service-certificate.ts';
-export { signToken, tokenAlgorithm, tokenKeyId } from './signed-token.ts';
+export { signToken, tokenAlgorithm, tokenKeyId, tokenPublicKeys } from './signed-token.ts';
 export { ensureTree, type IssuedCertificate } from './tree.ts';

@@ -6,6 +6,8 @@ import { signToken, tokenAlgorithm, tokenKeyId } from './signed-token.ts';
 describe('signToken', () => {
   it.each([
     ['ES256', generateKeyPairSync('ec', { namedCurve: 'P-256' })],
+    ['ES384', generateKeyPairSync('ec', { namedCurve: 'P-384' })],
+    ['ES512', generateKeyPairSync('ec', { namedCurve: 'P-521' })],
     ['RS256', generateKeyPairSync('rsa', { modulusLength: 2048 })],
   ])('makes a token that a JOSE library verifies (%s)', async (algorithm, { privateKey, publicKey }) => {
     const token = signToken({ iss: 'me', sub: 'you' }, privateKey);

@@ -1,13 +1,40 @@
 import { createHash, createPublicKey, type KeyObject, sign } from 'node:crypto';
+import { decodePem, encodePem } from '@wherry/formats';
 
-export type TokenAlgorithm = 'ES256' | 'RS256';
+export type TokenAlgorithm = 'ES256' | 'ES384' | 'ES512' | 'RS256';
 
-/** The JWS algorithm for a service account signing key. @throws for keys that are neither RSA nor P-256 */
+const curveAlgorithms: Readonly<Record<string, TokenAlgorithm>> = {
+  prime256v1: 'ES256',
+  secp384r1: 'ES384',
+  secp521r1: 'ES512',
+};
+
+/** The JWS algorithm for a service account signing key. @throws for keys that are neither RSA nor on those curves */
 export function tokenAlgorithm(key: KeyObject): TokenAlgorithm {
-  if (key.asymmetricKeyType === 'ec') return 'ES256';
-  if (key.asymmetricKeyType === 'rsa') return 'RS256';
-  const kind = key.asymmetricKeyType ?? 'unknown';
-  throw new Error(`Cannot use a ${kind} key for service account tokens: RSA or P-256 needed`);
+  const curve = key.asymmetricKeyDetails?.namedCurve;
+  const algorithm = key.asymmetricKeyType === 'rsa' ? 'RS256' : curveAlgorithms[curve ?? ''];
+  if (algorithm !== undefined) return algorithm;
+  const kind = curve ?? key.asymmetricKeyType ?? 'unknown';
+  throw new Error(`Cannot use a ${kind} key for service account tokens: RSA, P-256, P-384 or P-521 needed`);
+}
+
+/**
+ * The keys of a --service-account-key-file: public keys, private keys and certificates. While the signing key is being
+ * replaced, it holds the old and the new one. Upstream: client-go's keyutil.ParsePublicKeysPEM.
+ * @throws Error when it has none
+ */
+export function tokenPublicKeys(pem: string): readonly KeyObject[] {
+  const keys = decodePem(pem).flatMap(({ type, bytes }) => {
+    try {
+      return [createPublicKey(encodePem(type, bytes))];
+    } catch {
+      // As upstream, other blocks are skipped, such as EC PARAMETERS.
+      return [];
+    }
+  });
+  const usable = keys.filter(({ asymmetricKeyType: type }) => type === 'rsa' || type === 'ec');
+  if (usable.length === 0) throw new Error('data does not contain any valid RSA or ECDSA public keys');
+  return usable;
 }
 
 /** The `kid` as upstream derives it: the SHA-256 of the public key in DER form. */
@@ -22,6 +49,9 @@ export function signToken(claims: object, privateKey: KeyObject): string {
   const encode = (part: object) => Buffer.from(JSON.stringify(part)).toString('base64url');
   const header = { alg: tokenAlgorithm(privateKey), kid: tokenKeyId(createPublicKey(privateKey)) };
   const signed = `${encode(header)}.${encode(claims)}`;
-  const signature = sign('sha256', Buffer.from(signed), { key: privateKey, dsaEncoding: 'ieee-p1363' });
+  const signature = sign(`sha${header.alg.slice(2)}`, Buffer.from(signed), {
+    key: privateKey,
+    dsaEncoding: 'ieee-p1363',
+  });
   return `${signed}.${signature.toString('base64url')}`;
 }

@@ -5,7 +5,7 @@ import { type ApiObject, notFound, type Resource, resources } from '@wherry/api'
 import { CREDENTIAL_ID } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
-import { signToken, tokenAlgorithm, tokenKeyId } from '@wherry/pki';
+import { signToken, tokenAlgorithm, tokenKeyId, tokenPublicKeys } from '@wherry/pki';
 import { decodeJwt, decodeProtectedHeader, exportJWK, type JWK, type JWTPayload, jwtVerify } from 'jose';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { quotedList } from './rbac-rules.ts';
@@ -19,7 +19,7 @@ const LEEWAY_SECONDS = 60;
 export interface TokenOptions {
   /** PEM of the private key that signs. */
   readonly signingKey: string;
-  /** PEMs of the public keys that verify. */
+  /** PEM files, each with one or more of the keys that verify. */
   readonly verifyingKeys: readonly string[];
   /** The first signs; tokens of all are accepted, which allows changing the issuer. */
   readonly issuers: readonly [string, ...string[]];
@@ -69,7 +69,7 @@ export class ServiceAccountTokens {
     this.#random = random;
     this.#signing = createPrivateKey(options.signingKey);
     const primary = createPublicKey(this.#signing);
-    const all = [primary, ...options.verifyingKeys.map((pem) => createPublicKey(pem))];
+    const all = [primary, ...options.verifyingKeys.flatMap(tokenPublicKeys)];
     this.#verifying = new Map(all.map((key) => [tokenKeyId(key), key]));
   }
 
@@ -136,26 +136,32 @@ export class ServiceAccountTokens {
     if (cached !== undefined) {
       return issuers.includes(cached.iss ?? '') ? cached : { kind: 'foreign' };
     }
-    let key: KeyObject | undefined;
+    let keyId: string | undefined;
     try {
       if (!issuers.includes(decodeJwt(token).iss ?? '')) {
         return { kind: 'foreign' };
       }
-      key = this.#verifying.get(decodeProtectedHeader(token).kid ?? '');
+      keyId = decodeProtectedHeader(token).kid;
     } catch {
       // Not a JWT; another authenticator may accept it.
       return { kind: 'foreign' };
     }
-    if (key === undefined) {
-      return invalidToken('invalid signature, no keys found');
+    let problem = 'invalid signature, no keys found';
+    for (const [id, key] of this.#verifying) {
+      // A token without a key ID may be from any key.
+      if (keyId && keyId !== id) continue;
+      try {
+        const { payload } = await jwtVerify(token, key, {
+          algorithms: [tokenAlgorithm(key)],
+          clockTolerance: Infinity,
+        });
+        setNewest(this.#verified, token, payload, VERIFIED_MAX);
+        return payload;
+      } catch (error) {
+        problem = (error as Error).message;
+      }
     }
-    try {
-      const { payload } = await jwtVerify(token, key, { algorithms: [tokenAlgorithm(key)], clockTolerance: Infinity });
-      setNewest(this.#verified, token, payload, VERIFIED_MAX);
-      return payload;
-    } catch (error) {
-      return invalidToken((error as Error).message);
-    }
+    return invalidToken(problem);
   }
 
   /** A token is invalid once its ServiceAccount or bound object is gone, or has been terminating for the leeway. */

@@ -1,0 +1,30 @@
+import { createPrivateKey, createPublicKey } from 'node:crypto';
+import { newPrivateKey, seededRandom, VirtualClock } from '@wherry/daemon';
+import { signToken } from '@wherry/pki';
+import { SignJWT } from 'jose';
+import { expect, it } from 'vitest';
+import { ServiceAccountTokens } from './service-account-tokens.ts';
+
+const [signingKey, first, second, foreign] = Array.from({ length: 4 }, newPrivateKey);
+const file = `${createPublicKey(first).export({ type: 'spki', format: 'pem' })}-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n${second}`;
+const tokens = new ServiceAccountTokens(
+  { signingKey, verifyingKeys: [file], issuers: ['me'] },
+  undefined,
+  new VirtualClock(),
+  seededRandom(1),
+);
+const claims = { iss: 'me', sub: 'you' };
+const withoutKeyId = (key) => new SignJWT(claims).setProtectedHeader({ alg: 'ES256' }).sign(createPrivateKey(key));
+
+it('verifies tokens with every key of a file, with and without a key ID', async () => {
+  for (const key of [first, second]) {
+    expect(await tokens.signedClaims(signToken(claims, createPrivateKey(key)), ['me'])).toEqual(claims);
+    expect(await tokens.signedClaims(await withoutKeyId(key), ['me'])).toEqual(claims);
+  }
+});
+
+it('refuses the tokens of another key', async () => {
+  for (const token of [signToken(claims, createPrivateKey(foreign)), await withoutKeyId(foreign)]) {
+    expect(await tokens.signedClaims(token, ['me'])).toMatchObject({ kind: 'invalid' });
+  }
+});
