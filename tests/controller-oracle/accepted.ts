@@ -68,8 +68,8 @@ const accepted: readonly AcceptedDifference[] = [
     reason: 'Upstream waits for its cache to show the slice again, and writes no slice until then; Wherry replaces it',
   },
   {
-    difference: /^extra ResourceClaim .* after ResourceClaim\/a-\* (Background|.*"absent")/,
-    reason: 'Upstream still finds a deleted claim among those it has created; Wherry generates it again',
+    difference: /^(extra )?ResourceClaim .* after ResourceClaim\/a-\* /,
+    reason: 'Upstream still finds a deleted or disowned claim among those it has created; Wherry generates it again',
   },
   {
     difference: /^Pod \S+ \.status\.conditions\.PodScheduled\.message: official "0\/.* \| wherry "0\/.* after /,
@@ -77,12 +77,16 @@ const accepted: readonly AcceptedDifference[] = [
     reason: 'The message is that of the last attempt, and Wherry tries a pod again after more events',
   },
   {
-    difference: /^Pod shunned .* after Pod\/shunning Background/,
-    reason: 'Upstream does not try a pod again when the pod whose anti-affinity kept it away is deleted; Wherry does',
+    difference: /^Pod shunned .* after Pod\/(shunning Background|shunned )/,
+    reason: "Upstream does not try a pod again when another pod's anti-affinity stops applying to it; Wherry does",
   },
   {
     difference: /^extra VolumeAttachment .* after VolumeAttachment\/csi-\* Background/,
     reason: 'Upstream verifies attachments periodically; Wherry replaces a deleted one at once',
+  },
+  {
+    difference: /\/revision(-history)?: .* after ReplicaSet\/web-\* .*"x"/,
+    reason: 'Upstream leaves a revision that is not a number; Wherry numbers the ReplicaSet again',
   },
 ];
 

@@ -9,7 +9,16 @@ const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
 /** An annotation whose only purpose is that a controller looks at the object again. */
 export const RESYNC = 'oracle/resync';
 const dropped = new Set(['managedFields', 'resourceVersion', 'generation', TRIGGER_TIME, RESYNC]);
-const unordered = new Set(['endpoints', 'addresses', 'notReadyAddresses', 'subsets', 'active', 'conditions', 'ports']);
+const unordered = new Set([
+  'endpoints',
+  'addresses',
+  'notReadyAddresses',
+  'subsets',
+  'active',
+  'conditions',
+  'ports',
+  'volumesAttached',
+]);
 const masks: readonly (readonly [RegExp, string])[] = [
   [/\d{4}-\d\d-\d\dT[\d:.]+Z/g, '<time>'],
   [/[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g, '<uid>'],

@@ -47,6 +47,14 @@ describe('a bound claim', () => {
     expect(phases()).toEqual(['Available', 'Lost']);
   });
 
+  it("repairs a claimRef that has its uid but another claim's name", async () => {
+    await bind();
+    world.writesLeft = 20;
+    await patch(volumes, 'v', { spec: { claimRef: { name: 'b' } } });
+    expect(all(volumes)[0].spec.claimRef.name).toBe('a');
+    expect(phases()).toEqual(['Bound', 'Bound']);
+  });
+
   it('is bound again when its lost volume is restored', async () => {
     await bind();
     await remove(volumes, 'v');
@@ -203,6 +211,15 @@ it('a Deployment whose ReplicaSet has the right size does not write to it after 
   const before = all(resources.replicasets);
   await patch(resources.deployments, 'web', { spec: { strategy: { type: 'Recreate', rollingUpdate: null } } });
   expect(all(resources.replicasets)).toEqual(before);
+});
+
+it('a DaemonSet that is being deleted keeps its last status', async () => {
+  world = new World('daemonset-controller');
+  const metadata = { finalizers: ['example.com/hold'] };
+  await create(resources.daemonsets, 'web', { metadata, spec: { selector: { matchLabels: labels }, template } });
+  await remove(resources.daemonsets, 'web');
+  await settled(world.addNode('n'));
+  expect(all(resources.daemonsets)[0].status.desiredNumberScheduled).toBe(0);
 });
 
 describe('a slice stays', () => {

@@ -71,6 +71,8 @@ export class Binder {
     const { nodeName } = attempt;
     const plan = this.#planOf(info, attempt);
     try {
+      const reporting = failures.withdraw(info.key);
+      if (reporting !== undefined) await reporting;
       if (reservations.length > 0) await this.#nominate(info, nodeName, signal);
       for (const reservation of reservations) await runPreBind(reservation, signal);
       const resourceVersion = (await this.#create(queued, nodeName, signal)).metadata?.resourceVersion;

@@ -37,6 +37,8 @@ export class FailureReporter {
   readonly #take = takerOfOldest(this.#waiting);
   /** The last report written for each pod, because the cache shows it only later. */
   readonly #written = new Map<string, string>();
+  /** The last write of each pod that has not ended yet. */
+  readonly #writing = new Map<string, Promise<void>>();
   #writers = 0;
 
   constructor(options: FailureReporterOptions) {
@@ -75,9 +77,24 @@ export class FailureReporter {
     this.#written.delete(key);
   }
 
+  /**
+   * Drops the pod's unsent report. Call it before a binding, which a later write would mark as unscheduled again.
+   * @returns the write to wait for, if one is in flight
+   */
+  withdraw(key: string): Promise<void> | undefined {
+    this.#waiting.delete(key);
+    return this.#writing.get(key);
+  }
+
   async #write(signal: AbortSignal): Promise<void> {
-    for (let next = this.#take(); next !== undefined && !signal.aborted; next = this.#take())
-      await this.#patchStatus(next, signal);
+    for (let next = this.#take(); next !== undefined && !signal.aborted; next = this.#take()) {
+      const { key } = next.info;
+      const patch = this.#patchStatus.bind(this, next, signal);
+      const writing = this.#writing.get(key)?.then(patch) ?? patch();
+      this.#writing.set(key, writing);
+      await writing;
+      if (this.#writing.get(key) === writing) this.#writing.delete(key);
+    }
     this.#writers--;
   }
 

@@ -47,6 +47,8 @@ describe('Scheduler', () => {
   let reserve: SchedulerOptions['reserve'];
   let plans: PlanRecord[];
   let beforeResponse: () => void;
+  /** How long a patch takes to reach the API server. */
+  let patchDelayMs: number;
 
   const answer = (request: ApiRequest): ApiResponse => {
     beforeResponse();
@@ -91,7 +93,12 @@ describe('Scheduler', () => {
     conditions = [];
     refuseBinding = false;
     bindingsLost = 0;
-    const client = new ApiClient({ request: async (request) => answer(request), close: async () => undefined });
+    patchDelayMs = 0;
+    const request = async (sent: ApiRequest) => {
+      if (sent.method === 'PATCH' && patchDelayMs > 0) await clock.sleep(patchDelayMs);
+      return answer(sent);
+    };
+    const client = new ApiClient({ request, close: async () => undefined });
     plans = [];
     beforeResponse = () => undefined;
     const logger: Logger = { ...silentLogger, info: ({ plan }) => plan && plans.push(plan as PlanRecord) };
@@ -146,6 +153,17 @@ describe('Scheduler', () => {
     pods.upsert(pod('p'));
     await clock.advance(10);
     expect(told).toEqual(['bind p to n', 'event Scheduled: Successfully assigned default/p to n']);
+  });
+
+  it('binds a pod only after the condition of its failed attempt is written', async () => {
+    patchDelayMs = 100;
+    nodes.upsert(node('n', { spec: { unschedulable: true } }));
+    pods.upsert(pod('p'));
+    await clock.advance(10);
+    nodes.upsert(node('n'));
+    await clock.advance(200);
+    const writes = told.filter((text) => !text.startsWith('event')).map((text) => text.split(':')[0]);
+    expect(writes).toEqual(['Unschedulable', 'bind p to n']);
   });
 
   describe('logs the versions that it read, although newer ones arrive before the response', () => {

@@ -114,7 +114,7 @@ const waiting = (name: string) => {
     until: pending.map(({ metadata }) => `Pod ${metadata.name}:status.conditions.PodScheduled.reason=Unschedulable`),
     changes: [
       ...['Pod/hog', 'Pod/listener', 'Pod/foe', 'Pod/zones-1', `Node/${b}`].flatMap((one) => deleted(one)),
-      ...last(deleted('Pod/shunning')),
+      ...last([...deleted('Pod/shunning'), ...labels('Pod/shunned', { app: 'other' })]),
       ...states('Pod/hog', 'exit-0'),
       resized('Pod/hog', '1'),
       resized('Pod/large', '1'),
@@ -127,7 +127,7 @@ const waiting = (name: string) => {
       ...labels(`Node/${a}`, { disk: 'ssd', room: null }),
       ...labels(`Node/${b}`, { [ZONE]: null }),
       ...labels('Pod/idle', { app: 'friend' }),
-      ...['Pod/foe', 'Pod/shunned', 'Pod/zones-1', 'Pod/racks-2'].flatMap((one) => labels(one, { app: 'other' })),
+      ...['Pod/foe', 'Pod/zones-1', 'Pod/racks-2'].flatMap((one) => labels(one, { app: 'other' })),
       ...created(placed('friend'), pod('racks-3', 'racks', { nodeName: d })),
     ],
   };

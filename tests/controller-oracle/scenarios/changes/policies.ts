@@ -137,11 +137,13 @@ const roles = (name: string) => {
       [
         role('leaf', 'middle', { rules: rules('pods') }),
         role('middle', 'top', selecting('middle')),
+        role('middle-base', 'middle', { rules: rules('events') }),
+        role('top-base', 'top', { rules: rules('limitranges') }),
         role('other', 'none', { rules: rules('nodes') }),
         role('top', 'all', selecting('top')),
       ],
     ],
-    until: [`ClusterRole ${name}.top:rules.length=1`],
+    until: [`ClusterRole ${name}.top:rules.length=3`],
     changes: [
       ...fields(leaf, { rules: each(null, rules('secrets')) }),
       ...labels(leaf, { [name]: each(null, 'top') }),

@@ -2,6 +2,7 @@ import { changeScenarios } from '../../changes.ts';
 import { containers, object, pod, service } from '../manifests.ts';
 import {
   annotations,
+  brief,
   deleted,
   deletedEveryWay,
   each,
@@ -23,7 +24,7 @@ const sliceChanges = [
       'endpointslice.kubernetes.io/managed-by': each(null, 'other'),
     }),
   ),
-  ...annotations('EndpointSlice/web-*', { note: 'c' }),
+  ...brief(annotations('EndpointSlice/web-*', { note: 'c' })),
   ...fields('EndpointSlice/web-*', { endpoints: each([], [{ addresses: ['10.1.9.9'] }]), ports: [{ port: 9 }] }),
   ...reowned('EndpointSlice/web-*'),
   ...deleted('EndpointSlice/web-*'),

@@ -66,10 +66,11 @@ const deployment = () => ({
     ...specs('ReplicaSet/web-*', { replicas: each(0, 4), minReadySeconds: 1 }),
     ...annotations('ReplicaSet/web-*', {
       note: 'c',
-      'deployment.kubernetes.io/revision': each(null, '9', 'x'),
+      'deployment.kubernetes.io/revision': each(null, '9'),
       'deployment.kubernetes.io/desired-replicas': each(null, '5'),
       'deployment.kubernetes.io/max-replicas': '1',
     }),
+    ...last(annotations('ReplicaSet/web-*', { 'deployment.kubernetes.io/revision': 'x' })),
     ...labels('ReplicaSet/web-*', { extra: 'a' }),
     ...deleted('ReplicaSet/web-*', 'Orphan'),
     ...reowned('ReplicaSet/web-*').filter((_, index) => index !== 1),

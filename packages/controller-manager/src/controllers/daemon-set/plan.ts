@@ -94,7 +94,7 @@ export function planDaemonSet(input: DaemonSetInput): DaemonSetPlan {
     ),
     create: create.map((node) => daemonPod(set, owner, hash, node)),
     delete: [...managed.delete, ...updated.delete].slice(0, BURST_PODS_MAX),
-    status: sameStatus(status, set.status) ? undefined : omitZeros(status, OPTIONAL_COUNTS),
+    status: owner.deleting || sameStatus(status, set.status) ? undefined : omitZeros(status, OPTIONAL_COUNTS),
     requeueAfterMs: nextAvailabilityMs(input.pods, view.minReadySeconds, input.nowMs),
     why: `${view.nodePods.filter(({ shouldRun }) => shouldRun).length} nodes are eligible, ${input.pods.length} pods exist`,
   };

@@ -87,7 +87,7 @@ export function claimedVolume(
   claim: Stored<PersistentVolumeClaim>,
 ): PersistentVolume | undefined {
   const { name, namespace, uid, resourceVersion } = claim.metadata;
-  if (volume.spec?.claimRef?.uid !== undefined && volume.spec.claimRef.uid === uid) return undefined;
+  if (volume.spec?.claimRef?.uid === uid && isVolumeOfClaim(volume, claim)) return undefined;
   const claimRef = {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
