@@ -1,5 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import type { Clock } from '../clock/clock.ts';
+import { shortSocketPath } from '../ops/socket-path.ts';
 import type { Random } from '../random/random.ts';
 import { DelayQueue } from './delay-queue.ts';
 import type { Direction } from './fault.ts';
@@ -27,7 +28,8 @@ export function createFaultInjector(
       const peer = 'path' in target ? target.path : `${target.host}:${target.port}`;
       let path = relayPaths.get(peer);
       if (path === undefined) {
-        path = `${socketPrefix}.${relayPaths.size}`;
+        // A relay lasts as long as the process.
+        path = shortSocketPath(`${socketPrefix}.${relayPaths.size}`).path;
         relayPaths.set(peer, path);
         const queue = (direction: Direction) => new DelayQueue(registry, peer, direction, clock, random);
         relay(path, target, () => ({ in: queue('in'), out: queue('out') }));

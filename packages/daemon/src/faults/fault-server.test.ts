@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { systemClock } from '../host/system-clock.ts';
 import { silentLogger } from '../logging/logger.ts';
+import { shortSocketPath } from '../ops/socket-path.ts';
 import { seededRandom } from '../random/random.ts';
 import { createFaultInjector } from './fault-injector.ts';
 import { FaultRegistry } from './fault-registry.ts';
@@ -18,7 +19,8 @@ afterEach(async () => {
 });
 
 async function startServer() {
-  const folder = await mkdtemp(join(tmpdir(), 'wherry-faults-'));
+  // On Linux the sockets' paths are longer than an address.
+  const folder = await mkdtemp(join(tmpdir(), 'wherry-faults-'.padEnd(process.platform === 'linux' ? 100 : 0, 'x')));
   ends.push(() => rm(folder, { recursive: true }));
   const socket = join(folder, 'faults.sock');
   const registry = new FaultRegistry(systemClock, seededRandom(1));
@@ -33,7 +35,8 @@ async function startServer() {
     }),
   );
   const ask = async (method: string, path: string, body?: unknown) => {
-    const sent = request({ socketPath: socket, method, path });
+    using short = shortSocketPath(socket);
+    const sent = request({ socketPath: short.path, method, path });
     sent.end(body === undefined ? undefined : JSON.stringify(body));
     const [response] = await once(sent, 'response');
     let text = '';
