@@ -45,6 +45,7 @@ export * from './selectors/parse-label-selector.ts';
 export * from './services/primary-slices.ts';
 export * from './status/field-error.ts';
 export * from './status/reasons.ts';
+export * from './status/reportable.ts';
 export * from './status/status-error.ts';
 export * from './volumes/claims.ts';
 export * from './volumes/matching.ts';

@@ -1,5 +1,5 @@
 // Decodes parsed JSON into an object of a kind, with the result of a round trip through upstream's Go structs.
-import { isInt64, isJsonNumber, parseJson } from '@wherry/formats';
+import { hasInfinity, isInt64, isJsonNumber, parseJson } from '@wherry/formats';
 import { canonicalQuantity, QuantityFormatError } from '../quantity/quantity.ts';
 import { emptyValue, goType, jsonKind } from './go-values.ts';
 import type { Field, ObjectNode, SchemaNode } from './nodes.ts';
@@ -16,6 +16,8 @@ export interface Decoded {
   /** Go's message for the first value of a wrong type. If it is set, `object` must not be used. */
   readonly error?: string;
 }
+
+export const INFINITY_PROBLEM = 'json: cannot unmarshal number Infinity into Go value of type float64';
 
 const strictProblemsMax = 100;
 
@@ -72,9 +74,10 @@ class Decoder {
       case 'integer':
         return isInteger(value, node.format) ? value : this.#mismatch(node, value);
       case 'number':
+        if (hasInfinity(value)) return this.#fail(INFINITY_PROBLEM);
         return isJsonNumber(value) ? asFloat64(value) : this.#mismatch(node, value);
       case 'any':
-        return value;
+        return hasInfinity(value) ? this.#fail(INFINITY_PROBLEM) : value;
       case 'intOrString':
       case 'quantity':
       case 'time':

@@ -2,6 +2,8 @@
 // with the unknown fields in the order in which upstream's decoder meets them.
 
 const problemsMax = 100;
+/** Characters of all paths that are compared: each of many keys can be below a long one. */
+const pathsLengthMax = 16 << 20;
 
 interface Level {
   /** Keys seen so far; undefined for an array. */
@@ -34,12 +36,13 @@ export function strictJsonProblems(text: string, unknownFields: readonly string[
   const levels: Level[] = [];
   let level: Level | undefined;
   let expectKey = false;
+  let pathsLength = 0;
   for (let at = 0; at < text.length; at += 1) {
     switch (text.charCodeAt(at)) {
       case quoteCode: {
         const end = endOfString(text, at + 1);
         if (expectKey && level?.keys !== undefined) {
-          recordKey(level, level.keys, text.slice(at + 1, end), levels, unknown, problems);
+          pathsLength += recordKey(level, level.keys, text.slice(at + 1, end), levels, unknown, problems);
           expectKey = false;
         }
         at = end;
@@ -66,6 +69,7 @@ export function strictJsonProblems(text: string, unknownFields: readonly string[
         break;
     }
     if (problems.length >= problemsMax) break;
+    if (pathsLength > pathsLengthMax) return [...new Set([...problems, ...unknown])].slice(0, problemsMax);
   }
   return problems;
 }
@@ -129,6 +133,7 @@ function endOfString(text: string, from: number): number {
   return text.length;
 }
 
+/** @returns the work, in characters */
 function recordKey(
   level: Level,
   keys: Set<string>,
@@ -136,19 +141,20 @@ function recordKey(
   levels: readonly Level[],
   unknown: ReadonlySet<string>,
   problems: string[],
-): void {
-  const key = raw.includes('\\') ? (JSON.parse(`"${raw}"`) as string) : raw;
+): number {
+  const key = raw.includes('\\') ? (JSON.parse(`"${raw}"`) as string).toWellFormed() : raw;
   level.step = key;
   const isNew = !keys.has(key);
   keys.add(key);
-  if (isNew && unknown.size === 0) return;
+  if (isNew ? unknown.size === 0 : level.reported?.has(key)) return 0;
   const path = formatPath(levels);
   if (unknown.has(`unknown field "${path}"`)) {
     if (isNew) problems.push(`unknown field "${path}"`);
-  } else if (!isNew && level.reported?.has(key) !== true && !isInside(path, unknown)) {
+  } else if (!isNew && !isInside(path, unknown)) {
     level.reported = (level.reported ?? new Set()).add(key);
     problems.push(`duplicate field "${path}"`);
   }
+  return path.length + levels.length;
 }
 
 /** Whether the path is below an unknown field. Upstream does not descend into those. */

@@ -5,6 +5,7 @@ import { ownValue } from '@wherry/formats';
 import type { LabelSelector } from '../generated/types.ts';
 import { labelValueProblems, qualifiedNameProblems } from '../names/names.ts';
 import { aggregateText, type FieldError, forbiddenField, invalidValue, required } from '../status/field-error.ts';
+import { PROBLEMS_MAX } from '../status/reportable.ts';
 
 export type LabelOperator = 'in' | 'notin' | '=' | '==' | '!=' | 'exists' | '!' | 'gt' | 'lt';
 
@@ -169,11 +170,13 @@ function countProblem(operator: LabelOperator, count: number): string | undefine
 export function labelSelectorErrors(selector: LabelSelector, path: string): FieldError[] {
   const errors: FieldError[] = [];
   for (const [key, value] of Object.entries(selector.matchLabels ?? {})) {
+    if (errors.length >= PROBLEMS_MAX) break;
     const at = `${path}.matchLabels`;
     errors.push(...qualifiedNameProblems(key).map((problem) => invalidValue(at, key, problem)));
     errors.push(...labelValueProblems(value).map((problem) => invalidValue(at, value, problem)));
   }
   selector.matchExpressions?.forEach(({ key, operator, values }, index) => {
+    if (errors.length >= PROBLEMS_MAX) return;
     const at = `${path}.matchExpressions[${index}]`;
     const count = values?.length ?? 0;
     if (operator === 'In' || operator === 'NotIn') {
@@ -191,6 +194,7 @@ export function labelSelectorErrors(selector: LabelSelector, path: string): Fiel
     }
     errors.push(...qualifiedNameProblems(key).map((problem) => invalidValue(`${at}.key`, key, problem)));
     for (const [position, value] of (values ?? []).entries()) {
+      if (errors.length >= PROBLEMS_MAX) break;
       const problems = labelValueProblems(value);
       errors.push(...problems.map((problem) => invalidValue(`${at}.values[${position}]`, value, problem)));
     }

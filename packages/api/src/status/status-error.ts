@@ -3,6 +3,7 @@
 import type { Status, StatusCause, StatusDetails } from '../generated/types.ts';
 import { aggregateText, type FieldError, quote } from './field-error.ts';
 import { codeOfReason, isStatusReason, type StatusReason } from './reasons.ts';
+import { reportable } from './reportable.ts';
 
 export class StatusError extends Error {
   readonly status: Status;
@@ -76,10 +77,8 @@ export function applyConflict(causes: readonly StatusCause[], message: string): 
   return failure('Conflict', message, { causes });
 }
 
-const causesMax = 1_000;
-
 export function invalid(kind: GroupKind, name: string, allErrors: readonly FieldError[]): StatusError {
-  const errors = allErrors.slice(0, causesMax);
+  const errors = reportable(allErrors, ({ field, message }) => field.length + message.length);
   const label = kind.group === '' ? kind.kind : `${kind.kind}.${kind.group}`;
   const text = aggregateText(errors);
   const causes = errors.map(({ type, field, message }) => ({ reason: type, message, field }));

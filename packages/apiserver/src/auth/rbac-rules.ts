@@ -48,26 +48,32 @@ function pathMatches(rule: PolicyRule, path: string): boolean {
 
 /** The rules of `wanted` that `owned` does not cover, broken down into single verbs and resources. */
 export function uncovered(owned: readonly PolicyRule[], wanted: readonly PolicyRule[]): readonly PolicyRule[] {
-  return wanted.flatMap(breakDown).filter((part) => !owned.some((rule) => covers(rule, part)));
+  return wanted.flatMap((rule) => [...breakDown(rule)]).filter((part) => !owned.some((rule) => covers(rule, part)));
 }
 
-function breakDown(rule: PolicyRule): readonly PolicyRule[] {
+function* breakDown(rule: PolicyRule): Generator<PolicyRule> {
   const { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [], verbs = [] } = rule;
-  const parts: PolicyRule[] = [];
   for (const group of apiGroups) {
     for (const resource of resources) {
       for (const verb of verbs) {
         const base = { verbs: [verb], apiGroups: [group], resources: [resource] };
-        parts.push(
-          ...(resourceNames.length === 0 ? [base] : resourceNames.map((name) => ({ ...base, resourceNames: [name] }))),
-        );
+        if (resourceNames.length === 0) yield base;
+        for (const name of resourceNames) yield { ...base, resourceNames: [name] };
       }
     }
   }
-  for (const url of nonResourceURLs) {
-    parts.push(...verbs.map((verb) => ({ verbs: [verb], nonResourceURLs: [url] })));
+  for (const url of nonResourceURLs) for (const verb of verbs) yield { verbs: [verb], nonResourceURLs: [url] };
+}
+
+/** How many single permissions the rules grant: a few kilobytes of lists can multiply to billions. */
+export function permissionCount(rules: readonly PolicyRule[]): number {
+  let count = 0;
+  for (const { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [], verbs = [] } of rules) {
+    const targets = apiGroups.length * resources.length * Math.max(1, resourceNames.length) + nonResourceURLs.length;
+    // Without verbs, the loops of `breakDown` still run.
+    count += targets * Math.max(1, verbs.length);
   }
-  return parts;
+  return count;
 }
 
 function covers(owner: PolicyRule, part: PolicyRule): boolean {
@@ -98,10 +104,12 @@ function coversResource(owned: readonly string[] | undefined, resource: string):
 
 /** Formats rules for an escalation error: rules that differ only in their verb share a line, and lines are sorted. */
 export function describeRules(parts: readonly PolicyRule[]): string {
-  const joined = new Map<string, PolicyRule>();
+  const joined = new Map<string, PolicyRule & { readonly verbs: string[] }>();
   for (const { verbs, ...rest } of parts) {
     const key = JSON.stringify(rest.nonResourceURLs === undefined ? rest : [rest, verbs]);
-    joined.set(key, { ...rest, verbs: [...(joined.get(key)?.verbs ?? []), ...verbs] });
+    const line = joined.get(key) ?? { ...rest, verbs: [] };
+    for (const verb of verbs) line.verbs.push(verb);
+    joined.set(key, line);
   }
   return [...new Set([...joined.values()].map(describeRule))].sort().join('\n');
 }

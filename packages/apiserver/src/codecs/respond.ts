@@ -1,4 +1,4 @@
-import { notAcceptable, type Status, type StatusError } from '@wherry/api';
+import { notAcceptable, reportable, type Status, type StatusError } from '@wherry/api';
 import { headerOfText, parseJson } from '@wherry/formats';
 import type { BytesResponse, Headers } from '../request/exchange.ts';
 import { indentedJson, yamlOf } from './indented.ts';
@@ -74,7 +74,7 @@ const TRUNCATED_WARNING_LENGTH = 256;
 
 /** Deduplicated Warning headers. If they are too long in total, each is truncated and the last ones are dropped. */
 export function warningHeaders(warnings: readonly string[]): readonly string[] {
-  const texts = [...new Set(warnings)].filter((text) => text !== '');
+  const texts = reportable(distinct(warnings), ({ length }) => length);
   // Upstream counts code points, of which a text has at least half its length.
   const all = texts.join('');
   if (all.length <= 2 * WARNINGS_LENGTH_MAX && [...all].length <= WARNINGS_LENGTH_MAX) return texts.map(warningHeader);
@@ -87,6 +87,14 @@ export function warningHeaders(warnings: readonly string[]): readonly string[] {
     length += kept.length;
   }
   return headers;
+}
+
+function* distinct(texts: readonly string[]): Generator<string> {
+  const seen = new Set(['']);
+  for (const text of texts) {
+    if (!seen.has(text)) yield text;
+    seen.add(text);
+  }
 }
 
 /** A Warning header (RFC 7234, code 299), with quotes escaped and control characters replaced. */

@@ -2,9 +2,9 @@
 // Upstream: sigs.k8s.io/structured-merge-diff/merge/update.go, Apply.
 
 import { jsonEqual } from '@wherry/formats';
-import { ApplyConflicts, type Conflict, conflictsOf } from './conflicts.ts';
+import { ApplyConflicts } from './conflicts.ts';
 import { fieldSetOf } from './extract.ts';
-import { difference, type FieldSet, has, intersection, isEmpty, setOf } from './field-set.ts';
+import { difference, type FieldSet, intersection, isEmpty, setOf } from './field-set.ts';
 import { FieldsV1 } from './fields-v1.ts';
 import { lastAppliedOf, updatedLastApplied } from './last-applied.ts';
 import { entriesOf, type Manager, managersOf, newEntry, sameFields, sameManager } from './managers.ts';
@@ -64,9 +64,10 @@ function applyAsKubectl(applyRequest: Prepared): Applied {
     const { kind, live } = applyRequest;
     const allowed = error instanceof ApplyConflicts && live !== undefined ? lastAppliedOf(kind, live) : undefined;
     if (!(error instanceof ApplyConflicts) || allowed === undefined) throw error;
-    const forbidden = error.conflicts.filter(({ path }) => !has(allowed, path));
-    const conflicting = setOf(...error.conflicts.map(({ path }: Conflict) => path));
-    if (!isEmpty(difference(conflicting, allowed))) throw new ApplyConflicts(forbidden);
+    const forbidden = error.taken
+      .map(({ manager, fields }) => ({ manager, fields: difference(fields, allowed) }))
+      .filter(({ fields }) => !isEmpty(fields));
+    if (forbidden.length > 0) throw new ApplyConflicts(forbidden);
     return applyOnce({ ...applyRequest, force: true });
   }
 }
@@ -84,7 +85,7 @@ function applyOnce({ kind, live, managers, config, writer, force }: Prepared): A
   const after = givesUpFields ? pruned(kind, merged, last, [...others, applier]) : merged;
   const change = new ObjectChange(kind, before, after, writer.filter);
   const taken = takenFields(others, change);
-  if (!force && taken.length > 0) throw new ApplyConflicts(conflictsOf(taken));
+  if (!force && taken.length > 0) throw new ApplyConflicts(taken);
   // A no-op apply keeps the manager's timestamp.
   const unchanged = jsonEqual(before, after);
   const remaining = afterChange(others, change);

@@ -1,10 +1,11 @@
-import { pathsOf } from './field-set.ts';
+import { reportable } from '@wherry/api';
+import { memberCount, pathsOf } from './field-set.ts';
 import { type ManagerIdentity, managerId } from './managers.ts';
 import type { Taken } from './ownership.ts';
 import { compareText, pathText } from './path-element.ts';
 
 /** A field that the configuration would change and another manager owns. */
-export interface Conflict {
+interface Conflict {
   readonly manager: ManagerIdentity;
   readonly path: readonly string[];
 }
@@ -12,10 +13,19 @@ export interface Conflict {
 /** The apply conflicts with other managers. */
 export class ApplyConflicts extends Error {
   override readonly name = 'ApplyConflicts';
+  readonly taken: readonly Taken[];
+  /** The first ones, as many as a response can hold. */
   readonly conflicts: readonly Conflict[];
 
-  constructor(conflicts: readonly Conflict[]) {
-    super(conflictText(conflicts));
+  constructor(taken: readonly Taken[]) {
+    const conflicts = reportable(conflictsOf(taken), ({ path }) => path.reduce((sum, { length }) => sum + length, 0));
+    super(
+      conflictText(
+        conflicts,
+        taken.reduce((sum, { fields }) => sum + memberCount(fields), 0),
+      ),
+    );
+    this.taken = taken;
     this.conflicts = conflicts;
   }
 
@@ -29,15 +39,14 @@ export class ApplyConflicts extends Error {
   }
 }
 
-export function conflictsOf(taken: readonly Taken[]): readonly Conflict[] {
-  return [...taken]
-    .sort((left, right) => compareText(managerId(left.manager), managerId(right.manager)))
-    .flatMap(({ manager, fields }) => [...pathsOf(fields)].map((path) => ({ manager, path })));
+function* conflictsOf(taken: readonly Taken[]): Generator<Conflict> {
+  const sorted = taken.toSorted((left, right) => compareText(managerId(left.manager), managerId(right.manager)));
+  for (const { manager, fields } of sorted) for (const path of pathsOf(fields)) yield { manager, path };
 }
 
-function conflictText(conflicts: readonly Conflict[]): string {
+function conflictText(conflicts: readonly Conflict[], count: number): string {
   const [first] = conflicts;
-  if (first !== undefined && conflicts.length === 1) {
+  if (first !== undefined && count === 1) {
     return `Apply failed with 1 conflict: conflict with ${managerText(first.manager)}: ${pathText(first.path)}`;
   }
   const lines: string[] = [];
@@ -48,7 +57,7 @@ function conflictText(conflicts: readonly Conflict[]): string {
     last = id;
     lines.push(`- ${pathText(path)}`);
   }
-  return `Apply failed with ${conflicts.length} conflicts: ${lines.join('\n')}`;
+  return `Apply failed with ${count} conflicts: ${lines.join('\n')}`;
 }
 
 function managerText({ manager, operation, apiVersion, subresource }: ManagerIdentity): string {

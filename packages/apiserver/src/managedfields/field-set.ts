@@ -161,6 +161,14 @@ function intersectNodes(left: FieldSet, right: FieldSet): FieldSet | undefined {
   return member ? withSelf(common) : common;
 }
 
+export function memberCount(set: FieldSet): number {
+  let count = 0;
+  for (const [element, child] of Object.entries(set)) {
+    if (element !== self) count += Number(isMember(child)) + memberCount(child);
+  }
+  return count;
+}
+
 /** The paths of all members, in upstream's order: a node's members before their descendants. */
 export function* pathsOf(set: FieldSet, prefix: readonly string[] = []): Generator<readonly string[]> {
   for (const element in set) {

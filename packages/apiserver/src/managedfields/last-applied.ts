@@ -1,5 +1,5 @@
 // Interoperation with client-side apply, through its last-applied-configuration annotation.
-import { parseJson, withSortedKeys } from '@wherry/formats';
+import { goJson, parseJson } from '@wherry/formats';
 import { compareObjects } from './compare.ts';
 import { fieldSetOf } from './extract.ts';
 import { difference, type FieldSet } from './field-set.ts';
@@ -37,7 +37,7 @@ export function updatedLastApplied(object: Fields, config: Fields): Fields {
   const annotations = annotationsOf(object);
   const present = annotations?.[annotation];
   if (typeof present !== 'string' || present === '') return object;
-  const text = `${JSON.stringify(withSortedKeys(withoutAnnotation(config)))}\n`;
+  const text = `${goJson(withoutAnnotation(config))}\n`;
   const { [annotation]: _replaced, ...others } = annotations ?? {};
   const fits = sizeOf(others) + annotation.length + Buffer.byteLength(text) <= ANNOTATIONS_BYTES_MAX;
   const metadata = {

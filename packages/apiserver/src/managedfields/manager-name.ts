@@ -1,4 +1,4 @@
-import { type FieldError, invalidValue, tooLong } from '@wherry/api';
+import { type FieldError, invalidValue, PROBLEMS_LENGTH_MAX, tooLong } from '@wherry/api';
 import { textOfHeader } from '@wherry/formats';
 
 const NAME_BYTES_MAX = 128;
@@ -40,6 +40,8 @@ export function managerNameErrors(name: string): readonly FieldError[] {
         invalidValue('fieldManager', name, `invalid character ${codePointText(char)} (at position ${position})`),
       );
     }
+    // Each error repeats the name.
+    if (errors.length * name.length > PROBLEMS_LENGTH_MAX) break;
     position += Buffer.byteLength(char);
   }
   return errors;

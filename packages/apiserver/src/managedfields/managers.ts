@@ -88,8 +88,12 @@ export function mayOwn(manager: Manager, set: FieldSet): boolean {
   return false;
 }
 
+/** Each entry is compared with the whole change, and merging the oldest ones copies their fields each time. */
+const SENT_ENTRIES_MAX = 500;
+
 /** Validates entries from a client. Returns upstream's error message if they are invalid. */
 export function readManagers(entries: readonly ManagedFieldsEntry[]): readonly Manager[] | string {
+  if (entries.length > SENT_ENTRIES_MAX) return `more than ${SENT_ENTRIES_MAX} entries`;
   const managers: Manager[] = [];
   for (const [index, entry] of entries.entries()) {
     const { operation, apiVersion = '', fieldsType = '', fieldsV1 } = entry;

@@ -31,22 +31,22 @@ export function fieldOf(shape: StructShape, name: string): StructField | undefin
   return shape.fields.get(name) ?? (shape.isOpen ? openField(name) : undefined);
 }
 
-/** The fields that a value has, sorted as in a field set. They are few, so each is inserted in its place. */
+/** Up to this many fields are sorted by insertion, which is faster for the few that most structs have. */
+const INSERTED_MAX = 64;
+
+/** The fields that a value has, sorted as in a field set. */
 export function fieldsIn(shape: StructShape, value: Fields): readonly StructField[] {
   const found: StructField[] = [];
   for (const name in value) {
     const field = fieldOf(shape, name);
     if (field === undefined) continue;
-    if (shape.isOpen) {
-      found.push(field);
-      continue;
-    }
     let at = found.length;
-    for (; at > 0 && byName(found[at - 1] as StructField, field) > 0; at--) found[at] = found[at - 1] as StructField;
+    if (at < INSERTED_MAX) {
+      for (; at > 0 && byName(found[at - 1] as StructField, field) > 0; at--) found[at] = found[at - 1] as StructField;
+    }
     found[at] = field;
   }
-  // An open struct may have any number.
-  return shape.isOpen ? found.sort(byName) : found;
+  return found.length > INSERTED_MAX ? found.sort(byName) : found;
 }
 
 function openField(name: string): StructField {

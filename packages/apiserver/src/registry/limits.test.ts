@@ -167,7 +167,25 @@ const patches: Case[] = [
   ],
 ];
 
+const createConfigMap = (metadata: object, data = {}) =>
+  api.request('POST', `${core}/configmaps?dryRun=All`, { metadata: { name: 'x', ...metadata }, data });
+
 const objects: Case[] = [
+  [
+    'many controllers',
+    422,
+    'metadata.ownerReferences',
+    () => createConfigMap({ ownerReferences: times(20_000, (index) => ({ apiVersion: 'v1', kind: 'A', name: 'a', uid: `${index}`, controller: true })) }),
+  ],
+  [
+    'many field managers',
+    201,
+    '',
+    () => {
+      const entry = (index: number) => ({ manager: `m${index}`, operation: 'Update', apiVersion: 'v1', fieldsType: 'FieldsV1', fieldsV1: { [`f:k${index}`]: {} } });
+      return createConfigMap({ managedFields: times(20_000, entry) });
+    },
+  ],
   [
     'a search for duplicates in a long list',
     201,
@@ -238,6 +256,7 @@ const objects: Case[] = [
 ];
 
 const schemas: Case[] = [
+  ['a duration that a backtracking search would retry', 422, 'is invalid', () => create({ type: 'string', format: 'duration' }, `${'1'.repeat(1e6)}!`)],
   [
     'a huge pattern',
     422,
@@ -298,6 +317,17 @@ const schemas: Case[] = [
 ];
 
 const expressions: Case[] = [
+  ['a long sum', 422, 'is invalid', () => define(ruled(`0 < 1${'+1'.repeat(40_000)}`))],
+  ['a tree that doubles', 422, 'macros expanded', () => define(ruled(`optional.of(1)${'.optMap(x, x)'.repeat(40)}`))],
+  ['many errors in a long rule', 422, 'is invalid', () => define(ruled(`[${times(40_000, () => 'x')}]`))],
+  ['the deepest macros', 201, '', () => create(ruled(`${'[1].map(x,true,'.repeat(247)}1${')'.repeat(247)}.size() > 0`), {})],
+  [
+    'many long rules',
+    422,
+    'all CEL expressions together',
+    () => define({ ...texts, 'x-kubernetes-validations': times(20, () => ({ rule: `true${'||true'.repeat(15_000)}` })) }),
+  ],
+  ['a long text that is no double', 422, 'type conversion', () => create(ruled('double(self.a) > 0.0', texts), { a: `${'1'.repeat(1e6)}x` })],
   ['a huge literal pattern', 422, 'invalid matches argument', () => define(ruled(`self.a.matches('${hugePattern}')`))],
   [
     'a huge pattern in the object',
@@ -334,7 +364,58 @@ const expressions: Case[] = [
   ],
 ];
 
-describe.each(Object.entries({ patches, objects, schemas, expressions }))('%s', (_group, cases) => {
+const long = 'L'.repeat(300_000);
+const wide = (count: number, value: unknown) => Object.fromEntries(times(count, (index) => [`k${index}`, value]));
+const mapOf = (values: object) => ({ type: 'object', maxProperties: 1, additionalProperties: values });
+const integers = { type: 'array', maxItems: 100_000, items: { type: 'integer' } };
+const body = (spec: unknown) => ({ apiVersion: 'limits.test/v1', kind: `K${kinds}`, metadata: { name: 'x' }, spec });
+
+/** Each problem repeats the path of the long key above it. */
+const problems: Case[] = [
+  ['many unknown fields', 201, '', () => create(mapOf({ type: 'object' }), { [long]: wide(10_000, 1) })],
+  [
+    'many repeated keys',
+    201,
+    '',
+    () => api.request('POST', `${core}/configmaps?dryRun=All`, `{"metadata":{"name":"x"},"${long}":{${times(50_000, (index) => `"${index >> 1}":1`)}}}`),
+  ],
+  [
+    'many duplicates in a set',
+    422,
+    'is invalid',
+    () => create(mapOf({ ...integers, 'x-kubernetes-list-type': 'set' }), { [long]: times(20_000, (index) => index >> 1) }),
+  ],
+  [
+    'many failed rules',
+    422,
+    'is invalid',
+    () => create(mapOf({ ...integers, items: ruled('self > 0', integers.items) }), { [long]: times(10_000, () => 0) }),
+  ],
+  [
+    'many conflicts',
+    409,
+    'Apply failed with 5000 conflicts',
+    async () => {
+      await create(open, { [long]: wide(5_000, 1) });
+      return api.request('PATCH', `${custom()}/x?fieldManager=m`, body({ [long]: wide(5_000, 2) }), APPLY);
+    },
+  ],
+];
+
+it('takes back the deepest object, with its managedFields', { timeout: 2 * CAPPED_MS_MAX }, async () => {
+  const spec = JSON.parse(nested(999));
+  expect(await create(open, spec)).toMatchObject({ status: 201 });
+  const path = `${custom()}/x`;
+  const { text } = await api.request('GET', path, '');
+  const replace = [{ op: 'replace', path: '/spec', value: spec }];
+  expect(await api.request('PUT', `${path}?dryRun=All`, text)).toMatchObject({ status: 200 });
+  expect(await api.request('PUT', `${path}?dryRun=All`, text, 'application/yaml')).toMatchObject({ status: 200 });
+  expect(await api.request('PATCH', path, replace, JSON_PATCH)).toMatchObject({ status: 200 });
+  expect(await api.request('PATCH', `${path}?fieldManager=m`, body(spec), APPLY)).toMatchObject({ status: 200 });
+  expect(await api.request('PATCH', path, body({ spec }), MERGE)).toMatchObject({ status: 400 });
+});
+
+describe.each(Object.entries({ patches, objects, schemas, expressions, problems }))('%s', (_group, cases) => {
   it.each(cases)('answers %s with %d', { timeout: 2 * CAPPED_MS_MAX }, async (_what, status, text, send) => {
     const answer = await send();
     expect(answer).toMatchObject({ status, text: expect.stringContaining(text) });

@@ -13,7 +13,7 @@ import {
   quote,
   required,
   tooLong,
-} from '@wherry/api';
+PROBLEMS_LENGTH_MAX } from '@wherry/api';
 import { isQualifiedFinalizer } from '@wherry/kinds';
 import { ANNOTATIONS_BYTES_MAX } from '../managedfields/last-applied.ts';
 import type { StoredKind } from '../resources/served-kind.ts';
@@ -103,6 +103,7 @@ export function annotationErrors(metadata: ObjectMeta): readonly FieldError[] {
 function ownerErrors(metadata: ObjectMeta): readonly FieldError[] {
   const errors: FieldError[] = [];
   let controller: string | undefined;
+  let repeatedLength = 0;
   const path = 'metadata.ownerReferences';
   for (const owner of metadata.ownerReferences ?? []) {
     for (const field of ['apiVersion', 'kind', 'name', 'uid'] as const) {
@@ -118,7 +119,11 @@ function ownerErrors(metadata: ObjectMeta): readonly FieldError[] {
     const name = `${owner.kind}/${owner.name}`;
     if (controller !== undefined) {
       const detail = `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${name}`;
-      errors.push(invalidValue('metadata.ownerReferences', metadata.ownerReferences, detail));
+      const error = invalidValue(path, metadata.ownerReferences, detail);
+      errors.push(error);
+      // Each of these repeats all references.
+      repeatedLength += error.message.length;
+      if (repeatedLength > PROBLEMS_LENGTH_MAX) break;
     }
     controller ??= name;
   }

@@ -1,5 +1,5 @@
 import type { ApiObject, OwnerReference } from '@wherry/api';
-import { jsonEqual } from '@wherry/formats';
+import { goJson } from '@wherry/formats';
 
 /**
  * Removes duplicate owner references and warns about them, as upstream does.
@@ -11,12 +11,16 @@ export function withoutRepeatedOwners(
   phase: '' | ' after mutating admission happens' = '',
 ): ApiObject {
   const owners = object.metadata?.ownerReferences ?? [];
+  if (owners.length < 2) return object;
+  const seen = new Set<string>();
   const kept: OwnerReference[] = [];
   const repeated: string[] = [];
   for (const owner of owners) {
-    if (kept.some((other) => jsonEqual(other, owner))) {
+    const text = goJson(owner);
+    if (seen.has(text)) {
       repeated.push(owner.uid);
     } else {
+      seen.add(text);
       kept.push(owner);
     }
   }

@@ -5,17 +5,20 @@ import {
   type FieldValidation,
   facts,
   groupVersion,
+  INFINITY_PROBLEM,
   invalid,
   invalidValue,
   jsonKind,
   type ManagedFieldsEntry,
   type ObjectNode,
   parseGroupVersion,
+  quote,
+  reportable,
   requestEntityTooLarge,
   strictDecodingText,
 } from '@wherry/api';
 import { YAML_STRICT_ERRORS } from '@wherry/client';
-import { isList, isObject, type Json, type JsonObject } from '@wherry/formats';
+import { hasInfinity, isList, isObject, type Json, type JsonObject } from '@wherry/formats';
 import type { CustomResourceDecoder } from '@wherry/kinds';
 import { BODY_BYTES_MAX, bodyType, checkObjectNesting, parseBody, unrecognized } from '../codecs/body.ts';
 import { messageOfKind } from '../codecs/protobuf/messages.ts';
@@ -113,6 +116,7 @@ export function decodeValue(
   if (decoded.error !== undefined) {
     throw toError(decoded.error);
   }
+  if (decoder !== undefined && hasInfinity(value)) throw toError(INFINITY_PROBLEM);
   const problems = fieldValidation === 'Ignore' ? [] : allProblems(decoded.strictProblems, decoder, strictProblems);
   if (problems.length > 0 && fieldValidation === 'Strict') {
     throw toError(strictDecodingText(problems));
@@ -135,11 +139,15 @@ function countListItems(value: Json | undefined): number {
 
 /** For custom resources, upstream reports unknown fields after the parser's own errors. */
 function allProblems(
-  unknownFields: readonly string[],
+  allUnknown: readonly string[],
   decoder: CustomResourceDecoder | undefined,
   strictProblems: (unknownFields: readonly string[]) => readonly string[],
 ): readonly string[] {
-  return decoder === undefined ? strictProblems(unknownFields) : [...strictProblems([]), ...unknownFields];
+  const unknownFields = reportable(allUnknown, ({ length }) => length);
+  const all = decoder === undefined ? strictProblems(unknownFields) : [...strictProblems([]), ...unknownFields];
+  return all.map((problem) =>
+    problem.replace(/(?<=^(?:json patch )?(?:unknown|duplicate) field )"(.*)"$/s, (_, path) => quote(path)),
+  );
 }
 
 /** A custom resource must state its kind and apiVersion. @throws StatusError BadRequest, Invalid */

@@ -4,7 +4,7 @@ import { runCrdController } from '../controllers/crd-controller.ts';
 import type { CappedAnswer, CappedRequest } from './capped-server.ts';
 import { startTestServer } from './test-server.ts';
 
-const SHOWN_LENGTH_MAX = 10_000;
+const SHOWN_LENGTH_MAX = 40_000;
 const starting = startTestServer().then((api) => {
   void runCrdController(api.server, systemClock, silentLogger, new AbortController().signal);
   return api;

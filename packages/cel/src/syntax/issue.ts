@@ -1,4 +1,6 @@
 // Upstream: cel-go, common/error.go.
+import { utf8Length } from '@wherry/formats';
+import { characters } from '../values/value.ts';
 
 /** A parse or type error, with its offset in the source. */
 export interface Issue {
@@ -18,34 +20,32 @@ export function formatIssues(source: string, issues: readonly Issue[]): string {
     .slice(0, ISSUES_MAX)
     .map((issue) => ({ issue, ...position(source, issue.offset) }))
     .sort((one, other) => one.line - other.line || one.column - other.column)
-    .map(({ issue, line, column, text }) => {
+    .map(({ issue, line, column, text, before }) => {
       const heading = `ERROR: <input>:${line}:${column + 1}: ${issue.message}`;
-      if (line < 0 || new TextEncoder().encode(text).length > SHOWN_LINE_BYTES_MAX) return heading;
-      const characters = [...text];
-      const dots = characters.slice(0, column).map((character) => (isWide(character) ? '．' : '.'));
-      const mark = isWide(characters[column] ?? '') ? '＾' : '^';
-      return `${heading}\n | ${text.replaceAll('\t', ' ')}\n | ${dots.join('')}${mark}`;
+      if (line < 0 || utf8Length(text) > SHOWN_LINE_BYTES_MAX) return heading;
+      // Upstream treats every non-ASCII character as wide, and underlines it with full-width marks.
+      const dots = before.replace(/(\p{ASCII}+)|./gsu, (_, narrow?: string) => '.'.repeat(narrow?.length ?? 0) || '．');
+      const mark = (text[before.length] ?? '') > '\u007f' ? '＾' : '^';
+      return `${heading}\n | ${text.replaceAll('\t', ' ')}\n | ${dots}${mark}`;
     });
   if (issues.length > ISSUES_MAX) shown.push(`${issues.length - ISSUES_MAX} more errors were truncated`);
   return shown.join('\n');
 }
 
-/** Upstream treats every non-ASCII character as wide, and underlines it with full-width marks. */
-function isWide(character: string): boolean {
-  return character > '\u007f';
+interface Position {
+  readonly line: number;
+  /** In code points. */
+  readonly column: number;
+  /** The whole line, and its part before the column. */
+  readonly text: string;
+  readonly before: string;
 }
 
-function position(
-  source: string,
-  offset: number,
-): { readonly line: number; readonly column: number; readonly text: string } {
-  if (offset === NO_OFFSET) return { line: -1, column: -1, text: '' };
-  const before = source.slice(0, offset);
-  const start = before.lastIndexOf('\n') + 1;
-  const end = source.indexOf('\n', start);
-  return {
-    line: before.split('\n').length,
-    column: [...before.slice(start)].length,
-    text: source.slice(start, end < 0 ? undefined : end),
-  };
+function position(source: string, offset: number): Position {
+  if (offset === NO_OFFSET) return { line: -1, column: -1, text: '', before: '' };
+  const lines = source.slice(0, offset).split('\n');
+  const before = lines.at(-1) ?? '';
+  const end = source.indexOf('\n', offset);
+  const text = before + source.slice(offset, end < 0 ? undefined : end);
+  return { line: lines.length, column: characters(before), text, before };
 }

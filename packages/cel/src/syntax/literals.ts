@@ -36,11 +36,15 @@ function body(text: string): { readonly content: string; readonly raw: boolean }
 }
 
 const ESCAPE = /\\(?:[xX]([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([0-3][0-7]{2})|(.))/gs;
+const ESCAPE_OR_TEXT = new RegExp(`${ESCAPE.source}|[^\\\\]+`, 'gs');
 const NAMED: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
 
 function unquote(text: string): string {
   const { content, raw } = body(text);
-  if (raw || !content.includes('\\')) return content;
+  return raw ? content : unescaped(content);
+}
+
+function unescaped(content: string): string {
   return content.replace(ESCAPE, (_, hex?: string, short?: string, long?: string, octal?: string, named?: string) => {
     const digits = hex ?? short ?? long;
     if (digits !== undefined) return codePoint(Number.parseInt(digits, 16));
@@ -56,23 +60,9 @@ function unquoteBytes(text: string): Uint8Array {
   const { content, raw } = body(text);
   const encoder = new TextEncoder();
   if (raw || !content.includes('\\')) return encoder.encode(content);
-  const bytes: number[] = [];
-  let consumed = 0;
-  for (const match of content.matchAll(ESCAPE)) {
-    bytes.push(...encoder.encode(content.slice(consumed, match.index)));
-    const [whole, hex, short, long, octal, named] = match;
-    if (hex !== undefined) bytes.push(Number.parseInt(hex, 16));
-    else if (octal !== undefined) bytes.push(Number.parseInt(octal, 8));
-    else {
-      const digits = short ?? long;
-      bytes.push(
-        ...encoder.encode(
-          digits === undefined ? (NAMED[named as string] ?? named) : codePoint(Number.parseInt(digits, 16)),
-        ),
-      );
-    }
-    consumed = match.index + whole.length;
-  }
-  bytes.push(...encoder.encode(content.slice(consumed)));
+  const bytes = [...content.matchAll(ESCAPE_OR_TEXT)].flatMap(([part, hex, , , octal]) => {
+    if (hex !== undefined) return Number.parseInt(hex, 16);
+    return octal === undefined ? [...encoder.encode(unescaped(part))] : Number.parseInt(octal, 8);
+  });
   return Uint8Array.from(bytes);
 }

@@ -20,7 +20,7 @@ const DEPTH_MAX = 250;
 /** Levels of the tree with its macros expanded and every operator counted. Checker and planner recurse over them. */
 const TREE_DEPTH_MAX = 1_010;
 /** `optMap` repeats its target, so a chain of them doubles the tree with each call. */
-const TREE_NODES_MAX = 250_000;
+const NODES_PER_TOKEN_MAX = 30;
 
 const RESERVED = new Set(
   'as break const continue else for function if import let loop package namespace return var void while'.split(' '),
@@ -81,10 +81,10 @@ class Parser {
 
   #checkSize(root: Expression): Expression {
     const waiting = [{ expression: root, depth: 1, countedAbove: 0 }];
+    const nodesMax = NODES_PER_TOKEN_MAX * this.#tokens.length;
     let nodes = 0;
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      if (++nodes > TREE_NODES_MAX)
-        this.#tooLarge(`the expression has more than ${TREE_NODES_MAX} parts with its macros expanded`);
+      if (++nodes > nodesMax) this.#tooLarge(`the expression has more than ${nodesMax} parts with its macros expanded`);
       const counted = next.countedAbove + Number(this.#counted.has(next.expression));
       if (counted > DEPTH_MAX || next.depth > TREE_DEPTH_MAX) this.#tooLarge('max recursion depth exceeded');
       for (const expression of children(next.expression)) {

@@ -12,7 +12,8 @@ import {
   STRING,
   type Type,
 } from '@wherry/cel';
-import { type ErrorList, invalid } from '../validation/errors.ts';
+import { type ErrorList, forbidden, invalid } from '../validation/errors.ts';
+import { EXPRESSIONS_SIZE_MAX, expressionSize, expressionsTooLarge } from '../validation/expression-size.ts';
 
 /** The types of the policy's variables that are compiled so far. */
 export type VariableTypes = ReadonlyMap<string, Type>;
@@ -35,6 +36,9 @@ export const expressionUses = {
   auditAnnotation: { resultTypes: [STRING, NULL] },
 } satisfies Readonly<Record<string, ExpressionUse>>;
 
+/** The size of the expressions compiled so far, by the errors of their object. */
+const compiledSizes = new WeakMap<ErrorList, number>();
+
 /** Returns the expression's type, or dyn after an error. */
 export function validateExpression(
   errors: ErrorList,
@@ -43,6 +47,12 @@ export function validateExpression(
   { hasParams, variables }: PolicyExpressions,
   path: string,
 ): Type {
+  const size = (compiledSizes.get(errors) ?? 0) + expressionSize(source);
+  compiledSizes.set(errors, size);
+  if (size > EXPRESSIONS_SIZE_MAX) {
+    errors.push(forbidden(path, expressionsTooLarge));
+    return DYN;
+  }
   const declared = { ...(hasParams && { params: DYN }), variables, authorizer: true, ...differences };
   const compiled = compileTo(admissionEnvironment(declared), source, resultTypes);
   if ('program' in compiled) return compiled.program.type;

@@ -8,16 +8,14 @@ import {
   invalidValue,
   notFoundValue,
   notSupported as notSupportedField,
+  PROBLEMS_LENGTH_MAX,
+  PROBLEMS_MAX,
   required as requiredField,
   tooLong as tooLongField,
   tooMany as tooManyField,
 } from '@wherry/api';
 
 export type ErrorList = FieldError[];
-
-/** Limits for one object: each item of a long list can have many errors, and each error can repeat a long value. */
-const ERRORS_MAX = 1_000;
-const TEXT_LENGTH_MAX = 4 << 20;
 
 /** The errors of the validation in progress. Validation is synchronous, so there is at most one. */
 let running: { readonly errors: ErrorList; textLength: number } | undefined;
@@ -43,7 +41,7 @@ function counted<Args extends unknown[]>(create: (...args: Args) => FieldError):
     const fieldError = create(...args);
     if (running === undefined) return fieldError;
     running.textLength += fieldError.field.length + fieldError.message.length;
-    if (running.errors.push(fieldError) >= ERRORS_MAX || running.textLength > TEXT_LENGTH_MAX)
+    if (running.errors.push(fieldError) >= PROBLEMS_MAX || running.textLength > PROBLEMS_LENGTH_MAX)
       throw new TooManyErrors();
     return fieldError;
   };

@@ -9,6 +9,7 @@ const who =
   'user "editor" (groups=["system:authenticated"]) is attempting to grant RBAC permissions not currently held:';
 const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { a: 'b' } }] };
 const roleRef = (name: string) => ({ apiGroup: group, kind: 'ClusterRole', name });
+const thousand = Array.from({ length: 1_000 }, (_, index) => `a${index}`);
 
 let api: TestServer;
 
@@ -47,6 +48,13 @@ describe('create', () => {
       { rules: [{ verbs: ['delete', 'get', 'create'], apiGroups: [''], resources: ['pods', 'nodes'] }] },
       403,
       `clusterroles.${group} "x" is forbidden: ${who}\n{APIGroups:[""], Resources:["nodes"], Verbs:["delete" "get" "create"]}\n{APIGroups:[""], Resources:["pods"], Verbs:["delete" "create"]}`,
+    ],
+    [
+      'a role whose lists multiply to a billion permissions',
+      'clusterroles',
+      { rules: [{ verbs: thousand, apiGroups: thousand, resources: thousand }] },
+      403,
+      'granting more than 100000 combinations',
     ],
     [
       'a role for paths',

@@ -3,7 +3,7 @@
 import { type ClusterRole, forbidden, type PolicyRule, type RoleBinding, resources } from '@wherry/api';
 import { type Authorizer, forResource, settled } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
-import { describeRules, quotedList, uncovered } from '../../auth/rbac-rules.ts';
+import { describeRules, permissionCount, quotedList, uncovered } from '../../auth/rbac-rules.ts';
 import { groups } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, objectName } from '../chain.ts';
@@ -73,12 +73,19 @@ async function checkBinding(
   confirmNoEscalation(attributes, rbac.rulesOfRole(roleRef, namespace) ?? [], rbac);
 }
 
+/** Each is compared with the user's rules. */
+const PERMISSIONS_MAX = 100_000;
+
 function confirmNoEscalation(
   attributes: AdmissionAttributes,
   rules: readonly PolicyRule[],
   rbac: RbacAuthorizer,
 ): void {
   const { user, namespace, storedKind } = attributes;
+  if (permissionCount(rules) > PERMISSIONS_MAX) {
+    const text = `granting more than ${PERMISSIONS_MAX} combinations of verb, group, resource and name needs the verb escalate or bind`;
+    throw forbidden(storedKind, objectName(attributes), text);
+  }
   const held = rbac.rulesFor(user, namespace);
   const missing = uncovered(held.rules, rules);
   if (missing.length > 0) {

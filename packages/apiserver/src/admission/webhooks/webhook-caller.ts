@@ -118,7 +118,7 @@ export class WebhookCaller {
     for (const [key, value] of Object.entries(outcome.auditAnnotations)) {
       request.context.trail?.annotate(`${name}/${key}`, value);
     }
-    request.attributes.warnings.push(...outcome.warnings);
+    for (const warning of outcome.warnings) request.attributes.warnings.push(warning);
     if (!outcome.allowed) throw denial(name, outcome.status);
     return outcome;
   }

@@ -188,7 +188,7 @@ async function prepareAndValidate(
     throw invalid(storedKind, name, errors);
   }
   if (strategy.warnings !== undefined) {
-    warnings.push(...strategy.warnings(candidate, undefined));
+    for (const warning of strategy.warnings(candidate, undefined)) warnings.push(warning);
   }
   if (kind.custom?.isTerminating === true) {
     throw forbidden(storedKind, name, 'create not allowed while custom resource definition is terminating');

@@ -176,7 +176,7 @@ async function planUpdate(
     throw invalid(storedKind, info.name, errors);
   }
   if (rules?.warnings !== undefined) {
-    warnings.push(...rules.warnings(candidate, old));
+    for (const warning of rules.warnings(candidate, old)) warnings.push(warning);
   }
   await registry.admission.validate({ ...attributes, object: candidate });
   if (isFinished(candidate, storedKind.resource)) {

@@ -7,6 +7,7 @@ import {
   invalidValue,
   type LocalSubjectAccessReview,
   labelSelectorErrors,
+  PROBLEMS_MAX,
   parseFieldSelector,
   parseLabelSelector,
   type ResourceAttributes,
@@ -90,7 +91,8 @@ function specErrors({ resourceAttributes, nonResourceAttributes }: SubjectAccess
   const { fieldSelector, labelSelector } = resourceAttributes ?? {};
   if (fieldSelector !== undefined) {
     const path = 'spec.resourceAttributes.fieldSelector';
-    errors.push(...formErrors(fieldSelector, path), ...fieldSelectorErrors(fieldSelector, `${path}.requirements`));
+    const found = fieldSelectorErrors(fieldSelector, `${path}.requirements`);
+    errors.push(...formErrors(fieldSelector, path), ...found.slice(0, PROBLEMS_MAX));
   }
   if (labelSelector !== undefined) {
     const path = 'spec.resourceAttributes.labelSelector';

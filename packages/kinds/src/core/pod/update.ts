@@ -104,13 +104,10 @@ function validateOnlyAddedTolerations(
   next: readonly Toleration[] = [],
   old: readonly Toleration[] = [],
 ): void {
-  const isKept = (toleration: Toleration): boolean =>
-    next.some((other) => {
-      const { tolerationSeconds: _seconds, ...rest } = other;
-      const { tolerationSeconds: _oldSeconds, ...oldRest } = toleration;
-      return semanticEqual(rest, oldRest);
-    });
-  if (!old.every(isKept)) {
+  const textOf = ({ key, operator, value, effect }: Toleration): string =>
+    JSON.stringify([key ?? '', operator ?? '', value ?? '', effect ?? '']);
+  const kept = new Set(next.map(textOf));
+  if (!old.every((toleration) => kept.has(textOf(toleration)))) {
     const detail = 'existing toleration can not be modified except its tolerationSeconds';
     errors.push(forbidden('spec.tolerations', detail));
     return;

@@ -141,7 +141,7 @@ function validateListTypesRatcheting(
   if (found.length === 0) return;
   const before: FieldError[] = [];
   validateListTypes(before, structure, asJson(old));
-  if (before.length === 0) errors.push(...found);
+  if (before.length === 0) for (const error of found) errors.push(error);
 }
 
 function asJson(object: ApiObject): JsonObject {

@@ -7,6 +7,7 @@ import {
   forbiddenField,
   invalidValue,
   type JSONSchemaProps,
+  PROBLEMS_MAX,
   required,
   type ValidationRule,
 } from '@wherry/api';
@@ -93,8 +94,8 @@ export function validateRules(
 interface Correlation {
   /** Undefined if there was no old value, or it cannot be correlated. */
   readonly old: Json | undefined;
-  /** This value or its nearest ancestor that has a correlated old value. Ratcheting compares that pair. */
-  readonly nearest: { readonly value: Json; readonly old: Json | undefined };
+  /** This value or its nearest ancestor that has a correlated old value. Ratcheting compares that pair, once. */
+  readonly nearest: { readonly value: Json; readonly old: Json | undefined; isUnchanged?: boolean };
 }
 
 class RuleValidator {
@@ -128,7 +129,7 @@ class RuleValidator {
   }
 
   #validateChild(node: RuleNode, value: Json, old: Json | undefined, { nearest }: Correlation, path: string): void {
-    if (this.#budget < 0) return;
+    if (this.#budget < 0 || this.#errors.length >= PROBLEMS_MAX) return;
     this.validate(node, value, { old, nearest: old === undefined ? nearest : { value, old } }, path);
   }
 
@@ -169,9 +170,9 @@ class RuleValidator {
       const { field } = compiledRule;
       const at = path === '' || field === '' ? path + field : `${path}.${field}`;
       const fieldError = ruleError(rule, at || '<nil>', type, this.#failureMessage(compiledRule, variables));
-      const isRatcheted = !isTransition && nearest.old !== undefined && jsonEqual(nearest.old, nearest.value);
-      if (isRatcheted) this.#warnings.push(fieldErrorText(fieldError));
-      else this.#errors.push(fieldError);
+      nearest.isUnchanged ??= nearest.old !== undefined && jsonEqual(nearest.old, nearest.value);
+      if (isTransition || !nearest.isUnchanged) this.#errors.push(fieldError);
+      else if (this.#warnings.length < PROBLEMS_MAX) this.#warnings.push(fieldErrorText(fieldError));
     }
   }
 

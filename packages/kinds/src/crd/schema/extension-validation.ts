@@ -18,9 +18,9 @@ export function validateListTypes(errors: FieldError[], structure: StructuralSch
   walk(structure, value, path, (node, part, at) => {
     if (!Array.isArray(part)) return;
     const type = node.schema['x-kubernetes-list-type'];
-    if (type === 'set')
-      errors.push(...duplicateIndexes(part as Json[]).map((index) => duplicate(`${at}[${index}]`, part[index])));
-    else if (type === 'map') validateListMapKeys(errors, node, part as Json[], at);
+    if (type === 'map') validateListMapKeys(errors, node, part as Json[], at);
+    if (type !== 'set') return;
+    for (const index of duplicateIndexes(part as Json[])) errors.push(duplicate(`${at}[${index}]`, part[index]));
   });
 }
 

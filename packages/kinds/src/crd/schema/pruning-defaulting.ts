@@ -2,7 +2,7 @@
 // Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning/algorithm.go;
 // k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go;
 // k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta/algorithm.go.
-import { decodeObject, facts, type ObjectNode } from '@wherry/api';
+import { decodeObject, facts, type ObjectNode, PROBLEMS_MAX } from '@wherry/api';
 import { type Json, jsonEqual, privateCopy, setOwn } from '@wherry/formats';
 import type { StructuralSchema } from './structural.ts';
 
@@ -33,7 +33,7 @@ export type CoercionMode = 'prune and default' | 'prune';
  * fields: use the returned value.
  */
 export class SchemaCoercer {
-  /** The paths of the pruned fields. */
+  /** The paths of the first pruned fields. */
   readonly unknown: string[] = [];
   /** The paths of the fields pruned from the metadata of embedded resources. */
   readonly unknownEmbedded: string[] = [];
@@ -80,7 +80,8 @@ export class SchemaCoercer {
       const child = properties.get(name) ?? values;
       if (child === undefined) {
         if (preservesUnknownFields) continue;
-        if (!resourceFields.has(name) || this.#path.length > 0) this.unknown.push(this.#pathTo(name));
+        const isReported = !resourceFields.has(name) || this.#path.length > 0;
+        if (isReported && this.unknown.length < PROBLEMS_MAX) this.unknown.push(this.#pathTo(name));
         pruned = (pruned ?? new Set()).add(name);
         continue;
       }
@@ -133,8 +134,8 @@ export class SchemaCoercer {
       this.error ??= `${this.#pathTo('metadata')}: Invalid value: ${JSON.stringify(current)}: ${error}`;
       return;
     }
-    for (const problem of strictProblems) {
-      this.unknownEmbedded.push(`${this.#pathTo('metadata')}.${/^unknown field "(.*)"$/.exec(problem)?.[1] ?? ''}`);
+    for (const problem of this.unknownEmbedded.length < PROBLEMS_MAX ? strictProblems : []) {
+      this.unknownEmbedded.push(`${this.#pathTo('metadata')}.${/^unknown field "(.*)"$/s.exec(problem)?.[1] ?? ''}`);
     }
     if (jsonEqual(metadata as Json, current)) return;
     this.changed = true;
