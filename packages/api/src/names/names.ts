@@ -1,6 +1,7 @@
 // Validation of names, label keys and values, and ports. Each function returns upstream's messages, none for a valid
 // value.
 // Upstream: k8s.io/apimachinery/pkg/util/validation/validation.go.
+import { utf8Length } from '@wherry/formats';
 
 const dns1123LabelPattern = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
 const dns1123SubdomainPattern = `${dns1123LabelPattern}(\\.${dns1123LabelPattern})*`;
@@ -25,7 +26,7 @@ const qualifiedNameText =
 const qualifiedNameExamples = ['MyName', 'my.name', '123-abc'];
 
 export function dns1123LabelProblems(value: string): string[] {
-  const problems = value.length > 63 ? [lengthText(63)] : [];
+  const problems = utf8Length(value) > 63 ? [lengthText(63)] : [];
   if (dns1123Label.test(value)) return problems;
   if (dns1123Subdomain.test(value)) return [...problems, 'must not contain dots'];
   const text =
@@ -34,7 +35,7 @@ export function dns1123LabelProblems(value: string): string[] {
 }
 
 export function dns1123SubdomainProblems(value: string): string[] {
-  const problems = value.length > 253 ? [lengthText(253)] : [];
+  const problems = utf8Length(value) > 253 ? [lengthText(253)] : [];
   if (dns1123Subdomain.test(value)) return problems;
   const text =
     "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character";
@@ -43,7 +44,7 @@ export function dns1123SubdomainProblems(value: string): string[] {
 
 /** The rule for names of Services. */
 export function dns1035LabelProblems(value: string): string[] {
-  const problems = value.length > 63 ? [lengthText(63)] : [];
+  const problems = utf8Length(value) > 63 ? [lengthText(63)] : [];
   if (dns1035Label.test(value)) return problems;
   const text =
     "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character";
@@ -65,7 +66,7 @@ export function qualifiedNameProblems(value: string): string[] {
     else problems.push(...dns1123SubdomainProblems(prefix).map((text) => `prefix part ${text}`));
   }
   if (name === '') problems.push('name part must be non-empty');
-  else if (name.length > 63) problems.push(`name part ${lengthText(63)}`);
+  else if (utf8Length(name) > 63) problems.push(`name part ${lengthText(63)}`);
   if (!qualifiedName.test(name)) {
     problems.push(`name part ${patternText(qualifiedNameText, qualifiedNamePattern, qualifiedNameExamples)}`);
   }
@@ -73,7 +74,7 @@ export function qualifiedNameProblems(value: string): string[] {
 }
 
 export function labelValueProblems(value: string): string[] {
-  const problems = value.length > 63 ? [lengthText(63)] : [];
+  const problems = utf8Length(value) > 63 ? [lengthText(63)] : [];
   if (labelValue.test(value)) return problems;
   const text =
     "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
@@ -88,7 +89,7 @@ export function pathSegmentProblems(value: string): string[] {
 
 /** The name of a port: IANA_SVC_NAME. */
 export function portNameProblems(value: string): string[] {
-  const problems = value.length > 15 ? [lengthText(15)] : [];
+  const problems = utf8Length(value) > 15 ? [lengthText(15)] : [];
   if (!/^[-a-z0-9]+$/.test(value)) {
     problems.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)');
   }
@@ -119,7 +120,7 @@ export function cIdentifierEnvVarProblems(value: string): string[] {
 
 /** Keys of the data of ConfigMaps and Secrets. */
 export function configMapKeyProblems(value: string): string[] {
-  const problems = value.length > 253 ? [lengthText(253)] : [];
+  const problems = utf8Length(value) > 253 ? [lengthText(253)] : [];
   if (!configMapKey.test(value)) {
     const text = "a valid config key must consist of alphanumeric characters, '-', '_' or '.'";
     problems.push(patternText(text, configMapKeyPattern, ['key.name', 'KEY_NAME', 'key-name']));

@@ -48,7 +48,7 @@ const conversions = declare({
   'int(double): int': (value: number) =>
     Math.abs(value) < 2 ** 63 ? BigInt(Math.trunc(value)) : new Failure('integer overflow'),
   'int(string): int': (text: string) =>
-    /^[+-]?\d+$/.test(text)
+    /^[+-]?0*\d{1,19}$/.test(text)
       ? orConversionError(int(BigInt(text.replace('+', ''))), 'int')
       : conversionError('string', 'int'),
   'int(timestamp): int': ({ nanos }: Timestamp) => (nanos - (((nanos % SECOND) + SECOND) % SECOND)) / SECOND,
@@ -58,12 +58,12 @@ const conversions = declare({
   'uint(double): uint': (value: number) =>
     value > -1 && value < 2 ** 64 ? new Uint(BigInt(Math.trunc(value))) : new Failure('unsigned integer overflow'),
   'uint(string): uint': (text: string) =>
-    /^\d+$/.test(text) ? orConversionError(uint(BigInt(text)), 'uint') : conversionError('string', 'uint'),
+    /^0*\d{1,20}$/.test(text) ? orConversionError(uint(BigInt(text)), 'uint') : conversionError('string', 'uint'),
   'double(double): double': identity,
   'double(int): double': (value: bigint) => Number(value),
   'double(uint): double': (value: Uint) => Number(value.value),
   'double(string): double': (text: string) =>
-    /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$|^[+-]?inf(inity)?$|^nan$/i.test(text)
+    /^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?$|^[+-]?inf(inity)?$|^nan$/i.test(text)
       ? parseDouble(text)
       : conversionError('string', 'double'),
   'bool(bool): bool': identity,

@@ -66,9 +66,11 @@ function substring(text: string, start: bigint, end: bigint): Value {
 }
 
 function replace(text: string, old: string, replacement: string, count: bigint): string {
-  if (count < 0n) return text.replaceAll(old, () => replacement);
+  // An empty text would also be found inside a surrogate pair.
+  const sought = old === '' ? /(?:)/gu : old;
+  if (count < 0n) return text.replaceAll(sought, () => replacement);
   let done = 0n;
-  return text.replaceAll(old, (found) => {
+  return text.replaceAll(sought, (found) => {
     done += 1n;
     return done <= count ? replacement : found;
   });

@@ -1,4 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/cel/library/urls.go.
+import { requestUriProblem } from '@wherry/formats';
 import { declare, type Overload } from '../functions/declaration.ts';
 import { opaque } from '../types/type.ts';
 import { ArrayList, EntryMap, Failure, OpaqueValue, type Value } from '../values/value.ts';
@@ -33,21 +34,11 @@ class UrlValue extends OpaqueValue {
  * @returns the parts, or an error message
  */
 export function parseUrl(text: string): Parts | string {
-  const errorPrefix = `parse ${JSON.stringify(text)}: `;
-  if (text === '') return `${errorPrefix}empty url`;
-  if (/\p{Cc}/u.test(text.replace(/[\u0080-\u009f]/g, '')))
-    return `${errorPrefix}net/url: invalid control character in URL`;
+  const problem = requestUriProblem(text);
+  if (problem !== undefined) return `parse ${JSON.stringify(text)}: ${problem}`;
   const [, scheme = '', rest = ''] = /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):)?(.*)$/s.exec(text) ?? [];
-  if (!rest.startsWith('/') && (scheme === '' || rest === '')) return `${errorPrefix}invalid URI for request`;
   const [, authority, path = '', query = ''] = /^(?:\/\/([^/?#]*))?([^?#]*)(?:\?([^#]*))?/.exec(rest) ?? [];
   const host = scheme === '' ? '' : (authority ?? '').replace(/^.*@/, '');
-  const port = /:([^:\]]*)$/.exec(host)?.[1];
-  if (port !== undefined && /\D/.test(port))
-    return `${errorPrefix}invalid port ${JSON.stringify(`:${port}`)} after host`;
-  if (/[ <>"]/.test(host))
-    return `${errorPrefix}invalid character ${JSON.stringify(/[ <>"]/.exec(host)?.[0])} in host name`;
-  const invalidEscape = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(path)?.[0];
-  if (invalidEscape !== undefined) return `${errorPrefix}invalid URL escape ${JSON.stringify(invalidEscape)}`;
   return {
     scheme: scheme.toLowerCase(),
     host,

@@ -176,7 +176,7 @@ function declareString({ format, maxLength, enum: choices }: Schema, declare: De
       return declare({ type: TIMESTAMP, sizeMax: 32, jsonSizeMin: 21 });
     default: {
       const texts = choices?.filter((choice) => typeof choice === 'string') ?? [];
-      const longest = texts.length === 0 ? lengthMax : Math.max(...texts.map((text) => text.length));
+      const longest = texts.length === 0 ? lengthMax : texts.reduce((max, text) => Math.max(max, text.length), 0);
       // `maxLength` counts characters and sizes count bytes, up to four per character.
       return declare({
         type: STRING,

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/cel/common/valuesunstructured.go, UnstructuredToVal.
-import { isInt64, isJsonNumber } from '@wherry/formats';
+import { isInt64, isJsonNumber, parseSchemaDuration } from '@wherry/formats';
 import { equal } from '../values/equality.ts';
-import { parseDuration, parseTimestamp } from '../values/time.ts';
+import { duration, parseTimestamp } from '../values/time.ts';
 import { ArrayList, Failure, ListValue, MapValue, type Value } from '../values/value.ts';
 import type { Declaration } from './declaration.ts';
 import { escapeProperty } from './escaping.ts';
@@ -67,8 +67,10 @@ const expected = (description: string, type: string): Failure =>
 
 function fromString(text: string, format: string | undefined): Value {
   switch (format) {
-    case 'duration':
-      return parseDuration(text) ?? new Failure(`Invalid duration ${text}`);
+    case 'duration': {
+      const nanos = parseSchemaDuration(text);
+      return nanos === undefined ? new Failure(`Invalid duration ${text}`) : duration(nanos);
+    }
     case 'date':
       return parseTimestamp(`${text}T00:00:00Z`) ?? new Failure(`Invalid date formatted string ${text}`);
     case 'date-time':

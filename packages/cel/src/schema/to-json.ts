@@ -33,7 +33,7 @@ export function toJson(value: Value, path = ''): unknown {
     return value;
   if (typeof value === 'bigint') return jsonInteger(value);
   if (value instanceof Uint) return jsonInteger(value.value);
-  if (value instanceof Uint8Array) return btoa(String.fromCharCode(...value));
+  if (value instanceof Uint8Array) return btoa(Array.from(value, (byte) => String.fromCharCode(byte)).join(''));
   if (value instanceof Timestamp) return formatTimestamp(value);
   if (value instanceof Duration) return formatDuration(value);
   if (value instanceof ListValue) return [...value].map((element) => toJson(element, path));

@@ -1,3 +1,4 @@
+import { byBytes } from '@wherry/formats';
 import {
   Duration,
   ListValue,
@@ -44,7 +45,7 @@ export function compare(one: Value, other: Value): number | undefined {
     if (Number.isNaN(number) || Number.isNaN(otherNumber)) return undefined;
     return order(number, otherNumber);
   }
-  if (typeof one === 'string' && typeof other === 'string') return compareStrings(one, other);
+  if (typeof one === 'string' && typeof other === 'string') return byBytes(one, other);
   if (typeof one === 'boolean' && typeof other === 'boolean') return Number(one) - Number(other);
   if (one instanceof Uint8Array && other instanceof Uint8Array) return compareBytes(one, other);
   if (one instanceof Timestamp && other instanceof Timestamp) return order(one.nanos, other.nanos);
@@ -58,24 +59,6 @@ function numeric(value: Value): number | bigint | undefined {
   if (typeof value === 'bigint' || typeof value === 'number') return value;
   return value instanceof Uint ? value.value : undefined;
 }
-
-/**
- * Compares by code point, as Go's UTF-8 bytes do. JavaScript's UTF-16 order differs beyond the Basic Multilingual
- * Plane.
- */
-function compareStrings(one: string, other: string): number {
-  const length = Math.min(one.length, other.length);
-  for (let at = 0; at < length; at += 1) {
-    const unit = one.charCodeAt(at);
-    const otherUnit = other.charCodeAt(at);
-    if (unit === otherUnit) continue;
-    const surrogates = Number(isSurrogate(unit)) - Number(isSurrogate(otherUnit));
-    return surrogates === 0 ? unit - otherUnit : surrogates;
-  }
-  return one.length - other.length;
-}
-
-const isSurrogate = (unit: number): boolean => unit >= 0xd800 && unit < 0xe000;
 
 function compareBytes(one: Uint8Array, other: Uint8Array): number {
   const length = Math.min(one.length, other.length);

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/client-go/tools/record/event.go.
 import { type Event, isNotFound, resources } from '@wherry/api';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
-import { rfc3339, withoutUndefined } from '@wherry/formats';
+import { rfc3339, utf8Start, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import { EventCorrelator } from './event-correlator.ts';
 import { EventNames } from './event-names.ts';
@@ -51,7 +51,7 @@ export class EventRecorder {
       metadata: { name: this.#names.next(reference.name ?? '', nowMs), namespace },
       involvedObject: reference,
       reason,
-      message: message.slice(0, 1024),
+      message: utf8Start(message, 1024),
       source,
       firstTimestamp: now,
       lastTimestamp: now,

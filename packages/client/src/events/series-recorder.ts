@@ -1,7 +1,7 @@
 // Upstream: k8s.io/client-go/tools/events/event_broadcaster.go.
 import { type Event, isNotFound, resources } from '@wherry/api';
 import { pause } from '@wherry/daemon';
-import { rfc3339Micro } from '@wherry/formats';
+import { rfc3339Micro, utf8Start } from '@wherry/formats';
 import { EventNames } from './event-names.ts';
 import { type EventLimits, EventQueue } from './event-queue.ts';
 import type { EventRecorderOptions } from './event-recorder.ts';
@@ -80,7 +80,7 @@ export class SeriesRecorder {
       type,
       reason,
       action,
-      message: message.slice(0, 1024),
+      message: utf8Start(message, 1024),
       reportingComponent: this.#options.component,
       reportingInstance: this.#instance,
     };

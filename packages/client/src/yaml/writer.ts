@@ -77,7 +77,7 @@ function stringText(value: string, indent: number, column: number): string {
 
 /** Upstream reads the number's JSON as YAML, so it is an integer within 64 bits, and otherwise written with `%g`. */
 function numberText(value: number): string {
-  if (Number.isInteger(value) && value >= -(2 ** 63) && value < 2 ** 64) return String(value);
+  if (Number.isInteger(value) && value > -(2 ** 63) && value < 2 ** 64) return String(value);
   const isShort = Math.abs(value) >= 1e-4 && Math.abs(value) < 1e6;
   return isShort ? String(value) : value.toExponential().replace(/(?<=e[-+])\d$/, '0$&');
 }

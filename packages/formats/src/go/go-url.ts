@@ -2,17 +2,29 @@
 
 const parts = /^(?:([^:/?#]*):)?(?:\/\/([^/?#]*))?([^?#]*)/s;
 const hostCharacter = /^[A-Za-z0-9\-._~!$&'()*+,;=:[\]<>"%]|[^\x20-\x7f]$/;
+const controlCharacter = /[^ -~\x80-\uffff]/;
+const CONTROL_PROBLEM = 'net/url: invalid control character in URL';
 
 /** Go's error for a malformed URL; undefined when Go accepts it. */
 export function urlProblem(url: string): string | undefined {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
-  if (/[\x00-\x1f\x7f]/.test(url)) return 'net/url: invalid control character in URL';
+  if (controlCharacter.test(url)) return CONTROL_PROBLEM;
   const [, scheme, authority, path = ''] = parts.exec(url) ?? [];
   if (scheme === '') return 'missing protocol scheme';
   if (scheme !== undefined && !/^[A-Za-z][A-Za-z0-9+.-]*$/.test(scheme)) {
     return 'first path segment in URL cannot contain colon';
   }
   return authorityProblem(authority ?? '') ?? escapeProblem(path);
+}
+
+/** The error of Go's `ParseRequestURI`, which takes an absolute URI or an absolute path, without a fragment. */
+export function requestUriProblem(uri: string): string | undefined {
+  if (controlCharacter.test(uri)) return CONTROL_PROBLEM;
+  if (uri === '') return 'empty url';
+  if (uri === '*') return undefined;
+  if (uri.startsWith(':')) return 'missing protocol scheme';
+  const [, scheme, authority = '', path = ''] = /^(?:([a-z][a-z\d+.-]*):(?:\/\/([^/?]*))?)?([^?]*)/i.exec(uri) ?? [];
+  if (scheme === undefined && !path.startsWith('/')) return 'invalid URI for request';
+  return authorityProblem(authority) ?? (path.startsWith('/') ? escapeProblem(path) : undefined);
 }
 
 function authorityProblem(authority: string): string | undefined {

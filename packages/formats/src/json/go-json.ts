@@ -13,7 +13,21 @@ const escaped = /[<>&\u2028\u2029]/g;
  * @param indent spaces per level; 0 writes one line
  */
 export function goJson(value: unknown, indent = 0): string {
-  return goEscaped(JSON.stringify(withSortedKeys(value), undefined, indent));
+  return goEscaped(sortedJson(value, ' '.repeat(indent), indent === 0 ? '' : '\n'));
+}
+
+/** Not `JSON.stringify` of a sorted copy, since an object keeps keys such as `9` and `10` first and in numeric order. */
+function sortedJson(value: unknown, step: string, newLine: string): string {
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? null);
+  const inner = newLine + step;
+  const [open, close] = Array.isArray(value) ? '[]' : '{}';
+  const parts = Array.isArray(value)
+    ? value.map((item) => sortedJson(item, step, inner))
+    : Object.entries(value)
+        .filter(([, item]) => item !== undefined)
+        .sort(([a], [b]) => byBytes(a, b))
+        .map(([key, item]) => `${JSON.stringify(key)}:${step && ' '}${sortedJson(item, step, inner)}`);
+  return parts.length === 0 ? `${open}${close}` : `${open}${inner}${parts.join(`,${inner}`)}${newLine}${close}`;
 }
 
 /**
@@ -31,7 +45,10 @@ export function withSortedKeys(value: unknown): unknown {
   return Object.fromEntries(entries.map(([key, item]) => [key, withSortedKeys(item)]));
 }
 
-/** Orders strings by code unit, for `sort`. Unlike `localeCompare`, that is Go's order for keys and names. */
+/** Orders strings as Go does, by their UTF-8 bytes. `<` differs from that beyond the Basic Multilingual Plane. */
 export function byBytes(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+  const length = Math.min(a.length, b.length);
+  let at = 0;
+  while (at < length && a.charCodeAt(at) === b.charCodeAt(at)) at++;
+  return Math.sign((a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1));
 }

@@ -50,3 +50,8 @@ it('isInt64 rejects numbers that were rounded into the range', () => {
   const texts = ['-9223372036854775809', '-9223372036854775808', '9223372036854775807', '9223372036854775808', '0.5'];
   expect(texts.map(parseJson).map(isInt64)).toEqual([false, true, true, false, false]);
 });
+
+it('replaces half of a surrogate pair, as Go does', () => {
+  const text = String.raw`["\ud800", "\udc00\ud83d\ude00", "\\ud800"]`;
+  expect(parseJson(text)).toEqual(['\ufffd', '\ufffd😀', '\\ud800']);
+});

@@ -44,7 +44,8 @@ const stringOrLongInteger = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])-?\d{16,19}(
  * its long integers in quotes. A reviver could read the digits too, but takes seconds for a request of 3 MB.
  * @throws SyntaxError as `JSON.parse` does
  */
-export function parseJson(text: string): unknown {
+export function parseJson(source: string): unknown {
+  const text = withoutLoneSurrogates(source);
   if (!manyDigits.test(text)) return JSON.parse(text);
   const root = [JSON.parse(text)];
   if (hasRounded(root)) {
@@ -52,6 +53,14 @@ export function parseJson(text: string): unknown {
     restoreDigits(root, [JSON.parse(quoted)]);
   }
   return root[0];
+}
+
+const SURROGATE = /\\u[dD][89a-fA-F]/;
+const ESCAPE = /\\(?:u[dD][89abAB]..\\u[dD][c-fC-F]..|(u[dD][89a-fA-F][\da-fA-F]{2})|.)/g;
+
+/** Go decodes half of a surrogate pair as U+FFFD. Kept, it would have no UTF-8, and some clients could not read it. */
+function withoutLoneSurrogates(text: string): string {
+  return SURROGATE.test(text) ? text.replace(ESCAPE, (found, lone) => (lone === undefined ? found : '\\ufffd')) : text;
 }
 
 type Container = Record<string | number, unknown>;

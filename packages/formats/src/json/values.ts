@@ -16,6 +16,12 @@ export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
+/** Whether a value has a number beyond float64, which `JSON.parse` accepts and `JSON.stringify` writes as null. */
+export function hasInfinity(value: unknown): boolean {
+  if (typeof value === 'number') return !Number.isFinite(value);
+  return typeof value === 'object' && value !== null && Object.values(value).some(hasInfinity);
+}
+
 /** A copy with only these fields. Those that are undefined are left out. */
 export function pick<T extends object, K extends keyof T>(object: T, ...keys: readonly K[]): Pick<T, K> {
   const picked = {} as Pick<T, K>;

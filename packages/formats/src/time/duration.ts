@@ -29,6 +29,34 @@ export function parseGoDuration(text: string): { readonly nanos: bigint } | { re
   return { nanos: isNegative ? -nanos : nanos };
 }
 
+/** Each unit with the nanoseconds that it stands for. The last spelling may have any ending, as in `seconds`. */
+const WORDS: readonly (readonly [RegExp, number])[] = [
+  [/^(?:ns$|nano)/i, 1],
+  [/^(?:us$|µs$|micro)/i, 1e3],
+  [/^(?:ms$|milli)/i, 1e6],
+  [/^(?:s$|sec)/i, 1e9],
+  [/^(?:m$|min)/i, 6e10],
+  [/^(?:h$|hr$|hour)/i, 36e11],
+  [/^(?:d$|day)/i, 864e11],
+  [/^(?:w$|wk$|week)/i, 6048e11],
+];
+
+/**
+ * The nanoseconds of a text with the schema format `duration`: a Go duration, or one in words such as `3 days`.
+ * Upstream: ParseDuration in k8s.io/kube-openapi/pkg/validation/strfmt.
+ */
+export function parseSchemaDuration(text: string): bigint | undefined {
+  const parsed = parseGoDuration(text);
+  if ('nanos' in parsed) return parsed.nanos;
+  let nanos: bigint | undefined;
+  for (const [, digits = '', word = ''] of text.matchAll(/(?<!\d)(\d+)[\t\n\f\r ]*([A-Za-zµ]+)/g)) {
+    if (Number(digits) >= 2 ** 63) return undefined;
+    const unit = WORDS.find(([spelling]) => spelling.test(word));
+    if (unit !== undefined) nanos = BigInt.asIntN(64, (nanos ?? 0n) + BigInt(digits) * BigInt(unit[1]));
+  }
+  return nanos;
+}
+
 /** The milliseconds of a Go duration; undefined when the text is not one. */
 export function parseDuration(text: string): number | undefined {
   const parsed = parseGoDuration(text);

@@ -1,6 +1,6 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateConfigMap, ValidateSecret.
 import type { ConfigMap, Secret } from '@wherry/api';
-import { jsonSyntaxProblem, messageOf, parseKeyPair } from '@wherry/formats';
+import { jsonSyntaxProblem, messageOf, parseKeyPair, utf8Length } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
@@ -60,7 +60,7 @@ function validateConfigMap(errors: ErrorList, map: ConfigMap): void {
     if (map.binaryData !== undefined && Object.hasOwn(map.binaryData, key)) {
       errors.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'));
     }
-    sizeBytes += sizeOfText(map.data[key] ?? '');
+    sizeBytes += utf8Length(map.data[key] ?? '');
   }
   for (const key in map.binaryData) {
     validateKey(errors, key, `binaryData[${key}]`);
@@ -152,11 +152,6 @@ function validateImmutableData(
 
 function validateKey(errors: ErrorList, key: string, path: string): void {
   validateWith(errors, configMapKey, key, path);
-}
-
-function sizeOfText(value: string): number {
-  // The exact size only matters near the limit, so a short value is measured in characters.
-  return value.length < 1024 ? value.length : new TextEncoder().encode(value).length;
 }
 
 function sizeOfBase64(value: string): number {

@@ -1,5 +1,7 @@
 // Upstream: pkg/apis/core/validation/events.go.
+
 import type { Event } from '@wherry/api';
+import { utf8Length } from '@wherry/formats';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { validateImmutable, validateQualifiedName, validateRequired, validateWith } from '../validation/fields.ts';
@@ -45,7 +47,7 @@ function validateReportingFields(errors: ErrorList, event: Event): void {
   for (const field of ['reportingInstance', 'action', 'reason', 'message'] as const) {
     const value = event[field] ?? '';
     if (field !== 'message') validateRequired(errors, value, field);
-    if (value.length > lengthsMax[field]) {
+    if (utf8Length(value) > lengthsMax[field]) {
       errors.push(invalid(field, '', `can have at most ${lengthsMax[field]} characters`));
     }
   }

@@ -1,5 +1,6 @@
 // The spec of a ResourceClaim: requests, constraints and configuration.
 // Upstream: pkg/apis/resource/validation/validation.go, validateDeviceClaim.
+
 import type {
   DeviceClaim,
   DeviceClassConfiguration,
@@ -10,6 +11,7 @@ import type {
   ExactDeviceRequest,
 } from '@wherry/api';
 import { compileDeviceSelector } from '@wherry/cel';
+import { utf8Length } from '@wherry/formats';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
 import {
@@ -97,7 +99,7 @@ export function validateSelectors(
 ): void {
   validateList(errors, selectors, selectorsMax, path, (_errors, { cel }, at) => {
     if (cel === undefined) errors.push(required(`${at}.cel`));
-    else if (cel.expression.length > expressionLengthMax) {
+    else if (utf8Length(cel.expression) > expressionLengthMax) {
       errors.push(tooLong(`${at}.cel.expression`, expressionLengthMax));
     } else validateSelector(errors, cel.expression, `${at}.cel.expression`);
   });
@@ -121,7 +123,7 @@ export function validateConfiguration(errors: ErrorList, { opaque }: DeviceClass
 /** Opaque driver data: any JSON object of limited length. */
 export function validateRawObject(errors: ErrorList, value: unknown, path: string, lengthMax: number): void {
   if (value === undefined || value === null) errors.push(required(path));
-  else if (JSON.stringify(value).length > lengthMax) errors.push(tooLong(path, lengthMax));
+  else if (utf8Length(JSON.stringify(value)) > lengthMax) errors.push(tooLong(path, lengthMax));
   else if (typeof value !== 'object' || Array.isArray(value)) {
     errors.push(invalid(path, '<value omitted>', 'must be a valid JSON object'));
   }

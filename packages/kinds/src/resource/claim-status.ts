@@ -7,7 +7,7 @@ import type {
   NetworkDeviceData,
   ResourceClaim,
 } from '@wherry/api';
-import { parseCidr } from '@wherry/formats';
+import { parseCidr, utf8Length } from '@wherry/formats';
 import { validateNodeSelector } from '../core/scheduling/affinity.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { validateConditions } from '../validation/conditions.ts';
@@ -122,10 +122,10 @@ function validateDeviceStatus(
 }
 
 function validateNetworkData(errors: ErrorList, data: NetworkDeviceData, path: string): void {
-  if ((data.interfaceName ?? '').length > interfaceNameLengthMax) {
+  if (utf8Length(data.interfaceName ?? '') > interfaceNameLengthMax) {
     errors.push(tooLong(`${path}.interfaceName`, interfaceNameLengthMax));
   }
-  if ((data.hardwareAddress ?? '').length > hardwareAddressLengthMax) {
+  if (utf8Length(data.hardwareAddress ?? '') > hardwareAddressLengthMax) {
     errors.push(tooLong(`${path}.hardwareAddress`, hardwareAddressLengthMax));
   }
   const validate = (_errors: ErrorList, address: string, at: string): void => {

@@ -10,7 +10,7 @@ import type {
   ResourcePool,
   ResourceSliceSpec,
 } from '@wherry/api';
-import { parseSemver } from '@wherry/formats';
+import { parseSemver, utf8Length } from '@wherry/formats';
 import { validateNodeSelector } from '../core/scheduling/affinity.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { type ErrorList, invalid, required, tooLong } from '../validation/errors.ts';
@@ -174,7 +174,7 @@ function validateDevice(errors: ErrorList, device: Device, path: string): void {
 
 function validateAttribute(errors: ErrorList, attribute: DeviceAttribute, path: string): void {
   const { string, version } = attribute;
-  if (string !== undefined && string.length > attributeLengthMax) {
+  if (string !== undefined && utf8Length(string) > attributeLengthMax) {
     errors.push(tooLong(`${path}.string`, attributeLengthMax));
   }
   if (version !== undefined) {

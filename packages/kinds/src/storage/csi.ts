@@ -1,6 +1,7 @@
 // Upstream: pkg/apis/storage/validation/validation.go, ValidateCSIDriver, ValidateCSINode, ValidateCSIStorageCapacity.
 
 import type { CSIDriver, CSINode, CSIStorageCapacity } from '@wherry/api';
+import { utf8Length } from '@wherry/formats';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { ageColumn, count, flag, nameColumn, none, text, unset } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
@@ -89,7 +90,7 @@ export const csiNodeStrategy = defineStrategy<CSINode>({
     for (const [index, driver] of (spec.drivers ?? []).entries()) {
       const at = `spec.drivers[${index}]`;
       validateCsiDriverName(errors, driver.name, `${at}.name`);
-      if (validateRequired(errors, driver.nodeID, `${at}.nodeID`) && driver.nodeID.length > nodeIdLengthMax) {
+      if (validateRequired(errors, driver.nodeID, `${at}.nodeID`) && utf8Length(driver.nodeID) > nodeIdLengthMax) {
         errors.push(invalid(`${at}.nodeID`, driver.nodeID, `must be ${nodeIdLengthMax} characters or less`));
       }
       validateNonNegative(errors, driver.allocatable?.count, `${at}.allocatable.count`);

@@ -1,4 +1,5 @@
 // Upstream: pkg/apis/storage/validation/validation.go, ValidateStorageClass, ValidateVolumeAttachment.
+
 import type {
   StorageClass,
   TopologySelectorTerm,
@@ -6,6 +7,7 @@ import type {
   VolumeAttachmentSource,
   VolumeAttributesClass,
 } from '@wherry/api';
+import { utf8Length } from '@wherry/formats';
 import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { ageColumn, flag, nameColumn, text } from '../strategy/columns.ts';
@@ -105,7 +107,7 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
   validateStatus: (errors, { status }) => {
     for (const field of ['attachError', 'detachError'] as const) {
       // Upstream's message names the limit for attachment metadata, not the one that it applies.
-      if ((status?.[field]?.message ?? '').length > errorLengthMax) {
+      if (utf8Length(status?.[field]?.message ?? '') > errorLengthMax) {
         errors.push(tooLong(`status.${field}.message`, parametersSizeBytesMax));
       }
     }
@@ -160,7 +162,7 @@ function validateParameters(errors: ErrorList, parameters: StorageClass['paramet
   let sizeBytes = 0;
   for (const key of keys) {
     if (key === '') errors.push(invalid(path, key, 'field can not be empty.'));
-    sizeBytes += key.length + (parameters?.[key] ?? '').length;
+    sizeBytes += utf8Length(key) + utf8Length(parameters?.[key] ?? '');
   }
   if (sizeBytes > parametersSizeBytesMax) errors.push(tooLong(path, parametersSizeBytesMax));
 }

@@ -1,6 +1,8 @@
 // Validation of metav1.Condition.
 // Upstream: k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go, ValidateConditions.
+
 import type { Condition } from '@wherry/api';
+import { utf8Length } from '@wherry/formats';
 import { duplicate, type ErrorList, invalid, required, tooLong } from './errors.ts';
 import { validateQualifiedName, validateRequired, validateSupported } from './fields.ts';
 
@@ -37,5 +39,5 @@ function validateCondition(errors: ErrorList, condition: Condition, path: string
     if (!reason.test(condition.reason)) errors.push(invalid(`${path}.reason`, condition.reason, invalidReasonMessage));
     if (condition.reason.length > reasonLengthMax) errors.push(tooLong(`${path}.reason`, reasonLengthMax));
   }
-  if (condition.message.length > messageLengthMax) errors.push(tooLong(`${path}.message`, messageLengthMax));
+  if (utf8Length(condition.message) > messageLengthMax) errors.push(tooLong(`${path}.message`, messageLengthMax));
 }

@@ -1,6 +1,8 @@
 // Validators that many kinds share. Each appends to `errors`; those that return a boolean return whether the value is
 // valid.
+
 import { type LabelSelector, labelSelectorErrors } from '@wherry/api';
+import { utf8Length } from '@wherry/formats';
 import { semanticEqual } from './equality.ts';
 import { type ErrorList, invalid, notSupported, required, tooLong } from './errors.ts';
 import {
@@ -121,7 +123,7 @@ export function validateAnnotations(errors: ErrorList, annotations: StringMap | 
   let sizeBytes = 0;
   for (const key in annotations) {
     for (const message of qualifiedName(key.toLowerCase())) errors.push(invalid(path, key, message));
-    sizeBytes += key.length + (annotations[key] ?? '').length;
+    sizeBytes += utf8Length(key) + utf8Length(annotations[key] ?? '');
   }
   if (sizeBytes > annotationsSizeBytesMax) errors.push(tooLong(path, annotationsSizeBytesMax));
 }

@@ -1,7 +1,9 @@
 // Validation that depends on the pod's operating system.
 // Upstream: pkg/apis/core/validation/validation.go, validateOS, validateWindowsHostProcessPod,
 // validateWindowsSecurityContextOptions.
+
 import type { PodSpec, SecurityContext } from '@wherry/api';
+import { utf8Length } from '@wherry/formats';
 import { type ErrorList, forbidden, invalid, notSupported } from '../../validation/errors.ts';
 import { validateDnsSubdomain, validateRequired } from '../../validation/fields.ts';
 import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
@@ -63,7 +65,7 @@ export function validateWindowsOptions(errors: ErrorList, options: WindowsOption
   if (gmsaCredentialSpec === '') {
     const detail = 'gmsaCredentialSpec cannot be an empty string';
     errors.push(invalid(`${path}.gmsaCredentialSpec`, gmsaCredentialSpec, detail));
-  } else if (gmsaCredentialSpec !== undefined && gmsaCredentialSpec.length > credentialSpecKibMax * 1024) {
+  } else if (gmsaCredentialSpec !== undefined && utf8Length(gmsaCredentialSpec) > credentialSpecKibMax * 1024) {
     const detail = `gmsaCredentialSpec size must be under ${credentialSpecKibMax} KiB`;
     errors.push(invalid(`${path}.gmsaCredentialSpec`, gmsaCredentialSpec, detail));
   }

@@ -1,5 +1,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, validatePodSpecSecurityContext, ValidateSecurityContext.
+
 import type { AppArmorProfile, PodSpec, SeccompProfile, SecurityContext, Sysctl } from '@wherry/api';
+import { utf8Length } from '@wherry/formats';
 import { duplicate, type ErrorList, forbidden, invalid, required, tooLong } from '../../validation/errors.ts';
 import { validateRange, validateRequired, validateSupported } from '../../validation/fields.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';
@@ -103,7 +105,7 @@ function validateAppArmor(errors: ErrorList, profile: AppArmorProfile | undefine
   } else if (localhostProfile.trim() !== localhostProfile) {
     errors.push(invalid(at, localhostProfile, 'must not be padded with whitespace'));
   }
-  if ((localhostProfile ?? '').length > localhostProfileLengthMax) {
+  if (utf8Length(localhostProfile ?? '') > localhostProfileLengthMax) {
     errors.push(tooLong(at, localhostProfileLengthMax));
   }
 }

@@ -9,7 +9,7 @@ import type {
   JSONSchemaProps,
   SelectableField,
 } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
+import { ownValue, utf8Length } from '@wherry/formats';
 import { semanticEqual } from '../../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
 import { validateRequired } from '../../validation/fields.ts';
@@ -124,7 +124,7 @@ function warningProblems(deprecated: boolean, warning: string | undefined): read
   const unprintable = warning.search(/(?! )[\p{C}\p{Z}]/u);
   const printable = 'must only contain printable UTF-8 characters';
   return [
-    ...(warning.length > WARNING_LENGTH_MAX ? [`must be <= ${WARNING_LENGTH_MAX} characters long`] : []),
+    ...(utf8Length(warning) > WARNING_LENGTH_MAX ? [`must be <= ${WARNING_LENGTH_MAX} characters long`] : []),
     ...(warning === '' ? ['must not be an empty string'] : []),
     ...(unprintable === -1 ? [] : [`${printable}; non-printable character found at index ${unprintable}`]),
   ];

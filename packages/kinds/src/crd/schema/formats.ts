@@ -1,6 +1,6 @@
 // The string formats that are validated in custom resources. Any other format is ignored.
 // Upstream: k8s.io/kube-openapi/pkg/validation/strfmt/default.go.
-import { ownValue, parseCidr, parseIp } from '@wherry/formats';
+import { ownValue, parseCidr, parseIp, parseSchemaDuration, requestUriProblem } from '@wherry/formats';
 
 type Format = (text: string) => boolean;
 
@@ -20,10 +20,19 @@ const uuid = (third: string, fourth: string): Format =>
 const byte = '(?:0|[1-9]\\d?|1\\d\\d?|2[0-4]\\d|25[0-5])';
 const name = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/;
 
+// Go's mail.ParseAddress, without groups and nested comments.
+const atomText = String.raw`[^\0- \x7f()<>[\]:;@\\,."]`;
+const dotAtom = String.raw`${atomText}+(?:\.${atomText}+)*`;
+const quoted = String.raw`"(?:[^"\\]|\\.)+"`;
+const address = String.raw`(?:${dotAtom}|${quoted})@(?:${dotAtom}|\[[\da-fA-F.:]+\])`;
+const comment = String.raw`\([^()]*\)`;
+const phrase = String.raw`(?:${atomText}|[ \t.]|${quoted}|${comment})*`;
+const email = new RegExp(String.raw`^(?:[ \t]*${address}|${phrase}<${address}>)(?:[ \t]|${comment})*$`);
+
 const formats: Readonly<Record<string, Format>> = {
   bsonobjectid: matching(/^[0-9a-f]{24}$/i),
-  uri: isUri,
-  email: matching(/^(?:[^<>"]*<)?[^\s@<>(),:;\\[\]]+@[^\s@<>(),:;\\]+>?$/),
+  uri: (text) => requestUriProblem(text) === undefined,
+  email: matching(email),
   hostname: isHostname,
   ipv4: (text) => text.includes('.') && parseIp(text) !== undefined,
   ipv6: (text) => text.includes(':') && parseIp(text) !== undefined,
@@ -45,16 +54,11 @@ const formats: Readonly<Record<string, Format>> = {
   byte: matching(/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})$/),
   password: () => true,
   date: isDate,
-  duration: isDuration,
+  duration: (text) => parseSchemaDuration(text) !== undefined,
   datetime: isDateTime,
   k8sshortname: (text) => text.length <= 63 && name.test(text),
   k8slongname: (text) => text.length <= 253 && text.split('.').every((part) => name.test(part)),
 };
-
-function isUri(text: string): boolean {
-  // As Go's `url.ParseRequestURI`: an absolute path or an absolute URI.
-  return text.startsWith('/') ? !/[\s\p{Cc}]/u.test(text) : /^[a-z][a-z0-9+.-]*:/i.test(text) && URL.canParse(text);
-}
 
 function isHostname(text: string): boolean {
   const labels = text.split('.');
@@ -78,14 +82,6 @@ function isDateTime(text: string): boolean {
   const [, hour = '99', minute = '99', second = '99'] =
     /^(\d{2}):(\d{2}):(\d{2})(?:.\d+)?(?:z|[+-]\d{2}:\d{2})$/.exec(time) ?? [];
   return hour <= '23' && minute <= '59' && second <= '59';
-}
-
-/** A Go duration, or one in words such as `3 days`. */
-function isDuration(text: string): boolean {
-  return (
-    /^[+-]?(?:0|(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+)$/.test(text) ||
-    /\d+\s*(?:ns|nano|us|µs|micro|ms|milli|s|sec|second|m|min|minute|h|hr|hour|d|day|w|wk|week)/i.test(text)
-  );
 }
 
 function isIsbn10(text: string): boolean {
