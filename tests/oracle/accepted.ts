@@ -15,6 +15,22 @@ interface AcceptedDifference {
 
 export const accepted: readonly AcceptedDifference[] = [
   {
+    difference: /cannot unmarshal number /,
+    cases: /^(an int64 of|(YAML of )?the number -?1e400)/,
+    reason:
+      'Numbers are read by value: 1.0 and 1e3 are integers, and an error does not quote the digits as they were sent',
+  },
+  {
+    difference: /^\[\]: official /,
+    cases: /^YAML of "(2024-13-01|2024-02-30|\ufeffa b)"/,
+    reason: 'The same string in other quotes: dates that do not exist, and the text after a byte order mark',
+  },
+  {
+    difference: /^(\.data\.a|\.message): official |^status: official 404 .* wherry 400 invalid URL escape/,
+    cases: /^the (bytes %|(name|label) %(FF|ED%A0%80) in)/,
+    reason: 'Text is decoded at once, with one U+FFFD for a cut-off character; Go keeps bytes that are not UTF-8',
+  },
+  {
     difference: /\.columnDefinitions\[\]\.description: /,
     reason: 'Columns have no descriptions: packages/apiserver/DESIGN.md',
   },

@@ -14,6 +14,8 @@ export interface ApiRequest {
   readonly body?: object | string | Buffer;
   /** No client certificate. */
   readonly anonymous?: boolean;
+  /** The response is compared line by line, without being parsed. */
+  readonly isText?: boolean;
 }
 
 export interface ApiAnswer {
@@ -48,7 +50,13 @@ export class ApiClient {
       ...(bytes === undefined ? {} : { 'content-type': 'application/json', 'content-length': String(bytes.length) }),
       ...headers,
     };
-    const sent = request(`${this.#server}${path}`, { method, headers: all, agent, timeout: DEADLINE_MS });
+    const sent = request(`${this.#server}${path}`, {
+      method,
+      headers: all,
+      agent,
+      maxHeaderSize: 1 << 20,
+      timeout: DEADLINE_MS,
+    });
     sent.on('timeout', () => sent.destroy(new Error(`${method} ${path} was not answered in time`)));
     // After the response has started, errors reach the reader of its body.
     sent.on('error', () => {});

@@ -29,6 +29,9 @@ export function normalise(request: ApiRequest, answer: ApiAnswer, isOwn = false)
   }
   const asked = isOwn ? '' : textOf(request.body);
   const type = String(headers['content-type']);
+  if (request.isText && answer.status < 300) {
+    return { status: answer.status, headers, body: plain(answer.body.toString().split('\n'), '', asked) };
+  }
   const body = type.includes('protobuf')
     ? protobufTree(answer.body)
     : parsed(answer.body.toString().replaceAll('/official/', '/registry/'), type, isWatch(request));
@@ -43,7 +46,7 @@ const isWatch = ({ path }: ApiRequest): boolean => /[?&]watch=(1|true)\b|\/watch
 
 function parsed(text: string, type: string, mayBeEvents: boolean): unknown {
   try {
-    if (type.includes('yaml')) return load(text);
+    if (type.includes('yaml')) return load(text, { maxDepth: 2_000 });
     const isEvents = mayBeEvents && (text === '' || text.startsWith('{"type":"'));
     return isEvents ? text.split('\n').filter(Boolean).map(parseJson) : parseJson(text);
   } catch {

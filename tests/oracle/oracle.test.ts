@@ -20,6 +20,7 @@ describe.skipIf(program === undefined)('the official kube-apiserver responds as 
   test.each([
     ['requests', {}],
     ['stories', {}],
+    ['extremes', {}],
     ['subresources', {}],
     ['lifecycle', { kinds: ['Deployment'] }],
     ['invalid-objects', { share: 120 }],

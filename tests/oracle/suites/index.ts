@@ -2,6 +2,7 @@ import type { Suite } from '../cases.ts';
 import { addresses } from './addresses.ts';
 import { admission } from './admission.ts';
 import { collections } from './collections.ts';
+import { extremes } from './extremes.ts';
 import { serviceFamilies } from './families.ts';
 import { invalidObjects } from './invalid-objects.ts';
 import { invalidUpdates } from './invalid-updates.ts';
@@ -15,6 +16,7 @@ import { versions } from './versions.ts';
 export const suites: Readonly<Record<string, Suite>> = {
   requests,
   stories,
+  extremes,
   collections,
   admission,
   limits: namespaceLimits,
