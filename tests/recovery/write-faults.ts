@@ -9,7 +9,8 @@ const isOperation = process.argv[2] === 'operate';
 const isCommand = process.argv[1]?.endsWith('/launch.ts');
 
 /** One loop writes some fifty of these. Unless $WHERRY_TEST_EVERY_WRITE is set, the first of each ending stands for all. */
-const IN_LOOP = /(?<=\/)(?:pki\/(?!\.?(?:etcd\/\.?|front-proxy-)?ca\.|\.?sa\.).*(?=\.(?:crt|key))|kubeconfigs\/.*(?=\.conf))/;
+const IN_LOOP =
+  /(?<=\/)(?:pki\/(?!\.?(?:etcd\/\.?|front-proxy-)?ca\.|\.?sa\.).*(?=\.(?:crt|key))|kubeconfigs\/.*(?=\.conf))/;
 const isSampled = (name) => process.env.WHERRY_TEST_EVERY_WRITE === undefined && IN_LOOP.test(name);
 
 const counts = new Map();

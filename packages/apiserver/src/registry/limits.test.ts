@@ -175,14 +175,29 @@ const objects: Case[] = [
     'many controllers',
     422,
     'metadata.ownerReferences',
-    () => createConfigMap({ ownerReferences: times(20_000, (index) => ({ apiVersion: 'v1', kind: 'A', name: 'a', uid: `${index}`, controller: true })) }),
+    () =>
+      createConfigMap({
+        ownerReferences: times(20_000, (index) => ({
+          apiVersion: 'v1',
+          kind: 'A',
+          name: 'a',
+          uid: `${index}`,
+          controller: true,
+        })),
+      }),
   ],
   [
     'many field managers',
     201,
     '',
     () => {
-      const entry = (index: number) => ({ manager: `m${index}`, operation: 'Update', apiVersion: 'v1', fieldsType: 'FieldsV1', fieldsV1: { [`f:k${index}`]: {} } });
+      const entry = (index: number) => ({
+        manager: `m${index}`,
+        operation: 'Update',
+        apiVersion: 'v1',
+        fieldsType: 'FieldsV1',
+        fieldsV1: { [`f:k${index}`]: {} },
+      });
       return createConfigMap({ managedFields: times(20_000, entry) });
     },
   ],
@@ -256,7 +271,12 @@ const objects: Case[] = [
 ];
 
 const schemas: Case[] = [
-  ['a duration that a backtracking search would retry', 422, 'is invalid', () => create({ type: 'string', format: 'duration' }, `${'1'.repeat(1e6)}!`)],
+  [
+    'a duration that a backtracking search would retry',
+    422,
+    'is invalid',
+    () => create({ type: 'string', format: 'duration' }, `${'1'.repeat(1e6)}!`),
+  ],
   [
     'a huge pattern',
     422,
@@ -320,14 +340,25 @@ const expressions: Case[] = [
   ['a long sum', 422, 'is invalid', () => define(ruled(`0 < 1${'+1'.repeat(40_000)}`))],
   ['a tree that doubles', 422, 'macros expanded', () => define(ruled(`optional.of(1)${'.optMap(x, x)'.repeat(40)}`))],
   ['many errors in a long rule', 422, 'is invalid', () => define(ruled(`[${times(40_000, () => 'x')}]`))],
-  ['the deepest macros', 201, '', () => create(ruled(`${'[1].map(x,true,'.repeat(247)}1${')'.repeat(247)}.size() > 0`), {})],
+  [
+    'the deepest macros',
+    201,
+    '',
+    () => create(ruled(`${'[1].map(x,true,'.repeat(247)}1${')'.repeat(247)}.size() > 0`), {}),
+  ],
   [
     'many long rules',
     422,
     'all CEL expressions together',
-    () => define({ ...texts, 'x-kubernetes-validations': times(20, () => ({ rule: `true${'||true'.repeat(15_000)}` })) }),
+    () =>
+      define({ ...texts, 'x-kubernetes-validations': times(20, () => ({ rule: `true${'||true'.repeat(15_000)}` })) }),
   ],
-  ['a long text that is no double', 422, 'type conversion', () => create(ruled('double(self.a) > 0.0', texts), { a: `${'1'.repeat(1e6)}x` })],
+  [
+    'a long text that is no double',
+    422,
+    'type conversion',
+    () => create(ruled('double(self.a) > 0.0', texts), { a: `${'1'.repeat(1e6)}x` }),
+  ],
   ['a huge literal pattern', 422, 'invalid matches argument', () => define(ruled(`self.a.matches('${hugePattern}')`))],
   [
     'a huge pattern in the object',
@@ -377,13 +408,19 @@ const problems: Case[] = [
     'many repeated keys',
     201,
     '',
-    () => api.request('POST', `${core}/configmaps?dryRun=All`, `{"metadata":{"name":"x"},"${long}":{${times(50_000, (index) => `"${index >> 1}":1`)}}}`),
+    () =>
+      api.request(
+        'POST',
+        `${core}/configmaps?dryRun=All`,
+        `{"metadata":{"name":"x"},"${long}":{${times(50_000, (index) => `"${index >> 1}":1`)}}}`,
+      ),
   ],
   [
     'many duplicates in a set',
     422,
     'is invalid',
-    () => create(mapOf({ ...integers, 'x-kubernetes-list-type': 'set' }), { [long]: times(20_000, (index) => index >> 1) }),
+    () =>
+      create(mapOf({ ...integers, 'x-kubernetes-list-type': 'set' }), { [long]: times(20_000, (index) => index >> 1) }),
   ],
   [
     'many failed rules',

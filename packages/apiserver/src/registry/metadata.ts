@@ -9,11 +9,12 @@ import {
   invalidValue,
   labelValueProblems,
   type ObjectMeta,
+  PROBLEMS_LENGTH_MAX,
   qualifiedNameProblems,
   quote,
   required,
   tooLong,
-PROBLEMS_LENGTH_MAX } from '@wherry/api';
+} from '@wherry/api';
 import { isQualifiedFinalizer } from '@wherry/kinds';
 import { ANNOTATIONS_BYTES_MAX } from '../managedfields/last-applied.ts';
 import type { StoredKind } from '../resources/served-kind.ts';

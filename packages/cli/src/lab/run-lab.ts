@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { resolve, join } from 'node:path';
+import { rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, withoutUndefined } from '@wherry/formats';
 import { Exit, Failure } from '@wherry/kubectl/failure';
@@ -20,6 +21,7 @@ import type { Context } from '../context/context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterConfig } from '../state/config.ts';
+import { holdsCluster, namesIn } from '../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
 import { chosenComponents, type OfficialFlags, officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
@@ -32,8 +34,6 @@ import { saveRun } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
 import { ownSite } from './sites/local-cluster.ts';
 import { checkOfficialExperiment } from './sites/official-faults.ts';
-import { rm } from 'node:fs/promises';
-import { holdsCluster, namesIn } from '../state/folder-contents.ts';
 
 export interface RunFlags extends OfficialFlags {
   readonly yes?: true;

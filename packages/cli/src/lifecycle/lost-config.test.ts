@@ -1,14 +1,14 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { seededRandom } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { reset } from '../joining/reset.ts';
+import { runLab } from '../lab/run-lab.ts';
 import { readRemains } from '../state/folder-contents.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { flagsFromRemains } from './lost-config.ts';
-import { runLab } from '../lab/run-lab.ts';
-import { seededRandom } from '@wherry/daemon';
 
 let [home, layout] = [];
 beforeEach(() => {

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
+import type { ClusterConfig } from '../state/config.ts';
 import { flagValue } from '../state/daemon-spec.ts';
-import { clusterLayout, type ClusterLayout } from '../state/layout.ts';
-import { requireConfig } from '../state/stored-config.ts';
 import { Damaged } from '../state/format-version.ts';
-import { type ClusterConfig } from '../state/config.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { requireConfig } from '../state/stored-config.ts';
 
 export interface ConnectionFlags {
   readonly name: string;

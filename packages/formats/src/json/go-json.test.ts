@@ -10,5 +10,7 @@ it('sorts keys and escapes as Go does', () => {
 it('indents', () => expect(goJson({ a: [1] }, 4)).toBe('{\n    "a": [\n        1\n    ]\n}'));
 
 it('sorts keys by their bytes, also numbers and those beyond U+FFFF', () => {
-  expect(goJson({ '😀': [], '\uffff': {}, 9: null, 10: undefined, 100: 1n })).toBe('{"100":1,"9":null,"\uffff":{},"😀":[]}');
+  expect(goJson({ '😀': [], '\uffff': {}, 9: null, 10: undefined, 100: 1n })).toBe(
+    '{"100":1,"9":null,"\uffff":{},"😀":[]}',
+  );
 });
