@@ -10,3 +10,7 @@ it.each([
     ['a', 'b'],
   ],
 ])('%j', (header, warnings) => expect(parseWarnings(header)).toEqual(warnings));
+
+it('reads the bytes of a warning as UTF-8', () => {
+  expect(parseWarnings(Buffer.from('299 - "Łódź"').toString('latin1'))).toEqual(['Łódź']);
+});
