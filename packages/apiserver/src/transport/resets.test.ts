@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { stat } from 'node:fs/promises';
+import { connect as connectHttp2, constants } from 'node:http2';
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
@@ -35,4 +36,21 @@ it('cancels the requests of an HTTP/2 client whose reset a write has met, which 
   calls[0].answer();
 
   await expect.poll(() => calls[1].signal.aborted).toBe(true);
+});
+
+it('keeps the connection of a client that ends thousands of watches at once', async () => {
+  const { server, tls } = await startTlsServer({
+    handle: async () => ({ kind: 'stream', status: 200, headers: {}, run: () => undefined }),
+  });
+  const session = connectHttp2(`https://${tls.host}:${tls.port}`, { ca: tls.ca });
+  onTestFinished(() => {
+    session.destroy();
+    return server.close();
+  });
+  for (let round = 0; round < 10; round++) {
+    const streams = Array.from({ length: 200 }, () => session.request({ ':path': '/' }));
+    await Promise.all(streams.map((stream) => once(stream, 'response')));
+    for (const stream of streams) stream.close(constants.NGHTTP2_CANCEL);
+  }
+  expect(session.closed).toBe(false);
 });

@@ -286,17 +286,6 @@ describe('HttpServer', () => {
     session.close();
   });
 
-  it('keeps a connection whose client ends thousands of streams at once', async () => {
-    const session = connect(`https://127.0.0.1:${server.address.port}`, { ca });
-    onTestFinished(() => session.destroy());
-    for (let round = 0; round < 7; round++) {
-      const streams = Array.from({ length: 200 }, () => session.request({ ':path': '/api', ':method': 'POST' }));
-      await Promise.all(streams.map((stream) => once(stream, 'response')));
-      for (const stream of streams) stream.close(8);
-    }
-    expect((await http2(session, '/api')).status).toBe(401);
-  });
-
   it('ignores an h2c upgrade offer', async () => {
     const headers = { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' };
     const roles = await http1('/apis/rbac.authorization.k8s.io/v1/clusterroles', { ...admin, headers });
