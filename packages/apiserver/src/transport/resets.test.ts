@@ -47,8 +47,9 @@ it('keeps the connection of a client that ends thousands of watches at once', as
     session.destroy();
     return server.close();
   });
-  for (let round = 0; round < 10; round++) {
-    const streams = Array.from({ length: 200 }, () => session.request({ ':path': '/' }));
+  // Node counts a stream against the limit of 250 until the turn after its reset, so two rounds must fit together.
+  for (let round = 0; round < 20; round++) {
+    const streams = Array.from({ length: 100 }, () => session.request({ ':path': '/' }));
     await Promise.all(streams.map((stream) => once(stream, 'response')));
     for (const stream of streams) stream.close(constants.NGHTTP2_CANCEL);
   }
