@@ -31,7 +31,7 @@ const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^event only official: Warning FailedMount .* not registered/,
-    cases: /^delete-without-volume$/,
+    cases: /^(delete-without-volume$|change-|seed-)/,
     reason: 'Upstream may retry the mount of a deleted pod after it has stopped watching the ConfigMap',
   },
   {
@@ -123,7 +123,7 @@ const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^event only official: Normal ResizeCompleted/,
-    cases: /^resize-/,
+    cases: /^(resize-|change-resize-|seed-)/,
     reason: 'v1.34 may also report the sizes before a resize',
   },
   {
@@ -147,6 +147,16 @@ const accepted: readonly AcceptedDifference[] = [
     difference: /^output main at [12] only \w+: "\d+\\n"$/,
     cases: /^change-resize-infeasible$/,
     reason: "Upstream's downward API volume shows the requests of a refused resize; Wherry's shows those in force",
+  },
+  {
+    difference:
+      /^status\.PodResizeInProgress\.message: official "cannot decrease memory limits: attempting to set cont/,
+    cases: /^change-resize-below-usage$/,
+    reason: "Upstream may not have measured the pod's usage yet, and then names only the container",
+  },
+  {
+    difference: /^output \w+ only official: "sh: 0: getcwd\(\) failed/,
+    reason: "Not the container's: the shell of the script around runc writes it at times",
   },
   {
     difference: /^output main at 1/,

@@ -5,9 +5,9 @@ import { container, type Fields, type PodCase, type Step } from '../pod-case.ts'
 export const limits =
   'cd /sys/fs/cgroup; grep . cpu/cpu.shares cpu/cpu.cfs_quota_us memory/memory.limit_in_bytes /dev/null';
 
-/** The kubelet's own annotations and the step's number are left out. */
+/** The kubelet's own annotations and the step's number are left out, and so is a volume's old version as it vanishes. */
 export const view = `id; env | grep -E '^(X_|WEB_)' | sort; (${limits})
-  for file in $(find /v -follow -type f ! -path '*/..*' | sort); do
+  for file in $(find /v -follow -type f ! -path '*/..*' 2>/dev/null | sort); do
     stat -Lc '%n %a %u:%g' $file; grep -vE '^(kubernetes.io/config|step=)' $file
   done`;
 

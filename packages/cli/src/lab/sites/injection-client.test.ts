@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { createServer as createSocketServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { systemClock } from '@wherry/daemon';
+import { listenOn, systemClock } from '@wherry/daemon';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { injectFault, withdrawFault } from './injection-client.ts';
 
@@ -22,6 +22,16 @@ test('a partial response rejects instead of crashing', async () => {
   await expect(withdrawFault(socket, 'x')).rejects.toThrow(SyntaxError);
   dying.close();
   await rm(folder, { recursive: true });
+});
+
+test.runIf(process.platform === 'linux')('an injection reaches a socket whose path exceeds 107 bytes', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'wherry-injection-'.padEnd(100, 'x')));
+  const socket = join(folder, 'daemon.sock');
+  const server = createServer((_, response) => response.end('{"id":"x"}'));
+  onTestFinished(() => server.close() && rm(folder, { recursive: true }));
+  await listenOn(server, { path: socket });
+  const target = { name: 'dns', socket, isInjectable: true, isAlive: () => false };
+  expect(await injectFault({ clock: systemClock }, target, {})).toBe('x');
 });
 
 test('an injection waits for a daemon that is starting, and names one that has exited', async () => {
