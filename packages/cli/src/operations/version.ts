@@ -23,13 +23,18 @@ export async function version(context: Context, flags: VersionFlags): Promise<vo
     gitTreeState: release.commit === undefined ? '' : release.isDirty ? 'dirty' : 'clean',
     platform: `${context.platform}/${process.arch === 'x64' ? 'amd64' : process.arch}`,
   };
-  const server = flags.client === true ? undefined : await serverVersion(context, flags);
-  const all = { clientVersion: client, ...(server === undefined ? {} : { serverVersion: server }) };
-  if (output === 'json') context.terminal.out(goJson(all, 2));
-  else if (output === 'yaml') await context.terminal.write(toYaml(all));
-  else {
-    context.terminal.out(`Client Version: ${client.gitVersion} (wherry, ${describeCommit(release)})`);
-    if (server !== undefined) context.terminal.out(`Server Version: ${server.gitVersion}`);
+  let server: { readonly gitVersion: string } | undefined;
+  try {
+    if (flags.client !== true) server = await serverVersion(context, flags);
+  } finally {
+    // As in kubectl, the client's version is printed also if the server does not answer.
+    const all = { clientVersion: client, ...(server === undefined ? {} : { serverVersion: server }) };
+    if (output === 'json') context.terminal.out(goJson(all, 2));
+    else if (output === 'yaml') await context.terminal.write(toYaml(all));
+    else {
+      context.terminal.out(`Client Version: ${client.gitVersion} (wherry, ${describeCommit(release)})`);
+      if (server !== undefined) context.terminal.out(`Server Version: ${server.gitVersion}`);
+    }
   }
 }
 

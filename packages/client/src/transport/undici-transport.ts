@@ -38,6 +38,8 @@ const KEEP_ALIVE_MS = 30_000;
  */
 export function undiciTransport(connection: ServerConnection, responseTimeoutMs = HEADERS_TIMEOUT_MS): Transport {
   const { faults } = connection;
+  // A server behind a gateway has a path, as in https://example.com/clusters/a.
+  const [, origin = connection.server, prefix = ''] = /^(\w+:\/\/[^/]+)(.*?)\/?$/.exec(connection.server) ?? [];
   const isTls = connection.server.startsWith('https:');
   const tls = new TlsClient(isTls ? connection : {});
   const options = {
@@ -52,7 +54,7 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
   let isClosed = false;
   let shared: Promise<SharedConnections> | undefined;
   const sharedOptions = {
-    server: connection.server,
+    server: origin,
     tls,
     faults,
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
@@ -65,18 +67,19 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
   if (connection.token !== undefined) defaultHeaders['authorization'] = `Bearer ${connection.token}`;
   return {
     async request(request) {
-      const { method, path, body, signal } = request;
+      const { method, body, signal } = request;
+      const path = prefix + request.path;
       const headers = Object.assign({}, defaultHeaders, request.headers);
       if (isTls && request.multiplexed === true && !isClosed) {
         // Most commands need no HTTP/2, which takes 15 ms to load.
         shared ??= import('./shared-connections.ts').then((loaded) => new loaded.SharedConnections(sharedOptions));
-        const response = await (await shared).get({ ...request, headers });
+        const response = await (await shared).get({ ...request, path, headers });
         if (response !== undefined) return response;
       }
       if (isClosed) throw new Error('The client is closed');
       agent ??= import('./agent.ts').then(({ createAgent }) => createAgent(options));
       // By default undici closes the connection after a DELETE with a body, which costs a TLS handshake.
-      const sent = { origin: connection.server, method, path, headers, body: body ?? null, reset: false };
+      const sent = { origin, method, path, headers, body: body ?? null, reset: false };
       if (request.whole === true) return requestWhole(await agent, { ...sent, bodyTimeout: responseTimeoutMs }, signal);
       const response = await (await agent).request({ ...sent, signal: signal ?? null });
       return { status: response.statusCode, headers: response.headers, body: response.body };

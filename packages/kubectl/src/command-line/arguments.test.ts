@@ -10,6 +10,7 @@ function program(): Command {
     .option('-n, --namespace <name>')
     .option('-o, --output <format>')
     .option('-w, --watch')
+    .option('--wait <boolean>')
     .option('--no-headers');
   const create = root
     .command('create')
@@ -35,5 +36,13 @@ it.each([
   ['create -f x.yaml', 'create -f x.yaml'],
   ['create deploy x --dry-run=true', 'create deploy x --dry-run=true'],
   ['get x -- --watch=false -o=y', 'get x -- --watch=false -o=y'],
+  ['get pods -w=false', 'get pods'],
+  ['get pods --watch=1 --wait=F', 'get pods --watch --wait false'],
+  ['get --wait pods', 'get --wait true pods'],
+  ['get --wait false pods', 'get --wait false pods'],
+  ['get pods --headers', 'get pods'],
+  ['get pods -n --watch=false', 'get pods -n --watch=false'],
+  ['create deploy --dry-run x', 'create deploy --dry-run client x'],
+  ['-o name get pods', 'get -o name pods'],
   ['nosuch -n x', 'nosuch -n x'],
 ])('%s', (given, read) => expect(normalizeArguments(given.split(' '), program()).join(' ')).toBe(read));

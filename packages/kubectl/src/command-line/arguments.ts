@@ -1,4 +1,5 @@
 import type { Command, Option } from 'commander';
+import { CommandError } from '../errors/command-error.ts';
 
 /** Flags that kubectl accepts before the command name, as in `wherry -n web get pods`. Each takes a value. */
 const globalFlags = new Set([
@@ -11,10 +12,32 @@ const globalFlags = new Set([
   '--token',
   '--as',
   '--as-group',
+  '--as-uid',
+  '--cluster',
+  '--user',
+  '--certificate-authority',
+  '--client-certificate',
+  '--client-key',
+  '--tls-server-name',
+  '--cache-dir',
   '--request-timeout',
+  '-o',
+  '--output',
+  '-l',
+  '--selector',
+  '-f',
+  '--filename',
   '-v',
   '--v',
 ]);
+const globalSwitches = new Set(['--insecure-skip-tls-verify', '--warnings-as-errors']);
+
+/** Flags whose value may be left out, pflag's NoOptDefVal. The first value is the one that is then meant. */
+const optionalValues: Readonly<Record<string, readonly string[]>> = {
+  '--dry-run': ['client', 'server', 'none'],
+  '--cascade': ['background', 'foreground', 'orphan', 'true', 'false'],
+  '--validate': ['strict', 'warn', 'ignore', 'true', 'false'],
+};
 
 /**
  * Rewrites the forms that kubectl accepts into those that commander parses: flags before or between command names,
@@ -23,9 +46,9 @@ const globalFlags = new Set([
 export function normalizeArguments(args: readonly string[], program: Command): readonly string[] {
   const { command, names, flags, rest } = findCommand(args, program);
   const moved = [...names, ...flags, ...rest];
-  const end = moved.indexOf('--');
-  const normalized = (end === -1 ? moved : moved.slice(0, end)).flatMap((arg) => normalizeArgument(arg, command));
-  return end === -1 ? normalized : [...normalized, ...moved.slice(end)];
+  const normalized: string[] = [];
+  while (moved.length > 0 && moved[0] !== '--') normalized.push(...takeArgument(moved, command));
+  return [...normalized, ...moved];
 }
 
 interface CommandPath {
@@ -61,25 +84,39 @@ function findCommand(args: readonly string[], program: Command): CommandPath {
 function flagLength(arg: string, command: Command): number {
   if (!/^-./.test(arg) || arg === '--') return 0;
   const name = arg.startsWith('--') ? (arg.split('=')[0] ?? '') : arg.slice(0, 2);
+  if (globalSwitches.has(name)) return 1;
   const option = findOption(command, name);
   if (option === undefined && !globalFlags.has(name)) return 0;
   const takesValue = option === undefined || option.required;
   return takesValue && arg === name ? 2 : 1;
 }
 
-function normalizeArgument(arg: string, command: Command): readonly string[] {
-  const short = /^-([A-Za-z])=(.*)$/s.exec(arg);
-  if (short !== null)
-    return findOption(command, `-${short[1]}`) === undefined ? [arg] : [`-${short[1]}`, short[2] ?? ''];
-  const booleanFlag = /^(--[a-z-]+)=(true|false)$/.exec(arg);
-  if (booleanFlag === null) return [arg];
-  const [, flag = '', value] = booleanFlag;
-  const option = findOption(command, flag);
-  // `--headers=false` becomes `--no-headers`.
-  const negation = flag.replace('--', '--no-');
-  if (value === 'false' && findOption(command, negation) !== undefined) return [negation];
-  if (option === undefined || option.required || option.optional) return [arg];
-  return value === 'true' ? [flag] : [];
+/** Removes the first argument from `args`, and the second if it is that flag's value. @returns them for commander */
+function takeArgument(args: string[], command: Command): readonly string[] {
+  const arg = args.shift() ?? '';
+  const [, name = '', value] = /^(-[A-Za-z]|--[a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];
+  const option = findOption(command, name);
+  if (option?.optional === true) return [arg];
+  if (option?.required === true) {
+    const isBoolean = option.flags.endsWith('<boolean>');
+    if (value !== undefined && isBoolean) return [name, String(parseBoolean(name, value))];
+    if (value !== undefined) return name.startsWith('--') ? [arg] : [name, value];
+    const [implied, ...others] = isBoolean ? ['true', 'false'] : (optionalValues[name] ?? []);
+    const isLeftOut = implied !== undefined && ![implied, ...others].includes(args[0] ?? '');
+    return isLeftOut ? [name, implied] : [name, ...args.splice(0, 1)];
+  }
+  // A flag that is on by default is defined as its negation: `--overwrite=false` becomes `--no-overwrite`.
+  const negation = findOption(command, (option?.long ?? name).replace('--', '--no-'));
+  if (option === undefined && negation === undefined) return [arg];
+  const chosen = value === undefined || parseBoolean(name, value) ? option : negation;
+  return chosen === undefined ? [] : [chosen === option ? name : (chosen.long ?? '')];
+}
+
+/** Go's strconv.ParseBool. */
+function parseBoolean(flag: string, text: string): boolean {
+  if (['1', 't', 'T', 'true', 'True', 'TRUE'].includes(text)) return true;
+  if (['0', 'f', 'F', 'false', 'False', 'FALSE'].includes(text)) return false;
+  throw new CommandError(`invalid argument "${text}" for "${flag}" flag: must be true or false`);
 }
 
 function findOption(command: Command, flag: string): Option | undefined {

@@ -11,6 +11,18 @@ export interface ConnectionFlags {
   readonly token?: string;
   readonly as?: string;
   readonly asGroup?: readonly string[];
+  readonly asUid?: string;
+  readonly cluster?: string;
+  /** A list belongs to a command's own --user, as in `create rolebinding`. */
+  readonly user?: string | readonly string[];
+  readonly certificateAuthority?: string;
+  readonly clientCertificate?: string;
+  readonly clientKey?: string;
+  readonly tlsServerName?: string;
+  readonly insecureSkipTlsVerify?: boolean;
+  readonly warningsAsErrors?: boolean;
+  /** Contact no server, and read no kubeconfig. */
+  readonly local?: boolean;
   readonly requestTimeout?: string;
   /** The log level. */
   readonly v?: string;
@@ -18,8 +30,30 @@ export interface ConnectionFlags {
 
 const CONNECTION_GROUP = 'Cluster:';
 
+/** Left out of each command's help, as in kubectl. docs/command-line.md lists them. */
+const rareConnectionFlags = [
+  '--as-uid <uid>',
+  '--cluster <name>',
+  '--user <name>',
+  '--certificate-authority <file>',
+  '--client-certificate <file>',
+  '--client-key <file>',
+  '--tls-server-name <name>',
+  '--insecure-skip-tls-verify',
+  '--warnings-as-errors',
+  // There is no cache to put there.
+  '--cache-dir <directory>',
+];
+
+/** Adds flags that help does not show, unless the command has its own of that name. */
+export function withHidden(command: Command, ...flags: readonly string[]): Command {
+  for (const option of flags.map((text) => new Option(text).hideHelp()))
+    if (!command.options.some(({ long }) => long === option.long)) command.addOption(option);
+  return command;
+}
+
 export function withConnectionFlags(command: Command): Command {
-  return command
+  return withHidden(command, ...rareConnectionFlags)
     .configureHelp({ groupItems: connectionFlagsLast })
     .optionsGroup(CONNECTION_GROUP)
     .option('-n, --namespace <name>', 'namespace of the request')
@@ -111,10 +145,14 @@ export interface WriteFlags {
   readonly dryRun: DryRun;
   readonly output?: string;
   readonly fieldManager?: string;
+  readonly showManagedFields?: boolean;
+  readonly saveConfig?: boolean;
+  /** With --record: the command line. */
+  readonly changeCause?: string;
 }
 
 export function withWrite(command: Command): Command {
-  return command
+  return withHidden(command, '--template <template>', '--show-managed-fields')
     .option('--dry-run <strategy>', 'none, server (send without storing) or client (only print)', parseDryRun, 'none')
     .option(
       '-o, --output <format>',
@@ -122,4 +160,78 @@ export function withWrite(command: Command): Command {
       checkedOutput,
     )
     .addOption(new Option('--field-manager <name>', 'name of the field manager').hideHelp());
+}
+
+export function withLocal(command: Command): Command {
+  return command.option('--local', 'change and print the objects of -f, without contacting a server');
+}
+
+export function withSaveConfig(command: Command): Command {
+  return command.option('--save-config', 'save the manifest in the last-applied annotation, as apply does');
+}
+
+export interface OverrideFlags {
+  readonly overrides?: string;
+  readonly overrideType: string;
+}
+
+export function withOverrides(command: Command): Command {
+  return command
+    .option('--overrides <json>', 'a patch for the generated object')
+    .option('--override-type <type>', 'type of that patch: json, merge or strategic', 'merge');
+}
+
+/** Adds --record, which kubectl has deprecated and hides. */
+export function withRecord(command: Command): Command {
+  return withHidden(command, '--record').hook('preAction', () => {
+    if (command.opts<{ record?: boolean }>().record === true)
+      command.setOptionValue('changeCause', commandLine(command));
+  });
+}
+
+/** Upstream: parseCommandArguments in k8s.io/cli-runtime/pkg/genericclioptions/record_flags.go. */
+function commandLine(command: Command): string {
+  const names = (one: Command | null): readonly string[] => (one === null ? [] : [...names(one.parent), one.name()]);
+  const flags = command.options
+    .filter((option) => command.getOptionValueSource(option.attributeName()) === 'cli' && option.long !== '--token')
+    .sort((a, b) => (a.name() < b.name() ? -1 : 1))
+    .flatMap((option) =>
+      [command.getOptionValue(option.attributeName())].flat().map((value) => `${option.long}=${value}`),
+    );
+  return [...names(command), ...command.args, ...flags].join(' ');
+}
+
+/** The flags of the commands that may delete. */
+export interface DeletionFlags {
+  readonly force?: boolean;
+  readonly gracePeriod: string;
+  readonly cascade: string;
+  readonly timeout: string;
+}
+
+export function withDeletion(command: Command): Command {
+  return command
+    .option('--grace-period <seconds>', 'grace period of a deletion; -1 uses the object’s own', '-1')
+    .option('--cascade <strategy>', 'how to delete dependents: background, foreground or orphan', 'background')
+    .option('--timeout <duration>', 'how long to wait for a deletion, for example 1m; 0s waits forever', '0s');
+}
+
+export function withPodTimeout(command: Command, byDefault: string): Command {
+  return command.option('--pod-running-timeout <duration>', 'how long to wait for a pod', byDefault);
+}
+
+export interface SubjectFlags {
+  readonly user?: readonly string[];
+  readonly group?: readonly string[];
+  readonly serviceaccount?: readonly string[];
+}
+
+/** The subjects of a role binding. This --user takes the place of the connection's. */
+export function withSubjects(command: Command): Command {
+  const user = command.options.find(({ long }) => long === '--user');
+  if (user !== undefined)
+    Object.assign(user.argParser(collectArray).hideHelp(false), { description: 'a user; may be repeated' });
+  return command
+    .option('--group <name>', 'a group; may be repeated', collectArray)
+    .option('--serviceaccount <namespace:name>', 'a service account; may be repeated', collectArray);
 }

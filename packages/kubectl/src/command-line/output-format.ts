@@ -1,10 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { CommandError } from '../errors/command-error.ts';
+import { readFlagFile } from './read-file.ts';
 
 /** A parsed --output. Tables are rendered by the server, all other formats by the client. */
 export type OutputFormat =
   | { readonly kind: 'table'; readonly wide: boolean }
-  | { readonly kind: 'json' | 'yaml' | 'name' }
+  | { readonly kind: 'name' }
+  | { readonly kind: 'json' | 'yaml' }
   | { readonly kind: 'jsonpath' | 'jsonpath-as-json' | 'go-template'; readonly template: string }
   | {
       readonly kind: 'custom-columns';
@@ -18,7 +19,8 @@ const ALLOWED_FORMATS =
 export function parseOutput(text: string | undefined): OutputFormat {
   if (text === undefined || text === '') return { kind: 'table', wide: false };
   if (text === 'wide') return { kind: 'table', wide: true };
-  if (text === 'json' || text === 'yaml' || text === 'name') return { kind: text };
+  const kind = text.toLowerCase();
+  if (kind === 'json' || kind === 'yaml' || kind === 'name') return { kind };
   const equals = text.indexOf('=');
   const [format, argument] = equals === -1 ? [text, ''] : [text.slice(0, equals), text.slice(equals + 1)];
   switch (format) {
@@ -36,7 +38,7 @@ export function parseOutput(text: string | undefined): OutputFormat {
     case 'custom-columns':
       return { kind: format, columns: parseColumns(argument) };
     case 'custom-columns-file':
-      return { kind: 'custom-columns', columns: parseColumnsFile(readFileSync(argument, 'utf8')) };
+      return { kind: 'custom-columns', columns: parseColumnsFile(readTemplate(argument)) };
     default:
       throw new CommandError(
         `unable to match a printer suitable for the output format "${format}", allowed formats are: ${ALLOWED_FORMATS}`,
@@ -44,13 +46,7 @@ export function parseOutput(text: string | undefined): OutputFormat {
   }
 }
 
-function readTemplate(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch (cause) {
-    throw new CommandError(`error reading --template ${path}, ${(cause as Error).message}`, { cause });
-  }
-}
+const readTemplate = (path: string): string => readFlagFile(path).toString('utf8');
 
 function parseColumns(text: string) {
   if (text === '') throw new CommandError('custom-columns format specified but no custom columns given');

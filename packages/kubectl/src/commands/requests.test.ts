@@ -10,7 +10,7 @@ import { systemClock } from '@wherry/daemon';
 import { Command } from 'commander';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import * as kubectl from '../index.ts';
-import { LAST_APPLIED } from './apply/last-applied.ts';
+import { LAST_APPLIED } from '../objects/last-applied.ts';
 
 const kinds = ['Pod', 'Service', 'Node', 'Namespace', 'Deployment', 'HorizontalPodAutoscaler'];
 const resources = kinds.map((kind) => ({
@@ -18,9 +18,17 @@ const resources = kinds.map((kind) => ({
   responseKind: { kind },
   scope: kind.startsWith('N') ? 'Cluster' : 'Namespaced',
   verbs: [],
+  subresources: [{ subresource: 'scale' }],
 }));
+const groups = [
+  ['', 'v1'],
+  ['autoscaling', 'v2'],
+].map(([name, version]) => ({ metadata: { name }, versions: [{ version, resources }] }));
 const fieldsV1 = { 'f:metadata': { 'f:annotations': { [`f:${LAST_APPLIED}`]: {} } } };
 const stored = {
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  items: [],
   metadata: {
     name: 'web',
     annotations: { [LAST_APPLIED]: '{}' },
@@ -33,9 +41,10 @@ let requests: { readonly message: IncomingMessage; readonly body: string }[] = [
 const server = createServer({ keepAliveTimeout: 0 }, async (message, response) => {
   requests.push({ message, body: await text(message) });
   const isDiscovery = message.url === '/api' || message.url === '/apis';
-  response.end(JSON.stringify(isDiscovery ? { items: [{ versions: [{ version: 'v1', resources }] }] } : stored));
+  response.end(JSON.stringify(isDiscovery ? { items: groups } : stored));
 });
 let folder: string;
+let printed: string;
 beforeAll(async () => {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   folder = mkdtempSync(join(tmpdir(), 'wherry-requests-'));
@@ -55,9 +64,16 @@ afterAll(() => {
 
 async function run(line: string): Promise<typeof requests> {
   requests = [];
+  printed = '';
   const context = {
     environment: { KUBECONFIG: join(folder, 'kubeconfig') },
-    terminal: { out() {}, err() {}, async write() {} },
+    terminal: {
+      out() {},
+      err() {},
+      async write(text) {
+        printed += text;
+      },
+    },
     clock: systemClock,
     signal: new AbortController().signal,
   } as unknown as kubectl.Context;
@@ -83,12 +99,12 @@ it.each([
   ['label pod web a=b', 'wherry-label'],
   ['annotate pod web a=b', 'wherry-annotate'],
   ['patch pod web -p {}', 'wherry-patch'],
+  ['autoscale deployment web --max=2', 'wherry-autoscale'],
+  ['set image deployment/web web=web:2', 'wherry-set'],
+  ['rollout restart deployment/web', 'wherry-rollout'],
+  ['taint node web a=b:NoSchedule', 'wherry-taint'],
   // Without the parameter, the server takes the manager's name from the user agent.
-  ['autoscale deployment web --max=2', null],
   ['scale deployment web --replicas=2', null],
-  ['set image deployment/web web=web:2', null],
-  ['rollout restart deployment/web', null],
-  ['taint node web a=b:NoSchedule', null],
   ['cordon web', null],
 ])('%s writes as --field-manager, or else as %s', async (line, byDefault) => {
   expect(await fieldManagers(line)).toEqual([byDefault]);
@@ -105,4 +121,44 @@ it('sends one Impersonate-Group header for each --as-group, which may contain a 
   expect(sent.map(({ message }) => message.headersDistinct['impersonate-group'])).toEqual(
     Array(3).fill(['dev', 'ou=ops,o=example']),
   );
+});
+
+it.each([
+  ['delete pods --selector=', 'no name was specified'],
+  ['delete pods --field-selector=', 'no name was specified'],
+  ['delete pod web -l a=b', 'name cannot be provided when a selector is specified'],
+  ['delete pods --all -l a=b', 'cannot set --all and a selector'],
+  ['delete pod web -A', 'by name across all namespaces'],
+  ['delete -f FILE pod other', 'you may not specify resource arguments as well'],
+  ['drain --selector=', 'USAGE'],
+  ['scale deployment web --replicas=', 'not a whole number'],
+])('%s is refused before it writes', async (line, message) => {
+  await expect(run(line)).rejects.toThrow(message);
+  expect(requests.filter(({ message }) => message.method !== 'GET')).toEqual([]);
+});
+
+it('deletes only those objects of -f that match -l', async () => {
+  const methods = async (selector) =>
+    (await run(`delete -f FILE --wait=false -l ${selector}`)).map(({ message }) => message.method);
+  expect(await methods('a=b')).not.toContain('DELETE');
+  expect(await methods('!a')).toContain('DELETE');
+});
+
+it.each([
+  ['label -f FILE --local a=b -o jsonpath={.metadata}', '{"labels":{"a":"b"},"name":"web"}'],
+  ['patch -f FILE --local -p {"spec":{"hostname":"h"}} -o jsonpath={.spec}', '{"hostname":"h"}'],
+  ['run web --image=web --env=B=1 --env=1=2 --dry-run=client -o jsonpath={..env[*].name}', 'B 1'],
+  ['create deployment web --image=a/web_app.v2:1 --dry-run=client -o jsonpath={..containers[0].name}', 'web-app-v2'],
+  ['create rolebinding b --role=r --user=cn=bob,o=x --dry-run=client -o jsonpath={.subjects[*].name}', 'cn=bob,o=x'],
+])('%s contacts no server', async (line, output) => {
+  expect([await run(line), printed]).toEqual([[], output]);
+});
+
+it('prints the changed object in a client dry run, and writes nothing', async () => {
+  const sent = await run('set image deployment/web web=web:2 --dry-run=client -o jsonpath={..image}');
+  expect([printed, sent.filter(({ message }) => message.method !== 'GET')]).toEqual(['web:2', []]);
+});
+
+it('fails on an index beyond a list', async () => {
+  await expect(run('get pods -o jsonpath={.items[0].kind}')).rejects.toThrow('index 0, length 0');
 });

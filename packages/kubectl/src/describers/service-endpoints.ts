@@ -10,6 +10,7 @@ export async function endpointsText(client: ApiClient, { metadata }: Service, po
     namespace: metadata?.namespace ?? '',
     labelSelector: `kubernetes.io/service-name=${metadata?.name}`,
   });
+  if (items.length === 0) return '<none>';
   const all = items.flatMap((slice) => {
     const target = (slice.ports ?? []).find(({ name }) => (name ?? '') === (port.name ?? ''))?.port;
     if (target === undefined) return [];

@@ -2,12 +2,13 @@ import type { ApiObject } from '@wherry/api';
 import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import { ErrorReporter } from '../command-line/error-reporter.ts';
-import type { ConnectionFlags, FileFlags, SelectorFlags } from '../command-line/flags.ts';
+import type { ConnectionFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
 import { type Session, withSession } from '../session/session.ts';
-import { mapManifest, readManifests, scopeOf } from './manifest-mapping.ts';
-import { parseSelection } from './selection.ts';
+import { scopeOf } from './manifest-mapping.ts';
+import type { SelectionFlags } from './selection.ts';
+import { resolveSelections } from './selection.ts';
 
 /** One object that a command operates on. */
 export interface Target {
@@ -15,9 +16,14 @@ export interface Target {
   /** Undefined for a cluster-scoped resource. */
   readonly namespace: string | undefined;
   readonly name: string;
+  /** The manifest that names the object. */
+  readonly manifest?: ApiObject;
 }
 
-type TargetsFlags = FileFlags & SelectorFlags & { readonly allNamespaces?: boolean; readonly fieldSelector?: string };
+type TargetsFlags = SelectionFlags & {
+  /** A type without names selects all of its objects, even without --all. */
+  readonly impliesAll?: boolean;
+};
 
 const NO_RESOURCE_MESSAGE = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
@@ -46,17 +52,11 @@ export async function resolveTargets(
   flags: TargetsFlags,
 ): Promise<readonly Target[]> {
   const targets: Target[] = [];
-  if (flags.filename !== undefined) {
-    for (const { object } of await readManifests(flags.filename, flags.recursive)) {
-      const mapped = await mapManifest(session, object);
-      targets.push({ ...mapped, name: object.metadata?.name ?? '' });
-    }
-    return targets;
-  }
-  if (args.length === 0) throw new CommandError(NO_RESOURCE_MESSAGE);
-  for (const { resource, name } of await parseSelection(args, session.discovery)) {
-    const namespace = resource.namespaced ? session.namespace : undefined;
-    if (name !== undefined) targets.push({ resource, namespace, name });
+  if (args.length === 0 && flags.filename === undefined) throw new CommandError(NO_RESOURCE_MESSAGE);
+  for (const { name, ...selection } of await resolveSelections(session, args, flags)) {
+    const { resource } = selection;
+    const namespace = resource.namespaced ? (selection.namespace ?? session.namespace) : undefined;
+    if (name !== undefined) targets.push({ ...selection, namespace, name });
     else targets.push(...(await listTargets(session, resource, namespace, flags)));
   }
   return targets;
@@ -69,7 +69,8 @@ async function listTargets(
   flags: TargetsFlags,
 ): Promise<readonly Target[]> {
   const { selector, fieldSelector, all, allNamespaces } = flags;
-  if (selector === undefined && fieldSelector === undefined && all !== true) {
+  // An empty selector, as from an unset variable of the shell, must not select everything.
+  if (!selector && !fieldSelector && all !== true && flags.impliesAll !== true) {
     throw new CommandError('resource(s) were provided, but no name was specified');
   }
   const { items } = await session.client.list(resource, {
@@ -85,5 +86,6 @@ async function listTargets(
 
 /** Gets the current object, with apiVersion and kind. */
 export function fetchTarget<T extends ApiObject = ApiObject>(session: Session, target: Target): Promise<T> {
+  if (session.isLocal) return Promise.resolve(target.manifest as T);
   return session.client.get(target.resource, target.name, scopeOf(target.namespace)) as Promise<T>;
 }

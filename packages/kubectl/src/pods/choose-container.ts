@@ -17,7 +17,7 @@ export function containerNames({ spec }: Pod): readonly string[] {
  */
 export function chooseContainer(pod: Pod, requested: string | undefined, notify: (text: string) => void): string {
   const all = containerNames(pod);
-  if (requested !== undefined) {
+  if (requested) {
     if (!all.includes(requested)) {
       throw new CommandError(`container ${requested} not found in pod ${pod.metadata?.name}`);
     }

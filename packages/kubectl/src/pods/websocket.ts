@@ -9,7 +9,7 @@ const BUFFERED_BYTES_MAX = 1024 * 1024;
 /** Opens a WebSocket to the API server with the session's credentials. Handle errors with `onSocketError`. */
 export function openSocket(connection: ServerConnection, path: string, protocols: readonly string[]): WebSocket {
   const { server, token, headers } = connection;
-  return new WebSocket(server.replace(/^http/, 'ws') + path, [...protocols], {
+  return new WebSocket(server.replace(/^http/, 'ws').replace(/\/$/, '') + path, [...protocols], {
     ...(server.startsWith('https:') && { agent: new TlsAgent(new TlsClient(connection)) }),
     headers: { ...headers, ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) },
   });

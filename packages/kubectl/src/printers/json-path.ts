@@ -51,12 +51,27 @@ function fill(parts: readonly Part[], object: unknown): string {
   return parts
     .map((part) => {
       if (part.kind === 'text') return part.text;
+      checkIndexes(part.steps, object);
       const values = valuesAtPath(part.steps, object);
       return part.kind === 'path'
         ? values.map(valueText).join(' ')
         : values.map((value) => fill(part.body, value)).join('');
     })
     .join('');
+}
+
+/** Scripts rely on the failure of `{.items[0]}` for an empty list. */
+function checkIndexes(steps: JsonPath, object: unknown): void {
+  for (const [at, step] of steps.entries()) {
+    if (step.kind !== 'index') continue;
+    for (const list of valuesAtPath(steps.slice(0, at), object).filter(Array.isArray)) {
+      const index = step.indexes.find((one) => one >= list.length || one < -list.length);
+      if (index !== undefined)
+        throw new CommandError(
+          `error executing jsonpath: array index out of bounds: index ${index}, length ${list.length}`,
+        );
+    }
+  }
 }
 
 /** Splits a template into literal text and the contents of braces. */

@@ -39,7 +39,8 @@ export function printObjects(
   if (format.kind === 'name') {
     return objects.map(({ resource, object }) => `${displayName(resource, object.metadata?.name ?? '')}\n`).join('');
   }
-  const shown = objects.map(({ object }) => (options.managedFields === true ? object : withoutManagedFields(object)));
+  const isWhole = options.managedFields === true || (format.kind !== 'json' && format.kind !== 'yaml');
+  const shown = objects.map(({ object }) => (isWhole ? object : withoutManagedFields(object)));
   if (format.kind === 'custom-columns') {
     const rows = shown.map((object) =>
       format.columns.map(({ path }) => valuesAt(path, object).map(goText).join(',') || '<none>'),
@@ -49,9 +50,16 @@ export function printObjects(
       .map((line) => `${line}\n`)
       .join('');
   }
-  const document = single
-    ? shown[0]
-    : { apiVersion: 'v1', items: shown, kind: 'List', metadata: { resourceVersion: '' } };
+  return printDocument(
+    format,
+    single ? shown[0] : { apiVersion: 'v1', items: shown, kind: 'List', metadata: { resourceVersion: '' } },
+  );
+}
+
+export function printDocument(
+  format: Exclude<OutputFormat, { readonly kind: 'table' | 'name' | 'custom-columns' }>,
+  document: object | undefined,
+): string {
   switch (format.kind) {
     case 'json':
       return `${goJson(document, 4)}\n`;

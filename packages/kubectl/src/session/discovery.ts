@@ -1,5 +1,5 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import { groupVersion } from '@wherry/api';
+import { groupVersion, parseGroupVersion, resourceTable } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { CommandError } from '../errors/command-error.ts';
 import { getJson } from './get-json.ts';
@@ -10,6 +10,7 @@ export interface DiscoveredResource extends Resource {
   readonly shortNames: readonly string[];
   readonly categories: readonly string[];
   readonly verbs: readonly string[];
+  readonly subresources?: readonly { readonly name: string }[];
 }
 
 interface AggregatedResource {
@@ -19,6 +20,7 @@ interface AggregatedResource {
   readonly singularResource?: string;
   readonly shortNames?: readonly string[];
   readonly categories?: readonly string[];
+  readonly subresources?: readonly { readonly subresource: string }[];
   readonly verbs: readonly string[];
 }
 interface AggregatedDiscovery {
@@ -122,10 +124,26 @@ export class Discovery {
             shortNames: resource.shortNames ?? [],
             categories: resource.categories ?? [],
             verbs: resource.verbs,
+            subresources: resource.subresources?.map(({ subresource }) => ({ name: subresource })) ?? [],
           })),
         ),
       ),
     );
+  }
+}
+
+/** For commands that contact no server. */
+export class BuiltInDiscovery extends Discovery {
+  override all(): Promise<readonly DiscoveredResource[]> {
+    return Promise.resolve(resourceTable);
+  }
+
+  /** Any kind will do, because no request is made of it. */
+  override ofObject({ apiVersion = '', kind = '' }: ApiObject): Promise<DiscoveredResource> {
+    const { group = '', version = '' } = parseGroupVersion(apiVersion) ?? {};
+    const singular = kind.toLowerCase();
+    const names = { resource: `${singular}s`, singular, shortNames: [], categories: [] };
+    return Promise.resolve({ group, version, kind, ...names, namespaced: false, verbs: [] });
   }
 }
 

@@ -50,7 +50,14 @@ it('merges files: the first entry of a name wins whole, and paths and changes go
   expect(resolveKubeconfig(context, {}).connection).toEqual({ server: 'https://a', token: 'from-b' });
   await setContext(context, undefined, { current: true, namespace: 'web' });
   await renameContext(context, 'x', 'y', {});
-  expect(readKubeconfigFile(a)).toEqual({ clusters: [expect.anything()], contexts: null, 'current-context': 'y' });
+  expect(readKubeconfigFile(a)).toEqual({
+    apiVersion: 'v1',
+    kind: 'Config',
+    users: null,
+    clusters: [expect.anything()],
+    contexts: null,
+    'current-context': 'y',
+  });
   expect(readKubeconfigFile(b).contexts).toEqual([
     { name: 'y', context: { cluster: 'c', user: 'u', namespace: 'web' } },
   ]);

@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { type Kubeconfig, loadKubeconfig, readYaml } from '@wherry/client';
-import { isObject, messageOf } from '@wherry/formats';
+import { isObject, messageOf, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
+export type Fields = Readonly<Record<string, unknown>>;
 interface NamedEntry {
   readonly name: string;
 }
@@ -22,7 +22,7 @@ export interface KubeconfigFile extends Fields {
   readonly contexts?: readonly ContextEntry[];
 }
 
-const SECTIONS = ['clusters', 'users', 'contexts'] as const;
+export const SECTIONS = ['clusters', 'users', 'contexts'] as const;
 
 export interface MergedKubeconfig {
   readonly file: KubeconfigFile;
@@ -32,10 +32,13 @@ export interface MergedKubeconfig {
   pathOf(section: (typeof SECTIONS)[number], name: string | undefined): string;
 }
 
-/** Merges the kubeconfigs in use. The first file to set a value, or to define an entry of some name, wins. */
-export function mergeKubeconfigs(context: Context, flags: ConnectionFlags): MergedKubeconfig {
-  const paths = kubeconfigPaths(context, flags);
-  const files = paths.map(readKubeconfigFile);
+/**
+ * Merges the kubeconfigs in use. The first file to set a value, or to define an entry of some name, wins.
+ * @param mayBeMissing a file that does not exist counts as empty
+ */
+export function mergeKubeconfigs(context: Context, flags: ConnectionFlags, mayBeMissing = false): MergedKubeconfig {
+  const paths = kubeconfigPaths(context, flags, mayBeMissing);
+  const files = paths.map((path) => (mayBeMissing && !existsSync(path) ? {} : readKubeconfigFile(path)));
   const file = files.reduce(mergeTwo);
   const [firstPath = ''] = paths;
   return {
@@ -76,15 +79,16 @@ export function kubeconfigFile(context: Context, flags: ConnectionFlags): string
 }
 
 function selectedContext(file: KubeconfigFile, flags: ConnectionFlags): ContextEntry | undefined {
-  return file.contexts?.find(({ name }) => name === (flags.context ?? file['current-context']));
+  return file.contexts?.find(({ name }) => name === (flags.context || file['current-context']));
 }
 
 /** At least one path. */
-function kubeconfigPaths(context: Context, flags: ConnectionFlags): readonly string[] {
-  if (flags.kubeconfig !== undefined) return [flags.kubeconfig];
+function kubeconfigPaths(context: Context, flags: ConnectionFlags, mayBeMissing: boolean): readonly string[] {
+  if (flags.kubeconfig) return [flags.kubeconfig];
   const listed = context.environment['KUBECONFIG']?.split(delimiter).filter((path) => path !== '') ?? [];
   const existing = listed.filter((path) => existsSync(path));
   if (existing.length > 0) return existing;
+  if (listed.length > 0 && mayBeMissing) return listed.slice(-1);
   if (listed.length > 0) throw new CommandError(`KUBECONFIG names ${listed.join(', ')}, which does not exist`);
   const cluster = context.environment['WHERRY_CLUSTER'] || undefined;
   const clusterKubeconfig = join(context.home, cluster ?? 'default', 'kubeconfig');
@@ -97,6 +101,7 @@ function kubeconfigPaths(context: Context, flags: ConnectionFlags): readonly str
   const found = candidates.find((path) => existsSync(path));
   if (found === undefined && cluster !== undefined)
     throw new CommandError(`WHERRY_CLUSTER names the cluster "${cluster}", which does not exist: ${clusterKubeconfig}`);
+  if (found === undefined && mayBeMissing) return candidates.slice(-1);
   if (found === undefined)
     throw new CommandError('No cluster is configured: start one with "wherry up", or set KUBECONFIG');
   return [found];
@@ -105,34 +110,75 @@ function kubeconfigPaths(context: Context, flags: ConnectionFlags): readonly str
 export interface ResolvedKubeconfig extends Kubeconfig {
   /** The user's `exec`, the folder of the file that has it, and the fields of the cluster. */
   readonly plugin?: { readonly exec: Fields; readonly folder: string; readonly cluster: Fields };
+  /** Whom the user's entry impersonates. */
+  readonly impersonates: Pick<ConnectionFlags, 'as' | 'asGroup' | 'asUid'>;
 }
 
-/** The selected context. A relative path in an entry starts at the file that defines the entry. */
+/** The selected context, with the flags that override it. A relative path in an entry starts at the file that defines the entry. */
 export function resolveKubeconfig(context: Context, flags: ConnectionFlags): ResolvedKubeconfig {
-  const { file, pathOf } = mergeKubeconfigs(context, flags);
+  const { file, pathOf } = mergeKubeconfigs(context, flags, flags.server !== undefined);
   const selected = selectedContext(file, flags);
-  const { cluster: clusterName, user: userName } = selected?.context ?? {};
-  const cluster = file.clusters?.find(({ name }) => name === clusterName)?.cluster;
-  const user = file.users?.find(({ name }) => name === userName)?.user ?? {};
+  const clusterName = flags.cluster || selected?.context?.cluster;
+  const userName = (typeof flags.user === 'string' && flags.user) || selected?.context?.user;
+  const clusterEntry = file.clusters?.find(({ name }) => name === clusterName)?.cluster;
+  const userEntry = file.users?.find(({ name }) => name === userName);
+  if (flags.cluster && clusterEntry === undefined) throw new CommandError(`cluster "${clusterName}" does not exist`);
+  if (userName === flags.user && userName && userEntry === undefined)
+    throw new CommandError(`auth info "${userName}" does not exist`);
   const folder = dirname(pathOf('users', userName));
+  const cluster = {
+    ...withPathsFrom(dirname(pathOf('clusters', clusterName)), clusterEntry ?? {}),
+    ...clusterOverrides(flags),
+  };
+  const user = { ...withPathsFrom(folder, userEntry?.user ?? {}), ...userOverrides(flags) };
+  const name = flags.context || file['current-context'] || '';
+  const needsContext = flags.context || !(flags.server || flags.cluster);
   const minimal = {
-    contexts: selected === undefined ? [] : [selected],
-    clusters: [
-      { name: clusterName, cluster: cluster && withPathsFrom(dirname(pathOf('clusters', clusterName)), cluster) },
-    ],
-    users: [{ name: userName, user: withPathsFrom(folder, user) }],
+    contexts:
+      selected === undefined && needsContext
+        ? []
+        : [{ name, context: { ...selected?.context, cluster: clusterName, user: userName } }],
+    clusters: clusterEntry === undefined && !flags.server ? [] : [{ name: clusterName, cluster }],
+    users: [{ name: userName, user }],
   };
   try {
-    const read = (path: string): string => readFileSync(path, 'utf8');
-    const loaded = loadKubeconfig(JSON.stringify(minimal), read, flags.context ?? file['current-context']);
-    const { exec } = user;
-    return isObject(exec) ? { ...loaded, plugin: { exec, folder, cluster: cluster ?? {} } } : loaded;
+    const loaded = loadKubeconfig(JSON.stringify(minimal), (path) => readFileSync(path, 'utf8'), name);
+    const { exec, as, 'as-groups': asGroup, 'as-uid': asUid } = user;
+    const impersonates = withoutUndefined({ as, asGroup, asUid }) as ResolvedKubeconfig['impersonates'];
+    return { ...loaded, impersonates, ...(isObject(exec) ? { plugin: { exec, folder, cluster } } : {}) };
   } catch (cause) {
     throw new CommandError(`${pathOf('contexts', selected?.name)}: ${messageOf(cause)}`, { cause });
   }
 }
 
-function withPathsFrom(folder: string, entry: Fields): Fields {
+/** A file, in place of both forms of a field that holds PEM. */
+export function pemFile(key: string, path: string | undefined): Fields {
+  return path === undefined ? {} : { [key]: path, [`${key}-data`]: undefined };
+}
+
+function clusterOverrides({
+  server,
+  tlsServerName,
+  insecureSkipTlsVerify,
+  certificateAuthority,
+}: ConnectionFlags): Fields {
+  return {
+    ...(certificateAuthority
+      ? { ...pemFile('certificate-authority', certificateAuthority), 'insecure-skip-tls-verify': false }
+      : {}),
+    ...withoutUndefined({
+      server: server || undefined,
+      'tls-server-name': tlsServerName,
+      'insecure-skip-tls-verify': insecureSkipTlsVerify,
+    }),
+  };
+}
+
+function userOverrides({ clientCertificate, clientKey }: ConnectionFlags): Fields {
+  return { ...pemFile('client-certificate', clientCertificate), ...pemFile('client-key', clientKey) };
+}
+
+export function withPathsFrom(folder: string, entry: Fields): Fields {
   const paths = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'].flatMap((key) =>
     typeof entry[key] === 'string' ? [[key, resolve(folder, entry[key])]] : [],
   );

@@ -1,9 +1,10 @@
 import { ApiClient, type ServerConnection, type Transport, undiciTransport } from '@wherry/client';
+import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import { describeError, isUnreachable } from '../errors/failure.ts';
-import { Discovery } from './discovery.ts';
+import { BuiltInDiscovery, Discovery } from './discovery.ts';
 import { resolveKubeconfig } from './kubeconfig.ts';
 import { parseWarnings } from './warnings.ts';
 
@@ -21,6 +22,8 @@ export interface Session extends Context {
   readonly namespace: string;
   /** Whether --namespace was given. If so, a manifest must not specify another namespace. */
   readonly namespaceGiven: boolean;
+  /** There is no server: `discovery` has the built-in resources, and objects come from manifests. */
+  readonly isLocal: boolean;
 }
 
 type RequestHeaders = NonNullable<ServerConnection['headers']>;
@@ -31,12 +34,13 @@ export async function withSession<T>(
   flags: ConnectionFlags,
   work: (session: Session) => Promise<T>,
 ): Promise<T> {
+  if (flags.local === true) return work(localSession(context, flags));
   const configured = resolveKubeconfig(context, flags);
-  const { server, token } = flags;
-  const headers = impersonation(flags);
+  const { token } = flags;
+  const headers = impersonation({ ...configured.impersonates, ...flags });
   const connection = {
     ...configured.connection,
-    ...(server === undefined ? {} : { server }),
+
     // --token replaces the client certificate, which the server would otherwise prefer.
     ...(token === undefined ? {} : { token, cert: undefined, key: undefined }),
     headers,
@@ -55,7 +59,11 @@ export async function withSession<T>(
       flags.requestTimeout ?? '0',
     );
   }
-  const client = new ApiClient(withWarnings(transport, (warning) => context.terminal.err(`Warning: ${warning}`)));
+  const warn = (warning: string): void => {
+    context.terminal.err(`Warning: ${warning}`);
+    if (flags.warningsAsErrors === true) process.exitCode = 1;
+  };
+  const client = new ApiClient(withWarnings(transport, warn));
   try {
     return await work({
       ...context,
@@ -64,12 +72,29 @@ export async function withSession<T>(
       connection,
       authenticate,
       headers,
-      namespace: flags.namespace ?? configured.namespace,
-      namespaceGiven: flags.namespace !== undefined,
+      namespace: flags.namespace || configured.namespace || 'default',
+      namespaceGiven: Boolean(flags.namespace),
+      isLocal: false,
     });
   } finally {
     await client.close();
   }
+}
+
+function localSession(context: Context, { namespace }: ConnectionFlags): Session {
+  const refuse = () => Promise.reject(new CommandError('this needs a server, and --local contacts none'));
+  const client = new ApiClient({ request: refuse, close: () => Promise.resolve() });
+  return {
+    ...context,
+    client,
+    discovery: new BuiltInDiscovery(client),
+    connection: { server: '' },
+    authenticate: refuse,
+    headers: {},
+    namespace: namespace || 'default',
+    namespaceGiven: Boolean(namespace),
+    isLocal: true,
+  };
 }
 
 /** Wraps a transport to report each distinct server warning once. */
@@ -92,10 +117,15 @@ function withWarnings(inner: Transport, warn: (text: string) => void): Transport
   };
 }
 
-function impersonation({ as, asGroup = [] }: ConnectionFlags): RequestHeaders {
+function impersonation({ as, asGroup = [], asUid }: ConnectionFlags): RequestHeaders {
   if (as === undefined) {
-    if (asGroup.length > 0) throw new CommandError('requesting groups without impersonating a user: add --as');
+    if (asGroup.length > 0 || asUid)
+      throw new CommandError('requesting uid or groups without impersonating a user: add --as');
     return {};
   }
-  return { 'impersonate-user': as, ...(asGroup.length === 0 ? {} : { 'impersonate-group': [...asGroup] }) };
+  return {
+    'impersonate-user': as,
+    ...withoutUndefined({ 'impersonate-uid': asUid }),
+    ...(asGroup.length === 0 ? {} : { 'impersonate-group': [...asGroup] }),
+  };
 }

@@ -1,3 +1,4 @@
+import { Option } from 'commander';
 import type { CommandDefinition } from '../../command-line/context.ts';
 import { type ConnectionFlags, collect, withConnectionFlags } from '../../command-line/flags.ts';
 
@@ -19,6 +20,7 @@ export const apiResourcesCommand: CommandDefinition = (parent, context) => {
     .option('--categories <names>', 'only resources in these categories', collect)
     .option('--sort-by <field>', 'name or kind')
     .option('-o, --output <format>', 'wide or name')
+    .addOption(new Option('--cached', 'has no effect: there is no cache').hideHelp())
     .option('--no-headers', 'do not print headers')
     .action(async (flags: ApiResourcesFlags) => (await import('./api-resources.ts')).apiResources(context, flags));
 };

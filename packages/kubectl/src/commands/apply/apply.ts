@@ -1,28 +1,31 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/apply/apply.go.
-
-import { type ApiObject, facts, labelsMatch, parseLabelSelector } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
+import { isConflict, statusErrorOf } from '@wherry/api';
 import { unlessNotFound } from '@wherry/client';
+import type { Json } from '@wherry/formats';
+import { isObject, jsonEqual, ownValue } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { deleteOptions, deleteTarget, waitUntilGone } from '../../objects/deletion.ts';
+import { LAST_APPLIED, lastAppliedOf, withLastApplied, withoutNullFields } from '../../objects/last-applied.ts';
 import {
-  type Manifest,
   type MappedObject,
-  mapManifest,
-  readManifests,
+  mapManifests,
+  nameOf,
   scopeOf,
+  selectManifests,
+  withoutVersion,
 } from '../../objects/manifest-mapping.ts';
+import { patchBetween, patchLocally } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
-import { writeOptions } from '../../objects/write.ts';
+import { recorded, writeOptions } from '../../objects/write.ts';
 import { type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
+import { deadlineAfter } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
-import type { ApplyFlags, MergeFlags } from './command.ts';
-import { lastAppliedOf, withLastApplied, withoutNullFields } from './last-applied.ts';
+import type { ApplyFlags, ServerSideFlags } from './command.ts';
 import { prunable, prunedResources } from './prune.ts';
 import { applyServerSide } from './server-side.ts';
-import { threeWayPatch } from './three-way.ts';
-
-type Json = Readonly<Record<string, unknown>>;
 
 export const FIELD_MANAGER = 'wherry-client-side-apply';
 
@@ -36,17 +39,15 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
     const results: PrintedObject[] = [];
     const kept: MappedObject[] = [];
     const pruned = flags.prune === true ? await prunedResources(session, flags.pruneAllowlist) : [];
-    const printsAsList = ['json', 'yaml'].includes(parseOutput(flags.output).kind) && selected.length > 1;
-    for (const { object, source } of selected) {
-      const mapped = await errors.attempt(() => mapManifest(session, object, source));
-      if (mapped === undefined) continue;
+    const printsAsList = !['table', 'name'].includes(parseOutput(flags.output).kind) && selected.length > 1;
+    for (const mapped of await mapManifests(session, selected)) {
       let stage = 'applying';
       const applied = await errors.attempt(
         () =>
           applyOne(session, mapped, flags, (name) => {
             stage = name;
           }),
-        () => `when ${stage} "${source}"`,
+        () => `when ${stage} "${mapped.source}"`,
       );
       if (applied === undefined) continue;
       kept.push(mapped);
@@ -55,37 +56,26 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
     }
     const format = parseOutput(flags.output);
     if (results.length > 0 && format.kind !== 'table')
-      await context.terminal.write(printObjects(format, results, false));
+      await context.terminal.write(
+        printObjects(format, results, false, { managedFields: flags.showManagedFields === true }),
+      );
     // After a failure the kept objects are incomplete, and pruning would delete too much.
     if (kept.length < selected.length) return;
     for await (const { resource, namespace, object } of prunable(session, pruned, kept, flags.selector)) {
-      const options = {
-        ...scopeOf(namespace),
-        propagationPolicy: 'Background',
-        dryRun: flags.dryRun === 'server',
-      } as const;
-      if (flags.dryRun !== 'client') await unlessNotFound(session.client.delete(resource, nameOf(object), options));
+      const options = { ...deleteOptions(flags), dryRun: flags.dryRun === 'server' };
+      const target = { resource, namespace, name: nameOf(object) };
+      const deleted =
+        flags.dryRun === 'client' ? undefined : await unlessNotFound(deleteTarget(session, target, options));
+      if (deleted !== undefined && flags.wait === true && flags.dryRun === 'none')
+        await waitUntilGone(session, deleted, deadlineAfter(session, flags.timeout));
       await report(context, flags, resource, object, 'pruned');
     }
   });
 }
 
-export async function selectManifests(flags: MergeFlags): Promise<readonly Manifest[]> {
-  if (flags.filename === undefined) throw new CommandError('must specify one of -f and -k');
-  const manifests = await readManifests(flags.filename, flags.recursive);
-  const selector = flags.selector === undefined ? undefined : parseLabelSelector(flags.selector);
-  return manifests.filter(({ object }) => selector === undefined || labelsMatch(selector, object.metadata?.labels));
-}
-
-export function nameOf({ metadata }: ApiObject): string {
-  if (metadata?.name !== undefined) return metadata.name;
-  const prefix = metadata?.generateName;
-  throw new CommandError(
-    prefix === undefined ? 'resource name may not be empty' : `from ${prefix}: cannot use generate name with apply`,
-  );
-}
-
-function checkPrune({ prune, all, selector, serverSide }: ApplyFlags): void {
+function checkPrune({ prune, all, selector, serverSide, force, dryRun }: ApplyFlags): void {
+  if (force === true && (prune === true || serverSide === true || dryRun === 'server'))
+    throw new CommandError('--force cannot be used with --prune, --server-side or --dry-run=server');
   if (all === true && selector) throw new CommandError('cannot set --all and --selector at the same time');
   if (prune === true && all !== true && !selector?.trim()) {
     throw new CommandError(
@@ -96,7 +86,7 @@ function checkPrune({ prune, all, selector, serverSide }: ApplyFlags): void {
     throw new CommandError("--prune is in alpha and doesn't currently work on objects created by server-side apply");
 }
 
-export function checkServerSide({ serverSide, forceConflicts, dryRun, subresource }: ApplyFlags): void {
+export function checkServerSide({ serverSide, forceConflicts, dryRun, subresource }: ServerSideFlags): void {
   if (subresource !== undefined && serverSide !== true)
     throw new CommandError('--subresource can only be specified for --server-side');
   if (forceConflicts === true && serverSide !== true) {
@@ -125,13 +115,14 @@ async function applyOne(
     setStage('applying');
     return { object: await applyServerSide(session, mapped, flags), done: 'serverside-applied' };
   }
-  const object = withLastApplied(mapped.object);
+  const object = withLastApplied(recorded(mapped.object, flags));
   const options = writeOptions(flags, namespace, FIELD_MANAGER);
   const live = await unlessNotFound(session.client.get(resource, name, scopeOf(namespace)));
+  const create = () => session.client.create(resource, withoutNullFields(object), options);
   if (live === undefined) {
     if (flags.dryRun === 'client') return { object, done: 'created' };
     setStage('creating');
-    return { object: await session.client.create(resource, withoutNullFields(object), options), done: 'created' };
+    return { object: await create(), done: 'created' };
   }
   const last = lastAppliedOf(live);
   if (last === undefined && flags.dryRun !== 'client') {
@@ -140,12 +131,34 @@ async function applyOne(
     );
   }
   setStage('patching');
-  const schema = facts.ofKind(resource.group, resource.version, resource.kind);
-  const changes = threeWayPatch(last ?? {}, object as Json, { ...live }, schema);
-  if (Object.keys(changes).length === 0) return { object: live, done: 'unchanged' };
-  if (flags.dryRun === 'client') return { object, done: 'configured' };
-  const type = schema === undefined ? 'merge' : 'strategic';
-  const patched = await session.client.patch(resource, name, changes, { ...options, type });
-  const isUnchanged = patched.metadata.resourceVersion === live.metadata.resourceVersion;
-  return { object: patched, done: isUnchanged && flags.dryRun === 'none' ? 'unchanged' : 'configured' };
+  const patch = patchBetween(live, object, last ?? {});
+  if (patch === undefined) return { object: live, done: 'unchanged' };
+  if (!flags.overwrite) refuseOverwrite(patch.body, patchBetween(last ?? {}, live)?.body, '');
+  if (flags.dryRun === 'client') return { object: patchLocally(live, patch), done: 'configured' };
+  try {
+    return {
+      object: await session.client.patch(resource, name, patch.body, { ...options, type: patch.type }),
+      done: 'configured',
+    };
+  } catch (error) {
+    if (flags.force !== true || !(isConflict(error) || statusErrorOf(error)?.reason === 'Invalid')) throw error;
+  }
+  const deleted = await deleteTarget(session, { resource, namespace, name }, deleteOptions(flags));
+  await waitUntilGone(session, deleted, deadlineAfter(session, flags.timeout));
+  try {
+    return { object: await create(), done: 'configured' };
+  } catch (error) {
+    // The manifest itself is invalid, so the object is put back.
+    await session.client.create(resource, withoutVersion(live), options);
+    throw error;
+  }
+}
+
+/** For --overwrite=false. @param changed what others have changed since the last apply */
+function refuseOverwrite(patch: unknown, changed: unknown, path: string): void {
+  if (changed === undefined || path.endsWith(LAST_APPLIED)) return;
+  if (isObject(patch) && isObject(changed)) {
+    for (const [key, value] of Object.entries(patch)) refuseOverwrite(value, ownValue(changed, key), `${path}.${key}`);
+  } else if (!jsonEqual(patch as Json, changed as Json))
+    throw new CommandError(`${path} has changed since the last apply, and --overwrite is false`);
 }

@@ -1,7 +1,6 @@
 // Upstream: k8s.io/client-go/util/csaupgrade/upgrade.go, UpgradeManagedFieldsPatch.
-
 import type { ApiObject, ManagedFieldsEntry } from '@wherry/api';
-import { LAST_APPLIED } from './last-applied.ts';
+import { LAST_APPLIED } from '../../objects/last-applied.ts';
 
 type Fields = { readonly [element: string]: Fields };
 

@@ -2,10 +2,10 @@
 import { type ApiObject, groupVersion } from '@wherry/api';
 import { withoutUndefined } from '@wherry/formats';
 import { CommandError } from '../../errors/command-error.ts';
+import { LAST_APPLIED } from '../../objects/last-applied.ts';
 import type { MappedObject } from '../../objects/manifest-mapping.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import type { Session } from '../../session/session.ts';
-import { LAST_APPLIED } from './last-applied.ts';
 
 const DEFAULT_ALLOWLIST = [
   ...['ConfigMap', 'Endpoints', 'PersistentVolumeClaim', 'Pod', 'ReplicationController', 'Secret', 'Service'].map(

@@ -1,11 +1,11 @@
-import { type ApiObject, isConflict, isNotFound } from '@wherry/api';
+import { type ApiObject, isConflict, isNotFound, statusErrorOf } from '@wherry/api';
 import { withoutUndefined } from '@wherry/formats';
 import { CommandError } from '../../errors/command-error.ts';
 import type { MappedObject } from '../../objects/manifest-mapping.ts';
-import { scopeOf } from '../../objects/manifest-mapping.ts';
-import { writeOptions } from '../../objects/write.ts';
+import { nameOf, scopeOf } from '../../objects/manifest-mapping.ts';
+import { recorded, writeOptions } from '../../objects/write.ts';
 import type { Session } from '../../session/session.ts';
-import type { ApplyFlags } from './command.ts';
+import type { ServerSideFlags } from './command.ts';
 import { clientSideManager, migrationPatch } from './migrate.ts';
 
 const FIELD_MANAGER = 'wherry';
@@ -23,18 +23,34 @@ are the ways you can resolve this warning:
   value; in this case, you'll become the manager if the other manager(s)
   stop managing the field (remove it from their configuration).`;
 
-export async function applyServerSide(session: Session, mapped: MappedObject, flags: ApplyFlags): Promise<ApiObject> {
+export async function applyServerSide(
+  session: Session,
+  mapped: MappedObject,
+  flags: ServerSideFlags,
+): Promise<ApiObject> {
   const { resource, namespace, object } = mapped;
   const { fieldManager = FIELD_MANAGER, subresource } = flags;
   const options = {
     ...writeOptions(flags, namespace),
     ...withoutUndefined({ subresource }),
     fieldManager,
-    force: flags.forceConflicts === true,
   };
-  if (flags.dryRun === 'none' && subresource === undefined) await migrate(session, mapped, fieldManager);
+  const send = (force: boolean) => session.client.apply(resource, recorded(object, flags), { ...options, force });
   try {
-    return await session.client.apply(resource, object, options);
+    const applied = await send(flags.forceConflicts === true).catch(async (error: unknown) => {
+      // The server lets only the manager "kubectl" take fields from a client-side apply without a conflict.
+      if (!isConflict(error) || flags.fieldManager !== undefined) throw error;
+      const earlier = clientSideManager(await session.client.get(resource, nameOf(object), scopeOf(namespace)));
+      const causes = statusErrorOf(error)?.status.details?.causes ?? [];
+      if (causes.length === 0 || !causes.every(({ message }) => message?.startsWith(`conflict with "${earlier}"`)))
+        throw error;
+      return send(true);
+    });
+    if (flags.dryRun !== 'none' || subresource !== undefined || clientSideManager(applied) === undefined)
+      return applied;
+    await migrate(session, mapped, fieldManager);
+    // This removes the fields that only the client-side apply had set.
+    return await send(flags.forceConflicts === true);
   } catch (error) {
     throw isConflict(error)
       ? new CommandError(`${(error as Error).message}\n${conflictHelp}`, { cause: error })

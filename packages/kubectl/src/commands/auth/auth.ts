@@ -6,13 +6,14 @@ import type {
   SelfSubjectReview,
   SelfSubjectRulesReview,
 } from '@wherry/api';
-import { goJson, withoutUndefined } from '@wherry/formats';
+import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ruleRows } from '../../describers/access.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { isServerError } from '../../errors/error-text.ts';
+import { report } from '../../objects/report.ts';
 import { alignColumns } from '../../printers/columns.ts';
-import { parseOutput, toYaml } from '../../printers/printer.ts';
+import { parseOutput } from '../../printers/printer.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { CanIFlags, WhoAmIFlags } from './command.ts';
@@ -103,8 +104,8 @@ export function whoAmI(context: Context, flags: WhoAmIFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
     const response = await createSelfSubjectReview(session);
     const format = parseOutput(flags.output);
-    if (format.kind === 'json') return context.terminal.out(goJson(response, 4));
-    if (format.kind === 'yaml') return context.terminal.write(toYaml(response));
+    if (format.kind !== 'table')
+      return report(session, { ...flags, dryRun: 'none' }, await session.discovery.ofObject(response), response, '');
     const { username = '', uid = '', groups = [], extra = {} } = response.status?.userInfo ?? {};
     const rows = [
       ['ATTRIBUTE', 'VALUE'],

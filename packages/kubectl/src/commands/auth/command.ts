@@ -26,6 +26,6 @@ export const authCommand: CommandDefinition = (parent, context) => {
     .action(async (args: readonly string[], flags: CanIFlags) => (await load()).canI(context, args, flags));
   withConnectionFlags(auth.command('whoami'))
     .description('Show the user that you are authenticated as')
-    .option('-o, --output <format>', 'json or yaml')
+    .option('-o, --output <format>', 'json, yaml or jsonpath=…')
     .action(async (flags: WhoAmIFlags) => (await load()).whoAmI(context, flags));
 };

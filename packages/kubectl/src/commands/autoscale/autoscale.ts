@@ -1,14 +1,10 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/autoscale/autoscale.go.
-
-import type { ApiObject } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
-import { fetchTarget, resolveTargets } from '../../objects/targets.ts';
-import { writeOptions } from '../../objects/write.ts';
-import { withSession } from '../../session/session.ts';
-import { parseInteger } from '../create/generators.ts';
+import { fetchTarget, forEachTarget } from '../../objects/targets.ts';
+import { createGenerated } from '../../objects/write.ts';
 import type { AutoscaleFlags } from './command.ts';
 
 export function autoscale(context: Context, args: readonly string[], flags: AutoscaleFlags): Promise<void> {
@@ -16,34 +12,42 @@ export function autoscale(context: Context, args: readonly string[], flags: Auto
   if (max < 1) throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
   if (max < min)
     throw new CommandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-  return withSession(context, flags, async (session) => {
-    const errors = new ErrorReporter(context);
-    const resource = await session.discovery.find('horizontalpodautoscalers');
-    for (const target of await resolveTargets(session, args, flags)) {
-      await errors.attempt(async () => {
-        const { apiVersion, kind } = await fetchTarget(session, target);
-        const autoscaler = {
-          apiVersion: 'autoscaling/v2',
-          kind: 'HorizontalPodAutoscaler',
-          metadata: { name: flags.name ?? target.name },
-          spec: {
-            scaleTargetRef: { apiVersion, kind, name: target.name },
-            ...(min > 0 ? { minReplicas: min } : {}),
-            maxReplicas: max,
-            ...(flags.cpuPercent === undefined
-              ? {}
-              : { metrics: [cpuMetric(parseInteger('--cpu-percent', flags.cpuPercent))] }),
-          },
-        } as ApiObject;
-        const options = writeOptions(flags, target.namespace ?? session.namespace);
-        const created =
-          flags.dryRun === 'client' ? autoscaler : await session.client.create(resource, autoscaler, options);
-        await report(context, flags, resource, created, 'autoscaled');
-      });
-    }
+  if (flags.cpu !== undefined && flags.cpuPercent !== undefined)
+    throw new CommandError('--cpu-percent and --cpu are mutually exclusive');
+  const cpu = flags.cpuPercent === undefined ? flags.cpu : `${flags.cpuPercent}%`;
+  const metrics = [
+    ...(cpu ? [metric('cpu', cpu, 'm')] : []),
+    ...(flags.memory ? [metric('memory', flags.memory, 'Mi')] : []),
+  ];
+  return forEachTarget(context, args, flags, async (session, target) => {
+    const { apiVersion, kind } = await fetchTarget(session, target);
+    if (!target.resource.subresources?.some(({ name }) => name === 'scale'))
+      throw new CommandError(`cannot autoscale a ${kind}: it has no scale subresource`);
+    const autoscaler = {
+      apiVersion: 'autoscaling/v2',
+      kind: 'HorizontalPodAutoscaler',
+      metadata: { name: flags.name ?? target.name },
+      spec: {
+        scaleTargetRef: { apiVersion, kind, name: target.name },
+        ...(min > 0 ? { minReplicas: min } : {}),
+        maxReplicas: max,
+        metrics,
+      },
+    };
+    const { resource, object } = await createGenerated(
+      { ...session, namespace: target.namespace ?? session.namespace },
+      flags,
+      autoscaler,
+      'wherry-autoscale',
+    );
+    await report(context, flags, resource, object, 'autoscaled');
   });
 }
 
-function cpuMetric(averageUtilization: number) {
-  return { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } } };
+/** @param unit of a number without one */
+function metric(name: string, text: string, unit: string) {
+  const target = text.endsWith('%')
+    ? { type: 'Utilization', averageUtilization: parseInteger(`--${name}`, text.slice(0, -1)) }
+    : { type: 'AverageValue', averageValue: /^[\d.]+$/.test(text) ? text + unit : text };
+  return { type: 'Resource', resource: { name, target } };
 }

@@ -1,8 +1,10 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/certificates/certificates.go.
 import { type CertificateSigningRequest, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import type { ConnectionFlags } from '../../command-line/flags.ts';
-import { withSession } from '../../session/session.ts';
+import { CommandError } from '../../errors/command-error.ts';
+import { report } from '../../objects/report.ts';
+import { fetchTarget, forEachTarget } from '../../objects/targets.ts';
+import type { CertificateFlags } from './command.ts';
 
 const decisions = {
   approve: { type: 'Approved', reason: 'KubectlApprove', done: 'approved' },
@@ -10,28 +12,28 @@ const decisions = {
 } as const;
 
 /** Approves or denies each request, with kubectl's condition and output. */
-export async function decide(
+export function decide(
   context: Context,
   verb: 'approve' | 'deny',
   names: readonly string[],
-  flags: ConnectionFlags,
+  flags: CertificateFlags,
 ): Promise<void> {
   const { type, reason, done } = decisions[verb];
-  const { signal } = context;
-  await withSession(context, flags, async ({ client }) => {
-    for (const text of names) {
-      const name = text.replace(/^(csr|certificatesigningrequests?)(\.[a-z0-9.]+)?\//, '');
-      const request = await client.get(resources.certificatesigningrequests, name, { signal });
-      const conditions = request.status?.conditions ?? [];
-      if (!conditions.some((condition) => condition.type === type)) {
-        const message = `This CSR was ${done} by kubectl certificate ${verb}.`;
-        const next: CertificateSigningRequest = {
-          ...request,
-          status: { ...request.status, conditions: [...conditions, { type, status: 'True', reason, message }] },
-        };
-        await client.update(resources.certificatesigningrequests, next, { subresource: 'approval', signal });
-      }
-      context.terminal.out(`certificatesigningrequest.certificates.k8s.io/${name} ${done}`);
+  const args = names.map((name) => (name.includes('/') ? name : `certificatesigningrequests/${name}`));
+  return forEachTarget(context, args, flags, async (session, target) => {
+    if (target.resource.kind !== 'CertificateSigningRequest')
+      throw new CommandError(`can only handle certificate signing requests, not a ${target.resource.kind}`);
+    let request = await fetchTarget<CertificateSigningRequest>(session, target);
+    const conditions = request.status?.conditions ?? [];
+    if (!conditions.some((condition) => condition.type === type)) {
+      const message = `This CSR was ${done} by kubectl certificate ${verb}.`;
+      const status = { ...request.status, conditions: [...conditions, { type, status: 'True', reason, message }] };
+      request = await session.client.update(
+        resources.certificatesigningrequests,
+        { ...request, status },
+        { subresource: 'approval' },
+      );
     }
+    await report(session, { ...flags, dryRun: 'none' }, target.resource, request, done);
   });
 }

@@ -1,11 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
+import { collect, collectArray } from '../../command-line/flags.ts';
 
 export interface ConfigFlags {
   readonly kubeconfig?: string;
+  readonly context?: string;
 }
 export interface ViewFlags extends ConfigFlags {
   readonly minify?: boolean;
   readonly raw?: boolean;
+  readonly flatten?: boolean;
   readonly output?: string;
 }
 export interface GetContextsFlags extends ConfigFlags {
@@ -17,6 +20,30 @@ export interface SetContextFlags extends ConfigFlags {
   readonly namespace?: string;
   readonly cluster?: string;
   readonly user?: string;
+}
+
+export interface SetEntryFlags
+  extends ConfigFlags,
+    Readonly<
+      Partial<
+        Record<
+          | 'server'
+          | 'tlsServerName'
+          | 'certificateAuthority'
+          | 'clientCertificate'
+          | 'clientKey'
+          | 'token'
+          | 'execCommand'
+          | 'execApiVersion'
+          | 'execInteractiveMode',
+          string
+        >
+      >
+    > {
+  readonly insecureSkipTlsVerify?: string;
+  readonly embedCerts?: boolean;
+  readonly execArg?: readonly string[];
+  readonly execEnv?: readonly string[];
 }
 
 export const configCommand: CommandDefinition = (parent, context) => {
@@ -33,7 +60,9 @@ export const configCommand: CommandDefinition = (parent, context) => {
   define('view', 'Print the kubeconfig, with credentials redacted')
     .option('--minify', 'only the current context, its cluster and its user')
     .option('--raw', 'include credentials')
-    .option('-o, --output <format>', 'yaml or json', 'yaml')
+    .option('--flatten', 'include credentials, and the content of the files that it names')
+    .option('--context <name>', 'with --minify: the context to keep')
+    .option('-o, --output <format>', 'yaml, json or jsonpath=…', 'yaml')
     .action(async (flags: ViewFlags) => (await load()).view(context, flags));
   define('current-context', 'Print the name of the current context').action(async (flags: ConfigFlags) =>
     (await load()).currentContext(context, flags),
@@ -59,8 +88,36 @@ export const configCommand: CommandDefinition = (parent, context) => {
     async (name: string, newName: string, flags: ConfigFlags) =>
       (await load()).renameContext(context, name, newName, flags),
   );
-  define('delete-context <name>', 'Delete a context').action(async (name: string, flags: ConfigFlags) =>
-    (await load()).deleteContext(context, name, flags),
+  for (const kind of ['context', 'cluster', 'user'] as const) {
+    define(`delete-${kind} <name>`, `Delete a ${kind}`).action(async (name: string, flags: ConfigFlags) =>
+      (await load()).deleteEntry(context, `${kind}s`, name, flags),
+    );
+  }
+  const entries = () => import('./entries.ts');
+  define('set-cluster <name>', 'Modify or create a cluster')
+    .option('--server <url>', 'address of the API server')
+    .option('--certificate-authority <file>', 'certificate of its CA')
+    .option('--embed-certs', 'store the content of the file, not its path')
+    .option('--tls-server-name <name>', 'name to expect in its certificate')
+    .option('--insecure-skip-tls-verify <boolean>', 'trust any certificate')
+    .action(async (name: string, flags: SetEntryFlags) => (await entries()).setCluster(context, name, flags));
+  define('set-credentials <name>', 'Modify or create a user')
+    .option('--token <token>', 'bearer token')
+    .option('--client-certificate <file>', 'client certificate')
+    .option('--client-key <file>', 'its key')
+    .option('--embed-certs', 'store the content of the files, not their paths')
+    .option('--exec-command <program>', 'program that prints a credential')
+    .option('--exec-api-version <version>', 'API version of that credential')
+    .option('--exec-arg <argument>', 'argument of the program; may be repeated', collect)
+    .option('--exec-env <name=value>', 'variable of the program; may be repeated', collectArray)
+    .option('--exec-interactive-mode <mode>', 'Never, IfAvailable or Always')
+    .action(async (name: string, flags: SetEntryFlags) => (await entries()).setCredentials(context, name, flags));
+  define('set <property> <value>', 'Set one field: wherry config set clusters.lab.server https://lab:6443').action(
+    async (property: string, value: string, flags: ConfigFlags) =>
+      (await entries()).setProperty(context, property, value, flags),
+  );
+  define('unset <property>', 'Remove one field or entry: wherry config unset users.ann').action(
+    async (property: string, flags: ConfigFlags) => (await entries()).setProperty(context, property, undefined, flags),
   );
   define('get-clusters', 'List clusters').action(async (flags: ConfigFlags) =>
     (await load()).getNames(context, 'clusters', flags),

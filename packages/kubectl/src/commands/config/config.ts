@@ -1,44 +1,62 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/config/config.go and its subcommands.
-import { byBytes, goJson, withoutUndefined } from '@wherry/formats';
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { byBytes, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
+import { parseOutput } from '../../command-line/output-format.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { alignColumns } from '../../printers/columns.ts';
-import { toYaml } from '../../printers/printer.ts';
-import {
-  type ContextEntry,
-  type KubeconfigFile,
-  mergeKubeconfigs,
-  readKubeconfigFile,
-} from '../../session/kubeconfig.ts';
+import { printDocument } from '../../printers/printer.ts';
+import type { Fields, SECTIONS } from '../../session/kubeconfig.ts';
+import { type KubeconfigFile, mergeKubeconfigs, readKubeconfigFile, withPathsFrom } from '../../session/kubeconfig.ts';
 import type { ConfigFlags, GetContextsFlags, SetContextFlags, ViewFlags } from './command.ts';
-import { minified, redacted, writeKubeconfigFile } from './kubeconfig-file.ts';
+import { canonical, embedded, minified, redacted, writeKubeconfigFile } from './kubeconfig-file.ts';
 
 /** Rewrites one of the merged files. */
-function update(path: string, change: (file: KubeconfigFile) => Partial<KubeconfigFile>): Promise<void> {
-  const file = readKubeconfigFile(path);
-  return writeKubeconfigFile(path, { ...file, ...change(file) });
+export async function update(path: string, change: (file: KubeconfigFile) => Partial<KubeconfigFile>): Promise<void> {
+  const file = existsSync(path) ? readKubeconfigFile(path) : {};
+  await writeKubeconfigFile(path, { ...file, ...change(file) });
 }
 
 export async function view(context: Context, flags: ViewFlags): Promise<void> {
-  const { file } = mergeKubeconfigs(context, flags);
-  const chosen = flags.minify === true ? minified(file) : file;
-  const shown = flags.raw === true ? chosen : redacted(chosen);
-  if (flags.output === 'json') context.terminal.out(goJson(shown, 4));
-  else if (flags.output === 'yaml') await context.terminal.write(toYaml(shown));
-  else throw new CommandError(`--output must be yaml or json, not "${flags.output}"`);
+  const { file, pathOf } = mergeKubeconfigs(context, flags, true);
+  let shown =
+    flags.minify === true
+      ? minified({ ...file, 'current-context': flags.context || file['current-context'] || '' })
+      : file;
+  if (flags.flatten === true) {
+    const flat = (section: 'clusters' | 'users', name: string, fields = {}) =>
+      embedded(withPathsFrom(dirname(pathOf(section, name)), fields));
+    const clusters = (shown.clusters ?? []).map(({ name, cluster }) => ({
+      name,
+      cluster: flat('clusters', name, cluster),
+    }));
+    shown = {
+      ...shown,
+      clusters,
+      users: (shown.users ?? []).map(({ name, user }) => ({ name, user: flat('users', name, user) })),
+    };
+  } else if (flags.raw !== true) shown = redacted(shown);
+  const format = parseOutput(flags.output);
+  if (format.kind === 'table' || format.kind === 'name' || format.kind === 'custom-columns')
+    throw new CommandError(`--output must be yaml, json or a template, not "${flags.output}"`);
+  await context.terminal.write(printDocument(format, canonical(shown)));
 }
 
 export function currentContext(context: Context, flags: ConfigFlags): void {
-  const name = mergeKubeconfigs(context, flags).file['current-context'] ?? '';
+  const name = mergeKubeconfigs(context, flags, true).file['current-context'] ?? '';
   if (name === '') throw new CommandError('current-context is not set');
   context.terminal.out(name);
 }
 
 export function getContexts(context: Context, names: readonly string[], flags: GetContextsFlags): void {
-  const { file } = mergeKubeconfigs(context, flags);
+  const { file } = mergeKubeconfigs(context, flags, true);
   const all = file.contexts ?? [];
   const missing = names.find((name) => !all.some((entry) => entry.name === name));
-  if (missing !== undefined) throw new CommandError(`context ${missing} not found`);
+  if (missing !== undefined) {
+    context.terminal.err(`error: context ${missing} not found`);
+    process.exitCode = 1;
+  }
   const shown = all
     .filter(({ name }) => names.length === 0 || names.includes(name))
     .sort((a, b) => byBytes(a.name, b.name));
@@ -59,13 +77,13 @@ export function getContexts(context: Context, names: readonly string[], flags: G
 }
 
 export function getNames(context: Context, section: 'clusters' | 'users', flags: ConfigFlags): void {
-  const entries = mergeKubeconfigs(context, flags).file[section] ?? [];
+  const entries = mergeKubeconfigs(context, flags, true).file[section] ?? [];
   context.terminal.out('NAME');
   for (const { name } of [...entries].sort((a, b) => byBytes(a.name, b.name))) context.terminal.out(name);
 }
 
 export async function useContext(context: Context, name: string, flags: ConfigFlags): Promise<void> {
-  const { firstPath, file } = mergeKubeconfigs(context, flags);
+  const { firstPath, file } = mergeKubeconfigs(context, flags, true);
   if (file.contexts?.some((entry) => entry.name === name) !== true) {
     throw new CommandError(`no context exists with the name: "${name}"`);
   }
@@ -74,7 +92,7 @@ export async function useContext(context: Context, name: string, flags: ConfigFl
 }
 
 export async function setContext(context: Context, nameArg: string | undefined, flags: SetContextFlags): Promise<void> {
-  const { pathOf, file } = mergeKubeconfigs(context, flags);
+  const { file } = mergeKubeconfigs(context, flags, true);
   if (flags.current === true && nameArg !== undefined)
     throw new CommandError('you cannot specify both a context name and --current');
   const name = flags.current === true ? file['current-context'] : nameArg;
@@ -84,13 +102,9 @@ export async function setContext(context: Context, nameArg: string | undefined, 
     );
   }
   const { namespace, cluster, user } = flags;
-  const changes = withoutUndefined({ namespace, cluster, user });
-  const exists = file.contexts?.some((entry) => entry.name === name) === true;
-  const change = (entry: ContextEntry): ContextEntry => ({ ...entry, context: { ...entry.context, ...changes } });
-  await update(pathOf('contexts', name), ({ contexts }) => ({
-    contexts: exists
-      ? (contexts ?? []).map((entry) => (entry.name === name ? change(entry) : entry))
-      : [...(contexts ?? []), change({ name, context: {} })],
+  const exists = await changeEntry(context, flags, 'contexts', name, (fields) => ({
+    ...fields,
+    ...withoutUndefined({ namespace, cluster, user }),
   }));
   context.terminal.out(`Context "${name}" ${exists ? 'modified' : 'created'}.`);
 }
@@ -101,7 +115,7 @@ export async function renameContext(
   newName: string,
   flags: ConfigFlags,
 ): Promise<void> {
-  const { firstPath, pathOf, file } = mergeKubeconfigs(context, flags);
+  const { firstPath, pathOf, file } = mergeKubeconfigs(context, flags, true);
   const path = pathOf('contexts', name);
   const all = file.contexts ?? [];
   if (!all.some((entry) => entry.name === name)) {
@@ -117,17 +131,43 @@ export async function renameContext(
   context.terminal.out(`Context "${name}" renamed to "${newName}".`);
 }
 
-export async function deleteContext(context: Context, name: string, flags: ConfigFlags): Promise<void> {
-  const { pathOf, file } = mergeKubeconfigs(context, flags);
-  const path = pathOf('contexts', name);
-  const all = file.contexts ?? [];
-  if (!all.some((entry) => entry.name === name))
-    throw new CommandError(`cannot delete context ${name}, not in ${path}`);
-  if (file['current-context'] === name) {
+export async function deleteEntry(context: Context, section: Section, name: string, flags: ConfigFlags): Promise<void> {
+  const { pathOf, file } = mergeKubeconfigs(context, flags, true);
+  const [path, kind] = [pathOf(section, name), section.slice(0, -1)];
+  if (!file[section]?.some((entry) => entry.name === name))
+    throw new CommandError(`cannot delete ${kind} ${name}, not in ${path}`);
+  if (section === 'contexts' && file['current-context'] === name) {
     context.terminal.err(
       'warning: this removed your active context, use "wherry config use-context" to select a different one',
     );
   }
-  await update(path, ({ contexts = [] }) => ({ contexts: contexts.filter((entry) => entry.name !== name) }));
-  context.terminal.out(`deleted context ${name} from ${path}`);
+  await changeEntry(context, flags, section, name, () => undefined);
+  context.terminal.out(`deleted ${kind} ${name} from ${path}`);
+}
+
+export type Section = (typeof SECTIONS)[number];
+
+/**
+ * Changes an entry in the file that defines it, or adds it to the first file.
+ * @param change gets the entry's fields and the file's folder; returns undefined to remove the entry
+ * @returns whether the entry existed
+ */
+export async function changeEntry(
+  context: Context,
+  flags: ConfigFlags,
+  section: Section,
+  name: string,
+  change: (fields: Fields, folder: string) => Fields | undefined,
+): Promise<boolean> {
+  const { pathOf, file } = mergeKubeconfigs(context, flags, true);
+  const [path, key] = [pathOf(section, name), section.slice(0, -1)];
+  const entry = file[section]?.find((one) => one.name === name) as Fields | undefined;
+  const fields = change((entry?.[key] ?? {}) as Fields, dirname(path));
+  await update(path, (one) => ({
+    [section]: [
+      ...(one[section] ?? []).filter((other) => other.name !== name),
+      ...(fields === undefined ? [] : [{ ...entry, name, [key]: fields }]),
+    ],
+  }));
+  return entry !== undefined;
 }

@@ -1,14 +1,57 @@
+import { realpathSync, statSync } from 'node:fs';
 import { writeAtomically } from '@wherry/daemon';
+import { byBytes } from '@wherry/formats';
+import { readFlagFile } from '../../command-line/read-file.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { toYaml } from '../../printers/printer.ts';
-import type { KubeconfigFile } from '../../session/kubeconfig.ts';
+import type { Fields, KubeconfigFile } from '../../session/kubeconfig.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
-
-/** Replaces the file atomically, so that a concurrent reader never sees a partial one. */
+/** Replaces the file atomically, so that a concurrent reader never sees a partial one. A link to it and its mode stay. */
 export function writeKubeconfigFile(path: string, file: KubeconfigFile): Promise<void> {
-  return writeAtomically(path, toYaml(file));
+  const existing = statSync(path, { throwIfNoEntry: false });
+  return writeAtomically(
+    existing === undefined ? path : realpathSync(path),
+    toYaml(canonical(file)),
+    (existing?.mode ?? 0o600) & 0o777,
+  );
 }
+
+/** As kubectl writes a kubeconfig: entries by name, and without the empty fields that Go omits. */
+export function canonical(file: KubeconfigFile): object {
+  const section = (entries: readonly { readonly name: string }[] | undefined, key: string, always: Fields) => {
+    const filled = (fields: unknown) =>
+      Object.entries(fields ?? {}).filter(([, value]) => value !== '' && value !== false && value !== undefined);
+    const written = entries?.map((entry) => ({
+      ...entry,
+      [key]: { ...always, ...Object.fromEntries(filled((entry as Fields)[key])) },
+    }));
+    return written?.length ? written.sort((a, b) => byBytes(a.name, b.name)) : null;
+  };
+  return {
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': '',
+    ...file,
+    clusters: section(file.clusters, 'cluster', { server: '' }),
+    contexts: section(file.contexts, 'context', { cluster: '', user: '' }),
+    users: section(file.users, 'user', {}),
+  };
+}
+
+/** Replaces the paths of certificates and keys with their content. */
+export function embedded(fields: Fields): Fields {
+  const pems = PEM_FIELDS.flatMap((key) =>
+    typeof fields[key] === 'string'
+      ? [
+          [key, undefined],
+          [`${key}-data`, readFlagFile(fields[key]).toString('base64')],
+        ]
+      : [],
+  );
+  return { ...fields, ...Object.fromEntries(pems) };
+}
+
+export const PEM_FIELDS = ['certificate-authority', 'client-certificate', 'client-key'];
 
 const HIDDEN: Readonly<Record<string, string>> = {
   'certificate-authority-data': 'DATA+OMITTED',

@@ -1,7 +1,6 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/cp/cp.go.
-
 import { stat } from 'node:fs/promises';
-import { basename, join, posix } from 'node:path';
+import { basename, posix } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
@@ -57,19 +56,21 @@ function execPath(context: Context, pod: Pod, flags: CopyFlags, command: readonl
 }
 
 async function copyToPod(session: Session, src: string, spec: FileSpec, flags: CopyFlags): Promise<void> {
-  const found = await stat(src).catch((cause: unknown) => {
+  await stat(src).catch((cause: unknown) => {
     throw new CommandError(`${src} doesn't exist in local filesystem`, { cause });
   });
   const pod = await getPod(session, spec);
-  let path = posix.normalize(spec.path);
+  let path = posix.normalize(spec.path).replace(/(?<=.)\/$/, '');
   // If the destination is an existing directory, copy into it; otherwise it is the name of the copy.
   const isDirectory = (await execInPod(session, pod, flags, ['test', '-d', path])) === 0;
-  if (isDirectory) path = posix.join(path, basename(found.isDirectory() ? join(src, '.') : src));
+  if (isDirectory) path = posix.join(path, basename(src));
   const owner = flags.preserve ? [] : ['--no-same-permissions', '--no-same-owner'];
   const command = ['tar', ...owner, '-xmf', '-', '-C', posix.dirname(path)];
   const stdin = packFiles(src, posix.basename(path));
   const code = await execInPod(session, pod, flags, command, stdin);
-  if (code !== 0) throw new CommandError(`command terminated with exit code ${code}`);
+  if (code === 0) return;
+  session.terminal.err(`command terminated with exit code ${code}`);
+  process.exitCode = code;
 }
 
 async function execInPod(
@@ -89,24 +90,31 @@ async function copyFromPod(session: Session, spec: FileSpec, dest: string, flags
   const command = ['tar', 'cf', '-', path === '' ? '/' : path];
   const archive = new PassThrough();
   const streams = { stdin: undefined, stdout: archive };
-  const existing = await stat(dest).catch(() => undefined);
-  const target = existing?.isDirectory() === true ? join(dest, posix.basename(path)) : dest;
+  const isIntoFolder = (await stat(dest).catch(() => undefined))?.isDirectory() === true;
   const [ended, unpacked] = await Promise.allSettled([
     runWithStreams(session, execPath(session, pod, flags, command, false), streams).finally(() => archive.end()),
-    unpack(session, archive, path.replace(/^\/+/, ''), target),
+    unpack(session, archive, path.replace(/^(\/|\.\.\/)+/, ''), dest, isIntoFolder),
   ]);
   // If tar failed, that explains a truncated archive, so report it first.
   if (ended.status === 'rejected') throw ended.reason;
   if (ended.value !== 0) throw new CommandError(`command terminated with exit code ${ended.value}`);
-  if (unpacked.status === 'rejected') throw new CommandError(`cannot write ${target}`, { cause: unpacked.reason });
+  if (unpacked.status === 'rejected') throw new CommandError(`cannot write ${dest}`, { cause: unpacked.reason });
 }
 
-/** Entries have their full path in the container; `prefix`, the requested path, is mapped to `target`. */
-async function unpack(context: Context, archive: AsyncIterable<Buffer>, prefix: string, target: string): Promise<void> {
+/** Entries have their full path in the container; `prefix`, the requested path, is mapped to `target`. A single file goes into `target` if that is a folder. */
+async function unpack(
+  context: Context,
+  archive: AsyncIterable<Buffer>,
+  prefix: string,
+  target: string,
+  isIntoFolder: boolean,
+): Promise<void> {
   for await (const entry of readArchive(archive)) {
     const path = posix.normalize(entry.header.name).replace(/^\/+|\/+$/g, '');
-    const isRequested = prefix === '' || path === prefix || path.startsWith(`${prefix}/`);
-    const relative = prefix === '' ? path : path.slice(prefix.length + 1);
+    const isAll = prefix === '' || prefix === '.';
+    const isRequested = isAll || path === prefix || path.startsWith(`${prefix}/`);
+    const isSingleFile = path === prefix && entry.header.type !== 'directory';
+    const relative = isSingleFile && isIntoFolder ? posix.basename(path) : isAll ? path : path.slice(prefix.length + 1);
     const skipReason = isRequested ? await unpackEntry(target, relative, entry) : 'it is outside the requested path';
     if (skipReason !== undefined) context.terminal.err(`warning: skipping ${entry.header.name}: ${skipReason}`);
   }

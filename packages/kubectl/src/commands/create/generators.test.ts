@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { configMap, containerName, deployment, disruptionBudget, registrySecret, secret } from './generators.ts';
+import { configMap, registrySecret, secret } from './data.ts';
+import { containerName, deployment, disruptionBudget } from './generators.ts';
 import { clusterIp, ingress, nodePort } from './services.ts';
 
 let folder: string;

@@ -12,7 +12,11 @@ export const createKinds: DefineSubcommands = (create, context) => {
   define('namespace <name>', 'A namespace', (module) => module.namespace).alias('ns');
   define('serviceaccount <name>', 'A service account', (module) => module.serviceAccount).alias('sa');
   withDataSources(
-    define('configmap <name>', 'A config map from literals and files', (module) => module.configMap).alias('cm'),
+    generatorsOf(create, context, () => import('./data.ts'))(
+      'configmap <name>',
+      'A config map from literals and files',
+      (module) => module.configMap,
+    ).alias('cm'),
   );
   define('deployment <name>', 'A deployment', (module) => module.deployment)
     .alias('deploy')
@@ -37,7 +41,7 @@ export const createKinds: DefineSubcommands = (create, context) => {
     .option('--max-unavailable <count>', 'number or percentage of pods that may be unavailable');
   define('priorityclass <name>', 'A priority class', (module) => module.priorityClass)
     .alias('pc')
-    .requiredOption('--value <number>', 'priority value; higher is more important')
+    .option('--value <number>', 'priority value; higher is more important', '0')
     .option('--global-default', 'use it for pods without a priority class')
     .option('--description <text>', 'description of the class')
     .option('--preemption-policy <policy>', 'PreemptLowerPriority or Never', 'PreemptLowerPriority');
@@ -55,15 +59,22 @@ export function generatorsOf<Module>(parent: Command, context: Context, load: ()
       const flags = command.opts<CreateFlags>();
       const generate = pick(await load());
       const { createOne } = await import('./create.ts');
-      await createOne(context, flags, generate(name, flags as never, Array.isArray(next) ? next : []));
+      await createOne(
+        context,
+        flags,
+        generate(name, { ...flags, environment: context.environment } as never, Array.isArray(next) ? next : []),
+      );
     });
   };
 }
 
 type Generate = (name: string, flags: never, command: readonly string[]) => ApiObject;
 
+const APPEND_HASH = ['--append-hash', 'append a hash of the content to the name'] as const;
+
 function withDataSources(command: Command): Command {
   return command
+    .option(...APPEND_HASH)
     .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectArray)
     .option('--from-file <path>', 'a file or directory, keyed by file name, or key=path; may be repeated', collect)
     .option('--from-env-file <file>', 'a file of KEY=value lines; may be repeated', collect);
@@ -71,18 +82,21 @@ function withDataSources(command: Command): Command {
 
 function createSecrets(create: Command, context: Context): void {
   const secret = create.command('secret').description('A secret: generic, tls or docker-registry');
-  const define = generatorsOf(secret, context, () => import('./generators.ts'));
+  const define = generatorsOf(secret, context, () => import('./data.ts'));
   withDataSources(define('generic <name>', 'A secret from literals and files', (module) => module.secret)).option(
     '--type <type>',
     'type of the secret',
   );
   define('tls <name>', 'A TLS secret from a certificate and its key', (module) => module.tlsSecret)
+    .option(...APPEND_HASH)
     .requiredOption('--cert <file>', 'certificate in PEM')
     .requiredOption('--key <file>', 'key in PEM');
   define('docker-registry <name>', 'A secret with credentials for an image registry', (module) => module.registrySecret)
     .option('--docker-server <url>', 'address of the registry', 'https://index.docker.io/v1/')
-    .requiredOption('--docker-username <name>', 'user name')
-    .requiredOption('--docker-password <password>', 'password')
+    .option(...APPEND_HASH)
+    .option('--from-file <path>', 'a Docker config.json, in place of the other flags', collect)
+    .option('--docker-username <name>', 'user name')
+    .option('--docker-password <password>', 'password')
     .option('--docker-email <address>', 'email address');
 }
 

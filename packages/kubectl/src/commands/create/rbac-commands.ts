@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { collect } from '../../command-line/flags.ts';
+import { collect, collectArray, withSubjects } from '../../command-line/flags.ts';
 import { type CreateFlags, type DefineSubcommands, withCreate } from './command.ts';
 import { generatorsOf } from './kind-commands.ts';
 
@@ -11,7 +11,7 @@ export const createRbac: DefineSubcommands = (create, context) => {
       .description(kind === 'Role' ? 'A role in one namespace' : 'A cluster role')
       .option('--verb <verbs>', 'allowed verbs', collect)
       .option('--resource <types>', 'resources, for example pods,deployments.apps,pods/log', collect)
-      .option('--resource-name <names>', 'restrict the rule to these object names', collect);
+      .option('--resource-name <name>', 'restrict the rule to objects of this name; may be repeated', collectArray);
     if (kind === 'ClusterRole') {
       command
         .option('--non-resource-url <paths>', 'non-resource URLs of the rule', collect)
@@ -29,14 +29,13 @@ export const createRbac: DefineSubcommands = (create, context) => {
   withCreate(create.command('token <serviceaccount>'))
     .description('Request a service account token')
     .option('--duration <duration>', 'lifetime of the token, for example 10m')
-    .option('--audience <names>', 'audiences of the token', collect)
+    .option('--audience <name>', 'an audience of the token; may be repeated', collectArray)
+    .option('--bound-object-kind <kind>', 'the token ends with this Pod, Secret or Node')
+    .option('--bound-object-name <name>', 'name of that object')
+    .option('--bound-object-uid <uid>', 'uid of that object')
     .action(async (name: string, flags: CreateFlags) => (await load()).createToken(context, name, flags));
 };
 
 function withBinding(command: Command): Command {
-  return command
-    .option('--clusterrole <name>', 'cluster role to bind')
-    .option('--user <names>', 'users', collect)
-    .option('--group <names>', 'groups', collect)
-    .option('--serviceaccount <namespace:name>', 'service accounts', collect);
+  return withSubjects(command.option('--clusterrole <name>', 'cluster role to bind'));
 }

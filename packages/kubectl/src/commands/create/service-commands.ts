@@ -31,5 +31,5 @@ export const createServices: DefineSubcommands = (create, context) => {
     .option('--class <name>', 'ingress class')
     .option('--default-backend <service:port>', 'backend for requests that match no rule')
     .option('--annotation <key=value>', 'annotation; may be repeated', collectArray)
-    .requiredOption('--rule <rule>', 'host/path=service:port[,tls[=secret]]; may be repeated', collectArray);
+    .option('--rule <rule>', 'host/path=service:port[,tls[=secret]]; may be repeated', collectArray);
 };

@@ -1,8 +1,8 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/create/create_service.go and create_ingress.go.
 import type { ApiObject, IngressBackend } from '@wherry/api';
+import { intOrString, parseInteger } from '../../command-line/integers.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { intOrString, parseInteger } from './generators.ts';
 
 interface ServiceFlags {
   readonly tcp?: readonly string[];
@@ -12,8 +12,6 @@ interface ServiceFlags {
 }
 
 export const clusterIp = (name: string, flags: ServiceFlags): ApiObject => {
-  if (flags.tcp === undefined && flags.clusterip !== 'None')
-    throw new CommandError('at least one tcp port specifier must be provided');
   return service(name, 'ClusterIP', flags, flags.clusterip === undefined ? {} : { clusterIP: flags.clusterip });
 };
 export const nodePort = (name: string, flags: ServiceFlags): ApiObject => service(name, 'NodePort', flags, {});
@@ -27,6 +25,8 @@ function service(
   flags: ServiceFlags,
   extraSpec: Readonly<Record<string, unknown>>,
 ): ApiObject {
+  if (flags.tcp === undefined && flags.clusterip !== 'None' && type !== 'ExternalName')
+    throw new CommandError('at least one tcp port specifier must be provided');
   const ports = (flags.tcp ?? []).map((text) => {
     const [port = '', target = port] = text.split(':');
     return {
@@ -46,7 +46,7 @@ function service(
 }
 
 interface IngressFlags {
-  readonly rule: readonly string[];
+  readonly rule?: readonly string[];
   readonly class?: string;
   readonly defaultBackend?: string;
   readonly annotation?: readonly string[];
@@ -62,14 +62,23 @@ interface Rule {
 }
 
 export function ingress(name: string, flags: IngressFlags): ApiObject {
-  const rules = flags.rule.map(parseRule);
+  if (flags.rule === undefined && flags.defaultBackend === undefined)
+    throw new CommandError(
+      'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
+    );
+  const rules = (flags.rule ?? []).map(parseRule);
   const hosts = [...Map.groupBy(rules, ({ host }) => host)];
-  const tls = hosts.flatMap(([host, hostRules]) => {
-    const secret = hostRules.find((rule) => rule.secret !== undefined)?.secret;
-    return secret === undefined
-      ? []
-      : [{ ...(host === '' ? {} : { hosts: [host] }), ...(secret === '' ? {} : { secretName: secret }) }];
-  });
+  const tls = [
+    ...Map.groupBy(
+      rules.filter(({ secret }) => secret !== undefined),
+      ({ secret }) => secret,
+    ),
+  ]
+    .map(([secretName, members]) => ({
+      secretName,
+      hosts: [...new Set(members.map(({ host }) => host).filter((host) => host !== ''))],
+    }))
+    .filter(({ secretName, hosts }) => secretName !== '' || hosts.length > 0);
   const spec = {
     ...(flags.class === undefined ? {} : { ingressClassName: flags.class }),
     ...(flags.defaultBackend === undefined ? {} : { defaultBackend: parseBackend(flags.defaultBackend) }),

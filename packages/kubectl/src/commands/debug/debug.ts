@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/debug/debug.go.
 import { readFileSync } from 'node:fs';
 import { allContainers, type Pod, resources } from '@wherry/api';
-import { objectPath, readYaml } from '@wherry/client';
+import { readYaml } from '@wherry/client';
 import { randomSuffix, systemRandom } from '@wherry/daemon';
 import { isObject, type JsonObject, messageOf, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
@@ -9,7 +9,7 @@ import { CommandError } from '../../errors/command-error.ts';
 import { fetchTarget, forEachTarget, type Target } from '../../objects/targets.ts';
 import { pollUntilDeadline } from '../../session/poll.ts';
 import type { Session } from '../../session/session.ts';
-import { attachTo } from '../exec/exec.ts';
+import { attachOrLog } from '../exec/exec.ts';
 import type { DebugFlags } from './command.ts';
 import { copiedPod, type DebugOptions, debugContainer, nodePod, PROFILES } from './specs.ts';
 
@@ -103,10 +103,17 @@ async function start(
     return { pod, container };
   }
   const added = { ...debugContainer({ name }, options), ...withoutUndefined({ targetContainerName: options.target }) };
+  // Without the order, the new container would come first.
+  const order = [...(original.spec?.ephemeralContainers ?? []), added].map((one) => ({ name: one.name }));
   const patchOptions = { namespace, type: 'strategic', subresource: 'ephemeralcontainers' } as const;
   return {
     container,
-    pod: await client.patch(resources.pods, target.name, { spec: { ephemeralContainers: [added] } }, patchOptions),
+    pod: await client.patch(
+      resources.pods,
+      target.name,
+      { spec: { ephemeralContainers: [added], '$setElementOrder/ephemeralContainers': order } },
+      patchOptions,
+    ),
   };
 }
 
@@ -127,15 +134,5 @@ async function attachWhenStarted(session: Session, pod: Pod, container: string, 
       throw new CommandError(`container ${container} cannot start: the pod's phase is ${status.phase}`);
     return hasEnded || running !== undefined;
   });
-  if (!hasEnded) {
-    try {
-      return await attachTo(session, pod, { ...flags, container });
-    } catch (error) {
-      if (!(error instanceof CommandError)) throw error;
-      session.terminal.err(`warning: couldn't attach to pod/${name}, falling back to streaming logs: ${error.message}`);
-    }
-  }
-  const path = `${objectPath(resources.pods, name, namespace, 'log')}?container=${encodeURIComponent(container)}`;
-  for await (const chunk of (await session.client.raw({ method: 'GET', path })).body)
-    await session.terminal.write(chunk);
+  await attachOrLog(session, pod, { ...flags, container }, hasEnded);
 }

@@ -1,5 +1,6 @@
 // The containers and pods of `debug`. Upstream: k8s.io/kubectl/pkg/cmd/debug/debug.go and profiles.go.
-import type { Container, Pod } from '@wherry/api';
+import type { Container, ObjectNode, Pod } from '@wherry/api';
+import { applyStrategicMerge, facts, patchMeta } from '@wherry/api';
 import { applyMergePatch, type Json, type JsonObject, withoutUndefined } from '@wherry/formats';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import type { DebugFlags } from './command.ts';
@@ -35,15 +36,18 @@ export function debugContainer(base: Container, options: DebugOptions, isOnNode 
     args.length === 0 ? {} : options.argumentsOnly === true ? { args } : { command: args, args: null },
     profile === 'baseline' || profile === 'restricted' ? { securityContext: null } : {},
     withoutUndefined({ image, imagePullPolicy, env, securityContext }),
-    options.overrides,
   ];
-  return patches.reduce((merged, patch) => applyMergePatch(merged as Json, patch as Json), base) as Container;
+  const container = patches.reduce((merged, patch) => applyMergePatch(merged as Json, patch as Json), base);
+  const schema = facts.definition('io.k8s.api.core.v1.Container')?.node as ObjectNode;
+  return applyStrategicMerge(container as JsonObject, options.overrides, patchMeta(schema)) as unknown as Container;
 }
 
 /** @param name of the container to change or add; undefined to change only images */
 export function copiedPod({ metadata, spec }: Pod, name: string | undefined, options: DebugOptions): Pod {
   // The legacy profile keeps everything but the labels.
-  const isLegacy = options.profile === 'legacy';
+  // No profile applies if only images change, so the labels then stay too.
+  const isImagesOnly = name === undefined;
+  const isLegacy = options.profile === 'legacy' || isImagesOnly;
   const unlessKept = (isKept: boolean | undefined) => (isLegacy || isKept === true ? undefined : null);
   const images = new Map(Object.entries(parseLabelPairs(options.setImage ?? [])));
   const patched = <T>(base: T, patch: object) => applyMergePatch(base as Json, withoutUndefined(patch) as Json) as T;
@@ -62,7 +66,7 @@ export function copiedPod({ metadata, spec }: Pod, name: string | undefined, opt
     metadata: withoutUndefined({
       name: options.copyTo,
       namespace: metadata?.namespace,
-      labels: options.keepLabels === true && !isLegacy ? metadata?.labels : undefined,
+      labels: isImagesOnly || (options.keepLabels === true && !isLegacy) ? metadata?.labels : undefined,
       annotations: options.keepAnnotations === true || isLegacy ? metadata?.annotations : undefined,
     }),
     spec: patched(spec, {
@@ -70,8 +74,7 @@ export function copiedPod({ metadata, spec }: Pod, name: string | undefined, opt
       initContainers: options.keepInitContainers === false && !isLegacy ? null : initContainers.map(change),
       ephemeralContainers: null,
       nodeName: options.sameNode === true ? undefined : null,
-      shareProcessNamespace:
-        options.shareProcesses ?? spec?.shareProcessNamespace ?? (isLegacy || name === undefined ? undefined : true),
+      shareProcessNamespace: options.shareProcesses ?? spec?.shareProcessNamespace ?? (isLegacy ? undefined : true),
     }),
   } as Pod;
 }

@@ -1,14 +1,15 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/delete/delete.go.
-
-import { type ApiObject, isNotFound } from '@wherry/api';
-import type { DeleteOptions, PropagationPolicy } from '@wherry/client';
+import { createInterface } from 'node:readline';
+import { isNotFound } from '@wherry/api';
+import type { DeleteOptions } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { type DryRun, dryRunSuffix, parseDryRun } from '../../command-line/dry-run.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { scopeOf } from '../../objects/manifest-mapping.ts';
+import { deleteOptions, deleteTarget, waitUntilGone } from '../../objects/deletion.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
-import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
+import { sendRaw } from '../../objects/write.ts';
 import { displayName, qualifiedName } from '../../printers/printer.ts';
 import { deadlineAfter } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -16,25 +17,29 @@ import type { DeleteFlags } from './command.ts';
 
 type Deleted = Target & { readonly uid: string | undefined };
 
-const PROPAGATION: Readonly<Record<string, PropagationPolicy>> = {
-  background: 'Background',
-  foreground: 'Foreground',
-  orphan: 'Orphan',
-  true: 'Background',
-  false: 'Orphan',
-};
-
 export function remove(context: Context, args: readonly string[], flags: DeleteFlags): Promise<void> {
-  const options = deleteOptions(flags);
+  const gracePeriod = parseInteger('--grace-period', flags.gracePeriod);
+  if (flags.force === true && gracePeriod > 0)
+    throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
+  if (flags.output && flags.output !== 'name')
+    throw new CommandError(`unexpected -o output mode: ${flags.output}. We only support '-o name'`);
+  const isImmediate = flags.force === true && flags.now !== true;
+  const options = deleteOptions(isImmediate ? { ...flags, gracePeriod: '0' } : flags);
   const strategy = parseDryRun(flags.dryRun);
   return withSession(context, flags, async (session) => {
-    if (flags.force === true && Number(flags.gracePeriod) <= 0) {
+    if (flags.raw !== undefined) {
+      if (args.length > 0 || strategy !== 'none') throw new CommandError('--raw takes neither arguments nor --dry-run');
+      return sendRaw(session, 'DELETE', flags.raw, flags);
+    }
+    if (isImmediate) {
       context.terminal.err(
         'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.',
       );
     }
     const targets = await resolveTargets(session, args, flags);
-    if (targets.length === 0) context.terminal.out('No resources found');
+    if (targets.length === 0 && !process.exitCode) context.terminal.out('No resources found');
+    if (flags.interactive === true && !(await isConfirmed(context, targets)))
+      return context.terminal.out('deletion is cancelled');
     const errors = new ErrorReporter(context);
     const deleted: Deleted[] = [];
     for (const target of targets) {
@@ -47,6 +52,14 @@ export function remove(context: Context, args: readonly string[], flags: DeleteF
     const untilMs = deadlineAfter(context, flags.timeout);
     for (const result of deleted) await errors.attempt(async () => waitUntilGone(session, result, untilMs));
   });
+}
+
+async function isConfirmed({ terminal }: Context, targets: readonly Target[]): Promise<boolean> {
+  terminal.out(`You are about to delete the following ${targets.length} resource(s):`);
+  for (const { resource, name } of targets) terminal.out(displayName(resource, name));
+  await terminal.write('Do you want to continue? (y/N): ');
+  for await (const line of createInterface({ input: process.stdin })) return line.trim().toLowerCase() === 'y';
+  return false;
 }
 
 function deletedText(target: Target, flags: DeleteFlags, options: DeleteOptions, strategy: DryRun): string {
@@ -67,34 +80,11 @@ async function deleteOne(
       await fetchTarget(session, target);
       return { ...target, uid: undefined };
     }
-    const request = { ...scopeOf(target.namespace), ...options, dryRun: strategy === 'server' };
-    const response = await session.client.delete(target.resource, target.name, request);
-    const uid = 'details' in response ? response.details?.uid : (response as ApiObject).metadata?.uid;
-    return { ...target, uid };
+    return await deleteTarget(session, target, { ...options, dryRun: strategy === 'server' });
   } catch (error) {
     if (flags.ignoreNotFound === true && isNotFound(error)) return 'missing';
     // An object that --all or a selector found may have been deleted since the list.
-    if (isNotFound(error) && (flags.all === true || flags.selector !== undefined)) return 'missing';
+    if (isNotFound(error) && (flags.all === true || flags.selector || flags.fieldSelector)) return 'missing';
     throw error;
   }
-}
-
-function deleteOptions(flags: DeleteFlags): DeleteOptions {
-  const propagationPolicy = PROPAGATION[String(flags.cascade)];
-  if (propagationPolicy === undefined) {
-    throw new CommandError(
-      `invalid cascade value (${String(flags.cascade)}). Must be "background", "foreground", or "orphan"`,
-    );
-  }
-  const gracePeriod = Number(flags.gracePeriod);
-  if (!Number.isInteger(gracePeriod))
-    throw new CommandError(`invalid argument "${flags.gracePeriod}" for "--grace-period" flag`);
-  if (flags.now === true && gracePeriod >= 0)
-    throw new CommandError('--now and --grace-period cannot be specified together');
-  if (flags.force === true && gracePeriod > 0)
-    throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
-  const seconds = flags.now === true ? 1 : flags.force === true ? 0 : gracePeriod;
-  // Zero requires --force. Without it, send 1, so that the kubelet still confirms the termination.
-  const sent = seconds === 0 && flags.force !== true ? 1 : seconds;
-  return { propagationPolicy, ...(sent < 0 ? {} : { gracePeriodSeconds: sent }) };
 }

@@ -24,7 +24,7 @@ export function describeAll(context: Context, args: readonly string[], flags: De
     let described = 0;
     let failed = 0;
     // A type without names selects all objects of that type.
-    for (const target of await resolveTargets(session, args, { ...flags, all: true })) {
+    for (const target of await resolveTargets(session, args, { ...flags, impliesAll: true })) {
       const texts = await errors.attempt(async () => {
         const objects = await findObjects(session, target);
         return Promise.all(objects.map((object) => describe(session, target.resource, object, flags)));

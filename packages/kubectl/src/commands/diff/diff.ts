@@ -1,25 +1,24 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/diff/diff.go.
-
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type ApiObject, facts } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
 import { unlessNotFound, withoutManagedFields } from '@wherry/client';
 import { findProgram } from '@wherry/daemon';
 import { structuredPatch } from 'diff';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { errorText } from '../../errors/error-text.ts';
-import { type MappedObject, mapManifest, scopeOf } from '../../objects/manifest-mapping.ts';
+import { LAST_APPLIED, lastAppliedOf, withLastApplied, withoutNullFields } from '../../objects/last-applied.ts';
+import { type MappedObject, mapManifest, nameOf, scopeOf, selectManifests } from '../../objects/manifest-mapping.ts';
+import { patchBetween } from '../../objects/patches.ts';
 import { writeOptions } from '../../objects/write.ts';
 import { toYaml } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
-import { checkServerSide, FIELD_MANAGER, nameOf, selectManifests } from '../apply/apply.ts';
-import { LAST_APPLIED, lastAppliedOf, withLastApplied, withoutNullFields } from '../apply/last-applied.ts';
+import { checkServerSide, FIELD_MANAGER } from '../apply/apply.ts';
 import { prunable, prunedResources } from '../apply/prune.ts';
 import { applyServerSide } from '../apply/server-side.ts';
-import { threeWayPatch } from '../apply/three-way.ts';
 import type { DiffFlags } from './command.ts';
 
 /** Attempts to get both versions of an object without another write between them. */
@@ -97,10 +96,8 @@ function dryRun(
   if (live === undefined) return session.client.create(resource, withoutNullFields(object), options);
   const { [LAST_APPLIED]: _, ...annotations } = withLastApplied(object).metadata?.annotations ?? {};
   const wanted = { ...object, metadata: { ...object.metadata, annotations } };
-  const schema = facts.ofKind(resource.group, resource.version, resource.kind);
-  const changes = threeWayPatch(lastAppliedOf(live) ?? {}, wanted, { ...live }, schema);
-  const type = schema === undefined ? 'merge' : 'strategic';
-  return session.client.patch(resource, nameOf(object), changes, { ...options, type });
+  const { type, body } = patchBetween(live, wanted, lastAppliedOf(live) ?? {}) ?? { type: 'merge', body: {} };
+  return session.client.patch(resource, nameOf(object), body, { ...options, type });
 }
 
 /** Hides the values of a Secret, and the annotation that repeats them, but shows which of them change. */

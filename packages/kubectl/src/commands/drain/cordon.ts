@@ -1,5 +1,4 @@
 // Upstream: k8s.io/kubectl/pkg/drain/cordon.go.
-
 import { resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
@@ -29,12 +28,11 @@ export async function nodeNames(
   names: readonly string[],
   { selector }: CordonFlags,
 ): Promise<readonly string[]> {
-  if (names.length > 0 && selector !== undefined) {
-    throw new CommandError('error: cannot specify both a node name and a --selector option');
+  if (names.length > 0 && selector) {
+    throw new CommandError('cannot specify both a node name and a --selector option');
   }
   if (names.length > 0) return names.map((name) => name.replace(/^(nodes?|no)\//, ''));
-  if (selector === undefined)
-    throw new CommandError(`USAGE: ${verb} NODE [flags]\nSee 'wherry ${verb} -h' for help and examples`);
+  if (!selector) throw new CommandError(`USAGE: ${verb} NODE [flags]\nSee 'wherry ${verb} -h' for help and examples`);
   const { items } = await session.client.list(resources.nodes, { labelSelector: selector });
   return items.map(({ metadata }) => metadata.name);
 }
@@ -50,6 +48,6 @@ export async function cordon(
   const verb = unschedulable ? 'cordoned' : 'uncordoned';
   if ((node.spec?.unschedulable ?? false) === unschedulable)
     return report(session, flags, resource, node, `already ${verb}`);
-  const patch = { spec: { unschedulable: unschedulable ? true : null } };
+  const patch = { type: 'strategic', body: { spec: { unschedulable: unschedulable ? true : null } } } as const;
   await patchAndReport(session, { resource, namespace: undefined, name }, flags, { object: node, patch, done: verb });
 }

@@ -1,11 +1,11 @@
 // Upstream: k8s.io/kubectl/pkg/drain/drain.go.
-
 import { type ApiObject, controllerOf, isNotFound, objectKey, type Pod, resources, StatusError } from '@wherry/api';
 import { pollUntil, unlessNotFound } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { dryRunSuffix } from '../../command-line/dry-run.ts';
+import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { deadlineAfter } from '../../session/poll.ts';
@@ -32,30 +32,31 @@ class UndeletablePodsError extends CommandError {
 }
 
 export function drain(context: Context, names: readonly string[], flags: DrainFlags): Promise<void> {
+  parseInteger('--grace-period', flags.gracePeriod);
   const untilMs = deadlineAfter(context, flags.timeout);
   return withSession(context, flags, async (session) => {
     const nodes = await nodeNames(session, 'drain', names, flags);
     for (const name of nodes) await cordon(session, name, true, flags);
-    const pending = [...nodes];
+    const pending: string[] = [];
+    const problems: string[] = [];
     for (const name of nodes) {
       try {
         await drainOne(session, name, flags, untilMs);
-        pending.shift();
+
         await report(context, flags, await session.discovery.find('nodes'), { metadata: { name } }, 'drained');
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
         context.terminal.err(
           `error: unable to drain node "${name}" due to error: ${error.message}, continuing command...`,
         );
-        context.terminal.err(
-          `There are pending nodes to be drained:\n${pending.map((pendingNode) => ` ${pendingNode}`).join('\n')}`,
-        );
-        for (const line of error instanceof UndeletablePodsError ? error.lines : [error.message])
-          context.terminal.err(line);
-        process.exitCode = 1;
-        return;
+        pending.push(` ${name}`);
+        problems.push(...(error instanceof UndeletablePodsError ? error.lines : [error.message]));
       }
     }
+    if (pending.length > 0)
+      throw new CommandError(['There are pending nodes to be drained:', ...pending, ...problems].join('\n'), {
+        plain: true,
+      });
   });
 }
 
@@ -63,9 +64,10 @@ async function drainOne(session: Session, node: string, flags: DrainFlags, until
   const selector = flags.podSelector === undefined ? {} : { labelSelector: flags.podSelector };
   const { items } = await session.client.list(resources.pods, { fieldSelector: `spec.nodeName=${node}`, ...selector });
   const evictable = await podsToEvict(session, items, flags);
-  const verb = flags.disableEviction === true ? 'deleting' : 'evicting';
+
   const started = evictable.map((pod) => {
-    session.terminal.out(`${verb} pod ${objectKey(pod)}${dryRunSuffix(flags.dryRun)}`);
+    if (flags.disableEviction !== true || flags.dryRun === 'client')
+      session.terminal.out(`evicting pod ${objectKey(pod)}${dryRunSuffix(flags.dryRun)}`);
     return removePod(session, pod, flags, untilMs);
   });
   const results = await Promise.allSettled(started);
@@ -78,14 +80,14 @@ async function drainOne(session: Session, node: string, flags: DrainFlags, until
 
 /** @throws CommandError listing every pod that cannot be deleted with these flags */
 async function podsToEvict(session: Session, pods: readonly Pod[], flags: DrainFlags): Promise<readonly Pod[]> {
-  const missing = await missingDaemonSets(session, pods);
+  const orphans = await orphanedDaemonPods(session, pods);
   const options = {
     ignoreDaemonSets: flags.ignoreDaemonsets === true,
     deleteEmptyDirData: flags.deleteEmptydirData === true,
     force: flags.force === true,
-    skipWaitSeconds: Number(flags.skipWaitForDeleteTimeout),
+    skipWaitSeconds: parseInteger('--skip-wait-for-delete-timeout', flags.skipWaitForDeleteTimeout),
     nowMs: session.clock.now(),
-    ownerExists: (pod: Pod) => !missing.has(controllerOf(pod.metadata)?.uid ?? ''),
+    ownerExists: (pod: Pod) => !orphans.has(pod),
   };
   const warnings = new Map<string, string[]>();
   const errors = new Map<string, string[]>();
@@ -108,16 +110,16 @@ async function podsToEvict(session: Session, pods: readonly Pod[], flags: DrainF
   return evictable;
 }
 
-/** UIDs of DaemonSets that pods still reference but that no longer exist. */
-async function missingDaemonSets(session: Session, pods: readonly Pod[]): Promise<ReadonlySet<string>> {
-  const missing = new Set<string>();
-  for (const { metadata } of pods) {
-    const owner = controllerOf(metadata);
+/** The pods whose DaemonSet no longer exists. */
+async function orphanedDaemonPods(session: Session, pods: readonly Pod[]): Promise<ReadonlySet<Pod>> {
+  const orphans = new Set<Pod>();
+  for (const pod of pods) {
+    const owner = controllerOf(pod.metadata);
     if (owner?.kind !== 'DaemonSet') continue;
-    const scope = { namespace: metadata?.namespace ?? '' };
-    if (!(await unlessNotFound(session.client.get(resources.daemonsets, owner.name, scope)))) missing.add(owner.uid);
+    const scope = { namespace: pod.metadata?.namespace ?? '' };
+    if (!(await unlessNotFound(session.client.get(resources.daemonsets, owner.name, scope)))) orphans.add(pod);
   }
-  return missing;
+  return orphans;
 }
 
 async function removePod(session: Session, pod: Pod, flags: DrainFlags, untilMs: number): Promise<void> {

@@ -3,20 +3,20 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type ApiObject, facts } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
 import { decodeText, readYaml, withoutManagedFields, yamlProblem } from '@wherry/client';
 import { goJson, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { errorText, isServerError } from '../../errors/error-text.ts';
+import { withLastApplied } from '../../objects/last-applied.ts';
+import { patchBetween } from '../../objects/patches.ts';
 import { resolveTargets, type Target } from '../../objects/targets.ts';
+import { recorded } from '../../objects/write.ts';
 import { displayName, toYaml } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
-import { threeWayPatch } from '../apply/three-way.ts';
 import type { EditFlags } from './command.ts';
-
-type Json = Readonly<Record<string, unknown>>;
 
 const HEADER = `# Please edit the object below. Lines beginning with a '#' will be ignored,
 # and an empty file will abort the edit. If an error occurs while saving this file will be
@@ -29,7 +29,8 @@ export function edit(context: Context, args: readonly string[], flags: EditFlags
     throw new CommandError(`The flag 'output' must be one of yaml|json`);
   }
   return withSession(context, flags, async (session) => {
-    for (const target of await resolveTargets(session, args, flags)) await editOne(session, target, flags);
+    for (const target of await resolveTargets(session, args, { ...flags, impliesAll: true }))
+      await editOne(session, target, flags);
   });
 }
 
@@ -44,28 +45,25 @@ async function editOne(session: Session, target: Target, flags: EditFlags): Prom
   );
   const folder = mkdtempSync(join(tmpdir(), 'wherry-edit-'));
   const file = join(folder, `${target.name}.${flags.output}`);
-  let text = flags.output === 'json' ? `${goJson(original, 4)}\n` : toYaml(original);
+  const firstText = flags.output === 'json' ? `${goJson(original, 4)}\n` : toYaml(original);
+  let text = firstText;
   let reason = '';
   let keepsFile = false;
   try {
     for (;;) {
-      writeFileSync(file, HEADER + reason + text, { mode: 0o600 });
+      writeFileSync(file, flags.output === 'json' && reason === '' ? text : HEADER + reason + text, { mode: 0o600 });
       runEditor(session, file);
       const edited = withoutComments(decodeText(readFileSync(file)));
       const isUnchanged = edited.trim() === text.trim();
       if (isUnchanged && reason === '') return session.terminal.err('Edit cancelled, no changes made.');
       if (edited.trim() === '') return session.terminal.err('Edit cancelled, saved file was empty.');
-      if (isUnchanged) {
-        // The invalid file was saved again unchanged, which cancels the edit.
-        keepsFile = true;
-        throw new CommandError(
-          `Edit cancelled, no valid changes were saved. A copy of your changes has been stored to "${file}"`,
-        );
-      }
+      // The invalid file was saved again unchanged, which cancels the edit.
+      if (isUnchanged) throw new CommandError('Edit cancelled, no valid changes were saved.');
       text = edited;
       try {
         const changed = await save(session, target, original, parse(edited), flags);
-        const name = displayName(target.resource, target.name);
+        const shown = flags.subresource === 'scale' ? await session.discovery.scale() : target.resource;
+        const name = displayName(shown, target.name);
         return changed
           ? session.terminal.out(`${name} edited`)
           : session.terminal.err('Edit cancelled, no changes made.');
@@ -75,6 +73,10 @@ async function editOne(session: Session, target: Target, flags: EditFlags): Prom
         session.terminal.err(errorText(error));
       }
     }
+  } catch (error) {
+    keepsFile = text !== firstText;
+    if (keepsFile) session.terminal.err(`A copy of your changes has been stored to "${file}"`);
+    throw error;
   } finally {
     if (!keepsFile) rmSync(folder, { recursive: true, force: true });
   }
@@ -111,14 +113,15 @@ async function save(
   edited: ApiObject,
   flags: EditFlags,
 ): Promise<boolean> {
-  if (edited.metadata?.name !== name) throw new CommandError('At least one of apiVersion, kind and name was changed');
-  const schema = facts.ofKind(resource.group, resource.version, resource.kind);
-  const changes = threeWayPatch(original as Json, edited as Json, original as Json, schema);
-  if (Object.keys(changes).length === 0) return false;
-  await session.client.patch<ApiObject>(resource, name, changes, {
+  if (edited?.metadata?.name !== name || edited.kind !== original.kind || edited.apiVersion !== original.apiVersion)
+    throw new CommandError('At least one of apiVersion, kind and name was changed');
+  if (patchBetween(original, edited) === undefined) return false;
+  const patch = patchBetween(original, recorded(flags.saveConfig === true ? withLastApplied(edited) : edited, flags));
+  if (patch === undefined) return false;
+  await session.client.patch<ApiObject>(resource, name, patch.body, {
     ...withoutUndefined({ namespace, subresource: flags.subresource }),
-    type: schema === undefined ? 'merge' : 'strategic',
-    fieldManager: 'wherry-edit',
+    type: patch.type,
+    fieldManager: flags.fieldManager,
     fieldValidation: parseFieldValidation(flags.validate),
   });
   return true;

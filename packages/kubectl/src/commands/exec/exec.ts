@@ -3,31 +3,34 @@ import { allContainers, type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { sendRaw } from '../../objects/write.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
-import { requireNotTerminal, resolvePods } from '../../pods/choose-pods.ts';
+import { podsOf, podTarget, requireNotTerminal } from '../../pods/choose-pods.ts';
+import { forStreams } from '../../pods/pod-order.ts';
 import { runRemote } from '../../pods/remote-command.ts';
 import { type Session, withSession } from '../../session/session.ts';
-import type { ExecFlags } from './command.ts';
+import type { ExecFlags, TargetedExecFlags } from './command.ts';
 
-export function exec(context: Context, target: string, command: readonly string[], flags: ExecFlags): Promise<void> {
+export function exec(context: Context, words: readonly string[], flags: TargetedExecFlags): Promise<void> {
+  const command = words.slice(flags.filename === undefined ? 1 : 0);
   if (command.length === 0) throw new CommandError('you must specify at least one command for the container');
   return withSession(context, flags, async (session) => {
-    const pod = await runningPod(session, target, 'exec into');
+    const pod = await runningPod(session, words.slice(0, -command.length), flags, 'exec into');
     const container = chooseContainer(pod, flags.container, noticePrinter(context, flags));
     await streamSession(session, pod, 'exec', { ...flags, container }, command);
   });
 }
 
-export function attach(context: Context, target: string, flags: ExecFlags): Promise<void> {
+export function attach(context: Context, args: readonly string[], flags: TargetedExecFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    const pod = await runningPod(session, target, 'attach to');
+    const pod = await runningPod(session, args, flags, 'attach to');
     const container = chooseContainer(pod, flags.container, noticePrinter(context, flags));
     await attachTo(session, pod, { ...flags, container });
   });
 }
 
 /** Attaches to a container's main process. A TTY is requested only if the container has one. */
-export async function attachTo(session: Session, pod: Pod, flags: ExecFlags): Promise<void> {
+async function attachTo(session: Session, pod: Pod, flags: ExecFlags): Promise<void> {
   const containers = [...allContainers(pod.spec), ...(pod.spec?.ephemeralContainers ?? [])];
   const containerSpec = containers.find(({ name }) => name === flags.container);
   const tty = flags.tty === true && containerSpec?.tty === true;
@@ -39,15 +42,37 @@ export async function attachTo(session: Session, pod: Pod, flags: ExecFlags): Pr
   await streamSession(session, pod, 'attach', { ...flags, tty }, []);
 }
 
+/** For a container that was just started. If it has ended, or ends before the attach, prints its log instead. */
+export async function attachOrLog(
+  session: Session,
+  pod: Pod,
+  flags: ExecFlags & { readonly container: string },
+  hasEnded: boolean,
+): Promise<void> {
+  const { name = '', namespace } = pod.metadata ?? {};
+  try {
+    if (!hasEnded) return await attachTo(session, pod, flags);
+  } catch (error) {
+    if (!(error instanceof CommandError) || session.signal.aborted) throw error;
+    session.terminal.err(`warning: couldn't attach to pod/${name}, falling back to streaming logs: ${error.message}`);
+  }
+  const path = `${objectPath(resources.pods, name, namespace, 'log')}?container=${encodeURIComponent(flags.container)}`;
+  await sendRaw(session, 'GET', path, {});
+}
+
 function noticePrinter(context: Context, flags: ExecFlags): (text: string) => void {
   return (text) => {
     if (flags.quiet !== true) context.terminal.err(text);
   };
 }
 
-async function runningPod(session: Session, target: string, action: string): Promise<Pod> {
-  const [pod] = await resolvePods(session, target, undefined);
-  if (pod === undefined) throw new CommandError(`${target} has no pods`);
+async function runningPod(
+  session: Session,
+  args: readonly string[],
+  flags: TargetedExecFlags,
+  action: string,
+): Promise<Pod> {
+  const [pod] = await podsOf(session, await podTarget(session, args, flags), forStreams, flags);
   return requireNotTerminal(pod, action);
 }
 
@@ -63,7 +88,7 @@ async function streamSession(
   if (flags.tty === true && flags.stdin === true && !isTerminal && flags.quiet !== true) {
     session.terminal.err('Unable to use a TTY - input is not a terminal or the right kind of file');
   }
-  const tty = flags.tty === true && (isTerminal || flags.stdin !== true);
+  const tty = isTerminal && flags.stdin === true;
   const query = new URLSearchParams({ container: flags.container ?? '', stdout: 'true', stderr: String(!tty) });
   for (const arg of command) query.append('command', arg);
   if (flags.stdin === true) query.set('stdin', 'true');

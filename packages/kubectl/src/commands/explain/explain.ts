@@ -1,5 +1,4 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/explain/explain.go.
-
 import { ownValue } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { sortedEntries } from '../../describers/outline.ts';
@@ -13,8 +12,13 @@ import { OpenApi, type OpenApiSchema } from './open-api.ts';
 const WIDTH = 80;
 
 export function explain(context: Context, text: string, flags: ExplainFlags): Promise<void> {
-  const [type = '', ...fields] = text.split('.');
   return withSession(context, flags, async (session) => {
+    // The type may have its group, as in `deployments.apps.spec`.
+    const groups = (await session.discovery.all()).map(({ group }) => group).sort((a, b) => b.length - a.length);
+    const [name = '', ...rest] = text.split('.');
+    const group = groups.find((one) => one !== '' && `${rest.join('.')}.`.startsWith(`${one}.`));
+    const [type, fields] =
+      group === undefined ? [name, rest] : [`${name}.${group}`, rest.slice(group.split('.').length)];
     const resource = await findResource(session, type, flags.apiVersion);
     const api = await OpenApi.load(session, resource);
     const root = api.ofKind(resource);

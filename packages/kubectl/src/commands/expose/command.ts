@@ -1,8 +1,17 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { collect, type WriteFlags, withWrite } from '../../command-line/flags.ts';
+import type { OverrideFlags } from '../../command-line/flags.ts';
+import {
+  collect,
+  type WriteFlags,
+  withOverrides,
+  withRecord,
+  withSaveConfig,
+  withWrite,
+} from '../../command-line/flags.ts';
 import { type ObjectFlags, targetAction, targetCommand } from '../../command-line/object-command.ts';
 
-export interface ExposeFlags extends ObjectFlags, WriteFlags {
+export interface ExposeFlags extends ObjectFlags, WriteFlags, OverrideFlags {
+  readonly loadBalancerIp?: string;
   readonly name?: string;
   readonly port?: string;
   readonly targetPort?: string;
@@ -16,7 +25,7 @@ export interface ExposeFlags extends ObjectFlags, WriteFlags {
 }
 
 export const exposeCommand: CommandDefinition = (parent, context) => {
-  withWrite(targetCommand(parent, 'expose'))
+  withRecord(withOverrides(withSaveConfig(withWrite(targetCommand(parent, 'expose')))))
     .description('Create a service for a workload: wherry expose deployment web --port=80 --target-port=8080')
     .option('--name <name>', 'name of the service (default: the name of the object)')
     .option('--port <port>', 'port of the service (default: the ports of the containers)')
@@ -27,6 +36,7 @@ export const exposeCommand: CommandDefinition = (parent, context) => {
     .option('-l, --labels <labels>', 'labels of the service', collect)
     .option('--cluster-ip <address>', 'cluster IP, or None')
     .option('--external-ip <address>', 'external IP of the service')
+    .option('--load-balancer-ip <address>', 'address to ask the load balancer for')
     .option('--session-affinity <kind>', 'None or ClientIP')
     .action(targetAction(context, async () => (await import('./expose.ts')).expose));
 };

@@ -1,15 +1,16 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/expose/expose.go.
-
-import { type ApiObject, type LabelSelector, type PodSpec, resources, type ServicePort } from '@wherry/api';
+import type { ApiObject, LabelSelector, PodSpec, ServicePort } from '@wherry/api';
+import { isSidecar } from '@wherry/api';
 import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
+import { intOrString, parseInteger } from '../../command-line/integers.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { overridden } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, forEachTarget, type Target } from '../../objects/targets.ts';
-import { writeOptions } from '../../objects/write.ts';
+import { createGenerated } from '../../objects/write.ts';
 import type { Session } from '../../session/session.ts';
-import { intOrString, parseInteger } from '../create/generators.ts';
 import type { ExposeFlags } from './command.ts';
 
 const KINDS = ['Pod', 'Service', 'ReplicationController', 'Deployment', 'ReplicaSet'];
@@ -23,7 +24,9 @@ type Exposed = ApiObject & {
 };
 
 export function expose(context: Context, args: readonly string[], flags: ExposeFlags): Promise<void> {
-  return forEachTarget(context, args, flags, (session, target) => exposeOne(session, target, flags));
+  // Here --selector is that of the Service, and does not select what to expose.
+  const { selector: _, ...others } = flags;
+  return forEachTarget(context, args, others, (session, target) => exposeOne(session, target, flags));
 }
 
 async function exposeOne(session: Session, target: Target, flags: ExposeFlags): Promise<void> {
@@ -34,18 +37,22 @@ async function exposeOne(session: Session, target: Target, flags: ExposeFlags): 
   const service = {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: { name: flags.name ?? target.name, ...(labels === undefined ? {} : { labels }) },
+    metadata: { name: flags.name ?? target.name.slice(0, 63), ...(labels === undefined ? {} : { labels }) },
     spec: {
       selector: serviceSelector(object, target, flags),
       ports: servicePorts(object, flags),
-      ...withoutUndefined({ type, clusterIP: clusterIp, sessionAffinity }),
+      ...withoutUndefined({
+        type,
+        clusterIP: clusterIp,
+        sessionAffinity,
+        loadBalancerIP: type === 'LoadBalancer' ? flags.loadBalancerIp : undefined,
+      }),
       ...(externalIp === undefined ? {} : { externalIPs: [externalIp] }),
     },
   } as ApiObject;
-  const options = writeOptions(flags, target.namespace ?? session.namespace, 'wherry-expose');
-  const created =
-    flags.dryRun === 'client' ? service : await session.client.create<ApiObject>(resources.services, service, options);
-  await report(session, flags, await session.discovery.find('services'), created, 'exposed');
+  const scoped = { ...session, namespace: target.namespace ?? session.namespace };
+  const created = await createGenerated(scoped, flags, overridden(service, flags), 'wherry-expose');
+  await report(session, flags, created.resource, created.object, 'exposed');
 }
 
 function serviceSelector(
@@ -76,15 +83,20 @@ function serviceSelector(
 
 function servicePorts(object: Exposed, flags: ExposeFlags): readonly Readonly<Record<string, unknown>>[] {
   const { port, targetPort, protocol } = flags;
-  const containers = object.spec?.template?.spec?.containers ?? object.spec?.containers ?? [];
+  const { containers = [], initContainers = [] } = object.spec?.template?.spec ?? object.spec ?? {};
   const declared =
     object.kind === 'Service'
       ? (object.spec?.ports ?? []).map((entry) => ({ port: entry.port, protocol: entry.protocol }))
-      : containers.flatMap(({ ports = [] }) =>
+      : [...containers, ...initContainers.filter(isSidecar)].flatMap(({ ports = [] }) =>
           ports.map((entry) => ({ port: entry.containerPort, protocol: entry.protocol })),
         );
-  const found = port?.split(',').map((text) => ({ port: parseInteger('--port', text), protocol })) ?? declared;
-  if (found.length === 0) {
+  const found =
+    port
+      ?.split(',')
+      .map((text) => parseInteger('--port', text))
+      .map((number) => ({ port: number, protocol: declared.find((entry) => entry.port === number)?.protocol })) ??
+    declared;
+  if (found.length === 0 && flags.clusterIp !== 'None') {
     throw new CommandError(
       "couldn't find port via --port flag or introspection\nSee 'wherry expose -h' for help and examples",
     );

@@ -1,3 +1,4 @@
+import { Option } from 'commander';
 import type { CommandDefinition } from '../../command-line/context.ts';
 import { checkedOutput, collect } from '../../command-line/flags.ts';
 import { type ObjectFlags, objectCommand, targetAction } from '../../command-line/object-command.ts';
@@ -45,6 +46,7 @@ export const getCommand: CommandDefinition = (parent, context) => {
     .option('--ignore-not-found', 'do not fail if an object does not exist')
     .option('--template <template>', 'the template of -o go-template or -o jsonpath')
     .option('--subresource <name>', 'show this subresource of the named objects: status, scale or resize')
+    .addOption(new Option('--chunk-size <count>', 'has no effect on the result: a list is read whole').hideHelp())
     .option('--raw <path>', 'print the server’s response to a GET of this path')
     .action(targetAction(context, async () => (await import('./get.ts')).get));
 };

@@ -4,8 +4,9 @@ import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { mapManifest, readManifests } from '../../objects/manifest-mapping.ts';
-import { parseSelection, type Selection } from '../../objects/selection.ts';
+import type { Selection } from '../../objects/selection.ts';
+import { resolveSelections } from '../../objects/selection.ts';
+import { sendRaw } from '../../objects/write.ts';
 import { alignColumns } from '../../printers/columns.ts';
 import { type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
 import { sortBy } from '../../printers/sort-by.ts';
@@ -24,7 +25,8 @@ See 'wherry get -h' for help and examples`;
 
 export function get(context: Context, args: readonly string[], flags: GetFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    if (flags.raw !== undefined) return printRaw(session, flags.raw);
+    if (flags.raw !== undefined) return sendRaw(session, 'GET', flags.raw, {});
+    if (args.length === 0 && flags.filename === undefined) throw new CommandError(NO_RESOURCE_MESSAGE, { plain: true });
     const selections = await resolveSelections(session, args, flags);
     const format = parseOutput(flags.output);
     const isWatch = flags.watch === true || flags.watchOnly === true;
@@ -44,40 +46,10 @@ export function get(context: Context, args: readonly string[], flags: GetFlags):
     }
     if (flags.sortBy !== undefined) sortBy(objects, flags.sortBy, ({ object }) => object);
     const single = selections.length === 1 && selections[0]?.name !== undefined;
-    if (objects.length === 0 && selections.every(({ name }) => name !== undefined)) return;
+    if (objects.length === 0 && (single || flags.ignoreNotFound === true)) return;
     const options = { managedFields: flags.showManagedFields === true, headers: flags.headers };
     await context.terminal.write(printObjects(format, objects, single, options));
   });
-}
-
-async function printRaw(session: Session, path: string): Promise<void> {
-  const response = await session.client.raw({ method: 'GET', path, signal: session.signal });
-  for await (const chunk of response.body) await session.terminal.write(chunk);
-}
-
-async function resolveSelections(
-  session: Session,
-  args: readonly string[],
-  flags: GetFlags,
-): Promise<readonly Selection[]> {
-  if (flags.filename !== undefined) {
-    const manifests = await readManifests(flags.filename, flags.recursive);
-    return Promise.all(
-      manifests.map(async ({ object, source }) => {
-        const { resource, namespace } = await mapManifest(session, object, source);
-        return { resource, name: object.metadata?.name ?? '', ...(namespace === undefined ? {} : { namespace }) };
-      }),
-    );
-  }
-  if (args.length === 0) throw new CommandError(NO_RESOURCE_MESSAGE, { plain: true });
-  const selections = await parseSelection(args, session.discovery);
-  if (
-    flags.allNamespaces === true &&
-    selections.some(({ name, resource }) => name !== undefined && resource.namespaced)
-  ) {
-    throw new CommandError('a resource cannot be retrieved by name across all namespaces');
-  }
-  return selections;
 }
 
 async function fetchObjects(session: Session, selection: Selection, flags: GetFlags): Promise<PrintedObject[]> {

@@ -1,6 +1,6 @@
 import { type ApiObject, groupVersion, type Status, StatusError, type Table } from '@wherry/api';
-import { lines } from '@wherry/client';
-import { parseJson } from '@wherry/formats';
+import { lines, withoutManagedFields } from '@wherry/client';
+import { goJson, parseJson } from '@wherry/formats';
 import type { Selection } from '../../objects/selection.ts';
 import { ColumnAligner } from '../../printers/columns.ts';
 import { type OutputFormat, printObjects } from '../../printers/printer.ts';
@@ -57,8 +57,12 @@ export async function watchObjects(
   const { resource, name, namespace = session.namespace } = selection;
   const apiVersion = groupVersion(resource);
   let printed = 0;
-  const print = (object: ApiObject): Promise<void> => {
-    const typed = { apiVersion, kind: resource.kind, ...object };
+  const print = (object: ApiObject, type: string): Promise<void> => {
+    const whole = { apiVersion, kind: resource.kind, ...object };
+    const isEvent = flags.outputWatchEvents === true && format.kind !== 'name';
+    const typed = isEvent ? ({ type, object: withoutManagedFields(whole) } as ApiObject) : whole;
+    if (isEvent && format.kind === 'json')
+      return session.terminal.write(`{"type":"${type}","object":${goJson(withoutManagedFields(whole))}}\n`);
     const separator = format.kind === 'yaml' && printed > 0 ? '---\n' : '';
     const options = { managedFields: flags.showManagedFields === true, headers: flags.headers && printed === 0 };
     printed++;
@@ -66,11 +70,12 @@ export async function watchObjects(
   };
   const options =
     name === undefined ? listOptions(session, flags) : { namespace, fieldSelector: `metadata.name=${name}` };
+  if (name !== undefined && flags.ignoreNotFound !== true) await session.client.get(resource, name, { namespace });
   const list = await session.client.list(resource, options);
-  if (flags.watchOnly !== true) for (const item of list.items) await print(item);
+  if (flags.watchOnly !== true) for (const item of list.items) await print(item, 'ADDED');
   const resourceVersion = list.metadata.resourceVersion ?? '';
   const changes = watchChanges<ApiObject>(session, selection, flags, resourceVersion, 'application/json');
-  for await (const { object } of changes) await print(object);
+  for await (const { type, object } of changes) await print(object, type);
 }
 
 async function* watchChanges<T>(

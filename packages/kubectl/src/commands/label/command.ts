@@ -1,6 +1,13 @@
 import type { Command } from 'commander';
 import type { CommandDefinition, Context } from '../../command-line/context.ts';
-import { type SelectorFlags, type WriteFlags, withSelector, withWrite } from '../../command-line/flags.ts';
+import {
+  type SelectorFlags,
+  type WriteFlags,
+  withLocal,
+  withRecord,
+  withSelector,
+  withWrite,
+} from '../../command-line/flags.ts';
 import { type ObjectFlags, objectCommand } from '../../command-line/object-command.ts';
 
 export interface LabelFlags extends ObjectFlags, SelectorFlags, WriteFlags {
@@ -16,7 +23,7 @@ export const annotateCommand: CommandDefinition = (parent, context) =>
   define('annotate', 'annotations', parent, context);
 
 function define(verb: string, field: 'labels' | 'annotations', parent: Command, context: Context): void {
-  withWrite(withSelector(objectCommand(parent, verb)))
+  withRecord(withLocal(withWrite(withSelector(objectCommand(parent, verb)))))
     .description(`Change ${field}: wherry ${verb} pod web tier=front debug-`)
     .argument('[type]', 'type, or type/name')
     .argument('[args...]', `names, then key=value to set and key- to remove`)

@@ -1,14 +1,15 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/label/label.go, and cmd/annotate/annotate.go.
-
 import type { ApiObject } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
+import { labelValueProblems } from '@wherry/api';
+import { ownValue, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { sortedEntries } from '../../describers/outline.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { patchLocally } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
-import { writeOptions } from '../../objects/write.ts';
+import { recorded, writeOptions } from '../../objects/write.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { LabelFlags } from './command.ts';
 
@@ -19,22 +20,26 @@ type Changes = ReadonlyMap<string, string | null>;
 export function change(context: Context, field: Field, args: readonly string[], flags: LabelFlags): Promise<void> {
   const isChange = (arg: string) => (arg.includes('=') || arg.endsWith('-')) && !arg.startsWith('-');
   const changes = parseChanges(args.filter(isChange));
+  for (const [key, value] of field === 'labels' ? changes : []) {
+    const problems = labelValueProblems(value ?? '');
+    if (problems.length > 0) throw new CommandError(`invalid label value: "${key}=${value}": ${problems.join('; ')}`);
+  }
   if (changes.size === 0 && flags.list !== true) {
     throw new CommandError(`at least one ${field === 'labels' ? 'label' : 'annotation'} update is required`);
   }
   return withSession(context, flags, async (session) => {
     const names = args.filter((arg) => !isChange(arg));
-    const targets = await resolveTargets(
-      session,
-      names,
-      flags.list === true && names.length === 1 ? { ...flags, all: true } : flags,
-    );
+    const targets = await resolveTargets(session, names, {
+      ...flags,
+      all: flags.all === true && names.length === 1 && !names[0]?.includes('/'),
+      impliesAll: changes.size === 0,
+    });
     const errors = new ErrorReporter(context);
     for (const target of targets) {
       await errors.attempt(async () => {
         const object = await fetchTarget(session, target);
-        if (flags.list === true) list(context, target, object, field, targets.length > 1);
-        if (changes.size > 0) await changeOne(session, target, object, field, changes, flags);
+        const changed = changes.size === 0 ? object : await changeOne(session, target, object, field, changes, flags);
+        if (flags.list === true) list(context, target, changed, field, targets.length > 1);
       });
     }
   });
@@ -54,7 +59,7 @@ async function changeOne(
   field: Field,
   changes: Changes,
   flags: LabelFlags,
-): Promise<void> {
+): Promise<ApiObject> {
   const current = object.metadata?.[field] ?? {};
   const conflict = [...changes].find(
     ([key, value]) => value !== null && ownValue(current, key) !== undefined && ownValue(current, key) !== value,
@@ -76,19 +81,27 @@ async function changeOne(
   const effective = [...changes].filter(([key, value]) =>
     value === null ? ownValue(current, key) !== undefined : ownValue(current, key) !== value,
   );
+  const { resourceVersion } = flags;
+  const body = recorded(
+    { metadata: { [field]: Object.fromEntries(effective), ...withoutUndefined({ resourceVersion }) } },
+    flags,
+  );
+  const options = writeOptions(flags, namespace, field === 'labels' ? 'wherry-label' : 'wherry-annotate');
   let changed = object;
-  if (effective.length > 0 && flags.dryRun !== 'client') {
-    const metadata = { [field]: Object.fromEntries(effective), resourceVersion: flags.resourceVersion };
-    const options = writeOptions(flags, namespace, field === 'labels' ? 'wherry-label' : 'wherry-annotate');
-    changed = await session.client.patch(resource, name, { metadata }, { ...options, type: 'merge' });
+  if (effective.length > 0) {
+    changed =
+      flags.dryRun === 'client' || session.isLocal
+        ? patchLocally(object, { type: 'merge', body })
+        : await session.client.patch(resource, name, body, { ...options, type: 'merge' });
   }
-  await report(session, flags, resource, changed, doneText(field, effective, changes));
+  if (flags.list !== true) await report(session, flags, resource, changed, doneText(field, effective));
+  return changed;
 }
 
-function doneText(field: Field, effective: readonly (readonly [string, string | null])[], changes: Changes): string {
+function doneText(field: Field, effective: readonly (readonly [string, string | null])[]): string {
   if (field === 'annotations') return 'annotated';
   if (effective.length === 0) return 'not labeled';
-  const isRemoval = [...changes.values()].every((value) => value === null);
+  const isRemoval = effective.some(([, value]) => value === null);
   return isRemoval ? 'unlabeled' : 'labeled';
 }
 

@@ -1,5 +1,5 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type ConnectionFlags, withConnectionFlags } from '../../command-line/flags.ts';
+import { type ConnectionFlags, withConnectionFlags, withPodTimeout } from '../../command-line/flags.ts';
 
 export interface LogFlags extends ConnectionFlags {
   readonly container?: string;
@@ -16,10 +16,12 @@ export interface LogFlags extends ConnectionFlags {
   readonly prefix?: boolean;
   readonly ignoreErrors?: boolean;
   readonly maxLogRequests: string;
+  readonly podRunningTimeout: string;
+  readonly insecureSkipTlsVerifyBackend?: boolean;
 }
 
 export const logsCommand: CommandDefinition = (parent, context) => {
-  withConnectionFlags(parent.command('logs'))
+  withPodTimeout(withConnectionFlags(parent.command('logs')), '20s')
     .description('Print the logs of a container: wherry logs web-1, logs deploy/web --tail=20 -f')
     .argument('[target]', 'pod, or type/name of a workload or service')
     .argument('[container]')
@@ -36,8 +38,9 @@ export const logsCommand: CommandDefinition = (parent, context) => {
     .option('-l, --selector <labels>', 'logs of all pods that match this label selector')
     .option('--prefix', 'prefix each line with its pod and container')
     .option('--ignore-errors', 'continue with the other logs when one fails')
+    .option('--insecure-skip-tls-verify-backend', 'let the API server trust any certificate of the kubelet')
     .option('--max-log-requests <count>', 'maximum number of logs to follow concurrently', '5')
     .action(async (target: string | undefined, container: string | undefined, flags: LogFlags) =>
-      (await import('./logs.ts')).logs(context, target, container === undefined ? flags : { ...flags, container }),
+      (await import('./logs.ts')).logs(context, target, container, flags),
     );
 };

@@ -4,9 +4,11 @@ import { lines, objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
-import { resolvePods } from '../../pods/choose-pods.ts';
+import { podsOf, podTarget } from '../../pods/choose-pods.ts';
+import { forLogs } from '../../pods/pod-order.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { LogFlags } from './command.ts';
 
@@ -18,8 +20,19 @@ interface Source {
   readonly container: string;
 }
 
-export function logs(context: Context, target: string | undefined, flags: LogFlags): Promise<void> {
-  if (target === undefined && flags.selector === undefined) {
+export function logs(
+  context: Context,
+  target: string | undefined,
+  inline: string | undefined,
+  given: LogFlags,
+): Promise<void> {
+  if (inline !== undefined && given.container)
+    throw new CommandError('only one of -c or an inline [CONTAINER] arg is allowed');
+  const flags = inline === undefined ? given : { ...given, container: inline };
+  if (flags.allContainers === true && flags.container)
+    throw new CommandError(`--all-containers=true should not be specified with container name ${flags.container}`);
+  if (target !== undefined && flags.selector) throw new CommandError('only a selector (-l) or a POD name is allowed');
+  if (target === undefined && !flags.selector) {
     throw new CommandError(
       "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command\nSee 'wherry logs -h' for help and examples",
     );
@@ -34,7 +47,7 @@ export function logs(context: Context, target: string | undefined, flags: LogFla
       context.terminal.err(`No resources found in ${session.namespace} namespace.`);
       return;
     }
-    const all = flags.selector !== undefined || flags.allPods === true;
+    const all = target === undefined || flags.allPods === true;
     if (pods.length > 1 && !all) context.terminal.err(`Found ${pods.length} pods, using pod/${first.metadata?.name}`);
     const sources = (all ? pods : [first]).flatMap((pod) => logSources(context, pod, flags));
     await copyAll(session, sources, flags);
@@ -44,7 +57,9 @@ export function logs(context: Context, target: string | undefined, flags: LogFla
 /** Finds the pods. NotFound gets kubectl's message, which names the namespace. */
 async function findPods(session: Session, target: string | undefined, flags: LogFlags): Promise<readonly Pod[]> {
   try {
-    return await resolvePods(session, target, flags.selector);
+    if (target !== undefined) return await podsOf(session, await podTarget(session, [target]), forLogs, flags);
+    const labelSelector = flags.selector ?? '';
+    return (await session.client.list(resources.pods, { namespace: session.namespace, labelSelector })).items;
   } catch (error) {
     if (!isNotFound(error)) throw error;
     const { message } = error as Error;
@@ -65,7 +80,7 @@ async function copyAll(session: Session, sources: readonly Source[], flags: LogF
     for (const source of sources) await copy(source);
     return;
   }
-  const requestsMax = Number(flags.maxLogRequests);
+  const requestsMax = parseInteger('--max-log-requests', flags.maxLogRequests);
   if (sources.length > requestsMax) {
     throw new CommandError(
       `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${requestsMax}, use --max-log-requests to increase the limit`,
@@ -93,11 +108,13 @@ function logPath({ pod, container }: Source, flags: LogFlags): string {
   if (flags.follow === true) query.set('follow', 'true');
   if (flags.previous === true) query.set('previous', 'true');
   if (flags.timestamps === true) query.set('timestamps', 'true');
-  const tail = flags.tail ?? (flags.selector === undefined ? '-1' : SELECTED_TAIL);
-  if (Number(tail) >= 0) query.set('tailLines', tail);
-  if (flags.limitBytes !== undefined) query.set('limitBytes', flags.limitBytes);
-  if (flags.since !== undefined)
-    query.set('sinceSeconds', String(Math.ceil(durationMs('--since', flags.since) / 1000)));
+  if (flags.insecureSkipTlsVerifyBackend === true) query.set('insecureSkipTLSVerifyBackend', 'true');
+  const tail = parseInteger('--tail', flags.tail ?? (flags.selector ? SELECTED_TAIL : '-1'));
+  if (tail !== -1) query.set('tailLines', String(tail));
+  if (tail < -1) throw new CommandError('--tail must be greater than or equal to -1');
+  if (parseInteger('--limit-bytes', flags.limitBytes ?? '0') !== 0) query.set('limitBytes', flags.limitBytes ?? '');
+  const sinceMs = durationMs('--since', flags.since ?? '0');
+  if (sinceMs !== 0) query.set('sinceSeconds', String(Math.ceil(sinceMs / 1000)));
   if (flags.sinceTime !== undefined) query.set('sinceTime', flags.sinceTime);
   const { name = '', namespace } = pod.metadata ?? {};
   return `${objectPath(resources.pods, name, namespace, 'log')}?${query}`;

@@ -1,5 +1,5 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type WriteFlags, withWrite } from '../../command-line/flags.ts';
+import { type WriteFlags, withLocal, withRecord, withWrite } from '../../command-line/flags.ts';
 import { type ObjectFlags, targetAction, targetCommand } from '../../command-line/object-command.ts';
 
 export interface PatchFlags extends ObjectFlags, WriteFlags {
@@ -10,7 +10,7 @@ export interface PatchFlags extends ObjectFlags, WriteFlags {
 }
 
 export const patchCommand: CommandDefinition = (parent, context) => {
-  withWrite(targetCommand(parent, 'patch'))
+  withRecord(withLocal(withWrite(targetCommand(parent, 'patch'))))
     .description(`Patch objects: wherry patch deploy web -p '{"spec":{"replicas":2}}'`)
     .option('-p, --patch <patch>', 'the patch, in JSON or YAML')
     .option('--patch-file <file>', 'a file with the patch')

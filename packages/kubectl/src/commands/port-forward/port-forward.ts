@@ -1,13 +1,17 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/portforward/portforward.go.
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
-import { type Pod, resources } from '@wherry/api';
-import { objectPath, pollUntil } from '@wherry/client';
+import type { Service } from '@wherry/api';
+import { isPodTerminal, type Pod, resources } from '@wherry/api';
+import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { errorText } from '../../errors/error-text.ts';
-import { resolvePods } from '../../pods/choose-pods.ts';
+import type { Target } from '../../objects/targets.ts';
+import { fetchTarget } from '../../objects/targets.ts';
+import { podsOf, podTarget } from '../../pods/choose-pods.ts';
+import { forStreams } from '../../pods/pod-order.ts';
 import { onSocketError, openSocket, sendInput, writeOutput } from '../../pods/websocket.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { PortForwardFlags } from './command.ts';
@@ -32,8 +36,12 @@ export function portForward(
     );
   }
   return withSession(context, flags, async (session) => {
-    const pod = await runningPod(session, target, flags);
-    const ports = parsePorts(args, await remotePortResolver(session, target, pod));
+    const named = await podTarget(session, [target]);
+    const pod = await runningPod(session, named, flags);
+    const service = named.resource.kind === 'Service' ? await fetchTarget<Service>(session, named) : undefined;
+    const ports = parsePorts(args, (text) =>
+      service === undefined ? podPort(pod, text) : servicePort(service, pod, text),
+    );
     const addresses = (flags.address ?? ['localhost']).flatMap((address) =>
       address === 'localhost' ? ['127.0.0.1', '::1'] : [address],
     );
@@ -48,28 +56,16 @@ export function portForward(
   });
 }
 
-async function runningPod(session: Session, target: string, flags: PortForwardFlags): Promise<Pod> {
-  const { clock, signal } = session;
-  const untilMs = clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
-  let pod: Pod | undefined;
-  const done = await pollUntil(clock, POLL_MS, signal, async () => {
-    [pod] = await resolvePods(session, target, undefined);
-    const phase = pod?.status?.phase;
-    if (phase === 'Running') return true;
-    if (phase === 'Succeeded' || phase === 'Failed' || clock.monotonicMs() >= untilMs) {
-      throw new CommandError(`unable to forward port because pod is not running. Current status=${phase ?? 'no pod'}`);
-    }
-    return false;
-  });
-  if (!done || pod === undefined) throw signal.reason;
-  return pod;
-}
-
-async function remotePortResolver(session: Session, target: string, pod: Pod): Promise<(text: string) => number> {
-  const [type = '', name = ''] = target.split('/');
-  if (name === '' || (await session.discovery.find(type)).resource !== 'services') return (text) => podPort(pod, text);
-  const service = await session.client.get(resources.services, name, { namespace: session.namespace });
-  return (text) => servicePort(service, pod, text);
+async function runningPod(session: Session, target: Target, flags: PortForwardFlags): Promise<Pod> {
+  const untilMs = session.clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
+  for (;;) {
+    const [pod] = await podsOf(session, target, forStreams, flags);
+    const phase = pod.status?.phase;
+    if (phase === 'Running') return pod;
+    if (isPodTerminal(pod) || session.clock.monotonicMs() >= untilMs)
+      throw new CommandError(`unable to forward port because pod is not running. Current status=${phase}`);
+    await session.clock.sleep(POLL_MS, session.signal);
+  }
 }
 
 /** Listens on every address that works, and fails only if none does: a host may lack IPv4 or IPv6 loopback. */

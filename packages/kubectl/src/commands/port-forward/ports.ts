@@ -1,4 +1,5 @@
 import type { Pod, Service } from '@wherry/api';
+import { allContainers } from '@wherry/api';
 import { CommandError } from '../../errors/command-error.ts';
 
 /** A local port and the pod port that it is forwarded to. */
@@ -38,7 +39,9 @@ export function podPort(pod: Pod, text: string): number {
     if (port === 0) throw new CommandError('remote port must be > 0');
     return port;
   }
-  const found = pod.spec?.containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === text);
+  const found = allContainers(pod.spec)
+    .flatMap(({ ports = [] }) => ports)
+    .find(({ name }) => name === text);
   if (found === undefined) throw new CommandError(`Pod '${pod.metadata?.name}' does not have a named port '${text}'`);
   return found.containerPort;
 }
@@ -46,7 +49,9 @@ export function podPort(pod: Pod, text: string): number {
 /** Resolves a Service port to its target port in the pod. */
 export function servicePort(service: Service, pod: Pod, text: string): number {
   const ports = service.spec?.ports ?? [];
-  const found = ports.find((port) => (/^\d+$/.test(text) ? port.port === Number(text) : port.name === text));
+  const matching = ports.filter((port) => (/^\d+$/.test(text) ? port.port === Number(text) : port.name === text));
+  const found = matching.find(({ protocol }) => protocol !== 'UDP');
+  if (found === undefined && matching.length > 0) throw new CommandError(`UDP protocol is not supported for ${text}`);
   if (found === undefined)
     throw new CommandError(`Service ${service.metadata?.name} does not have a service port ${text}`);
   // Clients of a headless Service connect to the pods directly, so targetPort does not apply.

@@ -1,5 +1,4 @@
 // Upstream: k8s.io/kubectl/pkg/proxy/proxy_server.go.
-
 import { once } from 'node:events';
 import {
   type ClientRequest,
@@ -107,7 +106,7 @@ async function forward(
   const upstream: ClientRequest = (isTls ? httpsRequest : httpRequest)(server, {
     method: request.method,
     agent: isTls ? new TlsAgent(new TlsClient(connection)) : undefined,
-    path,
+    path: new URL(server).pathname.replace(/\/$/, '') + path,
     headers: withLengthLast({ ...authorization, ...headers, ...session.headers }),
     maxHeaderSize: HEADER_BYTES_MAX,
   });

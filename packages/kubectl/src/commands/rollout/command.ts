@@ -21,10 +21,11 @@ export const rolloutCommand: CommandDefinition = (parent, context) => {
       );
   define('status', 'Wait until the rollout is complete')
     .option('-w, --watch <boolean>', 'wait for completion; false prints the status and exits', 'true')
+    .option('--revision <number>', 'fail if another revision is being rolled out; 0 is the latest', '0')
     .option('--timeout <duration>', 'give up after this long, for example 2m; 0s waits forever', '0s');
   define('history', 'Show the revisions of a workload')
     .option('--revision <number>', 'show this revision’s pod template', '0')
-    .option('-o, --output <format>', 'json or yaml: print the ReplicaSets or ControllerRevisions');
+    .option('-o, --output <format>', 'json, yaml, name or jsonpath=…: print the ReplicaSets or ControllerRevisions');
   withWrite(define('undo', 'Roll back to an earlier revision')).option(
     '--to-revision <number>',
     'revision to roll back to; 0 is the previous one',

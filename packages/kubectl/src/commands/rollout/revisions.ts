@@ -1,5 +1,4 @@
 // Upstream: k8s.io/kubectl/pkg/polymorphichelpers/history.go and rollback.go.
-
 import {
   type ApiObject,
   type ControllerRevision,
@@ -9,20 +8,22 @@ import {
   type ReplicaSet,
   resources,
 } from '@wherry/api';
-import { goJson } from '@wherry/formats';
+import { goJson, withoutUndefined } from '@wherry/formats';
+import { parseInteger } from '../../command-line/integers.ts';
 import { Outline } from '../../describers/outline.ts';
 import { describeTemplate } from '../../describers/pod-template.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { patchLocally, typed } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target } from '../../objects/targets.ts';
-import { patchAndReport } from '../../objects/write.ts';
+import { CHANGE_CAUSE, patchAndReport, recorded } from '../../objects/write.ts';
 import { displayName, parseOutput, printObjects } from '../../printers/printer.ts';
 import { alignTabs } from '../../printers/tabs.ts';
 import type { Session } from '../../session/session.ts';
 import type { RolloutFlags } from './command.ts';
 
-const REVISION = 'deployment.kubernetes.io/revision';
-const CHANGE_CAUSE = 'kubernetes.io/change-cause';
+export const REVISION = 'deployment.kubernetes.io/revision';
+
 const TEMPLATE_HASH = 'pod-template-hash';
 /** ReplicaSet annotations that a rollback does not copy to the Deployment. */
 const ANNOTATIONS_TO_SKIP = [
@@ -74,18 +75,23 @@ export async function history(session: Session, target: Target, flags: RolloutFl
     throw new CommandError(`no history viewer has been implemented for "${resource.kind}"`);
   }
   const revisions = await listRevisions(session, target, await fetchTarget(session, target));
-  const requested = Number(flags.revision);
+  const requested = parseInteger('--revision', flags.revision);
   const chosen = requested === 0 ? revisions : revisions.filter(({ number }) => number === requested);
   if (requested !== 0 && chosen.length === 0) throw new CommandError(`unable to find the specified revision`);
   const format = parseOutput(flags.output);
   if (format.kind !== 'table') {
-    const holders = chosen.map(({ holder }) => ({ resource, object: holder }));
+    const type = await session.discovery.find(resource.kind === 'Deployment' ? 'replicasets' : 'controllerrevisions');
+    const holders = chosen.map(({ holder }) => ({
+      resource: type,
+      object: { apiVersion: 'apps/v1', kind: type.kind, ...holder },
+    }));
     return session.terminal.write(printObjects(format, holders, holders.length === 1));
   }
   if (requested !== 0) {
     session.terminal.out(`${displayName(resource, name)} with revision #${requested}`);
     const outline = new Outline();
-    describeTemplate(outline, chosen[0]?.template);
+    const { template, cause } = chosen[0] ?? {};
+    describeTemplate(outline, recorded(template ?? {}, withoutUndefined({ changeCause: cause })));
     return session.terminal.write(`${outline.text()}\n`);
   }
   const rows = chosen.map(({ number, cause }) => `${number}\t${cause ?? '<none>'}`);
@@ -105,7 +111,7 @@ export async function undo(session: Session, target: Target, flags: RolloutFlags
     );
   }
   const revisions = await listRevisions(session, target, owner);
-  const requested = Number(flags.toRevision);
+  const requested = parseInteger('--to-revision', flags.toRevision);
   const found = requested === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === requested);
   if (found === undefined) {
     if (requested !== 0) throw new CommandError(`unable to find specified revision ${requested} in history`);
@@ -114,8 +120,10 @@ export async function undo(session: Session, target: Target, flags: RolloutFlags
   }
   if (resource.kind === 'Deployment') return undoDeployment(session, target, owner, found, flags);
   // A ControllerRevision's data is the strategic merge patch that restores it.
-  const { data } = found.holder as ControllerRevision;
-  await patchAndReport(session, target, flags, { object: owner, patch: data, done: 'rolled back' });
+  const patch = { type: 'strategic', body: (found.holder as ControllerRevision).data } as const;
+  if (goJson(typed(patchLocally(owner, patch))) === goJson(typed(owner)))
+    return report(session, flags, resource, owner, skipped(found));
+  await patchAndReport(session, target, flags, { object: owner, patch, done: 'rolled back' });
 }
 
 async function undoDeployment(
@@ -127,18 +135,19 @@ async function undoDeployment(
 ): Promise<void> {
   const { [TEMPLATE_HASH]: _, ...labels } = found.template?.metadata?.labels ?? {};
   const template = { ...found.template, metadata: { ...found.template?.metadata, labels } };
-  if (goJson(template) === goJson(owner.spec?.template)) {
-    const skipped = `skipped rollback (current template already matches revision ${found.number})`;
-    return report(session, flags, target.resource, owner, skipped);
-  }
+  if (goJson(template) === goJson(owner.spec?.template))
+    return report(session, flags, target.resource, owner, skipped(found));
   const kept = pick(owner.metadata?.annotations, (key) => ANNOTATIONS_TO_SKIP.includes(key));
   const restored = pick(found.holder.metadata?.annotations, (key) => !ANNOTATIONS_TO_SKIP.includes(key));
-  const patch = [
+  const body = [
     { op: 'replace', path: '/spec/template', value: template },
     { op: 'add', path: '/metadata/annotations', value: { ...kept, ...restored } },
   ];
-  await patchAndReport(session, target, flags, { object: owner, patch, type: 'json', done: 'rolled back' });
+  await patchAndReport(session, target, flags, { object: owner, patch: { type: 'json', body }, done: 'rolled back' });
 }
+
+const skipped = ({ number }: Revision): string =>
+  `skipped rollback (current template already matches revision ${number})`;
 
 function pick(
   annotations: Readonly<Record<string, string>> | undefined,

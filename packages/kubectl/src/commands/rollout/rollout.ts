@@ -1,18 +1,19 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/rollout/rollout.go and its subcommands.
-
 import { type DaemonSet, type Deployment, qualified, type StatefulSet } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { patchAndReport } from '../../objects/write.ts';
 import { deadlineAfter, pollUntilDeadline } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { RolloutFlags } from './command.ts';
-import { history, undo } from './revisions.ts';
+import { history, REVISION, undo } from './revisions.ts';
 import { rolloutStatus } from './status.ts';
 
+const FIELD_MANAGER = 'wherry-rollout';
 const POLL_MS = 250;
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
@@ -28,7 +29,9 @@ export function rollout(
     if (args.length === 0 && flags.filename === undefined) throw new CommandError('required resource not specified');
     const errors = new ErrorReporter(context);
     // A type without names selects all objects of that type.
-    for (const target of await resolveTargets(session, args, { ...flags, all: true })) {
+    const targets = await resolveTargets(session, args, { ...flags, impliesAll: true });
+    if (targets.length === 0) context.terminal.err(`No resources found in ${session.namespace} namespace.`);
+    for (const target of targets) {
       await errors.attempt(() => subcommands[verb](session, target, flags));
     }
   });
@@ -39,6 +42,9 @@ const status: Subcommand = async (session, target, flags) => {
   let lastMessage = '';
   await pollUntilDeadline(session, { everyMs: POLL_MS, untilMs }, async () => {
     const object = await fetchTarget<Deployment & DaemonSet & StatefulSet>(session, target);
+    const [wanted, running] = [parseInteger('--revision', flags.revision), object.metadata?.annotations?.[REVISION]];
+    if (wanted > 0 && target.resource.kind === 'Deployment' && wanted !== Number(running))
+      throw new CommandError(`desired revision (${wanted}) is different from the running revision (${running ?? 0})`);
     const { message, complete } = rolloutStatus(target.resource.kind, object);
     if (message !== lastMessage) session.terminal.out(message);
     lastMessage = message;
@@ -63,8 +69,13 @@ const restart: Subcommand = async (session, target, flags) => {
       `failed to create patch for ${name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
     );
   }
-  const patch = { spec: { template: { metadata: { annotations: { [RESTARTED_AT]: restartedAt } } } } };
-  await patchAndReport(session, target, flags, { object, patch, done: 'restarted' });
+  const body = { spec: { template: { metadata: { annotations: { [RESTARTED_AT]: restartedAt } } } } };
+  await patchAndReport(session, target, flags, {
+    object,
+    patch: { type: 'strategic', body },
+    manager: FIELD_MANAGER,
+    done: 'restarted',
+  });
 };
 
 function setPaused(paused: boolean): Subcommand {
@@ -78,7 +89,13 @@ function setPaused(paused: boolean): Subcommand {
     if ((object.spec?.paused ?? false) === paused) {
       throw new CommandError(`${qualified(resource)} "${name}" is ${paused ? 'already' : 'not'} paused`);
     }
-    await patchAndReport(session, target, flags, { object, patch: { spec: { paused } }, done });
+    const body = { spec: { paused: paused || null } };
+    await patchAndReport(session, target, flags, {
+      object,
+      patch: { type: 'strategic', body },
+      manager: FIELD_MANAGER,
+      done,
+    });
   };
 }
 

@@ -72,8 +72,8 @@ function statefulSetStatus({ metadata, spec, status }: StatefulSet): RolloutStat
     currentReplicas = 0,
   } = status ?? {};
   if (readyReplicas < desired) return pending(`Waiting for ${desired - readyReplicas} pods to be ready...`);
-  const partition = spec?.updateStrategy?.rollingUpdate?.partition ?? 0;
-  if (partition > 0) {
+  const partition = spec?.updateStrategy?.rollingUpdate?.partition;
+  if (partition !== undefined) {
     if (updatedReplicas >= desired - partition)
       return complete(`partitioned roll out complete: ${updatedReplicas} new pods have been updated...`);
     return pending(

@@ -1,14 +1,19 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
+import type { OverrideFlags } from '../../command-line/flags.ts';
 import {
   type ConnectionFlags,
   collect,
   collectArray,
   type WriteFlags,
   withConnectionFlags,
+  withOverrides,
+  withRecord,
+  withSaveConfig,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface RunFlags extends ConnectionFlags, WriteFlags {
+export interface RunFlags extends ConnectionFlags, WriteFlags, OverrideFlags {
+  readonly leaveStdinOpen?: boolean;
   readonly image: string;
   readonly port?: string;
   readonly env?: readonly string[];
@@ -24,12 +29,12 @@ export interface RunFlags extends ConnectionFlags, WriteFlags {
   readonly quiet?: boolean;
   readonly imagePullPolicy?: string;
   readonly privileged?: boolean;
-  readonly overrides?: string;
+
   readonly podRunningTimeout: string;
 }
 
 export const runCommand: CommandDefinition = (parent, context) => {
-  withWrite(withConnectionFlags(parent.command('run')))
+  withRecord(withOverrides(withSaveConfig(withWrite(withConnectionFlags(parent.command('run'))))))
     .description('Run one pod: wherry run web --image=example/web:1, run -it --rm shell --image=busybox -- sh')
     .argument('<name>', 'name of the pod')
     .argument('[args...]', 'arguments of the container, after --')
@@ -42,11 +47,13 @@ export const runCommand: CommandDefinition = (parent, context) => {
     .option('--restart <policy>', 'Always, OnFailure or Never', 'Always')
     .option('--image-pull-policy <policy>', 'Always, IfNotPresent or Never')
     .option('--privileged', 'run the container privileged')
-    .option('--overrides <json>', 'JSON merge patch for the generated pod')
+
     .option('--expose', 'also create a service for --port')
     .option('-i, --stdin', 'pass standard input to the container')
     .option('-t, --tty', 'allocate a TTY')
     .option('--attach', 'wait for the pod and attach to it (default with -i)')
+    .option('--no-attach', 'do not attach, even with --stdin')
+    .option('--leave-stdin-open', 'keep the container’s standard input open after the first attach')
     .option('--rm', 'delete the pod at the end, with --attach or -i')
     .option('-q, --quiet', 'print only the container’s output')
     .option('--pod-running-timeout <duration>', 'how long to wait for the pod to run', '1m')

@@ -1,26 +1,27 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/run/run.go.
-
 import { type ApiObject, type Pod, resources } from '@wherry/api';
-import { objectPath, pollUntil } from '@wherry/client';
-import { applyMergePatch, type Json, parseJson } from '@wherry/formats';
+import { pollUntil, unlessNotFound } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { parseLabelPairs } from '../../command-line/label-pairs.ts';
+import { parseInteger } from '../../command-line/integers.ts';
+import { parseLabelPairs, splitPair } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { deleteTarget, waitUntilGone } from '../../objects/deletion.ts';
+import { nameOf, withGivenNamespace } from '../../objects/manifest-mapping.ts';
+import { overridden } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
-import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
-import { writeOptions } from '../../objects/write.ts';
-import { parseOutput } from '../../printers/printer.ts';
+import { createGenerated } from '../../objects/write.ts';
+import { chooseContainer } from '../../pods/choose-container.ts';
+import { qualifiedName } from '../../printers/printer.ts';
 import { pollUntilDeadline } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
-import { parseInteger } from '../create/generators.ts';
-import { attachTo } from '../exec/exec.ts';
+import { attachOrLog } from '../exec/exec.ts';
 import type { RunFlags } from './command.ts';
 
 const POLL_MS = 200;
 
 export async function run(context: Context, name: string, args: readonly string[], flags: RunFlags): Promise<void> {
-  const isAttached = flags.attach === true || flags.stdin === true;
+  const isAttached = (flags.attach ?? flags.stdin) === true;
   if (flags.rm === true && !isAttached) throw new CommandError('--rm should only be used for attached containers');
   if (flags.tty === true && flags.stdin !== true)
     throw new CommandError('-i/--stdin is required for containers with -t/--tty=true');
@@ -29,27 +30,39 @@ export async function run(context: Context, name: string, args: readonly string[
   if (!['Always', 'OnFailure', 'Never'].includes(flags.restart)) {
     throw new CommandError(`invalid restart policy: ${flags.restart}`);
   }
+  if (!['Always', 'IfNotPresent', 'Never', undefined].includes(flags.imagePullPolicy))
+    throw new CommandError(`invalid image pull policy: ${flags.imagePullPolicy}`);
+  if (!/^[\w][\w.:/@+[\]-]*$/.test(flags.image))
+    throw new CommandError(`Invalid image name "${flags.image}": invalid reference format`);
   if (isAttached && flags.dryRun !== 'none')
     throw new CommandError('--dry-run can’t be used with attached containers options (--attach, --stdin, or --tty)');
-  await withSession(context, flags, async (session) => {
-    const options = writeOptions(flags, session.namespace, 'wherry-run');
-    if (flags.expose === true) {
-      const service = buildService(name, flags);
-      const created =
-        flags.dryRun === 'client' ? service : await session.client.create(resources.services, service, options);
-      await report(context, flags, await session.discovery.find('services'), created, 'created');
-      if (parseOutput(flags.output).kind === 'yaml') context.terminal.out('---');
+  await withSession(context, { ...flags, local: flags.dryRun === 'client' }, async (session) => {
+    const create = async (object: ApiObject) => {
+      const created = await createGenerated(session, flags, withGivenNamespace(session, object), 'wherry-run');
+      return { ...created, namespace: created.object.metadata?.namespace, uid: created.object.metadata?.uid };
+    };
+    const pod = await create(overridden(buildPod(name, args, flags), flags));
+    const created = [...(flags.expose === true ? [await create(buildService(name, flags))] : []), pod];
+    if (!isAttached) {
+      for (const { resource, object } of created) await report(context, flags, resource, object, 'created');
+      return;
     }
-    const desired = buildPod(name, args, flags);
-    const pod = flags.dryRun === 'client' ? desired : await session.client.create(resources.pods, desired, options);
-    if (isAttached) await attachOrPrintLogs(session, pod, flags);
-    else await report(context, flags, await session.discovery.find('pods'), pod, 'created');
+    try {
+      await attachOrPrintLogs(session, pod.object as Pod, flags);
+    } finally {
+      for (const one of flags.rm === true ? created.toReversed() : []) {
+        const target = { ...one, name: nameOf(one.object) };
+        await unlessNotFound(deleteTarget(session, target, {}));
+        if (flags.quiet !== true) session.terminal.out(`${qualifiedName(one.resource)} "${target.name}" deleted`);
+        if (!session.signal.aborted) await waitUntilGone(session, target, Number.POSITIVE_INFINITY);
+      }
+    }
   });
 }
 
 function buildPod(name: string, args: readonly string[], flags: RunFlags): Pod {
   const commandOrArgs = args.length === 0 ? {} : flags.command === true ? { command: args } : { args };
-  const variables = Object.entries(parseLabelPairs(flags.env ?? [])).map(([key, value]) => ({ name: key, value }));
+  const variables = (flags.env ?? []).map(splitPair).map(([key, value]) => ({ name: key, value }));
   const container = {
     name,
     image: flags.image,
@@ -57,12 +70,12 @@ function buildPod(name: string, args: readonly string[], flags: RunFlags): Pod {
     ...(variables.length === 0 ? {} : { env: variables }),
     ...(flags.port === undefined ? {} : { ports: [{ containerPort: parseInteger('--port', flags.port) }] }),
     ...(flags.imagePullPolicy === undefined ? {} : { imagePullPolicy: flags.imagePullPolicy }),
-    ...(flags.stdin === true ? { stdin: true, stdinOnce: true } : {}),
+    ...(flags.stdin === true ? { stdin: true, stdinOnce: flags.leaveStdinOpen !== true } : {}),
     ...(flags.tty === true ? { tty: true } : {}),
     ...(flags.privileged === true ? { securityContext: { privileged: true } } : {}),
   };
   const annotations = parseLabelPairs(flags.annotations ?? []);
-  const pod = {
+  return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
@@ -72,9 +85,6 @@ function buildPod(name: string, args: readonly string[], flags: RunFlags): Pod {
     },
     spec: { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy: flags.restart },
   } as Pod;
-  return flags.overrides === undefined
-    ? pod
-    : (applyMergePatch(pod as Json, parseJson(flags.overrides) as Json) as Pod);
 }
 
 function podLabels(name: string, flags: RunFlags): Readonly<Record<string, string>> {
@@ -85,31 +95,20 @@ function buildService(name: string, flags: RunFlags): ApiObject {
   const port = parseInteger('--port', flags.port ?? '');
   const ports = [{ port, protocol: 'TCP', targetPort: port }];
   const spec = { selector: podLabels(name, flags), ports };
-  return { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec } as ApiObject;
+  return {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name, labels: parseLabelPairs(flags.labels ?? []) },
+    spec,
+  } as ApiObject;
 }
 
 /** Attaches to the pod, or prints its log if it has already terminated. */
 async function attachOrPrintLogs(session: Session, pod: Pod, flags: RunFlags): Promise<void> {
-  const { name = '', namespace, uid } = pod.metadata ?? {};
-  const container = pod.spec?.containers[0]?.name ?? name;
-  try {
-    const started = await waitUntilStarted(session, pod, flags);
-    if (started.status?.phase === 'Running') {
-      await attachTo(session, started, { ...flags, container });
-    } else {
-      const path = `${objectPath(resources.pods, name, namespace, 'log')}?container=${encodeURIComponent(container)}`;
-      const response = await session.client.raw({ method: 'GET', path });
-      for await (const chunk of response.body) await session.terminal.write(chunk);
-    }
-    if (flags.restart === 'Never') await propagateExitCode(session, pod, container);
-  } finally {
-    if (flags.rm === true) {
-      await session.client.delete(resources.pods, name, { namespace: namespace ?? '' });
-      const resource = await session.discovery.find('pods');
-      await waitUntilGone(session, { resource, namespace, name, uid }, Number.POSITIVE_INFINITY);
-      if (flags.quiet !== true) session.terminal.out(`pod "${name}" deleted`);
-    }
-  }
+  const container = chooseContainer(pod, undefined, () => undefined);
+  const started = await waitUntilStarted(session, pod, flags);
+  await attachOrLog(session, started, { ...flags, container }, started.status?.phase !== 'Running');
+  if (flags.restart === 'Never' && flags.leaveStdinOpen !== true) await propagateExitCode(session, pod, container);
 }
 
 async function waitUntilStarted(session: Session, pod: Pod, flags: RunFlags): Promise<Pod> {

@@ -1,5 +1,5 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type SelectorFlags, type WriteFlags, withSelector, withWrite } from '../../command-line/flags.ts';
+import { type SelectorFlags, type WriteFlags, withRecord, withSelector, withWrite } from '../../command-line/flags.ts';
 import { type ObjectFlags, targetAction, targetCommand } from '../../command-line/object-command.ts';
 
 export interface ScaleFlags extends ObjectFlags, SelectorFlags, WriteFlags {
@@ -10,7 +10,7 @@ export interface ScaleFlags extends ObjectFlags, SelectorFlags, WriteFlags {
 }
 
 export const scaleCommand: CommandDefinition = (parent, context) => {
-  withWrite(withSelector(targetCommand(parent, 'scale')))
+  withRecord(withWrite(withSelector(targetCommand(parent, 'scale'))))
     .description('Set the number of replicas: wherry scale deployment/web --replicas=5')
     .requiredOption('--replicas <count>', 'desired number of replicas')
     .option('--current-replicas <count>', 'only if this is the current number; -1 matches any', '-1')

@@ -1,13 +1,13 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/scale/scale.go.
-
 import type { ReplicaSet, Scale } from '@wherry/api';
 import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
-import { writeOptions } from '../../objects/write.ts';
+import { recorded, writeOptions } from '../../objects/write.ts';
 import { getJson } from '../../session/get-json.ts';
 import { deadlineAfter, pollUntilDeadline } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -16,8 +16,8 @@ import type { ScaleFlags } from './command.ts';
 const POLL_MS = 250;
 
 export function scale(context: Context, args: readonly string[], flags: ScaleFlags): Promise<void> {
-  const replicas = Number(flags.replicas);
-  if (!Number.isInteger(replicas) || replicas < 0) {
+  const replicas = parseInteger('--replicas', flags.replicas);
+  if (replicas < 0) {
     throw new CommandError(`The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0`);
   }
   return withSession(context, flags, async (session) => {
@@ -30,21 +30,23 @@ export function scale(context: Context, args: readonly string[], flags: ScaleFla
 
 async function scaleOne(session: Session, target: Target, replicas: number, flags: ScaleFlags): Promise<void> {
   const { resource, namespace, name } = target;
-  const path = objectPath(resource, name, namespace, 'scale');
-  const current = await getJson<Scale>(session.client, path);
-  const actual = current.spec?.replicas ?? 0;
-  const expected = Number(flags.currentReplicas);
-  if (expected !== -1 && expected !== actual) {
-    throw new CommandError(`Expected replicas to be ${expected}, was ${actual}`);
+  const object = await fetchTarget(session, target);
+  const expected = parseInteger('--current-replicas', flags.currentReplicas);
+  if (flags.dryRun === 'client') return report(session, flags, resource, object, 'scaled');
+  let { resourceVersion } = flags;
+  if (expected !== -1) {
+    const current = await getJson<Scale>(session.client, objectPath(resource, name, namespace, 'scale'));
+    const actual = current.spec?.replicas ?? 0;
+    if (expected !== actual) throw new CommandError(`Expected replicas to be ${expected}, was ${actual}`);
+    // The precondition must still hold at the write.
+    resourceVersion ??= current.metadata?.resourceVersion;
   }
-  if (flags.dryRun !== 'client') {
-    const { resourceVersion } = flags;
-    const patch = { ...(resourceVersion === undefined ? {} : { metadata: { resourceVersion } }), spec: { replicas } };
-    const options = { ...writeOptions(flags, namespace), subresource: 'scale', type: 'merge' } as const;
-    await session.client.patch(resource, name, patch, options);
-  }
+  const options = { ...writeOptions(flags, namespace), type: 'merge' } as const;
+  const patch = { metadata: { resourceVersion }, spec: { replicas } };
+  await session.client.patch(resource, name, patch, { ...options, subresource: 'scale' });
+  if (flags.changeCause !== undefined) await session.client.patch(resource, name, recorded({}, flags), options);
   const untilMs = deadlineAfter(session, flags.timeout);
-  if (Number.isFinite(untilMs)) await waitUntilScaled(session, target, replicas, untilMs);
+  if (Number.isFinite(untilMs) && flags.dryRun === 'none') await waitUntilScaled(session, target, replicas, untilMs);
   await report(session, flags, resource, await fetchTarget(session, target), 'scaled');
 }
 

@@ -1,9 +1,11 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/set/set_selector.go.
 import type { Service } from '@wherry/api';
+import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { typed } from '../../objects/patches.ts';
 import { fetchTarget, forEachTarget } from '../../objects/targets.ts';
-import { patchAndReport } from '../../objects/write.ts';
+import { patchAndReport, recorded } from '../../objects/write.ts';
 import type { SetSelectorFlags } from './command.ts';
 
 export function setSelector(context: Context, args: readonly string[], flags: SetSelectorFlags): Promise<void> {
@@ -16,14 +18,18 @@ export function setSelector(context: Context, args: readonly string[], flags: Se
   });
   const selector = Object.fromEntries(pairs);
   return forEachTarget(context, args.slice(0, -1), flags, async (session, target) => {
-    const live = await fetchTarget<Service>(session, target);
+    const object = typed(await fetchTarget<Service>(session, target));
     if (target.resource.kind !== 'Service') throw new CommandError('setting a selector is only supported for Services');
     const { resourceVersion } = flags;
-    const patch = {
-      ...(resourceVersion === undefined ? {} : { metadata: { resourceVersion } }),
-      spec: { selector: { ...selector, $patch: 'replace' } },
-    };
-    const object: Service = { ...live, spec: { ...live.spec, selector } };
-    await patchAndReport(session, target, flags, { object, patch, done: 'selector updated' });
+    const body = recorded(
+      { metadata: withoutUndefined({ resourceVersion }), spec: { selector: { ...selector, $patch: 'replace' } } },
+      flags,
+    );
+    await patchAndReport(session, target, flags, {
+      object,
+      patch: { type: 'strategic', body },
+      manager: 'wherry-set',
+      done: 'selector updated',
+    });
   });
 }

@@ -1,161 +1,140 @@
-// Upstream: k8s.io/kubectl/pkg/cmd/set/set_image.go, set_env.go, set_resources.go and set_serviceaccount.go.
-
-import { type ApiObject, allContainers, type Container, type EnvVar, type PodSpec } from '@wherry/api';
+// Upstream: k8s.io/kubectl/pkg/cmd/set/set_image.go, set_resources.go, set_serviceaccount.go and set_subject.go.
+import { posix } from 'node:path';
+import type { ApiObject, Container, PodSpec, RoleBinding, Subject } from '@wherry/api';
+import type { Json, JsonObject } from '@wherry/formats';
+import { isList, isObject, jsonEqual, ownValue, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { parseLabelPairs } from '../../command-line/label-pairs.ts';
+import type { SubjectFlags } from '../../command-line/flags.ts';
+import { parseLabelPairs, splitPair } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { fetchTarget, forEachTarget, resolveTargets, type Target } from '../../objects/targets.ts';
-import { patchAndReport } from '../../objects/write.ts';
-import { withSession } from '../../session/session.ts';
-import type { SetEnvFlags, SetFlags, SetResourcesFlags } from './command.ts';
+import { patchBetween, typed } from '../../objects/patches.ts';
+import { fetchTarget, forEachTarget } from '../../objects/targets.ts';
+import { patchAndReport, recorded } from '../../objects/write.ts';
+import { subjectsOf } from '../create/rbac.ts';
+import type { SetFlags, SetResourcesFlags } from './command.ts';
 
-/** Computes a strategic merge patch of a pod spec; undefined if nothing changes. */
-type Change = (spec: PodSpec) => Readonly<Record<string, unknown>> | undefined;
+/** Where each kind has its pod spec, if not in `spec.template`. */
+const POD_SPEC_PATHS: Readonly<Record<string, readonly string[]>> = {
+  Pod: ['spec'],
+  CronJob: ['spec', 'jobTemplate', 'spec', 'template', 'spec'],
+};
 
 export function setImage(context: Context, args: readonly string[], flags: SetFlags): Promise<void> {
-  const images = new Map(args.filter((arg) => arg.includes('=')).map(split));
+  const images = new Map(args.filter((arg) => arg.includes('=')).map(splitPair));
   if (images.size === 0) throw new CommandError('at least one image update is required');
-  const change: Change = (spec) => {
-    const all = allContainers(spec);
-    const unknown = [...images.keys()].find((key) => key !== '*' && !all.some(({ name }) => name === key));
-    if (unknown !== undefined) throw new CommandError(`unable to find container named "${unknown}"`);
-    return eachContainer(spec, ({ name, image }) => {
-      const newImage = images.get(name) ?? images.get('*');
-      return newImage === undefined || newImage === image ? undefined : { image: newImage };
-    });
-  };
+  if ([...images.values()].includes('')) throw new CommandError('invalid image format: an image must not be empty');
+  if (images.has('*') && images.size > 1)
+    throw new CommandError(
+      'all containers are already specified by *, but saw more than one container_name=container_image pairs',
+    );
   const names = args.filter((arg) => !arg.includes('='));
-  return update(context, names, flags, 'image updated', change);
-}
-
-export function setEnv(context: Context, args: readonly string[], flags: SetEnvFlags): Promise<void> {
-  const isVariable = (arg: string) => arg.includes('=') || (arg.endsWith('-') && arg.length > 1);
-  const variables = [...args.filter(isVariable), ...(flags.env ?? [])];
-  const names = args.filter((arg) => !isVariable(arg));
-  if (flags.list === true) return listEnv(context, names, flags);
-  if (variables.length === 0) throw new CommandError('at least one environment variable must be provided');
-  const set = new Map(variables.filter((arg) => arg.includes('=')).map(split));
-  const removed = variables.filter((arg) => !arg.includes('=')).map((arg) => arg.slice(0, -1));
-  return update(context, names, flags, 'env updated', (spec) =>
-    eachContainer(spec, (container) => {
-      if (!isSelected(container, flags.containers)) return undefined;
-      const has = (name: string) => container.env?.some((item) => item.name === name) === true;
-      const conflict = [...set.keys()].find(has);
-      if (!flags.overwrite && conflict !== undefined) {
-        throw new CommandError(`'${conflict}' already has a value, and --overwrite is false`);
-      }
-      const changes = [
-        // A literal value replaces a valueFrom reference.
-        ...[...set].map(([name, value]) => ({ name, value, valueFrom: null })),
-        ...removed.filter(has).map((name) => ({ $patch: 'delete', name })),
-      ];
-      return changes.length === 0 ? undefined : { env: changes };
-    }),
-  );
-}
-
-function listEnv(context: Context, names: readonly string[], flags: SetEnvFlags): Promise<void> {
-  return withSession(context, flags, async (session) => {
-    for (const target of await resolveTargets(session, names, flags)) {
-      const { spec } = findPodSpec(await fetchTarget(session, target), target);
-      for (const container of spec.containers.filter((item) => isSelected(item, flags.containers))) {
-        context.terminal.out(`# ${target.resource.kind} ${target.name}, container ${container.name}`);
-        for (const item of container.env ?? []) context.terminal.out(variableText(item));
-      }
-    }
+  return changePodSpecs(context, names, flags, 'image updated', (spec) => {
+    const unknown = [...images.keys()].find((key) => selectContainers(spec, key).length === 0);
+    if (unknown !== undefined) throw new CommandError(`unable to find container named "${unknown}"`);
+    return changeContainers(spec, '*', ({ name }) => withoutUndefined({ image: images.get(name) ?? images.get('*') }));
   });
 }
 
-function variableText({ name, value, valueFrom }: EnvVar): string {
-  if (valueFrom?.configMapKeyRef !== undefined) {
-    return `# ${name} from configmap ${valueFrom.configMapKeyRef.name}, key ${valueFrom.configMapKeyRef.key}`;
-  }
-  if (valueFrom?.secretKeyRef !== undefined) {
-    return `# ${name} from secret ${valueFrom.secretKeyRef.name}, key ${valueFrom.secretKeyRef.key}`;
-  }
-  if (valueFrom?.fieldRef !== undefined) return `# ${name} from field path ${valueFrom.fieldRef.fieldPath}`;
-  if (valueFrom?.resourceFieldRef !== undefined)
-    return `# ${name} from resource field ${valueFrom.resourceFieldRef.resource}`;
-  return `${name}=${value ?? ''}`;
-}
-
 export function setResources(context: Context, args: readonly string[], flags: SetResourcesFlags): Promise<void> {
-  if (flags.limits === undefined && flags.requests === undefined) {
+  if (!flags.limits && !flags.requests)
     throw new CommandError('you must specify an update to requests or limits (in the form of --requests/--limits)');
-  }
-  const amounts = (text: string | undefined) => (text === undefined ? undefined : parseLabelPairs(text.split(',')));
-  const resources = { limits: amounts(flags.limits), requests: amounts(flags.requests) };
-  return update(context, args, flags, 'resource requirements updated', (spec) =>
-    eachContainer(spec, (container) => (isSelected(container, flags.containers) ? { resources } : undefined)),
-  );
+  const amounts = (text = '') => parseLabelPairs(text.split(','));
+  const [limits, requests] = [amounts(flags.limits), amounts(flags.requests)];
+  return changePodSpecs(context, args, flags, 'resource requirements updated', (spec) => {
+    if (selectContainers(spec, flags.containers).length === 0)
+      throw new CommandError(`unable to find container named ${flags.containers}`);
+    return changeContainers(spec, flags.containers, ({ resources }) => ({
+      resources: {
+        ...resources,
+        limits: { ...resources?.limits, ...limits },
+        requests: { ...resources?.requests, ...requests },
+      },
+    }));
+  });
 }
 
 export function setServiceAccount(context: Context, args: readonly string[], flags: SetFlags): Promise<void> {
   const name = args.at(-1);
   if (name === undefined || (args.length < 2 && flags.filename === undefined))
     throw new CommandError('serviceaccount is required');
-  return update(context, args.slice(0, -1), flags, 'serviceaccount updated', () => ({ serviceAccountName: name }));
+  return changePodSpecs(context, args.slice(0, -1), flags, 'serviceaccount updated', (spec) => ({
+    ...spec,
+    serviceAccountName: name,
+  }));
 }
 
-function eachContainer(
-  spec: PodSpec,
-  change: (container: Container) => Readonly<Record<string, unknown>> | undefined,
-): Readonly<Record<string, unknown>> | undefined {
-  const patchContainers = (containers: readonly Container[] | undefined) =>
-    (containers ?? []).flatMap((container) => {
-      const patch = change(container);
-      return patch === undefined ? [] : [{ name: container.name, ...patch }];
-    });
-  const [containers, initContainers] = [patchContainers(spec.containers), patchContainers(spec.initContainers)];
-  if (containers.length + initContainers.length === 0) return undefined;
-  return {
-    ...(containers.length === 0 ? {} : { containers }),
-    ...(initContainers.length === 0 ? {} : { initContainers }),
-  };
-}
-
-function isSelected({ name }: Container, names: string): boolean {
-  return names === '*' || names.split(',').includes(name);
-}
-
-function update(
-  context: Context,
-  names: readonly string[],
-  flags: SetFlags,
-  done: string,
-  change: Change,
-): Promise<void> {
-  return forEachTarget(context, names, flags, async (session, target) => {
-    const object = await fetchTarget(session, target);
-    const { spec, wrap } = findPodSpec(object, target);
-    const changes = change(spec);
-    if (changes !== undefined) await patchAndReport(session, target, flags, { object, patch: wrap(changes), done });
+export function setSubject(context: Context, args: readonly string[], flags: SetFlags & SubjectFlags): Promise<void> {
+  const added = subjectsOf(flags);
+  if (added.length === 0)
+    throw new CommandError('you must specify at least one value of user, group or serviceaccount');
+  // Here --user names subjects, not a user of the kubeconfig.
+  return changeObjects<RoleBinding>(context, args, flags, 'subjects updated', (binding) => {
+    const { kind = '', subjects = [] } = binding;
+    if (!kind.endsWith('RoleBinding'))
+      throw new CommandError('setting subjects is only supported for RoleBinding/ClusterRoleBinding');
+    const isNew = (one: Subject) => !subjects.some((old) => jsonEqual({ ...old }, { ...one }));
+    return { ...binding, subjects: [...subjects, ...added.filter(isNew)] };
   });
 }
 
-/** An object's pod spec, and a function that nests a patch of it at the same path. */
-function findPodSpec(object: ApiObject, { resource, name }: Target) {
-  const { spec } = object as {
-    readonly spec?: PodSpec & {
-      readonly template?: { readonly spec?: PodSpec };
-      readonly jobTemplate?: { readonly spec?: { readonly template?: { readonly spec?: PodSpec } } };
-    };
-  };
-  if (resource.kind === 'Pod' && spec !== undefined) return { spec, wrap: (patch: unknown) => ({ spec: patch }) };
-  const template = spec?.template?.spec;
-  if (template !== undefined)
-    return { spec: template, wrap: (patch: unknown) => ({ spec: { template: { spec: patch } } }) };
-  const inner = spec?.jobTemplate?.spec?.template?.spec;
-  if (inner !== undefined) {
-    return {
-      spec: inner,
-      wrap: (patch: unknown) => ({ spec: { jobTemplate: { spec: { template: { spec: patch } } } } }),
-    };
-  }
-  throw new CommandError(`${resource.resource}/${name} has no pod template`);
+/** Patches each target to be as `change` returns it. As kubectl, prints nothing for one that stays the same. */
+export function changeObjects<T extends ApiObject>(
+  context: Context,
+  args: readonly string[],
+  flags: SetFlags,
+  done: string,
+  change: (object: T) => T,
+): Promise<void> {
+  return forEachTarget(context, args, flags, async (session, target) => {
+    const object = typed(await fetchTarget<T>(session, target));
+    const patch = patchBetween(object, typed(recorded(change(object), flags)));
+    // With --local the output is the result, and must not lose an object.
+    if (patch !== undefined || session.isLocal)
+      await patchAndReport(session, target, flags, { object, patch, manager: 'wherry-set', done });
+  });
 }
 
-function split(arg: string): readonly [string, string] {
-  const equals = arg.indexOf('=');
-  return [arg.slice(0, equals), arg.slice(equals + 1)];
+export function changePodSpecs(
+  context: Context,
+  args: readonly string[],
+  flags: SetFlags,
+  done: string,
+  change: (spec: PodSpec) => PodSpec,
+): Promise<void> {
+  return changeObjects(context, args, flags, done, (object) => {
+    const replace = (parent: unknown, [key, ...rest]: readonly string[]): object =>
+      key === undefined
+        ? change(podSpecOf(object))
+        : { ...(parent as JsonObject), [key]: replace((parent as JsonObject | undefined)?.[key], rest) };
+    return replace(object, podSpecPath(object));
+  });
+}
+
+const podSpecPath = ({ kind = '' }: ApiObject): readonly string[] =>
+  ownValue(POD_SPEC_PATHS, kind) ?? ['spec', 'template', 'spec'];
+
+export function podSpecOf(object: ApiObject): PodSpec {
+  const spec = podSpecPath(object).reduce<Json | undefined>(
+    (parent, key) => (isObject(parent) ? parent[key] : undefined),
+    object as Json,
+  );
+  if (isObject(spec) && isList(spec['containers'])) return spec as unknown as PodSpec;
+  throw new CommandError(`${object.kind?.toLowerCase()}/${object.metadata?.name} has no pod template`);
+}
+
+/** @param patterns names separated by commas, in which `*` stands for any text */
+export function selectContainers(spec: PodSpec, patterns: string): readonly Container[] {
+  const matches = (name: string) => patterns.split(',').some((pattern) => posix.matchesGlob(name, pattern));
+  return [...spec.containers, ...(spec.initContainers ?? [])].filter(({ name }) => matches(name));
+}
+
+export function changeContainers(
+  spec: PodSpec,
+  patterns: string,
+  change: (container: Container) => Partial<Container>,
+): PodSpec {
+  const selected = selectContainers(spec, patterns);
+  const changed = (containers: readonly Container[] = []) =>
+    containers.map((one) => (selected.includes(one) ? { ...one, ...change(one) } : one));
+  return { ...spec, containers: changed(spec.containers), initContainers: changed(spec.initContainers) };
 }

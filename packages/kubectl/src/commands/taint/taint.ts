@@ -1,5 +1,4 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/taint/taint.go.
-
 import type { Node } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -26,12 +25,17 @@ async function taintOne(session: Session, target: Target, changes: TaintChanges,
   const node = await fetchTarget<Node>(session, target);
   const taints = changedTaints(target.name, node.spec?.taints ?? [], changes, flags.overwrite === true);
   // Taints have no merge key, so the patch replaces the list, guarded by the resourceVersion.
-  const patch = { metadata: { resourceVersion: node.metadata?.resourceVersion }, spec: { taints } };
+  const body = { metadata: { resourceVersion: node.metadata?.resourceVersion }, spec: { taints } };
   const done =
     flags.overwrite === true || changes.set.length * changes.removed.length > 0
       ? 'modified'
       : changes.set.length > 0
         ? 'tainted'
         : 'untainted';
-  await patchAndReport(session, target, flags, { object: node, patch, type: 'merge', done });
+  await patchAndReport(session, target, flags, {
+    object: node,
+    patch: { type: 'merge', body },
+    manager: 'wherry-taint',
+    done,
+  });
 }

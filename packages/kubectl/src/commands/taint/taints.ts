@@ -25,6 +25,14 @@ export function parseTaints(args: readonly string[]): TaintChanges {
     else if (effect === undefined) throw new CommandError(`invalid taint spec: ${arg}`);
     else set.push({ key, effect, ...(value === undefined ? {} : { value }) });
   }
+  for (const [index, { key, effect }] of set.entries()) {
+    if (set.slice(0, index).some((one) => one.key === key && one.effect === effect))
+      throw new CommandError(`duplicated taints with the same key and effect: ${key}:${effect}`);
+    if (removed.some((one) => one.key === key && (one.effect ?? effect) === effect))
+      throw new CommandError(
+        `can not both modify and remove the following taint(s) in the same command: ${key}:${effect}`,
+      );
+  }
   return { set, removed };
 }
 

@@ -1,7 +1,6 @@
 // Upstream: k8s.io/kubectl/pkg/metricsutil/metrics_printer.go.
-
 import { type ApiObject, parseQuantity, type Resource, resources } from '@wherry/api';
-import { withoutUndefined } from '@wherry/formats';
+import { byBytes, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
@@ -29,15 +28,24 @@ interface Row {
 export function topNodes(context: Context, name: string | undefined, flags: TopFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
     const metrics = await fetchMetrics<NodeMetrics>(session, 'nodes', name, flags);
-    const nodes = await session.client.list(resources.nodes);
+    const nodes = await session.client.list(resources.nodes, withoutUndefined({ labelSelector: flags.selector }));
     const rows = metrics.map(({ metadata, usage }): Row => {
       const node = nodes.items.find((candidate) => candidate.metadata?.name === metadata?.name);
-      const { cpu: cpuMax, memory: memoryMax } = node?.status?.allocatable ?? {};
+      const { cpu: cpuMax, memory: memoryMax } =
+        node?.status?.[flags.showCapacity === true ? 'capacity' : 'allocatable'] ?? {};
       const [cpu, memory] = [amount(usage.cpu), amount(usage.memory)];
       const cells = [milliText(cpu), percent(cpu, cpuMax), mebiText(memory), percent(memory, memoryMax)];
       return { cells: [metadata?.name ?? '', ...cells], cpu, memory };
     });
-    print(context, ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'], rows, flags);
+    const unmeasured = nodes.items
+      .filter(({ metadata }) => name === undefined && !metrics.some((one) => one.metadata?.name === metadata.name))
+      .map(({ metadata }) => ({ ...total([]), cells: [metadata.name, ...Array(4).fill('<unknown>')] }));
+    print(
+      context,
+      ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'],
+      [...sorted(rows, flags), ...unmeasured],
+      flags,
+    );
   });
 }
 
@@ -50,31 +58,30 @@ export function topPods(context: Context, name: string | undefined, flags: TopFl
       );
       return;
     }
-    const rows = metrics.flatMap(({ metadata, containers }): readonly Row[] => {
-      const nameCells = [...(flags.allNamespaces === true ? [metadata?.namespace ?? ''] : []), metadata?.name ?? ''];
-      const parts = containers.map(({ name: container, usage }) => ({
-        container,
-        cpu: amount(usage.cpu),
-        memory: amount(usage.memory),
-      }));
-      if (flags.containers === true) {
-        return parts.map(({ container, cpu, memory }) => ({
-          cells: [...nameCells, container, milliText(cpu), mebiText(memory)],
-          cpu,
-          memory,
-        }));
-      }
-      const cpu = parts.reduce((sum, part) => sum + part.cpu, 0n);
-      const memory = parts.reduce((sum, part) => sum + part.memory, 0n);
-      return [{ cells: [...nameCells, milliText(cpu), mebiText(memory)], cpu, memory }];
+    const row = (names: readonly string[], { cpu, memory }: Omit<Row, 'cells'>): Row => ({
+      cells: [...names, milliText(cpu), mebiText(memory)],
+      cpu,
+      memory,
     });
+    const pods = metrics.map(({ metadata, containers }) => {
+      const names = [...(flags.allNamespaces === true ? [metadata?.namespace ?? ''] : []), metadata?.name ?? ''];
+      const parts = containers
+        .toSorted((a, b) => byBytes(a.name, b.name))
+        .map(({ name: container, usage }) =>
+          row([...names, container], { cpu: amount(usage.cpu), memory: amount(usage.memory) }),
+        );
+      return { ...row(names, total(parts)), parts };
+    });
+    const rows = sorted(pods, flags).flatMap((pod) => (flags.containers === true ? sorted(pod.parts, flags) : [pod]));
     const heading = [
       ...(flags.allNamespaces === true ? ['NAMESPACE'] : []),
       ...(flags.containers === true ? ['POD', 'NAME'] : ['NAME']),
       'CPU(cores)',
       'MEMORY(bytes)',
     ];
-    print(context, heading, rows, flags);
+    const blanks = heading.slice(2).map(() => '');
+    const sum = [{ ...total([]), cells: [...blanks, '________', '________'] }, row(blanks, total(pods))];
+    print(context, heading, [...rows, ...(flags.sum === true ? sum : [])], flags);
   });
 }
 
@@ -97,11 +104,19 @@ async function fetchMetrics<T extends ApiObject>(
   return (await session.client.list(resource, { ...scope, ...selectors })).items;
 }
 
+function total(rows: readonly Row[]): Omit<Row, 'cells'> {
+  return rows.reduce((sum, { cpu, memory }) => ({ cpu: sum.cpu + cpu, memory: sum.memory + memory }), {
+    cpu: 0n,
+    memory: 0n,
+  });
+}
+
+function sorted<T extends Row>(rows: readonly T[], { sortBy }: TopFlags): readonly T[] {
+  return sortBy === 'cpu' || sortBy === 'memory' ? rows.toSorted((a, b) => Number(b[sortBy] - a[sortBy])) : rows;
+}
+
 function print(context: Context, heading: readonly string[], rows: readonly Row[], flags: TopFlags): void {
-  const { sortBy } = flags;
-  const ordered =
-    sortBy === 'cpu' || sortBy === 'memory' ? rows.toSorted((a, b) => (a[sortBy] < b[sortBy] ? 1 : -1)) : rows;
-  const cells = ordered.map((row) => row.cells);
+  const cells = rows.map((row) => row.cells);
   // kubectl pads the last column too.
   const lines = (flags.headers ? [heading, ...cells] : cells).map((line) => [...line, '']);
   for (const line of alignColumns(lines)) context.terminal.out(line);

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/util/apply.go.
 import type { ApiObject } from '@wherry/api';
 import { goJson, parseJson } from '@wherry/formats';
-import { CommandError } from '../../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 
 /** The same annotation and encoding as kubectl's, so that both tools can apply the same object. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

@@ -1,8 +1,8 @@
-import { facts } from '@wherry/api';
+import { applyStrategicMerge, facts, patchMeta } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { threeWayPatch } from './three-way.ts';
 
-const schema = facts.ofKind('apps', 'v1', 'Deployment');
+const schema = patchMeta(facts.ofKind('apps', 'v1', 'Deployment'));
 const deployment = (spec: object, metadata: object = {}) => ({ metadata: { name: 'web', ...metadata }, spec });
 const pod = (...containers: object[]) => ({ template: { spec: { containers } } });
 
@@ -38,6 +38,7 @@ describe('threeWayPatch', () => {
       spec: {
         template: {
           spec: {
+            '$setElementOrder/containers': [{ name: 'a' }, { name: 'new' }],
             containers: [
               { image: 'x2', name: 'a' },
               { name: 'new', image: 'z' },
@@ -47,6 +48,37 @@ describe('threeWayPatch', () => {
         },
       },
     });
+  });
+
+  it.each([
+    ['a', 'a', 'a b', 'a b'],
+    ['a c', 'a c', 'a b c', 'a b c'],
+    ['a b', 'a b', 'b a', 'b a'],
+    ['a b', 'a injected b', 'a c', 'a c injected'],
+  ])('after %s, makes of the live containers %s and the manifest %s: %s', (...lists) => {
+    const [last, live, manifest, result] = lists.map((names) =>
+      deployment(pod(...names.split(' ').map((name) => ({ name })))),
+    );
+    expect(applyStrategicMerge(live, threeWayPatch(last, manifest, live, schema), schema)).toEqual(result);
+  });
+
+  it('drops the source that someone else gave to a volume', () => {
+    const volume = (source) => deployment({ template: { spec: { volumes: [{ name: 'v', ...source }] } } });
+    const [manifest, live] = [volume({ emptyDir: {} }), volume({ hostPath: { path: '/' } })];
+    expect(applyStrategicMerge(live, threeWayPatch(manifest, manifest, live, schema), schema)).toEqual(manifest);
+  });
+
+  it('sends a field with the strategy replace whole', () => {
+    const budget = patchMeta(facts.ofKind('policy', 'v1', 'PodDisruptionBudget'));
+    const [live, manifest] = [{ a: 'b' }, { a: 'b', c: 'd' }].map((matchLabels) => ({
+      spec: { selector: { matchLabels } },
+    }));
+    expect(threeWayPatch(live, manifest, live, budget)).toEqual(manifest);
+  });
+
+  it('refuses an item without its merge key', () => {
+    const live = deployment(pod({ name: 'a' }));
+    expect(() => threeWayPatch(live, deployment(pod({ image: 'x' })), live, schema)).toThrow('merge key: name');
   });
 
   it('keeps only the named members of a union', () => {
@@ -63,7 +95,11 @@ describe('threeWayPatch', () => {
     const last = { metadata: { finalizers: ['a', 'b'] } };
     const live = { metadata: { finalizers: ['a', 'b', 'theirs'] } };
     expect(threeWayPatch(last, { metadata: { finalizers: ['b', 'c'] } }, live, schema)).toEqual({
-      metadata: { finalizers: ['c'], '$deleteFromPrimitiveList/finalizers': ['a'] },
+      metadata: {
+        finalizers: ['c'],
+        '$deleteFromPrimitiveList/finalizers': ['a'],
+        '$setElementOrder/finalizers': ['b', 'c'],
+      },
     });
   });
 

@@ -1,0 +1,52 @@
+// Upstream: ByLogging and ActivePods in k8s.io/kubectl/pkg/util/podutils/podutils.go.
+import type { ContainerStatus, Pod } from '@wherry/api';
+import { getCondition, isPodReady, isSidecar } from '@wherry/api';
+import { parseApiTime } from '@wherry/formats';
+
+/** Sorts the best pod first. */
+export type PodOrder = (a: Pod, b: Pod) => number;
+
+/** Of pods that are otherwise alike, the one that has restarted most has the log of interest. */
+export const forLogs: PodOrder = byRanks((pod) => ranks(pod, { Unknown: 1, Pending: 2 }, -1, 0));
+
+/** For `exec`, `attach` and `port-forward`: the pod that a controller would delete last. */
+export const forStreams: PodOrder = byRanks((pod) =>
+  ranks(pod, { Unknown: -1, Running: -2 }, 1, -timeOf(pod.metadata?.deletionTimestamp)),
+);
+
+/** What has not happened comes after all that has. */
+const timeOf = (text: string | undefined): number => parseApiTime(text) ?? Number.MAX_SAFE_INTEGER;
+
+function ranks(
+  pod: Pod,
+  phases: Readonly<Record<string, number>>,
+  perRestart: number,
+  deletion: number,
+): readonly number[] {
+  const { metadata, spec, status } = pod;
+
+  const restarts = (statuses: readonly ContainerStatus[] = []) =>
+    perRestart * Math.max(0, ...statuses.map(({ restartCount }) => restartCount));
+  const sidecars = spec?.initContainers?.filter(isSidecar).map(({ name }) => name) ?? [];
+  return [
+    spec?.nodeName ? 0 : 1,
+    phases[status?.phase ?? ''] ?? 0,
+    isPodReady(pod) ? 0 : 1,
+    deletion,
+    isPodReady(pod) ? timeOf(getCondition(status?.conditions, 'Ready')?.lastTransitionTime) : 0,
+    restarts(status?.containerStatuses),
+    restarts(status?.initContainerStatuses?.filter(({ name }) => sidecars.includes(name))),
+    timeOf(metadata?.creationTimestamp),
+  ];
+}
+
+function byRanks(ranksOf: (pod: Pod) => readonly number[]): PodOrder {
+  return (a, b) => {
+    const others = ranksOf(b);
+    return (
+      ranksOf(a)
+        .map((rank, index) => rank - (others[index] ?? 0))
+        .find((difference) => difference !== 0) ?? 0
+    );
+  };
+}
