@@ -59,6 +59,7 @@ const full: Queue = [
   { name: 'robustness' },
   { name: 'recovery' },
   { name: 'clients', needsKubectl: true },
+  { name: 'kubectl-oracle', needsKubectl: true },
   { name: 'library', ...among('package', ['library']) },
   { name: 'controller-changes', ...among('controller-oracle', ['changes']) },
   { name: 'lab-faults', ...among('lab', ['faults']) },

@@ -1,4 +1,3 @@
-import { longTimers } from '../harness/long-timers.ts';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:http2';
 import { join } from 'node:path';
@@ -6,6 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { contextOptions, signerOf } from '@wherry/daemon';
 import { getOrInsert, parseCertificates } from '@wherry/formats';
 import { Cluster } from '../harness/cluster.ts';
+import { longTimers } from '../harness/long-timers.ts';
 import { certificateOf, keyOf, nameOf } from './odd-certificates.ts';
 
 /** One cluster of `wherry up`, and requests to it exactly as they are given: HTTP/2 changes neither path nor method. */
