@@ -135,7 +135,6 @@ test('after fault clear and daemon start the API answers, and a daemon that ends
 test("a running daemon's log is rotated", async () => {
   const log = cluster.path('logs/controller-manager-1.jsonl');
   truncateSync(log, LOG_BYTES_MAX);
-  await cluster.wherryOk(['delete', 'lease', 'kube-controller-manager', '-n', 'kube-system']);
   await cluster.wherryOk(['create', 'deployment', 'web', '--image=any']);
   await eventually('the rotation', () => expect(statSync(log).size).toBeLessThan(LOG_BYTES_MAX));
   expect(statSync(`${log}.1`).size).toBeGreaterThanOrEqual(LOG_BYTES_MAX);

@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import { resources } from '@wherry/api';
 import { expect } from 'vitest';
 import { Cluster } from '../harness/cluster.ts';
-import { longTimers } from '../harness/long-timers.ts';
 
 const scope = { namespace: 'default' };
 
@@ -11,7 +10,7 @@ export class OwnCluster extends Cluster {
   readonly upFlags;
 
   constructor(name, port, flags = []) {
-    const all = ['--bind-address=127.0.0.1', '--secrets-encryption', ...longTimers, ...flags];
+    const all = ['--bind-address=127.0.0.1', '--secrets-encryption', ...flags];
     super({ name, nodes: 0, port, flags: all });
     this.upFlags = ['--nodes=0', `--port=${port}`, ...all];
   }
