@@ -4,6 +4,8 @@ import { Agent, request } from 'node:https';
 import { DEADLINE_MS } from '../harness/deadline.ts';
 
 const BODY_IDLE_MS_MAX = 20_000;
+/** Well below the 90 s after which the server closes an idle connection, which a request could meet. */
+const POOL_IDLE_MS_MAX = 30_000;
 
 export interface ApiRequest {
   readonly method: string;
@@ -39,8 +41,8 @@ export class ApiClient {
 
   constructor(server: string, { ca, cert, key }: Credentials) {
     this.#server = server;
-    this.#known = new Agent({ keepAlive: true, ca, cert, key });
-    this.#anonymous = new Agent({ keepAlive: true, ca });
+    this.#known = new Agent({ keepAlive: true, timeout: POOL_IDLE_MS_MAX, ca, cert, key });
+    this.#anonymous = new Agent({ keepAlive: true, timeout: POOL_IDLE_MS_MAX, ca });
   }
 
   async send({ method, path, headers, body, anonymous = false }: ApiRequest): Promise<ApiAnswer> {
