@@ -222,6 +222,25 @@ it('a DaemonSet that is being deleted keeps its last status', async () => {
   expect(all(resources.daemonsets)[0].status.desiredNumberScheduled).toBe(0);
 });
 
+it('a StatefulSet creates no claim for a pending pod beyond its replicas', async () => {
+  world = new World('statefulset-controller');
+  world.kubeletsRun = false;
+  await create(pods, 'web-5', template);
+  await patch(pods, 'web-5', { status: { phase: 'Pending' } }, { subresource: 'status' });
+  const volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: {} }];
+  await create(resources.statefulsets, 'web', { spec: { selector: { matchLabels: labels }, template, volumeClaimTemplates } });
+  expect(all(claims).map(({ metadata }) => metadata.name)).toEqual(['data-web-0']);
+});
+
+it("an ephemeral volume's claim is created again when it is deleted after it has lost its owner", async () => {
+  world = new World('ephemeral-volume-controller');
+  const mounts = [{ name: 'data', ephemeral: { volumeClaimTemplate: { spec: {} } } }];
+  await create(pods, 'p', { spec: { ...template.spec, volumes: mounts } });
+  await patch(claims, 'p-data', { metadata: { ownerReferences: null } });
+  await remove(claims, 'p-data');
+  expect(all(claims)).toHaveLength(1);
+});
+
 describe('a slice stays', () => {
   const metadata = { finalizers: ['example.com/hold'] };
 

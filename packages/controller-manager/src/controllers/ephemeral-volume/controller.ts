@@ -1,9 +1,9 @@
 // Upstream: pkg/controller/volume/ephemeral/controller.go.
-import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, isNotFound, resources } from '@wherry/api';
+import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, isNotFound, objectKey, resources } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
+import { BY_CLAIM } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
-import { controllerKey } from '../../runtime/owner-keys.ts';
 import { hasEphemeralVolumes, planEphemeralVolumes } from './plan.ts';
 
 /** Creates the claims of generic ephemeral volumes. Keys are pod keys. */
@@ -16,7 +16,7 @@ export function startEphemeralVolumes(context: ControllerContext): void {
   controller.watch(pods, ({ kind, key, object, previous }) =>
     kind !== 'deleted' && previous === undefined && hasEphemeralVolumes(object) ? [key] : [],
   );
-  controller.watch(claims, ({ kind, object }) => (kind === 'deleted' ? [controllerKey(object, 'Pod')] : []));
+  controller.watch(claims, ({ kind, key }) => (kind === 'deleted' ? pods.byIndex(BY_CLAIM, key).map(objectKey) : []));
   controller.run(5, [pods, claims], async (key, sync) => {
     const cached = pods.get(key);
     if (cached === undefined || !hasEphemeralVolumes(cached)) return undefined;

@@ -204,10 +204,11 @@ function rollingUpdate(view: View): Steps {
 
 /** Pods outside the range of ordinals, highest first. */
 function condemned(view: View): readonly (readonly [number, Stored<Pod>])[] {
-  const { first, replicas } = view;
-  return [...view.byOrdinal]
-    .filter(([ordinal]) => ordinal < first || ordinal >= first + replicas)
-    .sort(([left], [right]) => right - left);
+  return [...view.byOrdinal].filter(([ordinal]) => isCondemned(view, ordinal)).sort(([left], [right]) => right - left);
+}
+
+function isCondemned({ first, replicas }: View, ordinal: number): boolean {
+  return ordinal < first || ordinal >= first + replicas;
 }
 
 function firstUnhealthy(view: View): Pod | undefined {
@@ -227,7 +228,9 @@ export function revisionOf(pod: Stored<Pod>): string {
 /** The missing claims of the pods about to be created and of pending pods. */
 function missingClaims(view: View, needed: ReadonlySet<number>): readonly PersistentVolumeClaim[] {
   const ordinals = new Set(needed);
-  for (const [ordinal, pod] of view.byOrdinal) if (pod.status?.phase === 'Pending') ordinals.add(ordinal);
+  for (const [ordinal, pod] of view.byOrdinal) {
+    if (pod.status?.phase === 'Pending' && !isCondemned(view, ordinal)) ordinals.add(ordinal);
+  }
   return [...ordinals]
     .flatMap((ordinal) => buildClaims(view.set, ordinal))
     .filter((claim) => view.claimOf(claim.metadata?.name ?? '') === undefined);
@@ -237,8 +240,7 @@ function podsToRelabel(view: View): StatefulSetPlan['relabel'] {
   return [...view.byOrdinal].flatMap(([ordinal, pod]) => {
     const labels = identityLabels(view.set, ordinal);
     const same = pod.metadata.labels?.[POD_NAME_LABEL] === pod.metadata.name;
-    const isCondemned = ordinal < view.first || ordinal >= view.first + view.replicas;
-    return same || isCondemned || pod.metadata.deletionTimestamp !== undefined ? [] : [{ pod, labels }];
+    return same || isCondemned(view, ordinal) || pod.metadata.deletionTimestamp !== undefined ? [] : [{ pod, labels }];
   });
 }
 
