@@ -228,7 +228,9 @@ it('a StatefulSet creates no claim for a pending pod beyond its replicas', async
   await create(pods, 'web-5', template);
   await patch(pods, 'web-5', { status: { phase: 'Pending' } }, { subresource: 'status' });
   const volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: {} }];
-  await create(resources.statefulsets, 'web', { spec: { selector: { matchLabels: labels }, template, volumeClaimTemplates } });
+  await create(resources.statefulsets, 'web', {
+    spec: { selector: { matchLabels: labels }, template, volumeClaimTemplates },
+  });
   expect(all(claims).map(({ metadata }) => metadata.name)).toEqual(['data-web-0']);
 });
 
