@@ -9,7 +9,7 @@ rules:
     verbs: [create, delete, get, list, patch, watch]
   - apiGroups: ['']
     resources: [persistentvolumeclaims]
-    verbs: [get, list, patch, watch]
+    verbs: [get, list, watch]
   - apiGroups: ['']
     resources: [persistentvolumeclaims/status]
     verbs: [patch]
@@ -34,6 +34,24 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: wherry:local-path-provisioner
+subjects:
+  - { apiGroup: rbac.authorization.k8s.io, kind: User, name: 'wherry:local-path-provisioner' }
+---
+# To return a claim to the scheduler. A role of its own, since `up` changes no role that an earlier release has made.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: wherry:local-path-provisioner:claims
+rules:
+  - apiGroups: ['']
+    resources: [persistentvolumeclaims]
+    verbs: [patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: wherry:local-path-provisioner:claims
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: 'wherry:local-path-provisioner:claims' }
 subjects:
   - { apiGroup: rbac.authorization.k8s.io, kind: User, name: 'wherry:local-path-provisioner' }
 ---
