@@ -116,6 +116,14 @@ it('server-side apply takes over from whichever manager made the last client-sid
   expect(JSON.parse(migration?.body ?? '[]')[0]?.value).toEqual([{ manager: 'wherry', operation: 'Apply', fieldsV1 }]);
 });
 
+it('sends the names of --as and --as-group as UTF-8', async () => {
+  const [{ message }] = await run('get pod web -o name --as=Zoë --as-group=Łuk');
+  const texts = ['user', 'group'].map((name) =>
+    Buffer.from(message.headers[`impersonate-${name}`], 'latin1').toString(),
+  );
+  expect(texts).toEqual(['Zoë', 'Łuk']);
+});
+
 it('sends one Impersonate-Group header for each --as-group, which may contain a comma', async () => {
   const sent = await run('get pod web -o name --as=ann --as-group=dev --as-group=ou=ops,o=example');
   expect(sent.map(({ message }) => message.headersDistinct['impersonate-group'])).toEqual(

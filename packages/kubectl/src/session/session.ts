@@ -1,5 +1,5 @@
 import { ApiClient, type ServerConnection, type Transport, undiciTransport } from '@wherry/client';
-import { withoutUndefined } from '@wherry/formats';
+import { headerOfText, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
@@ -124,8 +124,8 @@ function impersonation({ as, asGroup = [], asUid }: ConnectionFlags): RequestHea
     return {};
   }
   return {
-    'impersonate-user': as,
-    ...withoutUndefined({ 'impersonate-uid': asUid }),
-    ...(asGroup.length === 0 ? {} : { 'impersonate-group': [...asGroup] }),
+    'impersonate-user': headerOfText(as),
+    ...withoutUndefined({ 'impersonate-uid': asUid && headerOfText(asUid) }),
+    ...(asGroup.length === 0 ? {} : { 'impersonate-group': asGroup.map(headerOfText) }),
   };
 }
