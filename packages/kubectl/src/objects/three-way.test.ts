@@ -76,6 +76,12 @@ describe('threeWayPatch', () => {
     expect(threeWayPatch(live, manifest, live, budget)).toEqual(manifest);
   });
 
+  it('keeps the TCP port when the UDP port of the same number is removed', () => {
+    const [tcp, udp] = ['TCP', 'UDP'].map((protocol) => ({ containerPort: 53, protocol }));
+    const [live, manifest] = [[tcp, udp], [tcp]].map((ports) => deployment(pod({ name: 'a', ports })));
+    expect(applyStrategicMerge(live, threeWayPatch(live, manifest, live, schema), schema)).toEqual(manifest);
+  });
+
   it('refuses an item without its merge key', () => {
     const live = deployment(pod({ name: 'a' }));
     expect(() => threeWayPatch(live, deployment(pod({ image: 'x' })), live, schema)).toThrow('merge key: name');

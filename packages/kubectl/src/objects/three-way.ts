@@ -56,6 +56,9 @@ function diffList(
   const reference = (item: Json): Json => (mergeKey === undefined ? item : { [mergeKey]: idOf(item) });
   // Items that share a key, such as one port for TCP and for UDP, are paired in their order.
   const [lastItems, liveItems] = [Map.groupBy(last, idOf), Map.groupBy(live, idOf)];
+  // A deletion removes all items with its key, so those that stay are sent again.
+  for (const [id, items] of Map.groupBy(desired, idOf))
+    if ((lastItems.get(id)?.length ?? 0) > items.length) liveItems.delete(id);
   const changes = desired.flatMap((item): readonly Json[] => {
     const [before, current] = [lastItems.get(idOf(item))?.shift(), liveItems.get(idOf(item))?.shift()];
     if (current === undefined) return [item];

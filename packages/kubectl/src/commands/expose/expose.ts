@@ -1,6 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/expose/expose.go.
 import type { ApiObject, LabelSelector, PodSpec, ServicePort } from '@wherry/api';
-import { isSidecar } from '@wherry/api';
 import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { intOrString, parseInteger } from '../../command-line/integers.ts';
@@ -83,28 +82,31 @@ function serviceSelector(
 
 function servicePorts(object: Exposed, flags: ExposeFlags): readonly Readonly<Record<string, unknown>>[] {
   const { port, targetPort, protocol } = flags;
-  const { containers = [], initContainers = [] } = object.spec?.template?.spec ?? object.spec ?? {};
+  const { containers = [] } = object.spec?.template?.spec ?? object.spec ?? {};
   const declared =
     object.kind === 'Service'
       ? (object.spec?.ports ?? []).map((entry) => ({ port: entry.port, protocol: entry.protocol }))
-      : [...containers, ...initContainers.filter(isSidecar)].flatMap(({ ports = [] }) =>
+      : containers.flatMap(({ ports = [] }) =>
           ports.map((entry) => ({ port: entry.containerPort, protocol: entry.protocol })),
         );
-  const found =
-    port
-      ?.split(',')
-      .map((text) => parseInteger('--port', text))
-      .map((number) => ({ port: number, protocol: declared.find((entry) => entry.port === number)?.protocol })) ??
-    declared;
+  const found = port?.split(',').map((text) => parseInteger('--port', text)) ?? [
+    ...new Set(declared.map((entry) => entry.port)),
+  ];
   if (found.length === 0 && flags.clusterIp !== 'None') {
     throw new CommandError(
       "couldn't find port via --port flag or introspection\nSee 'wherry expose -h' for help and examples",
     );
   }
-  return found.map((entry, index) => ({
-    ...(found.length > 1 ? { name: `port-${index + 1}` } : {}),
-    port: entry.port,
-    protocol: protocol ?? entry.protocol ?? 'TCP',
-    targetPort: targetPort === undefined ? entry.port : intOrString(targetPort),
-  }));
+  return found.flatMap((number, index) => {
+    const ofPort = declared.filter((entry) => entry.port === number).map((entry) => entry.protocol ?? 'TCP');
+    const protocols = protocol !== undefined || ofPort.length === 0 ? [protocol ?? 'TCP'] : [...new Set(ofPort)];
+    return protocols.map((one) => ({
+      ...(found.length * protocols.length > 1
+        ? { name: `port-${index + 1}${protocols.length > 1 ? `-${one.toLowerCase()}` : ''}` }
+        : {}),
+      port: number,
+      protocol: one,
+      targetPort: targetPort === undefined ? number : intOrString(targetPort),
+    }));
+  });
 }

@@ -43,10 +43,9 @@ export async function run(context: Context, name: string, args: readonly string[
     };
     const pod = await create(overridden(buildPod(name, args, flags), flags));
     const created = [...(flags.expose === true ? [await create(buildService(name, flags))] : []), pod];
-    if (!isAttached) {
-      for (const { resource, object } of created) await report(context, flags, resource, object, 'created');
-      return;
-    }
+    for (const { resource, object } of isAttached ? created.slice(0, -1) : created)
+      await report(context, flags, resource, object, 'created');
+    if (!isAttached) return;
     try {
       await attachOrPrintLogs(session, pod.object as Pod, flags);
     } finally {
