@@ -14,12 +14,13 @@ let drafts = 0;
  */
 export async function writeAtomically(path: string, contents: Contents, mode = 0o600): Promise<void> {
   const folder = dirname(resolve(path));
-  const draft = join(folder, `${draftPrefix(path)}${process.pid}-${++drafts}.tmp`);
+  // Shortened, so that there is room for the suffix.
+  const draft = join(folder, `.${basename(path).slice(0, 50)}.wherry-${process.pid}-${++drafts}.tmp`);
   try {
     const created = await mkdir(folder, { recursive: true, mode: 0o700 });
     // A rename would replace a device or a pipe.
     if ((await stat(path).catch(unlessMissing))?.isFile() === false) throw new Error('it is not a regular file');
-    await removeAbandonedDrafts(folder, draftPrefix(path));
+    await removeAbandonedDrafts(folder);
     await writeDraft(draft, contents, mode, () => renameDurably(draft, path));
     for (let each = folder; created !== undefined && each.length >= created.length; each = dirname(each))
       await syncFolder(dirname(each));
@@ -49,13 +50,10 @@ async function writeDraft(draft: string, contents: Contents, mode: number, commi
   }
 }
 
-/** Short enough for the longest file name, with its suffix. */
-const draftPrefix = (path: string): string => `.${basename(path).slice(0, 60)}.`;
-
 /** Those of killed processes, which may hold a key or most of a backup. */
-async function removeAbandonedDrafts(folder: string, prefix: string): Promise<void> {
+async function removeAbandonedDrafts(folder: string): Promise<void> {
   for (const name of await readdir(folder)) {
-    const pid = name.startsWith(prefix) ? /^(\d+)-\d+\.tmp$/.exec(name.slice(prefix.length))?.[1] : undefined;
+    const pid = /^\..*\.wherry-(\d+)-\d+\.tmp$/.exec(name)?.[1];
     if (pid !== undefined && !isAlive(Number(pid))) await rm(join(folder, name), { force: true });
   }
 }
