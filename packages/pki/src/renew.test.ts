@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -54,4 +54,11 @@ test('certificates are listed with expiry and signer; CAs are not renewed', asyn
   });
   await expect(renew(folder, 'ca', 1000, nowMs)).rejects.toThrow('it is an authority');
   await expect(renew(folder, 'nobody', 1000, nowMs)).rejects.toThrow('There is no certificate');
+});
+
+test('a damaged certificate is named', async () => {
+  const path = join(folder, 'damaged.crt');
+  await Promise.all([writeFile(path, 'x'), writeFile(join(folder, 'damaged.key'), 'x')]);
+  await expect(listTree(folder)).rejects.toThrow(`Cannot read ${path}: `);
+  await expect(renew(folder, 'damaged', 60_000, nowMs)).rejects.toThrow(`Cannot read ${path}: `);
 });

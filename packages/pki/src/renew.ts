@@ -1,8 +1,8 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Certificate, extendedUsageIds, parseCertificates } from '@wherry/formats';
+import { type Certificate, extendedUsageIds, messageOf, parseCertificates } from '@wherry/formats';
 import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
-import { isSignedBy } from './check-certificate.ts';
+import { isSignedBy, type Pair } from './check-certificate.ts';
 import { readPair, writePair } from './files.ts';
 import { issue, loadIssuer } from './issue.ts';
 
@@ -23,7 +23,7 @@ export async function listTree(folder: string): Promise<readonly CertificateInfo
   return Promise.all(
     files.map(async (file) => {
       const name = file.slice(0, -'.crt'.length);
-      const [certificate] = parseCertificates((await readPair(folder, name))?.cert ?? '');
+      const certificate = certificateIn(folder, name, await readPair(folder, name));
       return { name, endsAtMs: certificate.notAfterMs, signedBy: findSigner(certificate, signers) };
     }),
   );
@@ -37,7 +37,7 @@ export async function listTree(folder: string): Promise<readonly CertificateInfo
 export async function renew(folder: string, name: string, validityMs: number, nowMs: number): Promise<void> {
   const pair = await readPair(folder, name);
   if (pair === undefined) throw new Error(`There is no certificate ${join(folder, name)}.crt`);
-  const [certificate] = parseCertificates(pair.cert);
+  const certificate = certificateIn(folder, name, pair);
   const signedBy = findSigner(certificate, await readAuthorities(folder));
   const signer = signedBy === undefined ? undefined : await readPair(folder, signedBy);
   if (signedBy === undefined || signer === undefined) {
@@ -49,11 +49,20 @@ export async function renew(folder: string, name: string, validityMs: number, no
   await writePair(folder, name, issue(spec, loadIssuer(signer), nowMs, validityMs));
 }
 
+/** @throws Error that names the file */
+function certificateIn(folder: string, name: string, pair: Pair | undefined): Certificate {
+  try {
+    return parseCertificates(pair?.cert ?? '')[0];
+  } catch (cause) {
+    throw new Error(`Cannot read ${join(folder, name)}.crt: ${messageOf(cause)}`, { cause });
+  }
+}
+
 async function readAuthorities(folder: string): Promise<ReadonlyMap<AuthorityName, Certificate>> {
   const found = new Map<AuthorityName, Certificate>();
   for (const { name } of authorities) {
     const pair = await readPair(folder, name);
-    if (pair !== undefined) found.set(name as AuthorityName, parseCertificates(pair.cert)[0]);
+    if (pair !== undefined) found.set(name as AuthorityName, certificateIn(folder, name, pair));
   }
   return found;
 }
