@@ -256,7 +256,7 @@ test('corrupt-disk: a store keeps working, and detects the damage at its next st
   await end(await begin('corrupt-disk', 'store'));
   // Damage at the very end would pass for a torn write.
   await write();
-  await end(await begin('kill', 'store'));
+  await expect(end(await begin('kill', 'store'))).rejects.toThrow(/store-1 ended: .* is corrupt at byte/);
   const log = join(cluster.home, cluster.name, 'logs/store-1.jsonl');
   await eventually('it says so', () => expect(readFileSync(log, 'utf8')).toContain('is corrupt at byte'));
   await eventually('it has ended', async () => expect(await stateOf('store-1')).toBe('gone'));
