@@ -1,4 +1,5 @@
-import { realpathSync, statSync } from 'node:fs';
+import { mkdirSync, realpathSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { byBytes } from '@wherry/formats';
 import { readFlagFile } from '../../command-line/read-file.ts';
@@ -9,6 +10,8 @@ import type { Fields, KubeconfigFile } from '../../session/kubeconfig.ts';
 /** Replaces the file atomically, so that a concurrent reader never sees a partial one. A link to it and its mode stay. */
 export function writeKubeconfigFile(path: string, file: KubeconfigFile): Promise<void> {
   const existing = statSync(path, { throwIfNoEntry: false });
+  // With kubectl's mode.
+  mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
   return writeAtomically(
     existing === undefined ? path : realpathSync(path),
     toYaml(canonical(file)),
