@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:http2';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { contextOptions, signerOf } from '@wherry/daemon';
 import { getOrInsert, parseCertificates } from '@wherry/formats';
 import { Cluster } from '../harness/cluster.ts';
@@ -46,7 +45,7 @@ export class Side {
    * @param who `{ cert, key }`, `{ headers }`, both, or neither; the administrator if undefined
    * @returns `code` is 0 if the connection failed
    */
-  send(who, method, path, body = undefined) {
+  async send(who, method, path, body = undefined) {
     const { cert, key, headers } = who ?? this.pair('clients/admin');
     const options = { ca: this.pair('ca').cert, strictSingleValueFields: false };
     const session = getOrInsert(this.#sessions, cert, () =>
@@ -61,24 +60,25 @@ export class Side {
       { endStream: body === undefined },
     );
     if (body !== undefined) stream.end(JSON.stringify(body));
-    return new Promise((resolve, reject) => {
-      const failed = () => resolve({ code: 0 });
-      stream.on('error', failed).on('close', failed);
-      stream.on('response', (head) => {
-        stream.off('close', failed);
-        // The official server ends a connection after a request that is not authenticated.
-        if (cert === undefined || head[':status'] >= 400) {
-          this.#sessions.delete(cert);
-          session.close();
-        }
-        const isJson = head['content-type']?.startsWith('application/json') && !/watch/i.test(path);
-        buffer(stream).then(
-          (bytes) =>
-            resolve({ code: head[':status'], body: isJson && bytes.length > 0 ? JSON.parse(bytes) : String(bytes) }),
-          reject,
-        );
-      });
+    const chunks = [];
+    let head = {};
+    stream.on('response', (received) => {
+      head = received;
     });
+    stream.on('data', (chunk) => chunks.push(chunk));
+    // A server may reset a stream once it has answered, so the answer is whatever has arrived at its close.
+    await new Promise((closed) => stream.on('error', closed).on('close', closed));
+    const code = head[':status'] ?? 0;
+    // The official server ends a connection after a request that is not authenticated.
+    if (cert === undefined || code === 0 || code >= 400) {
+      if (this.#sessions.get(cert) === session) this.#sessions.delete(cert);
+      session.close();
+    }
+    const text = String(Buffer.concat(chunks));
+    // Of a GET without credentials only the code is compared.
+    const isRead = !/watch/i.test(path) && (method !== 'GET' || cert !== undefined || headers !== undefined);
+    const isJson = isRead && text !== '' && head['content-type']?.startsWith('application/json');
+    return { code, body: isJson ? JSON.parse(text) : text };
   }
 
   /** As the administrator. @throws unless it succeeds */
