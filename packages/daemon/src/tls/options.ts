@@ -1,5 +1,5 @@
 // Options for Node's TLS from PEM texts, which are read as Go reads them. OpenSSL does the handshake, in which the peer
-// proves that it holds its key, but it never decides whom to trust: `verifyServer` and `clientCertificate` do.
+// proves that it holds its key, but it never decides whom to trust: `TlsClient` and `clientCertificate` do.
 import { DEFAULT_CIPHERS, type SecureContextOptions, type TlsOptions } from 'node:tls';
 import { parseBundle, parseKeyPair } from '@wherry/formats';
 

@@ -39,7 +39,7 @@ export function splitName({ resource, name: text }: RequestInfo): { scheme: stri
   return { scheme, name, port };
 }
 
-/** Not global unicast. Whoever writes a pod's status must not reach the API server's own host or a metadata service. */
+/** Not global unicast. Write access to pods/status must not give access to the API server's own host or a metadata service. */
 const localRanges = [
   '0.0.0.0/32',
   '127.0.0.0/8',
