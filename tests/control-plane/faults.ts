@@ -1,8 +1,7 @@
 import { type ApiObject, type Pod, type Resource, resources } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
+import type { Timeline, Trace } from '@wherry/simulation';
 import { HollowRuntime } from '../../packages/kubelet/src/hollow/runtime/hollow-runtime.ts';
-import type { Timeline } from '../simulation/store/world/timeline.ts';
-import type { Trace } from '../simulation/store/world/trace.ts';
 import type { User } from './load/user.ts';
 import type { Cluster } from './world/cluster.ts';
 import type { SimulatedProcess } from './world/process.ts';

@@ -1,7 +1,6 @@
 import { resources } from '@wherry/api';
 import { type Random, seededRandom } from '@wherry/daemon';
-import { Timeline } from '../simulation/store/world/timeline.ts';
-import { Trace } from '../simulation/store/world/trace.ts';
+import { Timeline, Trace } from '@wherry/simulation';
 import { checkIdle } from './checkers/idle.ts';
 import { watchInvariants } from './checkers/invariants.ts';
 import { unmetSpecs } from './checkers/settled.ts';
@@ -28,7 +27,7 @@ export interface SimulationOptions {
 /** The real control plane code on a simulated clock and network. The seed determines the whole run. */
 export class ControlPlaneSimulation {
   readonly profile: Profile;
-  readonly timeline = new Timeline();
+  readonly timeline = new Timeline(setImmediate);
   readonly trace: Trace;
   readonly random: Random;
   readonly cluster: Cluster;

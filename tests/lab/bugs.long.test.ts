@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { bugs } from '@wherry/presets';
 import { afterAll, expect, test } from 'vitest';
-import { bugs } from '../../packages/cli/src/state/bugs.ts';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
 

@@ -69,11 +69,12 @@ describe('boundaries', () => {
     expect(offences(production, ({ text }) => codeOnly(text).match(/\bclass\b.* extends String\b/g) ?? [])).toEqual([]);
   });
 
-  it('lets only the API server import the store', () => {
+  it('lets only the API server import the store, and the simulation, which runs both', () => {
     const users = sources.filter(({ imports }) =>
       imports.some(({ specifier }) => specifier.startsWith('@wherry/store')),
     );
-    expect(new Set(users.map(({ path }) => packageOf(path)))).toEqual(new Set(['apiserver']));
+    const others = users.map(({ path }) => packageOf(path)).filter((name) => name !== 'simulation');
+    expect(new Set(others)).toEqual(new Set(['apiserver']));
   });
 });
 

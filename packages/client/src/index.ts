@@ -36,6 +36,8 @@ export { readConnection } from './kubeconfig/read-connection.ts';
 export { createReloadingClient, type ReloadingClientOptions } from './kubeconfig/reloading-client.ts';
 export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elector.ts';
 export { logPlan, type PlanRecord } from './plans/log-plan.ts';
+export { nodePlatform } from './platform/node-platform.ts';
+export type { Platform } from './platform/platform.ts';
 export { pollUntil } from './poll/poll-until.ts';
 export { ownSlice } from './publish/endpoint-plan.ts';
 export { EndpointPublisher } from './publish/endpoint-publisher.ts';
@@ -45,7 +47,16 @@ export { type BackoffLimits, WorkQueue } from './queue/work-queue.ts';
 export { countedTransport } from './transport/counted-transport.ts';
 export { SwitchingTransport } from './transport/switching-transport.ts';
 export { withTimeout } from './transport/timeout.ts';
-export { type ApiRequest, type ApiResponse, readBody, type Transport } from './transport/transport.ts';
+export {
+  type ApiRequest,
+  type ApiResponse,
+  connectionError,
+  HEADERS_TIMEOUT_MS,
+  readBody,
+  SILENT_MS_MAX,
+  type Transport,
+  WholeBody,
+} from './transport/transport.ts';
 export { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
 export { readDocuments } from './yaml/documents.ts';
 export { decodeText, type Source } from './yaml/encoding.ts';

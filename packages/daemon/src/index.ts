@@ -3,9 +3,11 @@ export { TokenBucket } from './clock/token-bucket.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
 export * from './deprecated.ts';
 export { bugFlag, bugParts } from './faults/bugs.ts';
-export { type ActiveFault, type Fault, type FaultKind, parseFault } from './faults/fault.ts';
+export { DelayQueue } from './faults/delay-queue.ts';
+export { type ActiveFault, type Direction, type Fault, type FaultKind, parseFault } from './faults/fault.ts';
 export type { FaultInjector } from './faults/fault-injector.ts';
 export { FaultRegistry } from './faults/fault-registry.ts';
+export { faultyClock } from './faults/faulty-clock.ts';
 export { type ConfigFormat, configurationOf, featureGatesField } from './flags/config-format.ts';
 export {
   type BooleanFlag,
@@ -33,6 +35,7 @@ export { TlsAgent } from './host/tls-agent.ts';
 export { type ClientCertificate, clientCertificate } from './host/verify-client.ts';
 export { TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
 export { type LogFields, type Logger, type LogLevel, levelOfFailure, silentLogger } from './logging/logger.ts';
+export { RepeatLimit } from './logging/repeat-limit.ts';
 export { findIptables, IptablesChains, type IptablesVariant, removeIptablesChains } from './netfilter/iptables.ts';
 export type { IptablesRules } from './netfilter/iptables-script.ts';
 export {
@@ -53,7 +56,7 @@ export { type Count, QuickCounter } from './ops/quick-counter.ts';
 export { type Observer, QuickHistogram } from './ops/quick-histogram.ts';
 export { shortSocketPath } from './ops/socket-path.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
-export { type OnFailure, Scope, ScopeClosed } from './scope/scope.ts';
+export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/scope.ts';
 export { readAtMost } from './streams/read-at-most.ts';
 export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';
 export { contextOptions, serverOptions } from './tls/options.ts';

@@ -1,5 +1,5 @@
 import { controllerOf, type Pod } from '@wherry/api';
-import type { Timeline } from '../../simulation/store/world/timeline.ts';
+import type { Timeline } from '@wherry/simulation';
 import type { Cluster } from '../world/cluster.ts';
 
 const LOOK_MS = 250;

@@ -1,4 +1,4 @@
-import type { Timeline } from '../../simulation/store/world/timeline.ts';
+import type { Timeline } from '@wherry/simulation';
 import type { Cluster } from '../world/cluster.ts';
 import type { Written } from '../world/truth.ts';
 

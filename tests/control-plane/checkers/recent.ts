@@ -1,4 +1,4 @@
-import type { Timeline } from '../../simulation/store/world/timeline.ts';
+import type { Timeline } from '@wherry/simulation';
 
 /**
  * The longest that a controller's cache can be stale: a broken watch has reconnected and caught up by then. A

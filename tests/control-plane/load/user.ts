@@ -11,8 +11,7 @@ import {
 } from '@wherry/api';
 import type { ApiClient, PropagationPolicy } from '@wherry/client';
 import type { Random } from '@wherry/daemon';
-import type { Timeline } from '../../simulation/store/world/timeline.ts';
-import type { Trace } from '../../simulation/store/world/trace.ts';
+import type { Timeline, Trace } from '@wherry/simulation';
 
 const RETRY_MS = 500;
 

@@ -1,9 +1,9 @@
 import { ApiClient } from '@wherry/client';
+import { Life } from '@wherry/simulation';
 import { createMemoryStore, type StoreClient } from '@wherry/store/client';
 import type { HollowNodes } from '../../../packages/kubelet/src/hollow/hollow-nodes.ts';
 import type { RuntimePod } from '../../../packages/kubelet/src/runtime/plan/runtime-state.ts';
 import type { Runtime } from '../../../packages/kubelet/src/runtime/runtime.ts';
-import { Life } from '../../simulation/store/world/life.ts';
 import { runApiServer } from './api-server.ts';
 import { runControllerManager, runNode, runScheduler } from './daemons.ts';
 import { Network, type NetworkConditions } from './network.ts';

@@ -1,9 +1,7 @@
 import type { ApiRequest, ApiResponse, Transport } from '@wherry/client';
 import type { Random } from '@wherry/daemon';
+import type { Life, Timeline, Trace } from '@wherry/simulation';
 import type { Handle } from '../../../packages/apiserver/src/request/exchange.ts';
-import type { Life } from '../../simulation/store/world/life.ts';
-import type { Timeline } from '../../simulation/store/world/timeline.ts';
-import type { Trace } from '../../simulation/store/world/trace.ts';
 import { bytesOf, type Identity, serverRequest } from './server-request.ts';
 import { WatchBody } from './watch-body.ts';
 

@@ -1,7 +1,6 @@
 import { createMetrics, type Host, type Random, Scope, seededRandom } from '@wherry/daemon';
-import { Life } from '../../simulation/store/world/life.ts';
-import type { Timeline } from '../../simulation/store/world/timeline.ts';
-import type { Trace } from '../../simulation/store/world/trace.ts';
+import type { Timeline, Trace } from '@wherry/simulation';
+import { Life } from '@wherry/simulation';
 
 export interface ProcessParts {
   readonly timeline: Timeline;

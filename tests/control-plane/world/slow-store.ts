@@ -1,6 +1,6 @@
 import type { Random } from '@wherry/daemon';
+import type { Life } from '@wherry/simulation';
 import { type StoreClient, StoreError, type StoreWatch, type WatchBatch } from '@wherry/store/client';
-import type { Life } from '../../simulation/store/world/life.ts';
 
 export interface StoreConditions {
   /** Maximum request latency. Half of it passes before the request takes effect. */

@@ -1,6 +1,6 @@
 import type { Random } from '@wherry/daemon';
+import type { Life } from '@wherry/simulation';
 import type { StreamOutput } from '../../../packages/apiserver/src/request/exchange.ts';
-import type { Life } from '../../simulation/store/world/life.ts';
 import type { NetworkConditions } from './network.ts';
 
 type Item = { readonly chunk: Uint8Array } | { readonly end: Error | undefined };

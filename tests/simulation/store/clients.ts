@@ -1,4 +1,5 @@
 import type { Random } from '@wherry/daemon';
+import type { Timeline, Trace } from '@wherry/simulation';
 import { isRefusal, type Refusal } from '../../../packages/store/src/mvcc/refusal.ts';
 import type { Command, CommandResponse } from '../../../packages/store/src/replica/command.ts';
 import { isStoreErrorKind, storeErrors } from '../../../packages/store/src/schema/errors.ts';
@@ -8,8 +9,6 @@ import { textOf } from './checkers/history.ts';
 import type { LeaseChecker } from './checkers/lease-checker.ts';
 import type { Operation } from './checkers/operations.ts';
 import type { Running } from './world/member.ts';
-import type { Timeline } from './world/timeline.ts';
-import type { Trace } from './world/trace.ts';
 
 const EVERYTHING = { key: 'a', rangeEnd: 'z' };
 /** The minimum TTL that the store grants. */

@@ -1,12 +1,11 @@
 import type { Random } from '@wherry/daemon';
+import type { Timeline, Trace } from '@wherry/simulation';
 import { isRefusal } from '../../../packages/store/src/mvcc/refusal.ts';
 import type { NodeId } from '../../../packages/store/src/raft/types.ts';
 import type { Clients } from './clients.ts';
 import type { Cluster } from './world/cluster.ts';
 import type { Member } from './world/member.ts';
 import type { SimulatedNetwork } from './world/network.ts';
-import type { Timeline } from './world/timeline.ts';
-import type { Trace } from './world/trace.ts';
 
 /** A dead member is restarted within this time. */
 const DOWN_MS_MAX = 3000;

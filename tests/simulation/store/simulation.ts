@@ -1,4 +1,5 @@
 import { type Random, seededRandom } from '@wherry/daemon';
+import { Timeline, Trace } from '@wherry/simulation';
 import { hashKv } from '../../../packages/store/src/etcd/bolt/kv-hash.ts';
 import { range } from '../../../packages/store/src/mvcc/range.ts';
 import { isRefusal } from '../../../packages/store/src/mvcc/refusal.ts';
@@ -16,8 +17,6 @@ import { drawProfile, type Profile } from './profile.ts';
 import { Cluster } from './world/cluster.ts';
 import type { Member, Running } from './world/member.ts';
 import { SimulatedNetwork } from './world/network.ts';
-import { Timeline } from './world/timeline.ts';
-import { Trace } from './world/trace.ts';
 
 /** Interval at which the checkers inspect the members. */
 const LOOK_MS = 50;
@@ -34,7 +33,7 @@ export interface SimulationOptions {
 /** The real store code on a simulated network, disk and clock. The seed determines the whole run. */
 export class StoreSimulation {
   readonly profile: Profile;
-  readonly timeline = new Timeline();
+  readonly timeline = new Timeline(setImmediate);
   readonly trace: Trace;
   readonly random: Random;
   readonly network: SimulatedNetwork;

@@ -1,7 +1,7 @@
 import { table } from '@wherry/kubectl';
 import { describeObserved, describeStep, type Experiment, experimentSchema } from '@wherry/lab';
+import { bugs } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { bugs } from '../state/bugs.ts';
 import { allExperiments, findExperiment } from './experiments.ts';
 import { upstreamText, withMeasured } from './measured.ts';
 import { openBrowser } from './open-browser.ts';

@@ -1,5 +1,6 @@
 import type { Random } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
+import { bugs as knownBugs } from '@wherry/presets';
 import type Docker from 'dockerode';
 import { dockerAt } from '../engine/docker.ts';
 import type { EngineOutcome } from '../engine/provider.ts';
@@ -8,7 +9,7 @@ import { networksInUse, ownSubnets } from '../nodes/network.ts';
 import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
 import { choosePorts, type PortRequest } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
-import { changeBugs, bugs as knownBugs } from '../state/bugs.ts';
+import { changeBugs } from '../state/bugs.ts';
 import {
   type ClusterConfig,
   checkFlags,

@@ -1,5 +1,6 @@
 import { Failure } from '@wherry/kubectl/failure';
-import { changeBugs, bugs as knownBugs } from '../state/bugs.ts';
+import { bugs as knownBugs } from '@wherry/presets';
+import { changeBugs } from '../state/bugs.ts';
 import type { ClusterConfig, UpFlags } from '../state/config.ts';
 import { chosenComponents, componentOfKind, officialComponents } from '../state/official.ts';
 

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { CertificateSpec } from '@wherry/pki';
+import { timings } from '@wherry/presets';
 import type { ClusterConfig } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { kubeconfigFile, LOOPBACK, localServer } from './addresses.ts';
 import type { HostInfo } from './host-info.ts';
-import { timings } from './timings.ts';
 
 /** The user of the `hollow-nodes` daemon. It may read nodes and pods, and impersonate each of its nodes. */
 export const hollowUser = 'wherry:hollow-nodes';

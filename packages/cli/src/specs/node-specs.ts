@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { nodeServingName } from '@wherry/pki';
+import { timings } from '@wherry/presets';
 import { anchorName } from '../nodes/anchor-name.ts';
 import {
   type ClusterConfig,
@@ -15,7 +16,6 @@ import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 import { kubeconfigFile, LOOPBACK } from './addresses.ts';
 import { containerdSpec } from './containerd.ts';
 import type { HostInfo } from './host-info.ts';
-import { timings } from './timings.ts';
 
 /** Position of the first node daemon in listings. */
 const ORDER = 100;

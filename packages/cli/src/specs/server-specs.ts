@@ -1,11 +1,11 @@
 import { join } from 'node:path';
+import { timings } from '@wherry/presets';
 import { type ClusterConfig, clusterDomain, nodeNetwork, type StorePorts, serviceCidrFlag } from '../state/config.ts';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import type { ExternalEtcd } from '../state/external-etcd.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { apiAddresses, LOOPBACK, publicAddress, serverAddresses } from './addresses.ts';
 import type { HostInfo } from './host-info.ts';
-import { timings } from './timings.ts';
 
 const url = (port: number): string => `https://${LOOPBACK}:${port}`;
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { formatHostPort } from '@wherry/formats';
-import { bugs } from '../state/bugs.ts';
+import { bugs, timings } from '@wherry/presets';
 import {
   type ClusterConfig,
   clusterCidrFlag,
@@ -21,7 +21,6 @@ import { nodeSpecs } from './node-specs.ts';
 import { withOfficialProgram } from './official-specs.ts';
 import { publisherSpecs } from './published-ports.ts';
 import { serverSpecs } from './server-specs.ts';
-import { timings } from './timings.ts';
 
 /** Every daemon of the cluster with its full command line. The result does not depend on what is running. */
 export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {

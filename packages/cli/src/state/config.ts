@@ -1,11 +1,12 @@
 import { Failure } from '@wherry/kubectl/failure';
+import type { Profile } from '@wherry/presets';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
 import type { ExtraFlagChanges, ExtraFlags } from './extra-flags.ts';
 import type { OfficialFlags, OfficialPrograms } from './official.ts';
 import { nodeAddress, type Subnet } from './subnet.ts';
 
 export type Runtime = 'docker' | 'containerd' | 'hollow';
-export type Profile = 'upstream' | 'fast';
+export type { Profile };
 export type IpFamily = 'ipv4' | 'dual';
 
 /** The desired state of a cluster. The first `up` writes it to cluster.json, and flags of later ones change it. */

@@ -7,7 +7,7 @@ import {
 } from 'node:http2';
 import type { TLSSocket } from 'node:tls';
 import { closeOnReset, type FaultInjector, type TlsClient } from '@wherry/daemon';
-import { type ApiRequest, type ApiResponse, connectionError } from './transport.ts';
+import { type ApiRequest, type ApiResponse, connectionError, SILENT_MS_MAX } from './transport.ts';
 
 /** Streams per connection; further streams open another connection. The API server allows 250. */
 const STREAMS_MAX = 100;
@@ -19,8 +19,6 @@ const STREAM_WINDOW_BYTES = 2 << 20;
 const CONNECTION_WINDOW_BYTES = STREAMS_MAX * STREAM_WINDOW_BYTES;
 /** Node's default of 10 is less than unread streams may buffer, and Node rejects new streams above the limit. */
 const SESSION_MEGABYTES_MAX = 2 * (CONNECTION_WINDOW_BYTES >> 20);
-/** Interval between PINGs. A connection that has not acknowledged one by the next is closed. */
-const SILENT_MS_MAX = 30_000;
 
 export interface SharedConnectionOptions {
   /** For example `https://127.0.0.1:6443`. */

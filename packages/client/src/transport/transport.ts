@@ -29,8 +29,13 @@ export interface Transport {
   close(): Promise<void>;
 }
 
+/** Timeout for response headers and for a pause in a body. The server itself responds with 504 after 60 s. */
+export const HEADERS_TIMEOUT_MS = 65_000;
+/** Interval between PINGs. A connection that has not acknowledged one by the next is closed. */
+export const SILENT_MS_MAX = 30_000;
+
 /** A connection error that the transport detected itself, with the matching system error code. */
-export function connectionError(code: 'ETIMEDOUT' | 'ECONNRESET', message: string): Error {
+export function connectionError(code: 'ETIMEDOUT' | 'ECONNRESET' | 'ECONNREFUSED', message: string): Error {
   return Object.assign(new Error(message), { code });
 }
 

@@ -1,7 +1,7 @@
 import { type FaultInjector, TlsClient } from '@wherry/daemon';
 import type { Agent } from 'undici';
 import type { SharedConnections } from './shared-connections.ts';
-import type { Transport } from './transport.ts';
+import { HEADERS_TIMEOUT_MS, type Transport } from './transport.ts';
 import { requestWhole } from './whole-request.ts';
 
 export interface ServerConnection {
@@ -27,8 +27,6 @@ export interface ServerConnection {
 /** A stream occupies a connection while it lasts: followed logs, and watches when HTTP/2 is unavailable. */
 const CONNECTIONS_MAX = 512;
 const CONNECT_TIMEOUT_MS = 10_000;
-/** Timeout for response headers and for a pause in a body. The server itself responds with 504 after 60 s. */
-const HEADERS_TIMEOUT_MS = 65_000;
 /** Shorter than the server's keep-alive timeout, so that no request is sent on a connection that is being closed. */
 const KEEP_ALIVE_MS = 30_000;
 

@@ -26,6 +26,10 @@ export class FaultRegistry {
     this.#random = random;
   }
 
+  get isEmpty(): boolean {
+    return this.#faults.size === 0;
+  }
+
   /** @returns the fault's id @throws Error if there are too many faults */
   add(fault: Fault, owner: string, forMs: number): string {
     if (this.#faults.size >= FAULTS_MAX) throw new Error(`There are ${FAULTS_MAX} faults already: clear some first`);

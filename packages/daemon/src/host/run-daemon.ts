@@ -12,16 +12,13 @@ import { describeFlags, FlagError, type FlagSpec, type FlagValues, flagValues, g
 import type { Logger, LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
 import type { Random } from '../random/random.ts';
-import { Scope } from '../scope/scope.ts';
+import { Scope, SHUTDOWN_MS_MAX } from '../scope/scope.ts';
 import { collectWhenIdle } from './idle-heap.ts';
 import { createLogger } from './pino-logger.ts';
 import { addProcessMetrics } from './process-metrics.ts';
 import { systemClock } from './system-clock.ts';
 import { systemRandom } from './system-random.ts';
 import { collectGarbage, leaveWebAssemblyUnoptimized, limitHeapGrowth } from './v8-flags.ts';
-
-/** Deadline for a graceful shutdown. */
-const SHUTDOWN_MS_MAX = 10_000;
 
 /** The dependencies that `runDaemon` injects into a daemon. */
 export interface Host {

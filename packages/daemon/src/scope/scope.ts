@@ -1,5 +1,8 @@
 import type { Logger } from '../logging/logger.ts';
 
+/** Deadline for closing a daemon's scope at a graceful shutdown. */
+export const SHUTDOWN_MS_MAX = 10_000;
+
 /** The abort reason of a scope that closed normally. */
 export class ScopeClosed extends Error {
   constructor(name: string) {

@@ -1,5 +1,5 @@
+import type { Life } from '@wherry/simulation';
 import type { Entry, NodeId } from '../../../../packages/store/src/raft/types.ts';
-import type { Life } from '../world/life.ts';
 
 interface Lease {
   readonly ttlMs: number;

@@ -1,6 +1,6 @@
 import type { Timer } from '@wherry/daemon';
+import type { Life } from '@wherry/simulation';
 import type { NodeId } from '../../../../packages/store/src/raft/types.ts';
-import type { Life } from './life.ts';
 
 const RETRY_MS_MIN = 50;
 const RETRY_MS_MAX = 1_000;

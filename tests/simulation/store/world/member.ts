@@ -1,4 +1,6 @@
 import type { Random } from '@wherry/daemon';
+import type { Timeline, Trace } from '@wherry/simulation';
+import { Life } from '@wherry/simulation';
 import type { NodeId } from '../../../../packages/store/src/raft/types.ts';
 import { type ReplicaOptions, replicaDefaults } from '../../../../packages/store/src/replica/options.ts';
 import { publishAttributes } from '../../../../packages/store/src/replica/publish.ts';
@@ -8,10 +10,7 @@ import { MemberOperations } from '../../../../packages/store/src/service/member-
 import { Requests } from '../../../../packages/store/src/service/requests.ts';
 import { SimulatedDisk } from '../../../../packages/store/src/testing/simulated-disk.ts';
 import { startReplica } from '../../../../packages/store/src/testing/start-replica.ts';
-import { Life } from './life.ts';
 import type { SimulatedNetwork } from './network.ts';
-import type { Timeline } from './timeline.ts';
-import type { Trace } from './trace.ts';
 
 export interface World {
   readonly timeline: Timeline;

@@ -1,14 +1,13 @@
 import type { Random } from '@wherry/daemon';
 import { ByteReader, ByteWriter } from '@wherry/formats';
+import type { Life, Timeline } from '@wherry/simulation';
 import { readMessage, writeMessage } from '../../../../packages/store/src/peer/peer-codec.ts';
 import { PeerRequests } from '../../../../packages/store/src/peer/peer-requests.ts';
 import type { Message, MessageOf, NodeId } from '../../../../packages/store/src/raft/types.ts';
 import type { ClusterState } from '../../../../packages/store/src/replica/cluster-state.ts';
 import { removedText } from '../../../../packages/store/src/replica/identity.ts';
 import type { PeerEvents, Peers } from '../../../../packages/store/src/replica/peers.ts';
-import type { Life } from './life.ts';
 import { Link } from './link.ts';
-import type { Timeline } from './timeline.ts';
 
 /** How long messages are still sent to a removed member (`server/peer-hub.ts`). */
 const REMOVED_MS = 500;

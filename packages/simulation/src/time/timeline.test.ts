@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Timeline } from './timeline.ts';
 
 it('lets time pass for a delay that is only a rounding error', async () => {
-  const timeline = new Timeline();
+  const timeline = new Timeline(setImmediate);
   await timeline.advance(65_874.7);
   const startMs = timeline.nowMs;
   const firedMs = [];

@@ -1,4 +1,4 @@
-import type { Profile } from '../state/config.ts';
+export type Profile = 'upstream' | 'fast';
 
 /** Flags that set how quickly a dead node or leader is detected and replaced. */
 export interface Timings {

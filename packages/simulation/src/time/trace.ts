@@ -29,6 +29,13 @@ export class Trace {
     this.#print?.(`${(this.#timeline.nowMs / 1000).toFixed(4).padStart(9)}  ${text()}`);
   }
 
+  /** An event that its text identifies. */
+  line(text: string): void {
+    let hash = 0;
+    for (let at = 0; at < text.length; at++) hash = (Math.imul(hash, 31) + text.charCodeAt(at)) | 0;
+    this.note([hash], () => text);
+  }
+
   /** A logger that prints into the trace. */
   logger(name: string): Logger {
     const line = (fields: LogFields, message: string) => {

@@ -1,7 +1,8 @@
 import { type Clock, sleepOn, type Timer } from '@wherry/daemon';
 import type { Timeline } from './timeline.ts';
 
-const EPOCH_MS = Date.UTC(2025, 0, 1);
+/** The wall time at which every simulation begins. */
+export const EPOCH_MS = Date.UTC(2025, 0, 1);
 
 /**
  * One lifetime of a process, and its clock. Every event for the process passes through here, so that none reaches it
@@ -18,7 +19,7 @@ export class Life implements Clock {
   #timersHeld: (() => void)[] = [];
   #othersHeld: (() => void)[] = [];
 
-  constructor(timeline: Timeline, rate: number) {
+  constructor(timeline: Timeline, rate = 1) {
     this.#timeline = timeline;
     this.#rate = rate;
     this.#bornMs = timeline.nowMs;
@@ -33,7 +34,7 @@ export class Life implements Clock {
   }
 
   now(): number {
-    return EPOCH_MS + this.#timeline.nowMs + this.skewMs;
+    return EPOCH_MS + Math.floor(this.#timeline.nowMs + this.skewMs);
   }
 
   monotonicMs(): number {

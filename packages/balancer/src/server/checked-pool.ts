@@ -1,0 +1,61 @@
+import type { FlagValues, Host } from '@wherry/daemon';
+import type { HostPort } from '@wherry/formats';
+import type { Config, flags } from '../config/config.ts';
+import { type BalancerMetrics, createBalancerMetrics } from '../pool/balancer-metrics.ts';
+import { type Backend, Pool } from '../pool/pool.ts';
+import { check } from '../probe/check.ts';
+import type { Checker } from '../probe/https-checker.ts';
+import { Prober } from '../probe/prober.ts';
+
+export interface CheckedPool {
+  readonly pool: Pool;
+  readonly metrics: BalancerMetrics;
+  /** Checks a backend at once, because a connection to it has failed. */
+  readonly suspect: (backend: Backend) => void;
+}
+
+/** Creates the pool of backends and starts their health checks. */
+export function startCheckedPool(
+  config: Config,
+  values: FlagValues<typeof flags>,
+  host: Pick<Host, 'clock' | 'random' | 'logger' | 'metrics' | 'scope'>,
+  checkerOf: (address: HostPort, onLost: () => void) => Checker,
+): CheckedPool {
+  const { clock, random, logger, scope } = host;
+  const metrics = createBalancerMetrics(host.metrics);
+  const pool = new Pool({
+    backends: config.backends,
+    thresholds: config.thresholds,
+    unreadyFallback: values['unready-fallback'],
+    endStreamsWhenDown: values['end-streams-when-down'],
+    random,
+    logger,
+    metrics,
+  });
+  const probers = new Map<Backend, Prober>();
+  const suspect = (backend: Backend) => probers.get(backend)?.suspect();
+  for (const backend of pool.backends) {
+    const checker = checkerOf(backend.address, () => suspect(backend));
+    scope.onClose(() => checker.close());
+    const { intervalMs, timeoutMs } = config.check;
+    const options = {
+      checker,
+      clock,
+      readyPath: values['health-check-path'],
+      livePath: values['liveness-check-path'],
+      timeoutMs,
+      livenessAfterMs: Math.min(intervalMs, Math.floor(timeoutMs / 2)),
+    };
+    const prober = new Prober({
+      name: backend.address.text,
+      clock,
+      intervalMs,
+      isHealthy: () => backend.health.state === 'ready' && backend.health.run === undefined,
+      check: (signal) => check(options, signal),
+      onResult: (result) => pool.observe(backend, result),
+    });
+    probers.set(backend, prober);
+    prober.run(scope);
+  }
+  return { pool, metrics, suspect };
+}

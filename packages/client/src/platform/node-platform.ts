@@ -1,0 +1,23 @@
+import { readFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { type Host, startOpsServer } from '@wherry/daemon';
+import { createClient } from '../api/create-client.ts';
+import { readConnection } from '../kubeconfig/read-connection.ts';
+import type { Platform } from './platform.ts';
+
+export function nodePlatform({ scope, faults, logger }: Host): Platform {
+  return {
+    hostname: hostname(),
+    readFile: (path) => readFileSync(path),
+    connect(kubeconfig, { metrics, ...options }) {
+      const client = createClient({ ...readConnection(kubeconfig), faults, ...options }, metrics);
+      scope.onClose(() => client.close());
+      return client;
+    },
+    async serveOps(options) {
+      const ops = await startOpsServer(options);
+      scope.onClose(() => ops.close());
+      logger.info({ address: ops.address }, 'serving health and metrics');
+    },
+  };
+}

@@ -1,0 +1,21 @@
+import type { Metrics, OpsServerOptions } from '@wherry/daemon';
+import type { ApiClient } from '../api/api-client.ts';
+
+export interface ConnectOptions {
+  readonly userAgent: string;
+  readonly connectionsMax?: number;
+  /** The registry that counts its requests. */
+  readonly metrics?: Metrics;
+}
+
+/**
+ * The files and sockets of a daemon that is a client of the API. `main.ts` passes those of Node.js, and the simulation
+ * its own. What it opens is closed with the daemon's scope.
+ */
+export interface Platform {
+  readonly hostname: string;
+  readFile(path: string): Buffer;
+  connect(kubeconfig: string, options: ConnectOptions): ApiClient;
+  /** Serves health checks and metrics. */
+  serveOps(options: OpsServerOptions): Promise<void>;
+}

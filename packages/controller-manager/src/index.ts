@@ -1,0 +1,2 @@
+export { flags } from './flags.ts';
+export { runControllerManager } from './run.ts';

@@ -1,0 +1,49 @@
+import { flags as managerFlags, runControllerManager } from '@wherry/controller-manager';
+import { parseFlags } from '@wherry/daemon';
+import { timings } from '@wherry/presets';
+import { runScheduler, flags as schedulerFlags } from '@wherry/scheduler';
+import { simulatedPlatform } from '../process/platform.ts';
+import type { DaemonSpec } from '../process/process.ts';
+import { apiAddress, CLUSTER_CIDR, type ClusterSettings, numbers, SERVICE_CIDR } from './settings.ts';
+
+export function schedulerSpecs(settings: ClusterSettings): readonly DaemonSpec[] {
+  const identity = { name: 'system:kube-scheduler', groups: [] };
+  return numbers(settings.schedulers).map((number) => ({
+    name: `scheduler-${number}`,
+    kind: 'scheduler',
+    addresses: [`10.0.2.${number}:10259`],
+    args: ['--kubeconfig=scheduler.conf', ...timings[settings.profile].leaderElection],
+    run: (args, host) =>
+      runScheduler(parseFlags(schedulerFlags, args), host, {
+        ...simulatedPlatform(host, apiAddress(settings), identity),
+        async connectExtenders(configured) {
+          if (configured.length > 0) throw new Error('A simulated scheduler cannot call extenders');
+          return [];
+        },
+      }),
+  }));
+}
+
+export function controllerManagerSpecs(settings: ClusterSettings): readonly DaemonSpec[] {
+  const identity = { name: 'system:kube-controller-manager', groups: [] };
+  const { leaderElection, controllerManager } = timings[settings.profile];
+  return numbers(settings.controllerManagers).map((number) => ({
+    name: `controller-manager-${number}`,
+    kind: 'controller-manager',
+    addresses: [`10.0.3.${number}:10257`],
+    args: [
+      '--kubeconfig=controller-manager.conf',
+      '--controllers=*,bootstrapsigner,tokencleaner',
+      '--allocate-node-cidrs=true',
+      `--cluster-cidr=${CLUSTER_CIDR}`,
+      `--service-cluster-ip-range=${SERVICE_CIDR}`,
+      ...leaderElection,
+      ...controllerManager,
+    ],
+    run: (args, host) =>
+      runControllerManager(parseFlags(managerFlags, args), host, {
+        ...simulatedPlatform(host, apiAddress(settings), identity),
+        runHostCommand: (program) => Promise.reject(new Error(`A simulated daemon cannot run ${program}`)),
+      }),
+  }));
+}

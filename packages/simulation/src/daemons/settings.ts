@@ -1,0 +1,45 @@
+import type { Profile } from '@wherry/presets';
+
+/** What a simulated cluster consists of. The names are those of `wherry up`. */
+export interface ClusterSettings {
+  /** 1 to 7. */
+  readonly stores: number;
+  readonly apiservers: number;
+  readonly schedulers: number;
+  readonly controllerManagers: number;
+  /** Nodes with a kubelet and a proxy each, on which the sample images answer. */
+  readonly nodes: number;
+  /** Nodes of the one `hollow-nodes` daemon. */
+  readonly hollowNodes: number;
+  readonly profile: Profile;
+  /** Names from `wherry lab bugs`. */
+  readonly bugs: readonly string[];
+  /** More flags for each kind of daemon, for example `{ store: ['--pre-vote=false'] }`. */
+  readonly args: Readonly<Record<string, readonly string[]>>;
+}
+
+export const defaultSettings: ClusterSettings = {
+  stores: 1,
+  apiservers: 1,
+  schedulers: 1,
+  controllerManagers: 1,
+  nodes: 0,
+  hollowNodes: 0,
+  profile: 'upstream',
+  bugs: [],
+  args: {},
+};
+
+export const SERVICE_CIDR = '10.96.0.0/12';
+export const CLUSTER_CIDR = '10.244.0.0/16';
+const BALANCER_ADDRESS = '10.0.1.100:6443';
+
+/** 1, 2, … `count`. */
+export const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
+
+export const storeIp = (number: number): string => `10.0.0.${number}`;
+export const apiserverIp = (number: number): string => `10.0.1.${number}`;
+
+/** Where clients reach the API: the one server, or the balancer of several. */
+export const apiAddress = ({ apiservers }: ClusterSettings): string =>
+  apiservers > 1 ? BALANCER_ADDRESS : `${apiserverIp(1)}:6443`;

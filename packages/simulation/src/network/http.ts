@@ -1,0 +1,148 @@
+import {
+  type ApiRequest,
+  type ApiResponse,
+  connectionError,
+  HEADERS_TIMEOUT_MS,
+  SILENT_MS_MAX,
+  type Transport,
+  WholeBody,
+} from '@wherry/client';
+import type { Timer } from '@wherry/daemon';
+import { ChunkQueue, WINDOW_BYTES } from './chunk-queue.ts';
+import type { Connection, Network, NetworkHost } from './network.ts';
+
+/** The subject of a client certificate. The simulation has no TLS, and believes it. */
+export interface Identity {
+  readonly name: string;
+  readonly groups: readonly string[];
+}
+
+/** A simulated HTTP server. The request's signal aborts when the client is gone. A rejection resets the connection. */
+export type HttpService = (request: ApiRequest, caller: Identity | undefined) => Promise<ApiResponse>;
+
+/** Sends a process's requests to the `HttpService` at an address, with the timeouts of the real transport. */
+export class HttpTransport implements Transport {
+  readonly #network: Network;
+  readonly #host: NetworkHost;
+  readonly #address: string;
+  readonly #identity: Identity | undefined;
+  /** How to fail each exchange that is in progress. */
+  readonly #exchanges = new Set<(error: unknown) => void>();
+  #ping: Timer | undefined;
+
+  constructor(network: Network, host: NetworkHost, address: string, identity?: Identity) {
+    this.#network = network;
+    this.#host = host;
+    this.#address = address;
+    this.#identity = identity;
+  }
+
+  /** @param caller for a proxy, which passes on its client's identity */
+  request(request: ApiRequest, caller = this.#identity): Promise<ApiResponse> {
+    const { signal } = request;
+    if (signal?.aborted === true) return Promise.reject(signal.reason);
+    return new Promise((resolve, reject) => {
+      const connection = this.#network.connect<HttpService>(this.#host, this.#address);
+      const finish = (): void => {
+        timeout.cancel();
+        signal?.removeEventListener('abort', onAbort);
+        this.#exchanges.delete(fail);
+        connection.close('client');
+      };
+      let body: ChunkQueue | undefined;
+      const fail = (error: unknown): void => {
+        finish();
+        reject(error);
+        body?.end(error);
+      };
+      const onAbort = (): void => fail(signal?.reason);
+      const timeout = this.#host.life.setTimer(HEADERS_TIMEOUT_MS, () =>
+        fail(connectionError('ETIMEDOUT', 'Headers Timeout Error')),
+      );
+      signal?.addEventListener('abort', onAbort, { once: true });
+      this.#exchanges.add(fail);
+      connection.onClientReset = (code) => fail(connectionError(code, `connect ${code} ${this.#address}`));
+      const whole = (response: ApiResponse): void => {
+        resolve(response);
+        finish();
+      };
+      const streamed = (response: ApiResponse): ChunkQueue => {
+        timeout.cancel();
+        this.#keepPinging();
+        body = new ChunkQueue(finish);
+        resolve({ ...response, body });
+        return body;
+      };
+      connection.toServer((service) => void serve(service, request, caller, connection, { whole, streamed }));
+    });
+  }
+
+  async close(): Promise<void> {
+    this.#ping?.cancel();
+    this.#failAll(new Error('The client is closed'));
+  }
+
+  #failAll(error: Error): void {
+    for (const fail of [...this.#exchanges]) fail(error);
+  }
+
+  /** Without pings, a watch would wait forever for a server that is cut off or paused. */
+  #keepPinging(): void {
+    if (this.#ping !== undefined) return;
+    const connection = this.#network.connect<HttpService>(this.#host, this.#address);
+    let isAnswered = false;
+    const answered = (): void => {
+      isAnswered = true;
+    };
+    connection.onClientReset = answered;
+    connection.toServer(() => connection.toClient(answered));
+    this.#ping = this.#host.life.setTimer(SILENT_MS_MAX, () => {
+      this.#ping = undefined;
+      connection.close('client');
+      if (!isAnswered) this.#failAll(connectionError('ETIMEDOUT', `${this.#address} does not answer a ping`));
+      else if (this.#exchanges.size > 0) this.#keepPinging();
+    });
+  }
+}
+
+/** What the client does with a response when it arrives. */
+interface Receiver {
+  whole(response: ApiResponse): void;
+  streamed(response: ApiResponse): ChunkQueue;
+}
+
+/** The server's side of one exchange. */
+async function serve(
+  service: HttpService,
+  request: ApiRequest,
+  caller: Identity | undefined,
+  connection: Connection<HttpService>,
+  receiver: Receiver,
+): Promise<void> {
+  const gone = new AbortController();
+  connection.onServerReset = () => gone.abort(clientGone);
+  try {
+    const response = await service({ ...request, signal: gone.signal }, caller);
+    if (response.body instanceof WholeBody) return connection.toClient(() => receiver.whole(response));
+    let body: ChunkQueue;
+    connection.toClient(() => {
+      body = receiver.streamed(response);
+    });
+    let unacknowledgedBytes = 0;
+    for await (const chunk of response.body) {
+      connection.toClient(() => body.write(chunk));
+      unacknowledgedBytes += chunk.length;
+      if (unacknowledgedBytes < WINDOW_BYTES) continue;
+      await new Promise((resolve) => connection.toClient(() => body.onDrain(() => connection.toServer(resolve))));
+      unacknowledgedBytes = 0;
+    }
+    connection.toClient(() => body.end());
+  } catch {
+    // As on a real connection, the client sees a reset and not the server's reason.
+  } finally {
+    connection.close('server');
+  }
+}
+
+/** One reason for all requests, because a stack trace for each is costly. */
+const clientGone = new Error('the client has closed the connection');

@@ -1,0 +1,39 @@
+import { ApiClient, countedTransport, type Platform } from '@wherry/client';
+import { HttpTransport, type Identity } from '../network/http.ts';
+import type { SimulatedHost } from './process.ts';
+
+/**
+ * What a client of the API gets in place of Node.js. Its kubeconfig is not read.
+ * @param server the address of the API server or its balancer
+ */
+export function simulatedPlatform(host: SimulatedHost, server: string, identity: Identity): Platform {
+  const { world } = host;
+  return {
+    hostname: host.machine,
+    readFile: (path) => Buffer.from(readFile(host, path)),
+    connect(_kubeconfig, { userAgent, metrics }) {
+      const plain = new HttpTransport(world.network, host, server, identity);
+      const transport = world.wrapTransport(
+        {
+          request: (request) => plain.request({ ...request, headers: { 'user-agent': userAgent, ...request.headers } }),
+          close: () => plain.close(),
+        },
+        host,
+      );
+      host.scope.onClose(() => transport.close());
+      return new ApiClient(
+        metrics === undefined ? transport : countedTransport(transport, `https://${server}`, metrics),
+      );
+    },
+    async serveOps({ health }) {
+      host.health = health;
+    },
+  };
+}
+
+/** @throws Error if the simulation has no such file */
+export function readFile({ world }: SimulatedHost, path: string): string {
+  const text = world.files.get(path);
+  if (text === undefined) throw new Error(`Cannot read ${path}: a simulated daemon has no access to real files`);
+  return text;
+}

@@ -1,0 +1,160 @@
+import {
+  createMetrics,
+  FaultRegistry,
+  faultyClock,
+  type Health,
+  type Host,
+  Scope,
+  SHUTDOWN_MS_MAX,
+  seededRandom,
+} from '@wherry/daemon';
+import type { NetworkHost } from '../network/network.ts';
+import { Life } from '../time/life.ts';
+import { jsonLogger, Log } from './log.ts';
+import type { World } from './world.ts';
+
+/** How to run one daemon of a simulated cluster. */
+export interface DaemonSpec {
+  /** As in a real cluster: `store-2`, `kubelet-node-1`. */
+  readonly name: string;
+  readonly kind: string;
+  /** The node that it runs on. Other daemons have a machine of their own. */
+  readonly node?: string;
+  /** `host:port` of each listener. */
+  readonly addresses: readonly string[];
+  /** Its command line. */
+  readonly args: readonly string[];
+  /** The counterpart of the daemon's `main.ts`. A rejection is a crash. */
+  run(args: readonly string[], host: SimulatedHost): Promise<void>;
+}
+
+/** One lifetime of a simulated daemon. */
+export interface SimulatedHost extends Host, NetworkHost {
+  readonly name: string;
+  readonly world: World;
+  readonly linkFaults: FaultRegistry;
+  /** Set by the daemon when it has health checks. */
+  health?: Health;
+  /** Ends the process at once, as an uncaught error does. */
+  crash(error: unknown): void;
+}
+
+export type ProcessState = 'running' | 'paused' | 'gone';
+
+/** A daemon across its restarts. It can be killed or paused between any two events. */
+export class SimulatedProcess {
+  /** A change takes effect at the next start. */
+  spec: DaemonSpec;
+  /** Undefined while it is gone. */
+  host: SimulatedHost | undefined;
+  readonly log = new Log();
+  /** Called after each death. */
+  readonly onEnd = new Set<(host: SimulatedHost) => void>();
+  readonly #world: World;
+
+  constructor(world: World, spec: DaemonSpec) {
+    this.#world = world;
+    this.spec = spec;
+  }
+
+  get name(): string {
+    return this.spec.name;
+  }
+
+  get machine(): string {
+    return this.spec.node ?? this.name;
+  }
+
+  get state(): ProcessState {
+    if (this.host === undefined) return 'gone';
+    return this.host.life.isRunning ? 'running' : 'paused';
+  }
+
+  /** Does nothing if the process exists. @param clockRate see `Life` */
+  start(clockRate = 1): void {
+    if (this.host !== undefined) return;
+    const host = this.#newHost(new Life(this.#world.timeline, clockRate));
+    this.host = host;
+    this.#note('starts');
+    const { run, args } = this.spec;
+    host.life.setTimer(0, () => host.scope.run('start', () => run(args, host)));
+  }
+
+  /** Like SIGKILL. What it has already sent may still take effect. */
+  kill(): void {
+    const { host } = this;
+    if (host === undefined) return;
+    this.host = undefined;
+    this.#note('dies');
+    host.life.end();
+    host.linkFaults.clearAll();
+    this.#world.network.ended(host.life);
+    for (const listener of [...this.onEnd]) listener(host);
+  }
+
+  /** Like SIGTERM: a leader releases its Lease. Resolves when the process is gone. */
+  async stop(reason = 'SIGTERM'): Promise<void> {
+    const { host } = this;
+    if (host === undefined) return;
+    host.logger.info({ reason }, 'stopping');
+    await Promise.race([host.scope.close(), this.#world.clock.sleep(SHUTDOWN_MS_MAX)]);
+    if (this.host === host) this.kill();
+  }
+
+  pause(): void {
+    this.#note('is paused');
+    this.host?.life.pause();
+  }
+
+  resume(): void {
+    this.#note('resumes');
+    this.host?.life.resume();
+  }
+
+  #note(what: string): void {
+    this.#world.trace.line(`${this.name}  ${what}`);
+  }
+
+  #newHost(life: Life): SimulatedHost {
+    const { name, machine } = this;
+    const world = this.#world;
+    const random = seededRandom(world.random.integer(2 ** 32));
+    const logger = jsonLogger(this.spec.kind, world.clock, (line) => {
+      if (life.isDead) return;
+      this.log.write(line);
+      world.trace.line(`${name}  ${line}`);
+    });
+    const crash = (error: unknown, what = 'uncaught exception'): void => {
+      if (life.isDead) return;
+      logger.error({ err: error }, what);
+      this.kill();
+      world.onCrash(name, error);
+    };
+    const registry = new FaultRegistry(world.clock, random);
+    return {
+      name,
+      machine,
+      world,
+      life,
+      random,
+      logger,
+      clock: faultyClock(life, registry),
+      metrics: createMetrics(),
+      scope: new Scope(name, logger, (work, error) => crash(error, `${work} failed`)),
+      linkFaults: registry,
+      faults: { registry, connect: refuseSocket },
+      crash,
+      exit: (_code, reason) => void (life.isDead || this.stop(reason)),
+      restart: (reason) => {
+        if (life.isDead) return;
+        logger.info({ reason }, 'starting anew');
+        this.kill();
+        this.start();
+      },
+    };
+  }
+}
+
+function refuseSocket(): never {
+  throw new Error('A simulated daemon cannot open a real socket');
+}
