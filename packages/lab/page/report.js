@@ -29,15 +29,22 @@ function head() {
     ...run.steps.filter(({ problem }) => problem !== undefined).map(({ what }) => `Step failed: ${what}.`),
   ];
   const load = run.host && `load ${run.host.load} on ${run.host.cores} cores`;
-  const facts = [new Date(run.startedMs).toLocaleString(), time(timeline.lengthMs), profile, load].filter(Boolean);
+  const facts = [
+    run.simulated ? 'simulated' : new Date(run.startedMs).toLocaleString(),
+    time(timeline.lengthMs),
+    profile,
+    load,
+  ].filter(Boolean);
   const programs = Object.entries(run.official ?? {}).map((program) => program.join(' '));
   const official = `With the official ${programs.join(', ')}. They log no revisions, so what they did is told in the order of time, without chains of causes.`;
+  const simulated = `Simulated: the daemons' own code on virtual time, so no time here is a measurement. Trace ${run.trace}.`;
   const overload = `The host was overloaded (${load}), so the times may be the host's and not the cluster's.`;
   return [
     make('p', { class: 'soft small' }, `Wherry failure lab · ${run.experiment}`),
     make('h1', {}, run.title),
     make('p', { class: 'facts soft' }, make('strong', { class: `chip ${outcome}` }, outcome), facts.join(' · ')),
     ...(run.bugs ?? []).map((bug) => make('p', { class: 'warn' }, `The bug ${bug} was switched on.`)),
+    ...(run.simulated ? [make('p', { class: 'warn small' }, simulated)] : []),
     ...(programs.length > 0 ? [make('p', { class: 'soft small' }, official)] : []),
     ...(run.host?.overloaded ? [make('p', { class: 'warn small' }, overload)] : []),
     ...failures.map((text) => make('p', { class: 'bad' }, text)),

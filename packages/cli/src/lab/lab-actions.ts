@@ -51,9 +51,9 @@ export async function report(context: Context, run: string | undefined, open: bo
   if (open) await openBrowser(context, page);
 }
 
-/** Prints the latest run of each experiment on Wherry's own programs as a Markdown table. */
+/** Prints the latest real run of each experiment on Wherry's own programs as a Markdown table. */
 export function results(context: Context): void {
-  const runs = allRuns(context);
+  const runs = allRuns(context).filter(({ result }) => !result.simulated);
   const rows = allExperiments(context).flatMap(({ name, title }) => {
     const run = runs.findLast(({ result }) => result.experiment === name && result.official === undefined)?.result;
     return (run === undefined ? [] : withMeasured(context.root, run, run.expectations)).map((each, index) => {

@@ -241,7 +241,8 @@ function stepLine({ what, startedMs, endedMs, problem }: StepResult): string {
   return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${problem}`;
 }
 
-function printResult({ terminal }: Context, { expectations, invariants, host, verdict }: RunResult): void {
+function printResult({ terminal }: Context, result: RunResult): void {
+  const { expectations, invariants, host, verdict, simulated, seed, trace } = result;
   terminal.out('');
   for (const expectation of expectations) {
     const { what, wanted, held } = expectation;
@@ -254,6 +255,7 @@ function printResult({ terminal }: Context, { expectations, invariants, host, ve
     else terminal.out(`${problems.length === 0 ? '✓' : '✗'} ${what}`);
     for (const line of problems.slice(0, 10).flatMap((problem) => problem.split('\n'))) terminal.out(`    ${line}`);
   }
+  if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
   if (host === undefined) return;
   const load = `load ${host.load} on ${host.cores} ${host.cores === 1 ? 'core' : 'cores'}`;
   if (!host.overloaded) terminal.out(`\nHost: ${load}`);

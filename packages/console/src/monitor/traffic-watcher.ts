@@ -1,6 +1,6 @@
 import { type ApiClient, readBody } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
-import { nodePortUrl, Traffic } from '@wherry/lab';
+import { httpVisit, nodePortUrl, Traffic } from '@wherry/lab';
 import { NODE_CARDS_MAX } from '../objects/map.ts';
 import { keyOf } from '../objects/record.ts';
 import type { ObjectMap, ProbeView } from '../view/view.ts';
@@ -70,7 +70,7 @@ export class TrafficWatcher {
   async send(service: string | undefined): Promise<void> {
     const url = service && (await nodePortUrl(this.#client, service.replace('services/', '')));
     const previous = this.#probe;
-    this.#probe = service && url ? { service, traffic: new Traffic(url, this.#clock) } : undefined;
+    this.#probe = service && url ? { service, traffic: new Traffic(httpVisit(url), this.#clock) } : undefined;
     await previous?.traffic.stop();
   }
 

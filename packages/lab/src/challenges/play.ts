@@ -1,9 +1,11 @@
-import { reloadingClient } from '../run/reloading-client.ts';
+import { ApiClient } from '@wherry/client';
+import type { LabCluster } from '../cluster/lab-cluster.ts';
+import { realCluster } from '../real/real-cluster.ts';
 import type { StepResult } from '../run/result.ts';
 import { type StepOptions, StepRunner } from '../run/step-runner.ts';
 import type { Challenge } from './challenge.ts';
 
-export type PlayOptions = Pick<StepOptions, 'cluster' | 'clock' | 'random' | 'signal'>;
+export type PlayOptions = Pick<StepOptions, 'clock' | 'random' | 'signal'> & { readonly cluster: LabCluster };
 
 /** Comes first in every check, because without the API all others would fail with a wrong symptom. */
 const apiAnswers: Challenge['check'][number] = {
@@ -43,8 +45,16 @@ export function checkChallenge(
 }
 
 async function withRunner<T>(options: PlayOptions, work: (runner: StepRunner) => Promise<T>): Promise<T> {
-  const client = await reloadingClient(options.cluster, options.clock);
-  const runner = new StepRunner({ ...options, client, faults: noFaults, profile: 'upstream', onStep: () => undefined });
+  const cluster = realCluster(options.cluster, options.clock);
+  const client = new ApiClient(await cluster.connect());
+  const runner = new StepRunner({
+    ...options,
+    cluster,
+    client,
+    faults: noFaults,
+    profile: 'upstream',
+    onStep: () => undefined,
+  });
   try {
     return await work(runner);
   } finally {

@@ -1,5 +1,5 @@
 import { type ApiObject, objectKey, type Resource, StatusError } from '@wherry/api';
-import type { ApiClient, WatchEvent } from '@wherry/client';
+import { type ApiClient, type WatchEvent, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 
 /** A watch event and the time it was received. */
@@ -86,7 +86,9 @@ export class WatchHistory<T extends ApiObject> {
    */
   async missed(): Promise<readonly string[]> {
     const at = { resourceVersion: String(this.#revision), resourceVersionMatch: 'Exact' } as const;
-    const { items } = await this.#client.list(this.#resource, { ...at, signal: AbortSignal.timeout(LIST_MS_MAX) });
+    const { items } = await withTimeout(this.#clock, LIST_MS_MAX, (signal) =>
+      this.#client.list(this.#resource, { ...at, signal }),
+    );
     const listed = new Map(items.map((object) => [objectKey(object), object.metadata.resourceVersion]));
     const state = (version: string | undefined): string => (version === undefined ? 'absent' : `at ${version}`);
     return [...new Set([...listed.keys(), ...this.#known.keys()])]

@@ -1,5 +1,5 @@
 import { type ConfigMap, isNotFound, resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { ABSENT, type History, versionOf } from './history.ts';
@@ -158,15 +158,16 @@ export class NumberedWriter {
 
   /** Creates the object, or updates it if it is still as `before`. */
   async #send(name: string, before: ConfigMap | undefined, number: number): Promise<ConfigMap> {
-    const { client, namespace, history } = this.#options;
-    const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
+    const { client, clock, namespace, history } = this.#options;
     const data = { number: String(number) };
     const end = history?.begin('writer', name, { kind: 'write', number, ifRevision: versionOf(before).revision });
     let written: ConfigMap | undefined;
     try {
-      written = await (before === undefined
-        ? client.create(resources.configmaps, { metadata: { name }, data }, { namespace, signal })
-        : client.update(resources.configmaps, { ...before, data }, { signal }));
+      written = await withTimeout(clock, REQUEST_TIMEOUT_MS, (signal) =>
+        before === undefined
+          ? client.create(resources.configmaps, { metadata: { name }, data }, { namespace, signal })
+          : client.update(resources.configmaps, { ...before, data }, { signal }),
+      );
       return written;
     } finally {
       end?.(written && versionOf(written));
@@ -211,8 +212,9 @@ export class NumberedWriter {
     while (!this.#stop.signal.aborted) {
       const end = history?.begin('writer', name, { kind: 'read' });
       try {
-        const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
-        const found = await client.get(resources.configmaps, name, { namespace, signal });
+        const found = await withTimeout(clock, REQUEST_TIMEOUT_MS, (signal) =>
+          client.get(resources.configmaps, name, { namespace, signal }),
+        );
         end?.(versionOf(found));
         return found;
       } catch (error) {

@@ -1,5 +1,5 @@
 import { type ConfigMap, isNotFound, resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import { type ApiClient, withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { type History, versionOf } from './history.ts';
 import type { NumberedWriter } from './numbered-writer.ts';
@@ -56,18 +56,15 @@ export class Reader {
       const { latest } = writer;
       if (latest === undefined) continue;
       const end = history.begin(name, latest.name, { kind: 'read' });
-      const found = await this.#read(latest.name, byList);
+      const found = await withTimeout(clock, REQUEST_TIMEOUT_MS, (signal) => this.#read(latest.name, byList, signal));
       if (found !== 'no answer') end(versionOf(found));
     }
   }
 
   /** Errors are allowed during a fault; only wrong results count as violations. */
-  async #read(name: string, byList: boolean): Promise<ConfigMap | undefined | 'no answer'> {
+  async #read(name: string, byList: boolean, timeout: AbortSignal): Promise<ConfigMap | undefined | 'no answer'> {
     const { client, namespace, readers } = this.#options;
-    const options = {
-      namespace,
-      signal: AbortSignal.any([this.#stop.signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)]),
-    };
+    const options = { namespace, signal: AbortSignal.any([this.#stop.signal, timeout]) };
     try {
       if (!byList) return await client.get(resources.configmaps, name, options);
       const earlier = readers.reduce((highest, { revision }) => (revision > highest ? revision : highest), 0n);

@@ -22,7 +22,7 @@ export async function readLogs(
 ): Promise<readonly TimelineEvent[]> {
   const events: TimelineEvent[] = [];
   for (const { member, path } of logs) {
-    for (const line of (await readFrom(path, from.get(path) ?? 0)).split('\n')) {
+    for (const line of (await readLines(path, from.get(path) ?? 0)).lines) {
       const event = parseLogEvent(member, line);
       if (event !== undefined) events.push(event);
     }
@@ -30,15 +30,22 @@ export async function readLogs(
   return withoutOwnRequests(events);
 }
 
-/** A log that is shorter than the offset was rotated, and is read from its start. */
-async function readFrom(path: string, from: number): Promise<string> {
+/**
+ * The complete lines from a byte offset on, and the offset after them. A log that is shorter than the offset was
+ * rotated, and is read from its start.
+ */
+export async function readLines(
+  path: string,
+  from: number,
+): Promise<{ readonly lines: readonly string[]; readonly next: number }> {
   const file = await open(path, 'r');
   try {
     const { size } = await file.stat();
     const start = Math.max(size < from ? 0 : from, size - LOG_BYTES_MAX);
     const length = size - start;
     const { buffer } = await file.read(Buffer.alloc(length), 0, length, start);
-    return buffer.toString('utf8');
+    const end = buffer.lastIndexOf('\n') + 1;
+    return { lines: buffer.toString('utf8', 0, end).split('\n'), next: start + end };
   } finally {
     await file.close();
   }

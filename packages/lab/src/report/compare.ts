@@ -10,7 +10,7 @@ export interface NamedRun {
 
 /** Two runs side by side. Each list in a row has one entry for each run: null where that run has none. */
 export interface Comparison {
-  readonly runs: readonly (Pick<RunResult, 'experiment' | 'profile' | 'host'> & {
+  readonly runs: readonly (Pick<RunResult, 'experiment' | 'profile' | 'host' | 'simulated'> & {
     readonly run: string;
     readonly verdict: NonNullable<RunResult['verdict']>;
     readonly official: NonNullable<RunResult['official']>;
@@ -46,12 +46,27 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
     return { name, result, episodes, originMs: episodes[0]?.fromMs ?? result.startedMs };
   });
   const runs = stories.map(({ name, result, originMs }) => {
-    const { experiment, profile, host, official = {}, bugs = [], held } = result;
+    const { experiment, profile, host, official = {}, bugs = [], held, simulated } = result;
     const programs = Object.keys(official).length === 0 ? 'Wherry' : `official ${describePrograms(official)}`;
     const where = result.command.includes(' --kubeconfig ') ? `Kubernetes ${result.server}` : programs;
-    const controlPlane = [where, `profile ${profile}`, ...bugs.map((bug) => `bug ${bug}`)].join(', ');
+    const controlPlane = [
+      simulated ? `${where}, simulated` : where,
+      `profile ${profile}`,
+      ...bugs.map((bug) => `bug ${bug}`),
+    ].join(', ');
     const verdict = result.verdict ?? (held ? 'passed' : 'failed');
-    return { run: name, experiment, profile, official, bugs, controlPlane, verdict, originMs, ...(host && { host }) };
+    return {
+      run: name,
+      experiment,
+      profile,
+      official,
+      bugs,
+      controlPlane,
+      verdict,
+      originMs,
+      ...(host && { host }),
+      ...(simulated && { simulated }),
+    };
   });
   const expectations = rows(named.map(({ result }) => result.expectations)).map(([{ what, wanted }, both]) => ({
     what,

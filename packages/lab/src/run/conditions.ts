@@ -1,7 +1,8 @@
 import { type ApiObject, isPodReady, type Resource, resources } from '@wherry/api';
-import { type ApiClient, unlessNotFound } from '@wherry/client';
+import { type ApiClient, unlessNotFound, withTimeout } from '@wherry/client';
+import type { Clock } from '@wherry/daemon';
 import { ownValue } from '@wherry/formats';
-import type { LabCluster } from '../cluster/lab-cluster.ts';
+import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { Condition } from '../experiments/experiment.ts';
 import type { ApiLoad } from '../load/api-load.ts';
 import type { Traffic } from '../load/traffic.ts';
@@ -14,11 +15,11 @@ const SILENCE_MS = 2_000;
 const REQUEST_TIMEOUT_MS = 5_000;
 
 export interface ConditionContext {
-  readonly cluster: LabCluster;
+  readonly cluster: Pick<ExperimentCluster, 'members' | 'command'>;
   readonly client: ApiClient;
   /** When the last background write was acknowledged. */
   readonly lastWriteMs?: () => number;
-  readonly nowMs: () => number;
+  readonly clock: Clock;
   /** The leader of each kind when the latest fault began. */
   readonly ledBefore: ReadonlyMap<string, string>;
   readonly clients: ReadonlyMap<string, Pick<ApiLoad, 'answered' | 'summary'>>;
@@ -29,18 +30,26 @@ export interface ConditionContext {
 }
 
 /** @returns true if the condition holds, otherwise a description of the actual state */
-export async function checkCondition(
+export function checkCondition(
   condition: Condition,
   sinceMs: number,
   context: ConditionContext,
 ): Promise<true | string> {
+  return withTimeout(context.clock, REQUEST_TIMEOUT_MS, (signal) => check(condition, sinceMs, context, signal));
+}
+
+async function check(
+  condition: Condition,
+  sinceMs: number,
+  context: ConditionContext,
+  signal: AbortSignal,
+): Promise<true | string> {
   const { cluster, client } = context;
-  const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
   if ('writes' in condition) {
     const last = context.lastWriteMs?.();
     if (last === undefined) throw new Error('the condition "writes" needs the background writes of an experiment');
     if (condition.writes === 'acknowledged') return last > sinceMs || 'no write was acknowledged since';
-    return context.nowMs() - last > SILENCE_MS || 'writes are acknowledged';
+    return context.clock.now() - last > SILENCE_MS || 'writes are acknowledged';
   }
   if ('leader' in condition) {
     const leaders = (await cluster.members()).filter(({ kind, leader }) => kind === condition.leader && leader);

@@ -1,15 +1,14 @@
 import { type Pod, resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { ContainerObserver } from '../checks/container-observer.ts';
 import { overlaps } from '../checks/container-runs.ts';
 import { lateResponses } from '../checks/late-responses.ts';
 import { duplicateLeaders, termLed } from '../checks/leaders.ts';
 import { podProblems } from '../checks/pod-rules.ts';
 import { hashProblems } from '../checks/store-hashes.ts';
 import { WatchHistory } from '../checks/watch-history.ts';
-import type { LabCluster } from '../cluster/lab-cluster.ts';
+import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import { History } from '../load/history.ts';
 import { type LostWriteWindow, NumberedWriter } from '../load/numbered-writer.ts';
 import { Reader } from '../load/reader.ts';
@@ -17,7 +16,6 @@ import type { TrafficRequest } from '../load/traffic.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { checkHistory } from './check-history.ts';
 import { type Finding, judgeInvariants } from './invariants.ts';
-import { reloadingClient } from './reloading-client.ts';
 import type { InvariantResult } from './result.ts';
 
 /** The namespace of the lab's background writes. */
@@ -43,11 +41,11 @@ export class InvariantChecker {
   readonly #readers: Reader[] = [];
   /** The clients of the readers that bypass the balancer. */
   readonly #directClients: ApiClient[] = [];
-  readonly #containers: ContainerObserver | undefined;
-  readonly #cluster: LabCluster;
+  readonly #containers: ContainerRuns | undefined;
+  readonly #cluster: ExperimentCluster;
   readonly #clock: Clock;
 
-  constructor(cluster: LabCluster, client: ApiClient, clock: Clock, { forgets, isOfficial }: Circumstances) {
+  constructor(cluster: ExperimentCluster, client: ApiClient, clock: Clock, { forgets, isOfficial }: Circumstances) {
     this.#cluster = cluster;
     this.#clock = clock;
     this.#client = client;
@@ -56,8 +54,7 @@ export class InvariantChecker {
     this.writer = new NumberedWriter({ client, clock, namespace: NAMESPACE, everyMs, history: this.#history });
     // A kube-apiserver that has restarted has no history, and rightly answers a resumed watch with 410.
     this.pods = new WatchHistory('the watcher of pods', client, resources.pods, clock, forgets || isOfficial);
-    const containers = cluster.containers?.();
-    this.#containers = containers && new ContainerObserver(containers, clock);
+    this.#containers = cluster.observeContainers?.();
   }
 
   async start(): Promise<void> {
@@ -71,12 +68,10 @@ export class InvariantChecker {
     this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#client }));
     // A stale read shows only on another API server than the writer's, and the balancer may never choose that one.
     const servers = (await this.#cluster.members()).filter(({ kind }) => kind === 'apiserver');
-    for (const { name, addresses } of servers.length > 1 ? servers : []) {
-      const direct = { server: `https://${addresses[0]}`, tlsServerName: 'kubernetes' };
-      const connection = async () => ({ ...(await this.#cluster.connection()), ...direct });
-      const client = await reloadingClient({ connection }, this.#clock);
+    for (const server of servers.length > 1 ? servers : []) {
+      const client = new ApiClient(await this.#cluster.connect({ server }));
       this.#directClients.push(client);
-      this.#readers.push(new Reader({ ...shared, name: `reader of ${name}`, client, everyMs: DIRECT_READ_MS }));
+      this.#readers.push(new Reader({ ...shared, name: `reader of ${server.name}`, client, everyMs: DIRECT_READ_MS }));
     }
     await this.pods.start();
     this.writer.start();

@@ -1,35 +1,43 @@
-import { stat } from 'node:fs/promises';
-import type { LabCluster } from '../cluster/lab-cluster.ts';
+import type { DaemonLog, ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import { withCauses } from '../record/causes.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { readLogs } from '../record/read-logs.ts';
+import { parseLogEvent } from '../record/log-event.ts';
+import { withoutOwnRequests } from '../record/own-requests.ts';
 
 const EVENTS_MAX = 200_000;
 
+/** How far a log has been read, and its last `EVENTS_MAX` events. */
+interface Progress {
+  readonly next: number;
+  readonly events: readonly TimelineEvent[];
+}
+
 /** Collects what all daemons log between `start` and `stop`. They log anyway, so recording adds no load. */
 export class Recorder {
-  readonly #cluster: LabCluster;
-  readonly #from = new Map<string, number>();
+  readonly #cluster: ExperimentCluster;
+  /** By the log's name. */
+  readonly #read = new Map<string, Progress>();
   /** The leaders at the start. */
   readonly #leaders: TimelineEvent[] = [];
 
-  constructor(cluster: LabCluster) {
+  constructor(cluster: ExperimentCluster) {
     this.#cluster = cluster;
   }
 
   async start(nowMs: number): Promise<void> {
     const logs = await this.#cluster.logs();
-    for (const { path } of logs) this.#from.set(path, (await stat(path)).size);
-    for (const { name } of (await this.#cluster.members()).filter(({ leader }) => leader)) {
-      const past = await readLogs(logs.filter(({ member }) => member === name));
-      const elected = past.findLast(({ kind, atMs }) => kind === 'leader' && atMs < nowMs);
+    for (const log of logs) this.#read.set(log.name, { next: await log.end(), events: [] });
+    const leaders = (await this.#cluster.members()).filter(({ leader }) => leader);
+    for (const log of logs.filter(({ member }) => leaders.some(({ name }) => name === member))) {
+      const elected = (await readOn(log)).events.findLast(({ kind, atMs }) => kind === 'leader' && atMs <= nowMs);
       if (elected !== undefined) this.#leaders.push({ ...elected, atMs: nowMs });
     }
   }
 
   /** The events logged since `start`, grouped by log. */
   async logged(): Promise<readonly TimelineEvent[]> {
-    return readLogs(await this.#cluster.logs(), this.#from);
+    for (const log of await this.#cluster.logs()) this.#read.set(log.name, await readOn(log, this.#read.get(log.name)));
+    return withoutOwnRequests([...this.#read.values()].flatMap(({ events }) => events));
   }
 
   /**
@@ -49,4 +57,10 @@ export class Recorder {
     }
     return withCauses(events);
   }
+}
+
+async function readOn(log: DaemonLog, before: Progress = { next: 0, events: [] }): Promise<Progress> {
+  const { lines, next } = await log.read(before.next);
+  const added = lines.flatMap((line) => parseLogEvent(log.member, line) ?? []);
+  return { next, events: added.length === 0 ? before.events : before.events.concat(added).slice(-EVENTS_MAX) };
 }

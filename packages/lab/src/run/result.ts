@@ -37,6 +37,10 @@ export interface RunResult {
   /** `inconclusive`: the host was overloaded and no invariant was violated. Absent in old records, like `host`. */
   readonly verdict?: 'passed' | 'failed' | 'inconclusive';
   readonly host?: HostLoad;
+  /** The run was on virtual time, so its times are not measurements. */
+  readonly simulated?: true;
+  /** A hash of all events of a simulated run. Equal seeds give equal hashes. */
+  readonly trace?: string;
   /** The bugs that were switched on in the cluster. */
   readonly bugs?: readonly string[];
   /** The versions of upstream's programs that ran in the place of Wherry's: `{ etcd: '3.4.23' }`. */

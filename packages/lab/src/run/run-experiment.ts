@@ -1,5 +1,5 @@
 import { type Node, resources } from '@wherry/api';
-import { type ApiClient, readBody, unlessNotFound } from '@wherry/client';
+import { ApiClient, readBody, unlessNotFound, withTimeout } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
 import { WatchHistory } from '../checks/watch-history.ts';
 import type { Member } from '../cluster/lab-cluster.ts';
@@ -14,7 +14,6 @@ import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
 import type { Scrape } from './metrics.ts';
 import { commandOutages } from './outages.ts';
 import { Recorder } from './recorder.ts';
-import { reloadingClient } from './reloading-client.ts';
 import type { RunResult, StepResult } from './result.ts';
 import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
 import { pollUntil, type StepOptions, StepRunner } from './step-runner.ts';
@@ -37,8 +36,8 @@ export interface RunOptions extends Omit<StepOptions, 'client' | 'lastWriteMs' |
 }
 
 /** Runs an experiment on a healthy cluster, under background load and while checking invariants. */
-export async function runExperiment(experiment: Experiment, options: RunOptions): Promise<RunResult> {
-  const client = await reloadingClient(options.cluster, options.clock);
+export async function playExperiment(experiment: Experiment, options: RunOptions): Promise<RunResult> {
+  const client = new ApiClient(await options.cluster.connect());
   try {
     return await new Run(experiment, options, client).execute();
   } finally {
@@ -194,16 +193,10 @@ class Run {
     const [member, second] = isForeign ? [] : running(await cluster.members(), target);
     if (second !== undefined) throw new Error(`name one daemon, such as ${second.name}`);
     if (member !== undefined && member.kind !== 'apiserver' && cluster.metrics) return cluster.metrics(member.name);
-    const direct = member && { server: `https://${member.addresses[0]}`, tlsServerName: 'kubernetes' };
-    const client = await reloadingClient(
-      { connection: async () => ({ ...(await cluster.connection()), ...direct }) },
-      clock,
-    );
+    const client = new ApiClient(await cluster.connect({ server: member }));
     try {
-      return String(
-        await readBody(
-          await client.raw({ method: 'GET', path: '/metrics', signal: AbortSignal.timeout(SCRAPE_MS_MAX) }),
-        ),
+      return await withTimeout(clock, SCRAPE_MS_MAX, async (signal) =>
+        String(await readBody(await client.raw({ method: 'GET', path: '/metrics', signal }))),
       );
     } finally {
       await client.close();

@@ -1,13 +1,13 @@
 import { type ApiObject, groupVersion, type Resource, resources, StatusError } from '@wherry/api';
-import { type ApiClient, undiciTransport } from '@wherry/client';
+import type { ApiClient } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
-import { serviceCertificate } from '@wherry/pki';
-import type { LabCluster, Member } from '../cluster/lab-cluster.ts';
+import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Member } from '../cluster/lab-cluster.ts';
 import { type Condition, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { ApiLoad } from '../load/api-load.ts';
-import { nodePortUrl, Traffic } from '../load/traffic.ts';
+import { Traffic } from '../load/traffic.ts';
 import { splitArguments, substituteVariables } from './command-line.ts';
 import { type ConditionContext, checkCondition, parseObjectPath } from './conditions.ts';
 import { describeStep } from './describe.ts';
@@ -27,8 +27,7 @@ export interface Faults {
 }
 
 export interface StepOptions extends Pick<ConditionContext, 'lastWriteMs' | 'events'> {
-  readonly cluster: LabCluster;
-  /** See `reloadingClient`. */
+  readonly cluster: ExperimentCluster;
   readonly client: ApiClient;
   readonly faults: Faults;
   readonly clock: Clock;
@@ -128,7 +127,7 @@ export class StepRunner {
         break;
       case 'certificate': {
         const [namespace = '', service = ''] = step.service.split('/');
-        const { cert, key, ca } = await serviceCertificate(`${service}.${namespace}.svc`, clock.now());
+        const { cert, key, ca } = await cluster.certificate(`${service}.${namespace}.svc`);
         const data = { 'tls.crt': btoa(cert), 'tls.key': btoa(key) };
         const secret = {
           apiVersion: 'v1',
@@ -146,7 +145,7 @@ export class StepRunner {
         break;
       case 'clients': {
         if (this.#active.has(name)) throw new Error(`"${name}" is still running`);
-        const transport = undiciTransport({ ...(await cluster.connection()), connectionsMax: step.request.clients });
+        const transport = await cluster.connect({ clients: step.request.clients });
         const load = new ApiLoad(transport, step.request, clock);
         this.clients.set(name, load);
         this.#active.set(name, () => load.stop());
@@ -155,7 +154,7 @@ export class StepRunner {
       }
       case 'traffic': {
         if (this.traffic.has(name)) throw new Error(`there is traffic called "${name}" already`);
-        const traffic = new Traffic(await nodePortUrl(client, step.service), clock);
+        const traffic = new Traffic(await cluster.reach(step.service, client), clock);
         this.traffic.set(name, traffic);
         this.#active.set(name, () => traffic.stop());
         break;
@@ -237,7 +236,7 @@ export class StepRunner {
     if (saveAs !== undefined) this.variables.set(saveAs, found[1] ?? found[0] ?? '');
   }
 
-  async #command(words: readonly string[], attempt: Attempt): ReturnType<LabCluster['command']> {
+  async #command(words: readonly string[], attempt: Attempt): ReturnType<ExperimentCluster['command']> {
     const result = await this.#options.cluster.command(words);
     attempt.output = result.output.trimEnd().slice(-OUTPUT_CHARACTERS_MAX) || undefined;
     return result;
@@ -249,8 +248,7 @@ export class StepRunner {
       clients: this.clients,
       traffic: this.traffic,
       variables: this.variables,
-      cluster: { ...this.#options.cluster, command: (words) => this.#command(words, attempt) },
-      nowMs: () => this.#options.clock.now(),
+      cluster: { members: () => this.#options.cluster.members(), command: (words) => this.#command(words, attempt) },
       ledBefore: this.#ledBefore,
     });
   }

@@ -2,13 +2,13 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { systemClock } from '@wherry/daemon';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { Traffic } from './traffic.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { Traffic } from '../load/traffic.ts';
+import { httpVisit } from './node-port.ts';
 
 test('traffic counts errors and broken answers as failures, and forgets them after twenty good ones', async () => {
   // A stall of this process must not count as a fourth failure.
-  const timeouts = vi.spyOn(AbortSignal, 'timeout').mockImplementation(() => new AbortController().signal);
-  onTestFinished(() => timeouts.mockRestore());
+  const withoutTimeout = (visit) => () => visit(new AbortController().signal);
   const bad: RequestListener[] = [
     (_, response) => response.writeHead(503).end(),
     (request) => request.socket.destroy(),
@@ -17,7 +17,10 @@ test('traffic counts errors and broken answers as failures, and forgets them aft
   const good: RequestListener = (_, response) => response.end('web-1');
   const server = createServer((request, response) => (bad.shift() ?? good)(request, response));
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const traffic = new Traffic(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, systemClock);
+  const traffic = new Traffic(
+    withoutTimeout(httpVisit(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)),
+    systemClock,
+  );
   onTestFinished(async () => {
     await traffic.stop();
     server.close();

@@ -1,9 +1,13 @@
-import { ApiClient, SwitchingTransport } from '@wherry/client';
+import { ApiClient, SwitchingTransport, type Transport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 
 /** A client that survives certificate rotation: it reloads its credentials after a connection error or a 401. */
 export async function reloadingClient(cluster: Pick<LabCluster, 'connection'>, clock: Clock): Promise<ApiClient> {
+  return new ApiClient(await reloadingTransport(cluster, clock));
+}
+
+export async function reloadingTransport(cluster: Pick<LabCluster, 'connection'>, clock: Clock): Promise<Transport> {
   let current = await cluster.connection();
   const transport = new SwitchingTransport(current, clock);
   const reload = async (): Promise<void> => {
@@ -11,7 +15,7 @@ export async function reloadingClient(cluster: Pick<LabCluster, 'connection'>, c
     if (found.ca !== current.ca || found.cert !== current.cert) transport.use(found);
     current = found;
   };
-  return new ApiClient({
+  return {
     async request(request) {
       const response = await transport.request(request).catch(async (error: unknown) => {
         await reload();
@@ -21,5 +25,5 @@ export async function reloadingClient(cluster: Pick<LabCluster, 'connection'>, c
       return response;
     },
     close: () => transport.close(),
-  });
+  };
 }

@@ -1,0 +1,49 @@
+import { stat } from 'node:fs/promises';
+import { undiciTransport } from '@wherry/client';
+import type { Clock } from '@wherry/daemon';
+import { serviceCertificate } from '@wherry/pki';
+import { ContainerObserver } from '../checks/container-observer.ts';
+import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { LabCluster } from '../cluster/lab-cluster.ts';
+import type { Experiment } from '../experiments/experiment.ts';
+import { readLines } from '../record/read-logs.ts';
+import type { RunResult } from '../run/result.ts';
+import { playExperiment, type RunOptions } from '../run/run-experiment.ts';
+import { httpVisit, nodePortUrl } from './node-port.ts';
+import { reloadingTransport } from './reloading-client.ts';
+
+/** `playExperiment` on a cluster of real processes. */
+export function runExperiment(
+  experiment: Experiment,
+  options: Omit<RunOptions, 'cluster'> & { readonly cluster: LabCluster },
+): Promise<RunResult> {
+  return playExperiment(experiment, { ...options, cluster: realCluster(options.cluster, options.clock) });
+}
+
+/** Reaches a cluster with the sockets and files of Node.js. */
+export function realCluster(cluster: LabCluster, clock: Clock): ExperimentCluster {
+  return {
+    ...cluster,
+    members: () => cluster.members(),
+    command: (words) => cluster.command(words),
+    async connect({ server, clients } = {}) {
+      const direct = server && { server: `https://${server.addresses[0]}`, tlsServerName: 'kubernetes' };
+      const connection = async () => ({ ...(await cluster.connection()), ...direct });
+      if (clients !== undefined) return undiciTransport({ ...(await connection()), connectionsMax: clients });
+      return reloadingTransport({ connection }, clock);
+    },
+    logs: async () =>
+      (await cluster.logs()).map(({ member, path }) => ({
+        member,
+        name: path,
+        end: async () => (await stat(path)).size,
+        read: (from) => readLines(path, from),
+      })),
+    reach: async (service, client) => httpVisit(await nodePortUrl(client, service)),
+    observeContainers() {
+      const containers = cluster.containers?.();
+      return containers && new ContainerObserver(containers, clock);
+    },
+    certificate: (dnsName) => serviceCertificate(dnsName, clock.now()),
+  };
+}
