@@ -5,9 +5,9 @@ import { createLogger, createMetrics, Health, startOpsServer, systemClock, syste
 import { createEtcdApi } from '../../../packages/store/src/etcd/server/etcd-api.ts';
 import { serveGrpc } from '../../../packages/store/src/etcd/server/grpc-server.ts';
 import { replicaDefaults } from '../../../packages/store/src/replica/options.ts';
+import { nodePlatform } from '../../../packages/store/src/server/node-platform.ts';
 import { startStoreServer } from '../../../packages/store/src/server/store-server.ts';
 import { clientPages } from '../../../packages/store/src/service/pages.ts';
-import { Requests } from '../../../packages/store/src/service/requests.ts';
 import type { MemberPlace } from './members.ts';
 
 /** Sampling interval of the event loop delay. */
@@ -28,6 +28,18 @@ const url = (port: number) => `https://127.0.0.1:${port}`;
 const logger = createLogger('store', 'info');
 const metrics = createMetrics();
 const health = new Health();
+const platform = nodePlatform({
+  clientTls,
+  peerTls: { ca, cert: read('peer.crt'), key: read('peer.key') },
+  peerCommonName: undefined,
+  pid: process.pid,
+  clock: systemClock,
+  logger,
+  metrics,
+  onFatal: (error) => {
+    throw error;
+  },
+});
 const server = await startStoreServer(
   {
     name: place.name,
@@ -38,39 +50,15 @@ const server = await startStoreServer(
     advertiseClientUrls: [url(place.client)],
     listenPeerUrl: url(place.peer),
     advertisePeerUrls: [url(place.peer)],
-    clientTls,
-    peerTls: { ca, cert: read('peer.crt'), key: read('peer.key') },
-    peerCommonName: undefined,
     ...replicaDefaults,
   },
-  {
-    pid: process.pid,
-    clock: systemClock,
-    random: systemRandom,
-    logger,
-    metrics,
-    health,
-    onFatal: (error) => {
-      throw error;
-    },
-  },
+  { clock: systemClock, random: systemRandom, logger, metrics, health, platform },
 );
-const { replica } = server;
-const refused = async () => ({ refused: 'unimplemented' }) as const;
-const requests = new Requests(replica, systemRandom);
+const { replica, requests, cluster } = server;
 const api = createEtcdApi({
   replica,
   requests,
-  cluster: {
-    status: () => requests.status(),
-    memberList: refused,
-    memberAdd: refused,
-    memberRemove: refused,
-    memberUpdate: refused,
-    memberPromote: refused,
-    moveLeader: refused,
-    alarm: refused,
-  },
+  cluster,
   clock: systemClock,
   logger,
   pages: clientPages(replica, health, metrics),

@@ -10,8 +10,8 @@ import { Replica } from '../../../packages/store/src/replica/replica.ts';
 import { SnapshotTransfers } from '../../../packages/store/src/replica/snapshot-transfers.ts';
 import { Waiters } from '../../../packages/store/src/replica/waiters.ts';
 import { Requests } from '../../../packages/store/src/service/requests.ts';
-import { SimulatedDisk } from '../../../packages/store/src/testing/simulated-disk.ts';
-import { SimulatedFile } from '../../../packages/store/src/testing/simulated-file.ts';
+import { SimulatedDisk } from '../../../packages/store/src/simulated/simulated-disk.ts';
+import { SimulatedFile } from '../../../packages/store/src/simulated/simulated-file.ts';
 import { Wal } from '../../../packages/store/src/wal/wal.ts';
 import { only, type Profile, requestWeights } from './profile.ts';
 import {

@@ -8,6 +8,7 @@ import { HttpTransport, type Identity } from '../network/http.ts';
 import type { NetworkHost } from '../network/network.ts';
 import { type DaemonSpec, SimulatedProcess } from '../process/process.ts';
 import { createWorld, type World, type WorldOptions } from '../process/world.ts';
+import { SimulatedStore } from '../store/store.ts';
 
 export type ClusterOptions = WorldOptions & Partial<ClusterSettings>;
 
@@ -25,12 +26,14 @@ export class SimulatedCluster {
   readonly outside: NetworkHost;
   /** The administrator's. Its requests complete only while time passes: see `run`. */
   readonly client: ApiClient;
+  readonly store: SimulatedStore;
 
   constructor({ seed, nextTurn, print, ...settings }: ClusterOptions) {
     this.world = createWorld({ seed, nextTurn, print });
     this.settings = { ...defaultSettings, ...settings };
     this.outside = { life: this.world.clock, machine: 'outside' };
     this.client = new ApiClient(this.transport());
+    this.store = new SimulatedStore(this.world);
     for (const spec of this.#specs()) this.processes.set(spec.name, new SimulatedProcess(this.world, spec));
   }
 
@@ -81,7 +84,12 @@ export class SimulatedCluster {
 
   #specs(): readonly DaemonSpec[] {
     const { settings } = this;
-    const specs = [...balancerSpecs(settings), ...schedulerSpecs(settings), ...controllerManagerSpecs(settings)];
+    const specs = [
+      ...this.store.specs(settings),
+      ...balancerSpecs(settings),
+      ...schedulerSpecs(settings),
+      ...controllerManagerSpecs(settings),
+    ];
     return specs.map((spec) => {
       const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && settings.bugs.includes(name));
       return {

@@ -37,7 +37,6 @@ const BALANCER_ADDRESS = '10.0.1.100:6443';
 /** 1, 2, … `count`. */
 export const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
 
-export const storeIp = (number: number): string => `10.0.0.${number}`;
 export const apiserverIp = (number: number): string => `10.0.1.${number}`;
 
 /** Where clients reach the API: the one server, or the balancer of several. */

@@ -35,8 +35,8 @@ export interface SimulatedHost extends Host, NetworkHost {
   readonly linkFaults: FaultRegistry;
   /** Set by the daemon when it has health checks. */
   health?: Health;
-  /** Ends the process at once, as an uncaught error does. */
-  crash(error: unknown): void;
+  /** Ends the process at once, as an uncaught error does. @param what the message of its last log line */
+  crash(error: unknown, what?: string): void;
 }
 
 export type ProcessState = 'running' | 'paused' | 'gone';

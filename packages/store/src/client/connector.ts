@@ -1,13 +1,14 @@
 import { connect as connectPlain } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type FaultInjector, TlsClient } from '@wherry/daemon';
+import { EtcdConnection } from '../etcd/client/etcd-connection.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
+import type { ByteStream } from '../transport/byte-stream.ts';
 
-export interface Dialed {
-  readonly stream: Duplex;
-  /** The negotiated protocol. */
-  readonly protocol: 'frames' | 'grpc';
-}
+/** A connection and its negotiated protocol. The connector brings the gRPC client, which needs Node's HTTP/2. */
+export type Dialed =
+  | { readonly protocol: 'frames'; readonly stream: ByteStream }
+  | { readonly protocol: 'grpc'; readonly stream: Duplex; readonly Connection: typeof EtcdConnection };
 
 /** Opens a connection to an endpoint; rejects on failure or abort. Tests inject their own. */
 export type StoreConnector = (endpoint: string, signal: AbortSignal) => Promise<Dialed>;
@@ -54,7 +55,11 @@ export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreCo
         socket.setNoDelay(true);
         socket.setKeepAlive(true, 30_000);
         const isFramed = 'alpnProtocol' in socket && socket.alpnProtocol === CLIENT_PROTOCOL;
-        resolve({ stream: socket, protocol: isFramed ? 'frames' : 'grpc' });
+        resolve(
+          isFramed
+            ? { protocol: 'frames', stream: socket }
+            : { protocol: 'grpc', stream: socket, Connection: EtcdConnection },
+        );
       });
     });
 }

@@ -1,6 +1,7 @@
 import { seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { afterEach, describe, expect, it } from 'vitest';
+import { EtcdConnection } from '../etcd/client/etcd-connection.ts';
 import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
 import { all, type StoreUnderTest, storeContract, take } from '../testing/contract.ts';
 import { Member } from '../testing/member.ts';
@@ -19,7 +20,7 @@ type Protocol = Dialed['protocol'];
 function clientOf(member: Member, protocol: Protocol, requestTimeoutMs = 5000): StoreClient {
   const client = createStoreClient({
     endpoints: ['http://member'],
-    connector: async () => ({ stream: member.connect(protocol), protocol }),
+    connector: async () => ({ stream: member.connect(protocol), protocol, Connection: EtcdConnection }),
     clock: stallFreeClock,
     random: seededRandom(3),
     logger: silentLogger,

@@ -1,6 +1,5 @@
 import type { Clock, Logger, Random, Timer } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
-import { EtcdConnection } from '../etcd/client/etcd-connection.ts';
 import { StoreError } from '../schema/errors.ts';
 import type { MemberId } from '../schema/messages.ts';
 import type { StoreConnection } from '../transport/connection.ts';
@@ -168,9 +167,9 @@ export class Endpoints {
   }
 
   async #dial(endpoint: string, signal: AbortSignal): Promise<StoreConnection> {
-    const { stream, protocol } = await this.#parts.connector(endpoint, signal);
+    const dialed = await this.#parts.connector(endpoint, signal);
     if (signal.aborted) {
-      stream.destroy();
+      dialed.stream.destroy();
       throw signal.reason;
     }
     const onClose = () => {
@@ -178,9 +177,9 @@ export class Endpoints {
       if (connection === this.#connection) this.#lost = this.#ids.get(endpoint) ?? 0;
     };
     const connection: StoreConnection =
-      protocol === 'grpc'
-        ? new EtcdConnection(endpoint, stream, this.#parts.clock, onClose)
-        : new FramedConnection(endpoint, stream, onClose);
+      dialed.protocol === 'grpc'
+        ? new dialed.Connection(endpoint, dialed.stream, this.#parts.clock, onClose)
+        : new FramedConnection(endpoint, dialed.stream, onClose);
     this.#open.add(connection);
     return connection;
   }

@@ -1,4 +1,3 @@
-import type { Duplex } from 'node:stream';
 import { ByteReader, ByteWriter } from '@wherry/formats';
 import { encode, NO_HEADER_FIELDS } from '../schema/codec.ts';
 import { StoreError, type StoreErrorKind, storeErrors } from '../schema/errors.ts';
@@ -13,6 +12,7 @@ import {
 } from '../schema/lease-watch-codecs.ts';
 import { RESPONSE_BYTES_MAX, WATCH_WINDOW_BATCHES } from '../schema/limits.ts';
 import type { MemberId, StatusResponse, WatchRequest } from '../schema/messages.ts';
+import type { ByteStream } from '../transport/byte-stream.ts';
 import type { StoreConnection, WatchEvents } from '../transport/connection.ts';
 import type { Method } from '../transport/methods.ts';
 import { Pending } from '../transport/pending.ts';
@@ -48,7 +48,7 @@ export class FramedConnection implements StoreConnection {
   readonly endpoint: string;
   /** Each attempt is a long poll, so a few failed ones mean that there is no leader. */
   readonly followerFromAttempt = 3;
-  readonly #stream: Duplex;
+  readonly #stream: ByteStream;
   readonly #calls = new Pending<PendingCall>();
   readonly #watches = new Map<number, OpenWatch>();
   readonly #onClose: () => void;
@@ -58,7 +58,7 @@ export class FramedConnection implements StoreConnection {
   #failure: StoreError | undefined;
   #received = 0;
 
-  constructor(endpoint: string, stream: Duplex, onClose: () => void) {
+  constructor(endpoint: string, stream: ByteStream, onClose: () => void) {
     this.endpoint = endpoint;
     this.#stream = stream;
     this.#onClose = onClose;

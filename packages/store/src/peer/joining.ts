@@ -1,9 +1,9 @@
-import type { TLSSocket } from 'node:tls';
 import type { Clock, Logger } from '@wherry/daemon';
 import { ByteReader, type ByteWriter } from '@wherry/formats';
 import { ClusterState } from '../replica/cluster-state.ts';
 import { type Address, addressOf, type ClusterFlags } from '../replica/identity.ts';
 import type { Bootstrap } from '../replica/recovery.ts';
+import type { ByteStream } from '../transport/byte-stream.ts';
 import { feedFrames } from '../transport/feed.ts';
 import { PEER_FRAME_BYTES_MAX, peerFrame, peerFrames } from './peer-frames.ts';
 
@@ -18,7 +18,7 @@ export function writeClusterDescription(writer: ByteWriter, clusterId: number, c
 }
 
 export interface JoiningParts {
-  readonly connect: (address: Address) => TLSSocket;
+  readonly connect: (address: Address) => ByteStream;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly ownPeerUrls: readonly string[];

@@ -1,11 +1,10 @@
-import type { TLSSocket } from 'node:tls';
-import { type Clock, type FaultInjector, type Logger, TlsClient } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
 import type { Message, MessageOf, NodeId } from '../raft/types.ts';
 import type { ClusterState } from '../replica/cluster-state.ts';
 import { type Address, addressOf, isValidUrl, removedText } from '../replica/identity.ts';
 import type { PeerEvents, Peers } from '../replica/peers.ts';
-import { PEER_PROTOCOL } from '../schema/limits.ts';
-import { type Listener, listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
+import type { ByteStream } from '../transport/byte-stream.ts';
+import type { Listener } from '../transport/listen.ts';
 import { writeClusterDescription } from './joining.ts';
 import type { Hello, Rejection } from './peer-frames.ts';
 import { PeerInbox } from './peer-inbox.ts';
@@ -18,6 +17,13 @@ const DUPLICATE_CHECK_MS = 500;
  */
 const REMOVED_MS = 500;
 
+/** Opens and accepts the connections between members. It authenticates both ends. */
+export interface PeerNetwork {
+  connect(address: Address): ByteStream;
+  /** @param accept gets each connection, and its remote address for messages */
+  listen(address: Address, accept: (stream: ByteStream, remote: string) => void): Promise<Listener>;
+}
+
 export interface PeerHubOptions {
   readonly clusterId: number;
   readonly self: NodeId;
@@ -28,12 +34,9 @@ export interface PeerHubOptions {
   /** Peer URLs from --initial-cluster, by member name. They may be newer or older than the replicated ones. */
   readonly flagUrls: ReadonlyMap<string, string>;
   readonly listen: Address;
-  readonly tls: TlsFiles;
-  /** Common name required in peer certificates. It excludes other certificates from the same CA. */
-  readonly allowedCommonName: string | undefined;
+  readonly network: PeerNetwork;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly faults?: FaultInjector | undefined;
 }
 
 /**
@@ -43,8 +46,6 @@ export interface PeerHubOptions {
  */
 export class PeerHub implements Peers {
   readonly #options: PeerHubOptions;
-  /** Created once, because reconnecting is on the critical path of a failover. */
-  readonly #tls: TlsClient;
   readonly #links = new Map<NodeId, PeerLink>();
   readonly #inboxes = new Set<PeerInbox>();
   /** URLs that peers have advertised since this process started. */
@@ -57,13 +58,12 @@ export class PeerHub implements Peers {
   /** Starts listening. No message is delivered or sent before `start`. */
   static async open(options: PeerHubOptions): Promise<PeerHub> {
     const hub = new PeerHub(options);
-    await hub.#listen();
+    hub.#listener = await options.network.listen(options.listen, (stream, remote) => hub.#accept(stream, remote));
     return hub;
   }
 
   private constructor(options: PeerHubOptions) {
     this.#options = options;
-    this.#tls = new TlsClient(options.tls, { minVersion: 'TLSv1.3' });
   }
 
   start(events: PeerEvents): void {
@@ -129,7 +129,7 @@ export class PeerHub implements Peers {
     const link = new PeerLink({
       hello: () => this.#hello(id),
       addresses: () => this.#addressesOf(id),
-      open: (address) => this.#connect(address),
+      open: (address) => this.#options.network.connect(address),
       refuse: (isEmpty) => (isEmpty ? this.#lostData(id) : undefined),
       clock,
       logger: logger.child({ peer: id.toString(16) }),
@@ -167,26 +167,7 @@ export class PeerHub implements Peers {
     return { kind: 'lostData', reason };
   }
 
-  async #listen(): Promise<void> {
-    const { tls, logger, allowedCommonName } = this.#options;
-    const server = mutualTlsServer(
-      tls,
-      { ALPNProtocols: [PEER_PROTOCOL] },
-      (socket, commonName) => {
-        if (allowedCommonName !== undefined && commonName !== allowedCommonName) {
-          logger.warn({ commonName, allowedCommonName }, "peer refused: its certificate is not a member's");
-          socket.destroy();
-          return;
-        }
-        this.#accept(socket);
-      },
-      (fields) => logger.warn(fields, 'peer refused'),
-    );
-    this.#listener = await listen(server, this.#options.listen);
-  }
-
-  #accept(socket: TLSSocket): void {
-    socket.setNoDelay(true);
+  #accept(socket: ByteStream, remote: string): void {
     const inbox: PeerInbox = new PeerInbox(socket, {
       check: (hello) => this.#check(hello, inbox),
       isEmpty: () => this.#events?.isEmpty() === true,
@@ -195,7 +176,7 @@ export class PeerHub implements Peers {
       },
       events: () => this.#events,
       handleRequest: (payload) => this.#handler?.(payload) ?? new Promise(() => undefined),
-      remote: `${socket.remoteAddress}:${socket.remotePort}`,
+      remote,
       clock: this.#options.clock,
       logger: this.#options.logger,
     });
@@ -237,17 +218,6 @@ export class PeerHub implements Peers {
     this.#advertised.set(id, usable);
     this.#relink();
     this.#links.get(id)?.addressesChanged();
-  }
-
-  #connect({ host, port }: Address): TLSSocket {
-    const socket = this.#tls.connect({
-      host,
-      port,
-      socket: this.#options.faults?.connect({ host, port }),
-      ALPNProtocols: [PEER_PROTOCOL],
-    });
-    socket.setNoDelay(true);
-    return socket;
   }
 }
 

@@ -1,8 +1,8 @@
-import type { Duplex } from 'node:stream';
 import type { Clock, Logger } from '@wherry/daemon';
 import { ByteReader, type ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { MessageOf } from '../raft/types.ts';
 import type { PeerEvents } from '../replica/peers.ts';
+import type { ByteStream } from '../transport/byte-stream.ts';
 import { feedFrames } from '../transport/feed.ts';
 import { ChunkQueue } from './chunk-queue.ts';
 import { readMessage } from './peer-codec.ts';
@@ -35,7 +35,7 @@ export interface PeerInboxParts {
 
 /** A connection that a peer opened. Its first frame must identify both ends. */
 export class PeerInbox {
-  readonly #stream: Duplex;
+  readonly #stream: ByteStream;
   readonly #parts: PeerInboxParts;
   #hello: Hello | undefined;
   #accepted = false;
@@ -43,7 +43,7 @@ export class PeerInbox {
   #pongs: (() => void)[] = [];
   #snapshot: ChunkQueue | undefined;
 
-  constructor(stream: Duplex, parts: PeerInboxParts) {
+  constructor(stream: ByteStream, parts: PeerInboxParts) {
     this.#stream = stream;
     this.#parts = parts;
   }
@@ -75,7 +75,7 @@ export class PeerInbox {
         timer.cancel();
         resolve(true);
       });
-      this.#stream.once('close', () => {
+      this.#stream.on('close', () => {
         timer.cancel();
         resolve(false);
       });

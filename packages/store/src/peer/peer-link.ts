@@ -1,10 +1,9 @@
-import { once } from 'node:events';
-import type { TLSSocket } from 'node:tls';
 import type { Clock, Logger, Timer } from '@wherry/daemon';
 import { ByteWriter, exponentialBackoffMs } from '@wherry/formats';
 import type { Message, MessageOf } from '../raft/types.ts';
 import type { Address } from '../replica/identity.ts';
 import { beginFrame, endFrame } from '../schema/frames.ts';
+import type { ByteStream } from '../transport/byte-stream.ts';
 import { feedFrames } from '../transport/feed.ts';
 import { writeMessage } from './peer-codec.ts';
 import {
@@ -34,7 +33,7 @@ export interface PeerLinkParts {
   readonly hello: () => Hello;
   /** The peer's candidate addresses, most likely first. */
   readonly addresses: () => readonly Address[];
-  readonly open: (address: Address) => TLSSocket;
+  readonly open: (address: Address) => ByteStream;
   /** Whether to reject a peer that has accepted the connection, given whether its log is empty. */
   readonly refuse: (isEmpty: boolean) => Rejection | undefined;
   readonly clock: Clock;
@@ -49,7 +48,7 @@ export interface PeerLinkParts {
 export class PeerLink {
   readonly #parts: PeerLinkParts;
   readonly #requests: PeerRequests;
-  #socket: TLSSocket | undefined;
+  #socket: ByteStream | undefined;
   #accepted = false;
   #failures = 0;
   /** Index of the current or last address tried. */
@@ -96,15 +95,19 @@ export class PeerLink {
     const socket = this.#open();
     if (socket === undefined) return false;
     try {
-      await once(socket, 'secureConnect');
       const { welcome, done } = this.#readSnapshotReplies(socket);
+      let onDrain = (): void => undefined;
+      socket.on('drain', () => onDrain());
       const write = async (frame: Buffer) => {
-        if (!socket.write(frame)) await Promise.race([once(socket, 'drain'), done]);
+        if (socket.write(frame)) return;
+        const drained = Promise.withResolvers<void>();
+        onDrain = drained.resolve;
+        await Promise.race([drained.promise, done]);
       };
-      await write(peerFrame(peerFrames.hello, (writer) => writeHello(writer, this.#parts.hello())));
       if (!(await welcome)) return false;
       await write(peerFrame(peerFrames.snapshotBegin, (writer) => writeMessage(writer, message)));
       for await (const chunk of chunks) {
+        if (socket.destroyed) return false;
         await write(peerFrame(peerFrames.snapshotChunk, (writer) => writer.bytes(chunk)));
       }
       await write(peerFrame(peerFrames.snapshotEnd));
@@ -139,7 +142,7 @@ export class PeerLink {
 
   #connect(): void {
     if (this.#closed) return;
-    const { clock, logger, hello } = this.#parts;
+    const { clock, logger } = this.#parts;
     const socket = this.#open();
     if (socket === undefined) {
       this.#timer = clock.setTimer(RECONNECT_MS_MAX, () => this.#connect());
@@ -150,7 +153,7 @@ export class PeerLink {
       this.#timer = clock.setTimer(timeoutMs, () => socket.destroy(new Error('no answer to a connection')));
     };
     setDeadline(CONNECT_MS_MAX);
-    socket.once('connect', () => {
+    socket.on('connect', () => {
       this.#timer?.cancel();
       setDeadline(WELCOME_MS_MAX);
     });
@@ -161,17 +164,19 @@ export class PeerLink {
       else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
     });
     socket.on('error', (error) => logger.debug({ err: error }, 'peer connection failed'));
-    socket.on('secureConnect', () => {
-      socket.write(peerFrame(peerFrames.hello, (writer) => writeHello(writer, hello())));
-    });
     socket.on('close', () => this.#onClose());
   }
 
-  /** Undefined if no address is known yet. */
-  #open(): TLSSocket | undefined {
+  /** Connects and sends the hello frame. Undefined if no address is known yet. */
+  #open(): ByteStream | undefined {
     const addresses = this.#parts.addresses();
     const address = addresses[this.#address % Math.max(1, addresses.length)];
-    return address === undefined ? undefined : this.#parts.open(address);
+    if (address === undefined) return undefined;
+    const socket = this.#parts.open(address);
+    socket.on('secureConnect', () => {
+      socket.write(peerFrame(peerFrames.hello, (writer) => writeHello(writer, this.#parts.hello())));
+    });
+    return socket;
   }
 
   #onRejected(rejection: Rejection): void {
@@ -212,7 +217,7 @@ export class PeerLink {
   }
 
   /** Reads the snapshot receiver's replies. Both promises resolve to false if the connection ends first. */
-  #readSnapshotReplies(socket: TLSSocket): { readonly welcome: Promise<boolean>; readonly done: Promise<boolean> } {
+  #readSnapshotReplies(socket: ByteStream): { readonly welcome: Promise<boolean>; readonly done: Promise<boolean> } {
     const welcome = Promise.withResolvers<boolean>();
     const done = Promise.withResolvers<boolean>();
     feedFrames(socket, PEER_FRAME_BYTES_MAX, this.#parts.logger, (kind) => {
@@ -220,12 +225,11 @@ export class PeerLink {
       else if (kind === peerFrames.snapshotDone) done.resolve(true);
       else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
     });
-    const fail = () => {
+    socket.on('error', (error) => this.#parts.logger.warn({ err: error }, 'snapshot not delivered'));
+    socket.on('close', () => {
       welcome.resolve(false);
       done.resolve(false);
-    };
-    socket.on('error', fail);
-    socket.on('close', fail);
+    });
     return { welcome: welcome.promise, done: done.promise };
   }
 }

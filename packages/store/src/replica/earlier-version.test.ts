@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { range } from '../mvcc/range.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { LeaseId } from '../schema/messages.ts';
-import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { startReplica } from '../testing/start-replica.ts';
 import { replicaDefaults } from './options.ts';
 import { noPeers } from './peers.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { range } from '../mvcc/range.ts';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import type { NodeId } from '../raft/types.ts';
-import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { startReplica } from '../testing/start-replica.ts';
 import { segmentName } from '../wal/recovery.ts';
 import type { Command, CommandResponse } from './command.ts';

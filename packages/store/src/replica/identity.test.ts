@@ -1,6 +1,6 @@
 import { silentLogger } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
-import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { recover } from '../wal/recovery.ts';
 import { Wal } from '../wal/wal.ts';
 import { bootstrapFromFlags, checkDirectory, parseInitialCluster } from './identity.ts';

@@ -5,7 +5,7 @@ import { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
 import { put } from '../mvcc/txn.ts';
 import { type LogIndex, type NodeId, type Term, votersOnly } from '../raft/types.ts';
-import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { SimulatedSlabFiles } from '../testing/simulated-slab-files.ts';
 import { startReplica } from '../testing/start-replica.ts';
 import { replicaDefaults } from './options.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
 import { type Entry, type LogIndex, type NodeId, type Term, votersOnly } from '../raft/types.ts';
-import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { SnapshotWriter } from '../wal/snapshot-file.ts';
 import { ClusterState } from './cluster-state.ts';
 import { recoverMember } from './recovery.ts';

@@ -4,7 +4,7 @@ import { range } from '../mvcc/range.ts';
 import { isRefusal } from '../mvcc/refusal.ts';
 import type { LogIndex, Message, NodeId, Term } from '../raft/types.ts';
 import { WatchStream } from '../service/watch-stream.ts';
-import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { startReplica } from '../testing/start-replica.ts';
 import type { Command } from './command.ts';
 import { replicaDefaults } from './options.ts';

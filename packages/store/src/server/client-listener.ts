@@ -1,9 +1,10 @@
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http';
+import type { Logger } from '@wherry/daemon';
 import { type GrpcServerParts, serveGrpc } from '../etcd/server/grpc-server.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { Page, Pages } from '../service/pages.ts';
 import { type Listener, listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
-import { FramedSession, type SessionParts } from './framed-session.ts';
+import type { RunningMember } from './platform.ts';
 
 /** Connections served at once. */
 const CONNECTIONS_MAX = 4096;
@@ -23,7 +24,7 @@ const NEEDS_HTTP2: Page = {
 export function listenForClients(
   address: { readonly host: string; readonly port: number },
   tls: TlsFiles,
-  parts: SessionParts & { readonly sessions: Set<FramedSession>; readonly grpc: GrpcServerParts },
+  parts: Pick<RunningMember, 'serveFrames'> & { readonly logger: Logger; readonly grpc: GrpcServerParts },
 ): Promise<Listener> {
   const pages = pagesServer(parts.grpc.pages);
   const server = mutualTlsServer(
@@ -35,17 +36,9 @@ export function listenForClients(
     (socket) => {
       socket.setNoDelay(true);
       socket.setKeepAlive(true, 30_000);
-      if (socket.alpnProtocol === GRPC_PROTOCOL) {
-        serveGrpc(socket, parts.grpc);
-        return;
-      }
-      if (socket.alpnProtocol !== CLIENT_PROTOCOL) {
-        pages.emit('connection', socket);
-        return;
-      }
-      const session = new FramedSession(socket, parts);
-      parts.sessions.add(session);
-      socket.on('close', () => parts.sessions.delete(session));
+      if (socket.alpnProtocol === GRPC_PROTOCOL) serveGrpc(socket, parts.grpc);
+      else if (socket.alpnProtocol === CLIENT_PROTOCOL) parts.serveFrames(socket);
+      else pages.emit('connection', socket);
     },
     (fields) => parts.logger.warn(fields, 'client refused'),
   );

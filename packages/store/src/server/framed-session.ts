@@ -1,4 +1,3 @@
-import type { Duplex } from 'node:stream';
 import type { Clock, Logger } from '@wherry/daemon';
 import { ByteReader, MalformedBytes } from '@wherry/formats';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
@@ -46,6 +45,7 @@ import {
 import type { CompactResponse, DeleteRangeResponse, PutResponse, TxnResponse } from '../schema/messages.ts';
 import type { Requests } from '../service/requests.ts';
 import { WatchStream } from '../service/watch-stream.ts';
+import type { ByteStream } from '../transport/byte-stream.ts';
 import { feedFrames } from '../transport/feed.ts';
 import { OutBuffer } from '../transport/out-buffer.ts';
 
@@ -64,13 +64,13 @@ export interface SessionParts {
  */
 export class FramedSession {
   readonly #parts: SessionParts;
-  readonly #stream: Duplex;
+  readonly #stream: ByteStream;
   readonly #out: OutBuffer;
   readonly #watches = new Map<number, WatchStream>();
   #inFlight = 0;
   #closed = false;
 
-  constructor(stream: Duplex, parts: SessionParts) {
+  constructor(stream: ByteStream, parts: SessionParts) {
     this.#parts = parts;
     this.#stream = stream;
     this.#out = new OutBuffer(stream);

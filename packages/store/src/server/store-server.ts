@@ -1,14 +1,4 @@
-import { join } from 'node:path';
-import {
-  type Clock,
-  type FaultInjector,
-  type Health,
-  type Logger,
-  type Metrics,
-  type Random,
-  TlsClient,
-} from '@wherry/daemon';
-import { createEtcdApi, type EtcdApi } from '../etcd/server/etcd-api.ts';
+import type { Clock, FaultInjector, Health, Logger, Metrics, Random } from '@wherry/daemon';
 import { bootstrapFromPeers } from '../peer/joining.ts';
 import { PeerHub } from '../peer/peer-hub.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
@@ -18,20 +8,15 @@ import { publishAttributes } from '../replica/publish.ts';
 import { type Bootstrap, type RecoveredMember, recoverMember } from '../replica/recovery.ts';
 import { Replica } from '../replica/replica.ts';
 import { Ticker } from '../replica/ticker.ts';
-import { PEER_PROTOCOL } from '../schema/limits.ts';
 import { type CallPeer, handleLeaseRequest, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';
-import { clientPages } from '../service/pages.ts';
 import { Requests } from '../service/requests.ts';
-import type { Listener, TlsFiles } from '../transport/listen.ts';
-import { lockDirectory } from '../wal/data-lock.ts';
+import type { Listener } from '../transport/listen.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
-import { openRealDisk } from '../wal/real-disk.ts';
-import { RealSlabFiles } from '../wal/slab-files.ts';
 import type { WalIdentity } from '../wal/wal.ts';
 import type { BugParts } from './bugs.ts';
-import { listenForClients } from './client-listener.ts';
-import type { FramedSession } from './framed-session.ts';
+import { FramedSession } from './framed-session.ts';
+import type { ClientPorts, RunningMember, StorePlatform } from './platform.ts';
 import { addStoreMetrics, measuredDisk } from './store-metrics.ts';
 
 /** Election timeouts without a leader before watches are ended, as in etcd. */
@@ -50,13 +35,9 @@ export interface StoreServerOptions
   readonly joinsExisting?: boolean;
   /** If empty, the replicated peer URLs are kept. */
   readonly advertisePeerUrls: readonly string[];
-  readonly clientTls: TlsFiles;
-  readonly peerTls: TlsFiles;
-  readonly peerCommonName: string | undefined;
 }
 
 export interface StoreServerParts {
-  readonly pid: number;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -64,11 +45,10 @@ export interface StoreServerParts {
   readonly health: Health;
   readonly faults?: FaultInjector | undefined;
   readonly bugs?: BugParts;
-  readonly onFatal: (error: unknown) => void;
+  readonly platform: StorePlatform;
 }
 
-export interface StoreServer {
-  readonly replica: Replica;
+export interface StoreServer extends RunningMember {
   /** The client listeners, with their bound addresses. */
   readonly clients: readonly Listener[];
   close(): Promise<void>;
@@ -78,12 +58,11 @@ export interface StoreServer {
 function bootstrap(
   options: StoreServerOptions,
   known: WalIdentity | undefined,
-  { clock, logger }: StoreServerParts,
+  { clock, logger, platform }: StoreServerParts,
 ): Bootstrap | Promise<Bootstrap> {
   if (known !== undefined || !options.joinsExisting) return bootstrapFromFlags(options, known);
-  const tls = new TlsClient(options.peerTls, { minVersion: 'TLSv1.3' });
   return bootstrapFromPeers(options, {
-    connect: (address) => tls.connect({ ...address, ALPNProtocols: [PEER_PROTOCOL] }),
+    connect: (address) => platform.peers.connect(address),
     clock,
     logger,
     ownPeerUrls: options.advertisePeerUrls,
@@ -92,26 +71,26 @@ function bootstrap(
 
 /** Recovers a member, connects it to its peers and serves clients. If a step fails, everything opened is closed. */
 export async function startStoreServer(options: StoreServerOptions, parts: StoreServerParts): Promise<StoreServer> {
-  const { clock, random, logger, metrics, health, faults, bugs = {}, onFatal } = parts;
+  const { clock, random, logger, metrics, health, faults, bugs = {}, platform } = parts;
   const opened: (() => Promise<void>)[] = [];
   const close = async () => {
     for (const end of opened.splice(0).reverse()) await end();
   };
   try {
-    opened.push(await lockDirectory(options.dataDir, parts.pid));
-    const real = await openRealDisk(join(options.dataDir, 'member'));
-    const faulty = faults === undefined ? real : faultyDisk(real, faults.registry, clock);
+    const data = await platform.openData(options.dataDir);
+    opened.push(() => data.close());
+    const { files, mayBlock } = data;
+    const faulty = faults === undefined ? data.disk : faultyDisk(data.disk, faults.registry, clock);
     const disk = measuredDisk(bugs.disk?.(faulty) ?? faulty, metrics, () => clock.monotonicMs());
-    const files = new RealSlabFiles(join(options.dataDir, 'slabs'), logger, onFatal);
-    opened.push(() => files.close());
     const recovered = await recoverMember(disk, (known) => bootstrap(options, known, parts), logger, files);
     // No closure may refer to `recovered`: its entries would keep the whole WAL in memory.
     const { wal } = recovered;
     opened.push(() => wal.close());
     checkDirectory(options, recovered);
     const { identity } = recovered;
-    const peers = await openPeers(options, recovered, parts);
-    opened.push(() => peers.close());
+    const hub = await openPeers(options, recovered, parts);
+    opened.push(() => hub.close());
+    const peers = platform.wrapPeers?.(hub) ?? hub;
     const { heartbeatMs, electionMs, preVote, checkQuorum, quotaBytes, snapshotCount, keptEntries } = options;
     const memberId = identity.memberId as NodeId;
     const limits = {
@@ -126,7 +105,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     };
     const replica = Replica.resume(
       { clusterId: identity.clusterId, memberId, ...limits },
-      { disk, files, mayBlock: true, peers, clock, random, logger, onFatal, Raft: bugs.Raft },
+      { disk, files, mayBlock, peers, clock, random, logger, onFatal: platform.onFatal, Raft: bugs.Raft },
       { ...recovered, persisted: bugs.persisted?.(recovered.persisted) ?? recovered.persisted },
     );
     if (bugs.read !== undefined) replica.read = bugs.read;
@@ -137,18 +116,28 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     health.addReady('space', () => (replica.hasSpace ? undefined : 'NOSPACE alarm'));
     const sessions = new Set<FramedSession>();
     const requests = new Requests(replica, random);
-    const callPeer: CallPeer = (member, payload) => peers.request(member, payload);
+    const callPeer: CallPeer = (member, payload) => hub.request(member, payload);
     requests.forwardWith(new LeaseForwarding(replica, callPeer));
     const cluster = new MemberOperations({ replica, requests, callPeer, clock, random });
-    peers.onRequest((payload) => cluster.answer(payload) ?? handleLeaseRequest(requests, payload));
+    hub.onRequest((payload) => cluster.answer(payload) ?? handleLeaseRequest(requests, payload));
     const onRequest = countRequests(metrics);
-    const pages = clientPages(replica, health, metrics);
-    const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, pages });
-    const listenerParts = { replica, requests, clock, logger, sessions, grpc, onRequest };
+    const member: RunningMember = {
+      replica,
+      requests,
+      cluster,
+      health,
+      onRequest,
+      serveFrames(stream) {
+        const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest });
+        sessions.add(session);
+        stream.on('close', () => sessions.delete(session));
+      },
+    };
+    const ports = platform.clientPorts(member);
     const clients: Listener[] = [];
-    opened.push(endWatchesWithoutLeader(replica, sessions, grpc, clock));
+    opened.push(endWatchesWithoutLeader(replica, sessions, ports, clock));
     for (const url of options.listenClientUrls) {
-      const listener = await listenForClients(addressOf(url), options.clientTls, listenerParts);
+      const listener = await ports.listen(addressOf(url));
       opened.push(() => listener.close());
       clients.push(listener);
     }
@@ -157,7 +146,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       'serving',
     );
     wal.ensureReserve();
-    return { replica, clients, close };
+    return { ...member, clients, close };
   } catch (error) {
     await close();
     throw error;
@@ -167,7 +156,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
 function openPeers(
   options: StoreServerOptions,
   { identity }: RecoveredMember,
-  { clock, random, logger, faults }: StoreServerParts,
+  { clock, random, logger, platform }: StoreServerParts,
 ): Promise<PeerHub> {
   return PeerHub.open({
     clusterId: identity.clusterId,
@@ -176,9 +165,7 @@ function openPeers(
     ownPeerUrls: options.advertisePeerUrls,
     flagUrls: new Map(options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
     listen: addressOf(options.listenPeerUrl),
-    tls: options.peerTls,
-    allowedCommonName: options.peerCommonName,
-    faults,
+    network: platform.peers,
     clock,
     logger,
   });
@@ -191,7 +178,7 @@ function openPeers(
 function endWatchesWithoutLeader(
   replica: Replica,
   sessions: ReadonlySet<FramedSession>,
-  grpc: EtcdApi,
+  ports: ClientPorts,
   clock: Clock,
 ): () => Promise<void> {
   const everyMs = replica.options.electionMs;
@@ -200,7 +187,7 @@ function endWatchesWithoutLeader(
     leaderless = replica.raft.leader === NO_MEMBER ? leaderless + 1 : 0;
     if (leaderless !== ELECTIONS_WITHOUT_LEADER_MAX) return;
     for (const session of sessions) session.endWatches('noLeader');
-    grpc.leaderLost();
+    ports.leaderLost();
   });
   ticker.start();
   return async () => ticker.stop();

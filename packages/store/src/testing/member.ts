@@ -11,7 +11,7 @@ import type { Replica } from '../replica/replica.ts';
 import { FramedSession } from '../server/framed-session.ts';
 import { clientPages } from '../service/pages.ts';
 import { Requests } from '../service/requests.ts';
-import { SimulatedDisk } from './simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { testCluster } from './single-member-cluster.ts';
 import { startReplica } from './start-replica.ts';
 

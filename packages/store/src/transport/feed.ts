@@ -1,11 +1,11 @@
-import type { Duplex } from 'node:stream';
 import type { Logger } from '@wherry/daemon';
 import { MalformedBytes } from '@wherry/formats';
 import { FrameReader, type OnFrame } from '../schema/frames.ts';
+import type { ByteStream } from './byte-stream.ts';
 
 /** Splits a stream into frames and destroys it on malformed input. @param after called after each chunk */
 export function feedFrames(
-  stream: Duplex,
+  stream: ByteStream,
   bytesMax: number,
   logger: Logger,
   onFrame: OnFrame,

@@ -1,13 +1,13 @@
-import type { Duplex } from 'node:stream';
 import { ByteWriter } from '@wherry/formats';
 import { beginFrame, endFrame } from '../schema/frames.ts';
+import type { ByteStream } from './byte-stream.ts';
 
 /** Coalesces the frames of one event loop iteration into one write, so that they share a TLS record. */
 export class OutBuffer {
-  readonly #stream: Duplex;
+  readonly #stream: ByteStream;
   #writer: ByteWriter | undefined;
 
-  constructor(stream: Duplex) {
+  constructor(stream: ByteStream) {
     this.#stream = stream;
   }
 

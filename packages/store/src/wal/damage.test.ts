@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Entry, type HardState, type LogIndex, type NodeId, type Term, votersOnly } from '../raft/types.ts';
-import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { recover, segmentName } from './recovery.ts';
 import { SnapshotWriter, snapshotName } from './snapshot-file.ts';
 import { SnapshotReader } from './snapshot-reader.ts';

@@ -1,6 +1,6 @@
 /**
  * The directory operations that the WAL and snapshots need. Implemented by `real-disk.ts` and, for tests, by
- * `testing/simulated-disk.ts`, which loses or tears unsynced writes.
+ * `simulated/simulated-disk.ts`, which loses or tears unsynced writes.
  */
 export interface Disk {
   /** The directory's path, for messages. */

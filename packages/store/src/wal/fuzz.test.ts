@@ -2,7 +2,7 @@ import { ByteWriter } from '@wherry/formats';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type LogIndex, NO_MEMBER, type NodeId, type Term, votersOnly } from '../raft/types.ts';
-import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { CorruptFile } from './disk.ts';
 import { encodeRecord, scanRecord, type WalRecord } from './records.ts';
 import { ForeignData } from './recovery.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Entry, HardState, LogIndex, NodeId, Term } from '../raft/types.ts';
-import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { SimulatedDisk } from '../simulated/simulated-disk.ts';
 import { crc32c } from './crc32c.ts';
 import type { Disk } from './disk.ts';
 import { openRealDisk } from './real-disk.ts';

@@ -8,7 +8,7 @@ import type { Replica } from '../../../../packages/store/src/replica/replica.ts'
 import { handleLeaseRequest, LeaseForwarding } from '../../../../packages/store/src/service/lease-forwarding.ts';
 import { MemberOperations } from '../../../../packages/store/src/service/member-operations.ts';
 import { Requests } from '../../../../packages/store/src/service/requests.ts';
-import { SimulatedDisk } from '../../../../packages/store/src/testing/simulated-disk.ts';
+import { SimulatedDisk } from '../../../../packages/store/src/simulated/simulated-disk.ts';
 import { startReplica } from '../../../../packages/store/src/testing/start-replica.ts';
 import type { SimulatedNetwork } from './network.ts';
 

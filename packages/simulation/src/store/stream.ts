@@ -1,0 +1,126 @@
+import { connectionError } from '@wherry/client';
+import type { ByteStream } from '@wherry/store/member';
+import type { Network, NetworkHost } from '../network/network.ts';
+
+/** What the kernels' buffers of a connection hold before the writer has to wait. */
+const BUFFER_BYTES = 1 << 20;
+
+/** What listens at an address of the store. */
+export interface StreamServer {
+  accept(stream: ByteStream, remote: string): void;
+}
+
+/** Connects like `tls.connect`. The handshake takes one round trip, and needs a server that is not paused. */
+export function openStream(network: Network, host: NetworkHost, address: string): ByteStream {
+  const connection = network.connect<StreamServer>(host, address);
+  const client = new SimulatedStream(connection.toServer, () => connection.close('client'));
+  const server = new SimulatedStream(connection.toClient, () => connection.close('server'));
+  [client.other, server.other] = [server, client];
+  connection.onServerReset = () => server.otherClosed();
+  connection.onClientReset = (code) =>
+    code === 'ECONNREFUSED'
+      ? client.destroy(connectionError(code, `connect ${code} ${address}`))
+      : client.otherClosed();
+  connection.toServer((listener) => {
+    connection.toClient(() => {
+      client.emit('connect');
+      client.emit('secureConnect');
+    });
+    listener.accept(server, host.machine);
+  });
+  return client;
+}
+
+/** One end of a connection. As in Node.js, no method calls a listener before it returns. */
+class SimulatedStream implements ByteStream {
+  other: SimulatedStream = this;
+  destroyed = false;
+  #unreadBytes = 0;
+  #needsDrain = false;
+  #isPaused = false;
+  /** What has arrived and is not read yet; undefined is the end. */
+  readonly #arrived: (Buffer | undefined)[] = [];
+  readonly #listeners = new Map<string, ((value: never) => void)[]>();
+  readonly #send: (receive: () => void) => void;
+  readonly #close: () => void;
+
+  constructor(send: (receive: () => void) => void, close: () => void) {
+    this.#send = send;
+    this.#close = close;
+  }
+
+  get writable(): boolean {
+    return !this.destroyed;
+  }
+
+  get writableLength(): number {
+    return Math.max(0, this.#unreadBytes - BUFFER_BYTES);
+  }
+
+  write(bytes: Buffer): boolean {
+    if (this.destroyed) return false;
+    this.#unreadBytes += bytes.length;
+    this.#send(() => this.other.#arrive(bytes));
+    this.#needsDrain ||= this.writableLength > 0;
+    return !this.#needsDrain;
+  }
+
+  end(bytes: Buffer): void {
+    this.write(bytes);
+    this.destroy();
+  }
+
+  destroy(error?: Error): void {
+    if (this.destroyed) return;
+    this.destroyed = true;
+    this.#close();
+    queueMicrotask(() => {
+      if (error !== undefined) this.emit('error', error);
+      this.emit('close');
+    });
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    queueMicrotask(() => this.#read());
+  }
+
+  on(event: string, listener: (value: never) => void): void {
+    this.#listeners.set(event, [...(this.#listeners.get(event) ?? []), listener]);
+  }
+
+  emit(event: string, value?: unknown): void {
+    for (const listener of this.#listeners.get(event) ?? []) listener(value as never);
+  }
+
+  otherClosed(): void {
+    this.#arrive(undefined);
+  }
+
+  #arrive(bytes: Buffer | undefined): void {
+    this.#arrived.push(bytes);
+    this.#read();
+  }
+
+  #read(): void {
+    while (this.#arrived.length > 0 && !this.#isPaused && !this.destroyed) {
+      const bytes = this.#arrived.shift();
+      if (bytes === undefined) this.destroy();
+      else this.#take(bytes);
+    }
+  }
+
+  #take(bytes: Buffer): void {
+    const { other } = this;
+    other.#unreadBytes -= bytes.length;
+    if (other.#needsDrain && other.writableLength === 0) {
+      other.#needsDrain = false;
+      this.#send(() => other.emit('drain'));
+    }
+    this.emit('data', bytes);
+  }
+}

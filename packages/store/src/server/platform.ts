@@ -1,0 +1,44 @@
+import type { Health } from '@wherry/daemon';
+import type { PeerNetwork } from '../peer/peer-hub.ts';
+import type { Address } from '../replica/identity.ts';
+import type { ReplicaParts } from '../replica/options.ts';
+import type { Peers } from '../replica/peers.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { MemberOperations } from '../service/member-operations.ts';
+import type { Requests } from '../service/requests.ts';
+import type { ByteStream } from '../transport/byte-stream.ts';
+import type { Listener } from '../transport/listen.ts';
+
+/** What a member needs of its machine. Implemented by `node-platform.ts` and by the simulation. */
+export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
+  /** @throws Error if another process uses the directory */
+  openData(dataDir: string): Promise<MemberData>;
+  readonly peers: PeerNetwork;
+  /** Lets the simulation observe and lose single Raft messages. */
+  wrapPeers?(peers: Peers): Peers;
+  clientPorts(member: RunningMember): ClientPorts;
+}
+
+export interface MemberData extends Pick<ReplicaParts, 'disk' | 'files'> {
+  /** See `ReplicaParts.mayBlock`. */
+  readonly mayBlock: boolean;
+  close(): Promise<void>;
+}
+
+/** A member that has recovered, as its client ports see it. */
+export interface RunningMember {
+  readonly replica: Replica;
+  readonly requests: Requests;
+  readonly cluster: MemberOperations;
+  readonly health: Health;
+  /** Counts a client's request. */
+  readonly onRequest: () => void;
+  /** Serves the framed protocol on an authenticated connection. */
+  serveFrames(stream: ByteStream): void;
+}
+
+export interface ClientPorts {
+  listen(address: Address): Promise<Listener>;
+  /** Ends the calls of other protocols that require a leader. */
+  leaderLost(): void;
+}

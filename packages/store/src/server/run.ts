@@ -1,0 +1,51 @@
+import { bugParts, Health, type Host } from '@wherry/daemon';
+import { parseInitialCluster } from '../replica/identity.ts';
+import { replicaDefaults } from '../replica/options.ts';
+import { bugs } from './bugs.ts';
+import { checkFlags, type StoreFlags } from './flags.ts';
+import type { StorePlatform } from './platform.ts';
+import { type StoreServer, startStoreServer } from './store-server.ts';
+
+/** Starts a member, for `main.ts` and for the simulation. It runs until the host's scope closes. */
+export async function runMember(values: StoreFlags, host: Host, platform: StorePlatform): Promise<StoreServer> {
+  checkFlags(values);
+  const { clock, random, logger, metrics, faults } = host;
+  const listenPeerUrl = values['listen-peer-urls'][0] ?? '';
+  const advertised = values['initial-advertise-peer-urls'];
+  const initialCluster = parseInitialCluster(
+    values['initial-cluster']?.join(',') ?? `${values.name}=${advertised?.[0] ?? listenPeerUrl}`,
+  );
+  const own = initialCluster.find(({ name }) => name === values.name);
+  const server = await startStoreServer(
+    {
+      name: values.name,
+      dataDir: values['data-dir'],
+      initialCluster,
+      initialClusterToken: values['initial-cluster-token'],
+      listenClientUrls: values['listen-client-urls'],
+      advertiseClientUrls: values['advertise-client-urls'] ?? values['listen-client-urls'],
+      listenPeerUrl,
+      joinsExisting: values['initial-cluster-state'] === 'existing',
+      advertisePeerUrls: advertised ?? (own === undefined ? [] : [own.peerUrl]),
+      heartbeatMs: values['heartbeat-interval'],
+      electionMs: values['election-timeout'],
+      preVote: values['pre-vote'],
+      checkQuorum: values['check-quorum'],
+      quotaBytes: values['quota-backend-bytes'] === 0 ? replicaDefaults.quotaBytes : values['quota-backend-bytes'],
+      keptEntries: values['snapshot-catchup-entries'],
+      snapshotCount: values['snapshot-count'],
+    },
+    {
+      clock,
+      random,
+      logger,
+      metrics,
+      faults,
+      bugs: bugParts(bugs, values.bug, faults),
+      health: new Health(),
+      platform,
+    },
+  );
+  host.scope.onClose(() => server.close());
+  return server;
+}
