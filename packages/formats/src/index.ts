@@ -8,6 +8,7 @@ export { requestUriProblem, urlProblem } from './go/go-url.ts';
 export * from './go/semver.ts';
 export * from './go/utf8.ts';
 export * from './hash/fnv.ts';
+export * from './invariants/assert.ts';
 export { privateCopy } from './json/deep-copy.ts';
 export { withoutUndefined } from './json/defined.ts';
 export { byBytes, goEscaped, goJson, withSortedKeys } from './json/go-json.ts';

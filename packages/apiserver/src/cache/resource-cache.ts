@@ -1,5 +1,6 @@
 import { type ApiObject, internalError, quote } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { assert } from '@wherry/formats';
 import { decryptionProblem, type StorageEvent, type StoredValue } from '../storage/storage.ts';
 import { type Encoding, encodeForStorage, withRevision } from './encoding.ts';
 import { type Attributes, Entry } from './entry.ts';
@@ -152,6 +153,7 @@ export class ResourceCache {
     this.#sizeBytes = 0;
     this.#filledAt = revision;
     for (const item of items) {
+      assert(item.revision <= revision, () => `The list at revision ${revision} has ${item.key} of ${item.revision}`);
       if (this.#noteUnreadable(item)) continue;
       const entry = this.#makeEntry(item.key, item.value, item.revision);
       this.#store(entry);
@@ -168,6 +170,7 @@ export class ResourceCache {
     if (event.revision <= this.#filledAt) {
       return;
     }
+    assert(event.revision >= this.#changedAt, () => `${event.key} of ${event.revision} follows ${this.#changedAt}`);
     const { namespace, name } = this.#split(event.key);
     const wasUnreadable = this.#unreadable.size > 0 && this.#unreadable.delete(event.key);
     const isUnreadable = this.#noteUnreadable(event);
@@ -317,7 +320,12 @@ export class ResourceCache {
       this.#namespaces.delete(namespace);
       this.#namespaceOrder = undefined;
     }
-    return this.#replaced(previous);
+    this.#replaced(previous);
+    assert(
+      (this.#count === 0) === (this.#namespaces.size === 0) && (this.#count === 0) === (this.#sizeBytes === 0),
+      () => `${this.resource.prefix} counts ${this.#count} objects of ${this.#sizeBytes} bytes`,
+    );
+    return previous;
   }
 
   #replaced(previous: Entry | undefined): Entry | undefined {

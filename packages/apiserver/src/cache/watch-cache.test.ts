@@ -1,6 +1,6 @@
 import { Scope, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
-import { expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   type Storage,
   type StorageBatch,
@@ -126,4 +126,51 @@ it('reads wait until the caches have caught up', async () => {
   expect(storage.listedAt).toEqual([1]);
   expect(await cache.reached(0, 20)).toBe(true);
   await scope.close();
+});
+
+describe('a batch that cannot be applied', () => {
+  const put = (name, revision, value = '{"kind":"Thing","apiVersion":"v1","metadata":{"name":"a"}}') => ({
+    kind: 'put',
+    key: `/registry/things/${name}`,
+    value: Buffer.from(value),
+    revision,
+  });
+
+  /** Follows a store that has these events after revision 10. */
+  async function follow(...events) {
+    const storage = new EmptyStorage();
+    const failed = Promise.withResolvers();
+    const resumed = Promise.withResolvers();
+    let watches = 0;
+    storage.watch = (_prefix, from) => ({
+      requestProgress: () => undefined,
+      async *[Symbol.asyncIterator]() {
+        if (++watches > 1) resumed.resolve(from);
+        yield { revision: 10, events: [] };
+        yield { revision: 20, events: events.filter(({ revision }) => revision >= from) };
+      },
+    });
+    const scope = new Scope('test', silentLogger, (_, error) => failed.resolve(error.message));
+    onTestFinished(() => scope.close());
+    const cache = cacheOf(storage);
+    const things = cache.add({
+      prefix: '/registry/things/',
+      namespaced: false,
+      encoding: encodingOf('Thing', 'v1'),
+      attributesOf: () => ({ labels: {}, fields: {} }),
+    });
+    await cache.start(scope);
+    return { things, outcome: await Promise.race([failed.promise, resumed.promise]) };
+  }
+
+  it('is resumed at the value that cannot be decoded, so that no event is sent twice', async () => {
+    const { things, outcome } = await follow(put('a', 11), put('b', 12), put('c', 13, 'not JSON'));
+    expect([outcome, things.history.end]).toEqual([13, 2]);
+    expect(() => things.reset([put('a', 11)], 10)).toThrow('The list at revision 10 has /registry/things/a of 11');
+  });
+
+  it('fails the server if its revisions go back', async () => {
+    const { outcome } = await follow(put('a', 12), put('b', 11));
+    expect(outcome).toBe('Invariant broken: /registry/things/b of 11 follows 12');
+  });
 });

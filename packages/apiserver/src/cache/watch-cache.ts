@@ -1,5 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch per resource.
+
 import { type Clock, type FaultRegistry, type Logger, pause, type Scope } from '@wherry/daemon';
+import { rethrowBrokenInvariant } from '@wherry/formats';
 import {
   isStorageError,
   type Storage,
@@ -200,6 +202,7 @@ export class WatchCache {
           }
         }
       } catch (error) {
+        rethrowBrokenInvariant(error);
         if (signal.aborted) {
           return;
         }
@@ -248,6 +251,8 @@ export class WatchCache {
 
   #apply(batch: StorageBatch): void {
     for (const event of batch.events) {
+      // If this value cannot be decoded, the watch resumes here, and does not apply the earlier events again.
+      this.#revision = Math.max(this.#revision, event.revision - 1);
       if (this.#missed.size > 0) this.#bufferMissed(event);
       const cache = this.#cacheOf(event.key);
       if (cache !== undefined) {

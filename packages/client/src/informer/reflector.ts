@@ -1,7 +1,7 @@
 // Upstream: k8s.io/client-go/tools/cache/reflector.go, ListAndWatch.
 import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, type Stored } from '@wherry/api';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
-import { withoutUndefined } from '@wherry/formats';
+import { rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { InformerCache } from './informer.ts';
 
@@ -71,6 +71,7 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
         continue;
       }
     } catch (error) {
+      rethrowBrokenInvariant(error);
       if (signal.aborted) return;
       if (isExpired(error)) {
         logger.info({ resource: resource.resource }, 'watch expired, listing again');

@@ -3,7 +3,7 @@
 // Upstream: pkg/kubelet/pod_workers.go.
 import { type BoundPod, getCondition, isPodActive } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
-import { jsonEqual } from '@wherry/formats';
+import { assert, jsonEqual } from '@wherry/formats';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import { isStaticPod } from '../podspec/pod-kind.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
@@ -257,6 +257,8 @@ export class PodWorkers {
     if (this.#hasPredecessor(state)) return predecessorCheckMs;
     const admitted = await this.#allocations.admit(state, pod);
     if (admitted !== 'admitted') return admitted === 'rejected' ? 'rejected' : preemptionCheckMs;
+    assert(state.phase === 'running', () => `Pod ${pod.metadata.uid} is synced, but is ${state.phase}`);
+    assert(state.reservation !== undefined, () => `Pod ${pod.metadata.uid} is synced without a reservation`);
     stop.throwIfAborted();
     const { signal } = state.cancelSync;
     try {
@@ -285,6 +287,7 @@ export class PodWorkers {
     await removePod(state, this.#environment);
     // While finalizers keep the object, its state is kept too, so that the pod is not started again.
     if (!state.removed) return;
+    assert(state.cleaned, () => `Pod ${uid} is forgotten before its containers, volumes and address are removed`);
     this.#environment.status.forget(uid);
     this.#states.delete(uid);
     const { namespace, name } = state.identity;

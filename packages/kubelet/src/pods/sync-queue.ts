@@ -1,7 +1,7 @@
 // The work queue of the pod workers. `wake` marks a pod as needing a sync. A pod is never synced twice at once: a wake
 // during a sync causes one more. Idle pods take no memory here, since a process may have many thousands.
 import type { Clock, Logger, Scope, Timer } from '@wherry/daemon';
-import { exponentialBackoffMs, takerOfOldest } from '@wherry/formats';
+import { assert, exponentialBackoffMs, rethrowBrokenInvariant, takerOfOldest } from '@wherry/formats';
 
 export interface SyncQueueOptions {
   readonly clock: Clock;
@@ -63,7 +63,7 @@ export class SyncQueue {
       const uid = this.#takeOldest();
       if (uid === undefined) return;
       const entry = this.#entries.get(uid);
-      if (entry === undefined) continue;
+      assert(entry?.state === 'queued', () => `Pod ${uid} is next to be synced, but is ${entry?.state}`);
       this.#running++;
       entry.state = 'syncing';
       // The result of this sync replaces the pending timer.
@@ -81,6 +81,7 @@ export class SyncQueue {
       afterMs = await this.#options.sync(uid, signal);
       entry.failures = 0;
     } catch (error) {
+      rethrowBrokenInvariant(error);
       afterMs = exponentialBackoffMs(backoffMsMin, backoffMsMax, entry.failures);
       entry.failures++;
       if (!signal.aborted)

@@ -3,7 +3,7 @@ import type { Stored } from '@wherry/api';
 import { isPodTerminal, type LabelFilter, type Labels, type Node, objectKey, type Pod } from '@wherry/api';
 import type { Change } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
-import { jsonEqual, omit } from '@wherry/formats';
+import { assert, jsonEqual, omit } from '@wherry/formats';
 import type { PodClaimsCache } from '../devices/pod-claims.ts';
 import { NodeTable } from '../framework/node-table.ts';
 import { Nominations } from '../framework/nominations.ts';
@@ -70,6 +70,7 @@ export class Cluster implements ClusterView {
 
   /** Counts the pod on the node before its binding is written. */
   assume(info: PodInfo, nodeName: string): void {
+    assert(!this.#placed.has(info.key), () => `Pod ${info.key} is assumed on ${nodeName}, but is placed already`);
     this.nominations.delete(info.key);
     this.table.addPod(info, nodeName);
     this.#placed.set(info.key, { info, nodeName, assumed: true });
@@ -79,8 +80,7 @@ export class Cluster implements ClusterView {
   forget(info: PodInfo): void {
     const placed = this.#placed.get(info.key);
     if (placed === undefined || !placed.assumed || placed.info.uid !== info.uid) return;
-    this.#unplace(info.key, placed);
-    this.onEvent({ kind: 'pod-left', pod: info });
+    this.#leave(placed);
   }
 
   isPlaced(info: PodInfo): boolean {
@@ -107,9 +107,7 @@ export class Cluster implements ClusterView {
       this.#options.queue.remove(key);
       this.#clearNomination(key);
       this.#options.onResolved(key);
-      if (placed === undefined || placed.info.uid !== object.metadata.uid) return;
-      this.#unplace(key, placed);
-      this.onEvent({ kind: 'pod-left', pod: placed.info });
+      if (placed !== undefined) this.#leave(placed);
       return;
     }
     const nodeName = object.spec?.nodeName ?? '';
@@ -142,7 +140,7 @@ export class Cluster implements ClusterView {
           'pod is on another node than assumed',
         );
       }
-      this.#unplace(info.key, placed);
+      this.#unplace(placed);
     }
     this.table.addPod(info, nodeName);
     this.#placed.set(info.key, { info, nodeName, assumed: false });
@@ -153,13 +151,20 @@ export class Cluster implements ClusterView {
 
   #onPendingPod(pod: Stored<Pod>, previous: Stored<Pod> | undefined, placed: Placed | undefined): void {
     const { queue, clock, wake } = this.#options;
-    if (placed !== undefined && placed.info.uid === pod.metadata.uid) {
+    // A bound pod is pending again after the store was restored from a backup.
+    if (placed?.assumed === false) this.#leave(placed);
+    else if (placed !== undefined) {
       // The pod is assumed, so this update predates its binding. If that fails, the next attempt needs the update.
       if (queue.has(placed.info.key)) queue.update(newPodInfo(pod), clock.monotonicMs());
       return;
     }
     // Some updates do not affect scheduling, such as the scheduler's own PodScheduled condition.
-    if (previous !== undefined && isSamePod(previous, pod) && this.#isResponsibleFor(previous)) {
+    if (
+      placed === undefined &&
+      previous !== undefined &&
+      isSamePod(previous, pod) &&
+      this.#isResponsibleFor(previous)
+    ) {
       if (previous.status?.nominatedNodeName === pod.status?.nominatedNodeName) {
         queue.refresh(objectKey(pod), pod);
         return;
@@ -188,9 +193,15 @@ export class Cluster implements ClusterView {
     );
   }
 
-  #unplace(key: string, placed: Placed): void {
-    this.table.removePod(key, placed.nodeName);
-    this.#placed.delete(key);
+  #leave(placed: Placed): void {
+    this.#unplace(placed);
+    this.onEvent({ kind: 'pod-left', pod: placed.info });
+  }
+
+  #unplace({ info, nodeName }: Placed): void {
+    const counted = this.table.removePod(info.key, nodeName);
+    assert(counted === info, () => `Pod ${info.key} is placed on ${nodeName}, but was not counted there`);
+    this.#placed.delete(info.key);
   }
 
   /** Requeues the unschedulable pods that the event may make schedulable. */

@@ -308,3 +308,34 @@ it('keeps an update that arrives while a binding is in flight, for the case that
   queue.failed(queued, 0);
   expect(queue.pop(1_000).info.tolerations).toEqual(tolerant.tolerations);
 });
+
+it('schedules a bound pod that is pending again after a restore of the store', async () => {
+  const { write, attempt } = setUp();
+  await write(nodeOf('a', { allocatable: { pods: '1' } }), waiting({ nodeName: 'a' }), waiting());
+  expect(attempt()).toBe('placed');
+});
+
+it.each([
+  ['is assumed on b, but is placed already', (cluster, info) => cluster.assume(info, 'b')],
+  ['is counted twice on a', (cluster, info) => cluster.table.addPod(info, 'a')],
+  [
+    'is placed on a, but was not counted there',
+    (cluster, info) => {
+      cluster.table.removePod(info.key, 'a');
+      cluster.forget(info);
+    },
+  ],
+  [
+    'has no pods, but 1 host ports are in use',
+    (cluster, info) => {
+      cluster.table.hostPorts[0].set('TCP/80/', 1);
+      cluster.forget(info);
+    },
+  ],
+])('the cache asserts: %s', async (message, corrupt) => {
+  const { write, cluster, queue } = setUp();
+  await write(a, b, waiting());
+  const { info } = queue.pop(0);
+  cluster.assume(info, 'a');
+  expect(() => corrupt(cluster, info)).toThrow(new RegExp(`^Invariant broken: .*${message}`));
+});

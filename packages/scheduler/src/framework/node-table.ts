@@ -1,5 +1,5 @@
 import { amounts, type Node, type Stored, zoneKeyOf } from '@wherry/api';
-import { getOrInsert } from '@wherry/formats';
+import { assert, getOrInsert } from '@wherry/formats';
 import { PlacedTerms } from './placed-terms.ts';
 import { PodCounts } from './pod-counts.ts';
 import { imageName, type PodInfo } from './pod-info.ts';
@@ -98,8 +98,7 @@ export class NodeTable {
   addPod(pod: PodInfo, nodeName: string): void {
     const row = this.#rowFor(nodeName);
     const pods = this.pods[row];
-    if (pods === undefined || pods.has(pod.key))
-      throw new Error(`Cannot add pod ${pod.key}: it is on ${nodeName} already`);
+    assert(pods !== undefined && !pods.has(pod.key), () => `Pod ${pod.key} is counted twice on ${nodeName}`);
     pods.set(pod.key, pod);
     this.#count(pod, row, 1);
   }
@@ -110,6 +109,8 @@ export class NodeTable {
     if (row === undefined || pod === undefined) return undefined;
     this.pods[row]?.delete(key);
     this.#count(pod, row, -1);
+    const ports = this.pods[row]?.size === 0 ? this.hostPorts[row]?.size : 0;
+    assert(ports === 0, () => `Node ${nodeName} has no pods, but ${ports} host ports are in use`);
     this.#freeIfEmpty(row);
     return pod;
   }

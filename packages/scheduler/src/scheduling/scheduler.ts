@@ -1,7 +1,7 @@
 // Upstream: pkg/scheduler/schedule_one.go, ScheduleOne.
 
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import { messageOf, rfc3339Micro } from '@wherry/formats';
+import { messageOf, rethrowBrokenInvariant, rfc3339Micro } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { AttemptLog } from '../explanation/attempt-log.ts';
 import { buildRecord } from '../explanation/attempt-record.ts';
@@ -148,6 +148,7 @@ export class Scheduler {
       // Events that arrived while the pod was in flight could not requeue it.
       if (queue.eventCount !== eventCount) queue.retry(info.key, clock.monotonicMs());
     } catch (error) {
+      rethrowBrokenInvariant(error);
       if (!signal.aborted) this.#fail(state, messageOf(error));
     }
   }

@@ -1,3 +1,4 @@
+import { assert } from '@wherry/formats';
 import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId, Revision } from '../schema/messages.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
@@ -100,7 +101,9 @@ export class Mvcc {
 
   /** Writes a tombstone over a key that exists. */
   delete(key: KeyRow): void {
-    this.leases.move(key, this.versions.lease(this.keys.head(key)), NO_LEASE);
+    const head = this.keys.head(key);
+    assert(head !== NO_VERSION && !this.versions.isDeleted(head), () => `Key row ${key} is deleted, but has no value`);
+    this.leases.move(key, this.versions.lease(head), NO_LEASE);
     this.#change(key, { createRevision: 0 as Revision, version: 0, lease: NO_LEASE }, EMPTY, -1);
   }
 
@@ -116,6 +119,7 @@ export class Mvcc {
 
   /** Marks history below `revision` as compacted. `prune` removes it incrementally. */
   compact(revision: number): Refusal | undefined {
+    assert(!this.changed, () => `Compaction within the change set of revision ${this.nextRevision}`);
     if (revision <= this.#compactRevision) {
       return { refused: 'compacted', compactRevision: this.#compactRevision };
     }
@@ -228,6 +232,9 @@ export class Mvcc {
     live: number,
   ): void {
     const meta = { ...fields, modRevision: this.nextRevision, sub: this.#changes.length };
+    const head = this.keys.head(key);
+    const newest = head === NO_VERSION ? 0 : this.versions.modRevision(head);
+    assert(newest <= meta.modRevision, () => `A key of revision ${newest} is changed at ${meta.modRevision}`);
     const row = this.#add(key, meta, this.versions.values.add(value), live);
     this.#changes.push(row);
     this.history.push(row);
@@ -248,6 +255,7 @@ export class Mvcc {
 
   #forget(version: VersionRow): void {
     this.#sizeBytes -= this.sizeOf(version);
+    assert(this.#sizeBytes >= 0, () => `Compaction has freed ${-this.#sizeBytes} bytes more than were stored`);
     this.#reclaimer.release(version);
   }
 

@@ -1,3 +1,4 @@
+import { assert } from '@wherry/formats';
 import type { ByteString } from '../schema/keys.ts';
 import type { Revision, WatchBatch, WatchEvent, WatchRequest } from '../schema/messages.ts';
 import type { Mvcc } from './mvcc.ts';
@@ -161,6 +162,7 @@ export class WatchHub {
     let upTo = watcher.nextRevision - 1;
     for (let change = history.at(position); change !== NO_VERSION; change = history.at(++position)) {
       const modRevision = versions.modRevision(change);
+      assert(modRevision >= upTo, () => `The history has revision ${modRevision} after ${upTo}`);
       // A batch may end only between revisions.
       if (modRevision !== upTo && (scanned >= CATCH_UP_CHANGES_MAX || sizeBytes >= BATCH_BYTES_MAX)) break;
       upTo = modRevision;

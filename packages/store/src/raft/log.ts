@@ -1,3 +1,4 @@
+import { assert } from '@wherry/formats';
 import type { SlabFiles } from '../slabs/slab.ts';
 import { type SlabRef, Slabs } from '../slabs/slabs.ts';
 import type { Entry, HardState, LogIndex, Persisted, SnapshotMeta, Term } from './types.ts';
@@ -38,10 +39,13 @@ export class RaftLog {
     this.#baseTerm = snapshot.term;
     for (const entry of persisted.entries) {
       if (entry.index <= snapshot.index) continue;
-      assert(entry.index === this.lastIndex + 1, `Log has a gap before index ${entry.index}`);
+      assert(entry.index === this.lastIndex + 1, () => `Log has a gap before index ${entry.index}`);
       this.#push(entry);
     }
-    assert(hardState.commit <= this.lastIndex, `Commit ${hardState.commit} is beyond the log's end ${this.lastIndex}`);
+    assert(
+      hardState.commit <= this.lastIndex,
+      () => `Commit ${hardState.commit} is beyond the log's end ${this.lastIndex}`,
+    );
     this.committed = Math.max(hardState.commit, snapshot.index) as LogIndex;
     this.applied = snapshot.index;
     this.persisted = this.lastIndex;
@@ -130,7 +134,7 @@ export class RaftLog {
 
   commitTo(index: LogIndex): boolean {
     if (index <= this.committed) return false;
-    assert(index <= this.lastIndex, `Cannot commit ${index}: the log ends at ${this.lastIndex}`);
+    assert(index <= this.lastIndex, () => `Cannot commit ${index}: the log ends at ${this.lastIndex}`);
     this.committed = index;
     return true;
   }
@@ -194,7 +198,7 @@ export class RaftLog {
    * Drops entries below `keepFrom` after a local snapshot. `keepFrom` may lie before the snapshot, for slow followers.
    */
   compact(snapshot: SnapshotMeta, keepFrom: LogIndex): void {
-    assert(snapshot.index <= this.applied, `Snapshot at ${snapshot.index} is ahead of what is applied`);
+    assert(snapshot.index <= this.applied, () => `Snapshot at ${snapshot.index} is ahead of what is applied`);
     if (snapshot.index > this.snapshot.index) this.snapshot = snapshot;
     const newBase = Math.min(keepFrom - 1, this.snapshot.index);
     if (newBase <= this.#baseIndex) return;
@@ -224,7 +228,7 @@ export class RaftLog {
   }
 
   #truncate(from: LogIndex): void {
-    assert(from > this.committed, `Cannot overwrite index ${from}: committed up to ${this.committed}`);
+    assert(from > this.committed, () => `Cannot overwrite index ${from}: committed up to ${this.committed}`);
     this.#entries.length = from - this.#baseIndex - 1;
     this.#configurations = this.#configurations.filter((index) => index < from);
     this.persisted = Math.min(this.persisted, from - 1) as LogIndex;
@@ -238,9 +242,4 @@ function isApplied(entry: AppliedEntry | Entry): entry is AppliedEntry {
 
 export function next(index: LogIndex): LogIndex {
   return (index + 1) as LogIndex;
-}
-
-/** A broken invariant stops the member: restarting from durable state is safer than continuing. */
-export function assert(condition: boolean, message: string): asserts condition {
-  if (!condition) throw new Error(`Raft invariant broken: ${message}`);
 }

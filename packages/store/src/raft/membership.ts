@@ -1,6 +1,6 @@
 // Membership changes. Upstream: etcd-io/raft, raft.go (applyConfChange, switchToConfig).
+import { assert } from '@wherry/formats';
 import { changeConfiguration, isJoint } from './configuration.ts';
-import { assert } from './log.ts';
 import { Progress } from './progress.ts';
 import { membersOf, votersOf } from './quorum.ts';
 import { confirmReads } from './reads.ts';
@@ -53,7 +53,7 @@ function append(state: RaftState, data: Buffer): void {
 
 /** The driver has applied the last configuration entry it was given. @param change undefined if it had no effect */
 export function configure(state: RaftState, index: LogIndex, change: ConfigurationChange | undefined): void {
-  assert(state.configuring === index, `Configuration of entry ${index} was applied, ${state.configuring} is due`);
+  assert(state.configuring === index, () => `Configuration of entry ${index} was applied, ${state.configuring} is due`);
   state.configuring = undefined;
   const after = change === undefined ? undefined : changeConfiguration(state.configuration, change);
   if (after !== undefined && 'configuration' in after) switchTo(state, after.configuration);

@@ -1,3 +1,4 @@
+import { assert } from '@wherry/formats';
 import {
   campaign,
   checkQuorum,
@@ -10,7 +11,7 @@ import {
   rejectStaleLeader,
   tickElection,
 } from './election.ts';
-import { assert, RaftLog } from './log.ts';
+import { RaftLog } from './log.ts';
 import { configure, leaveIsDue, proposeConfiguration, proposeLeave } from './membership.ts';
 import { votersOf } from './quorum.ts';
 import { confirmReads, onReadIndexReply, requestRead, retryReadIndex } from './reads.ts';
@@ -66,7 +67,7 @@ export class Raft {
 
   constructor(config: RaftConfig, persisted: Persisted) {
     const { hardState, snapshot } = persisted;
-    assert(config.heartbeatTicks < config.electionTicks, 'heartbeatTicks must be below electionTicks');
+    assert(config.heartbeatTicks < config.electionTicks, () => 'heartbeatTicks must be below electionTicks');
     this.#lastHardState = hardState;
     this.#state = {
       config,
@@ -342,7 +343,10 @@ export class Raft {
 
   #onLeaderMessage(message: MessageOf<'appendEntries' | 'heartbeat' | 'installSnapshot'>): void {
     const state = this.#state;
-    assert(state.role !== 'leader', `Members ${message.from} and ${state.config.id} both lead term ${state.term}`);
+    assert(
+      state.role !== 'leader',
+      () => `Members ${message.from} and ${state.config.id} both lead term ${state.term}`,
+    );
     // Another candidate has won this term (Raft §5.2).
     if (state.role !== 'follower') becomeFollower(state, state.term, message.from);
     state.leader = message.from;

@@ -1,5 +1,6 @@
 // Log replication: AppendEntries, heartbeats and InstallSnapshot. Upstream: etcd-io/raft, raft.go.
-import { assert, next } from './log.ts';
+import { assert } from '@wherry/formats';
+import { next } from './log.ts';
 import type { Progress } from './progress.ts';
 import { quorumIndex } from './quorum.ts';
 import { releaseEarlyReads } from './reads.ts';
@@ -106,7 +107,10 @@ export function onAppendEntries(state: RaftState, message: MessageOf<'appendEntr
 export function onHeartbeat(state: RaftState, message: MessageOf<'heartbeat'>): void {
   const { lastIndex } = state.log;
   // A heartbeat's commit index never exceeds what this follower acknowledged, so a shorter log means lost data.
-  assert(message.commit <= lastIndex, `Entries ${lastIndex + 1} to ${message.commit} were acknowledged and are lost`);
+  assert(
+    message.commit <= lastIndex,
+    () => `Entries ${lastIndex + 1} to ${message.commit} were acknowledged and are lost`,
+  );
   state.log.commitTo(message.commit);
   sendEarly(state, { ...envelope(state, message.from), kind: 'heartbeatReply', round: message.round });
 }
