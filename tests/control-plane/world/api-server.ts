@@ -1,3 +1,4 @@
+import { pemTokenKeys } from '../../../packages/apiserver/src/auth/pem-token-keys.ts';
 import { Health, pause, type Random } from '@wherry/daemon';
 import type { StoreClient } from '@wherry/store/client';
 import { defaultConfiguration } from '../../../packages/apiserver/src/admission/plugins/configuration.ts';
@@ -82,8 +83,7 @@ function assembleOn(storage: ClientStorage, host: SimulatedHost, address: string
     health: new Health(),
     defer: (fn) => void clock.setTimer(0, fn),
     tokens: {
-      signingKey: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
-      verifyingKeys: [publicKey.export({ type: 'spki', format: 'pem' }).toString()],
+      keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [publicKey.export({ type: 'spki', format: 'pem' }).toString()]),
       issuers: [ISSUER],
       audiences: [ISSUER],
       extendExpiration: true,

@@ -1,3 +1,4 @@
+import { pemTokenKeys } from './pem-token-keys.ts';
 import { createPrivateKey, createPublicKey } from 'node:crypto';
 import { newPrivateKey, seededRandom, VirtualClock } from '@wherry/daemon';
 import { signToken } from '@wherry/pki';
@@ -8,7 +9,7 @@ import { ServiceAccountTokens } from './service-account-tokens.ts';
 const [signingKey, first, second, foreign] = Array.from({ length: 4 }, newPrivateKey);
 const file = `${createPublicKey(first).export({ type: 'spki', format: 'pem' })}-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n${second}`;
 const tokens = new ServiceAccountTokens(
-  { signingKey, verifyingKeys: [file], issuers: ['me'] },
+  { keys: pemTokenKeys(signingKey, [file]), issuers: ['me'] },
   undefined,
   new VirtualClock(),
   seededRandom(1),

@@ -1,12 +1,10 @@
 // Upstream: pkg/serviceaccount/jwt.go and claims.go.
 
-import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { type ApiObject, notFound, type Resource, resources } from '@wherry/api';
 import { CREDENTIAL_ID } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
-import { signToken, tokenAlgorithm, tokenKeyId, tokenPublicKeys } from '@wherry/pki';
-import { decodeJwt, decodeProtectedHeader, exportJWK, type JWK, type JWTPayload, jwtVerify } from 'jose';
+import { decodeJwt, decodeProtectedHeader, type JWK, type JWTPayload } from 'jose';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { quotedList } from './rbac-rules.ts';
 import { groups, serviceAccountGroups, serviceAccountUser, type UserInfo } from './user.ts';
@@ -16,11 +14,20 @@ const VERIFIED_MAX = 4_096;
 /** Upstream's allowance for clock skew: tokens stay valid this long after they expire. */
 const LEEWAY_SECONDS = 60;
 
+/** The keys of service account tokens. */
+export interface TokenKeys {
+  /** @returns a JSON Web Token */
+  sign(claims: object): string;
+  readonly verifying: readonly {
+    /** The public key, with `kid` and `alg`. */
+    readonly jwk: JWK;
+    /** Rejects unless this key has signed the token. */
+    verify(token: string): Promise<void>;
+  }[];
+}
+
 export interface TokenOptions {
-  /** PEM of the private key that signs. */
-  readonly signingKey: string;
-  /** PEM files, each with one or more of the keys that verify. */
-  readonly verifyingKeys: readonly string[];
+  readonly keys: TokenKeys;
   /** The first signs; tokens of all are accepted, which allows changing the issuer. */
   readonly issuers: readonly [string, ...string[]];
   readonly audiences: readonly string[];
@@ -58,8 +65,6 @@ export class ServiceAccountTokens {
   readonly #reader: ObjectReader;
   readonly #clock: Clock;
   readonly #random: Random;
-  readonly #signing: KeyObject;
-  readonly #verifying: ReadonlyMap<string, KeyObject>;
   readonly #verified = new Map<string, JWTPayload>();
 
   constructor(options: TokenOptions, reader: ObjectReader, clock: Clock, random: Random) {
@@ -67,10 +72,6 @@ export class ServiceAccountTokens {
     this.#reader = reader;
     this.#clock = clock;
     this.#random = random;
-    this.#signing = createPrivateKey(options.signingKey);
-    const primary = createPublicKey(this.#signing);
-    const all = [primary, ...options.verifyingKeys.flatMap(tokenPublicKeys)];
-    this.#verifying = new Map(all.map((key) => [tokenKeyId(key), key]));
   }
 
   get issuer(): string {
@@ -99,7 +100,7 @@ export class ServiceAccountTokens {
       nbf: now,
       sub: serviceAccountUser(bound.namespace, bound.serviceaccount.name),
     };
-    return { token: signToken(claims, this.#signing), expiresAtSeconds };
+    return { token: this.options.keys.sign(claims), expiresAtSeconds };
   }
 
   /** @param audiences the token must be valid for at least one of them */
@@ -137,8 +138,10 @@ export class ServiceAccountTokens {
       return issuers.includes(cached.iss ?? '') ? cached : { kind: 'foreign' };
     }
     let keyId: string | undefined;
+    let claims: JWTPayload;
     try {
-      if (!issuers.includes(decodeJwt(token).iss ?? '')) {
+      claims = decodeJwt(token);
+      if (!issuers.includes(claims.iss ?? '')) {
         return { kind: 'foreign' };
       }
       keyId = decodeProtectedHeader(token).kid;
@@ -147,16 +150,13 @@ export class ServiceAccountTokens {
       return { kind: 'foreign' };
     }
     let problem = 'invalid signature, no keys found';
-    for (const [id, key] of this.#verifying) {
+    for (const { jwk, verify } of this.options.keys.verifying) {
       // A token without a key ID may be from any key.
-      if (keyId && keyId !== id) continue;
+      if (keyId && keyId !== jwk.kid) continue;
       try {
-        const { payload } = await jwtVerify(token, key, {
-          algorithms: [tokenAlgorithm(key)],
-          clockTolerance: Infinity,
-        });
-        setNewest(this.#verified, token, payload, VERIFIED_MAX);
-        return payload;
+        await verify(token);
+        setNewest(this.#verified, token, claims, VERIFIED_MAX);
+        return claims;
       } catch (error) {
         problem = (error as Error).message;
       }
@@ -200,15 +200,8 @@ export class ServiceAccountTokens {
   }
 
   /** The public keys for /openid/v1/jwks. */
-  async publicKeys(): Promise<readonly JWK[]> {
-    return Promise.all(
-      [...this.#verifying].map(async ([kid, key]) => ({
-        ...(await exportJWK(key)),
-        kid,
-        use: 'sig',
-        alg: tokenAlgorithm(key),
-      })),
-    );
+  get publicKeys(): readonly JWK[] {
+    return this.options.keys.verifying.map(({ jwk }) => jwk);
   }
 }
 

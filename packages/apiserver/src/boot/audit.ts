@@ -1,17 +1,16 @@
-import { readFile } from 'node:fs/promises';
-import { AuditLog } from '../audit/audit-log.ts';
+import { type ApiserverPlatform } from './platform.ts';
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { LoginHost } from './login.ts';
 
 /** @returns undefined when auditing is off; as upstream, it needs both a policy and a backend */
-export async function startAudit(flags: ApiserverFlags, host: LoginHost): Promise<Auditor | undefined> {
+export async function startAudit(flags: ApiserverFlags, host: LoginHost, platform: ApiserverPlatform): Promise<Auditor | undefined> {
   const { 'audit-policy-file': file, 'audit-log-path': path, 'audit-webhook-config-file': kubeconfig } = flags;
   const { clock, logger, metrics, scope } = host;
   if (file === undefined && kubeconfig) logger.warn({}, 'without --audit-policy-file the audit webhook gets no events');
   if (file === undefined || (path === undefined && !kubeconfig)) return undefined;
-  const policy = parseAuditPolicy(await readFile(file));
+  const policy = parseAuditPolicy(await platform.readFile(file));
   const events = metrics.counter(
     'apiserver_audit_event_total',
     'Counter of audit events generated and sent to the audit backend.',
@@ -24,7 +23,7 @@ export async function startAudit(flags: ApiserverFlags, host: LoginHost): Promis
   const log =
     path === undefined
       ? undefined
-      : new AuditLog({
+      : platform.openAuditLog({
           path,
           maxBytes: flags['audit-log-maxsize'] * 2 ** 20,
           maxBackups: flags['audit-log-maxbackup'],
@@ -36,7 +35,7 @@ export async function startAudit(flags: ApiserverFlags, host: LoginHost): Promis
   scope.onClose(() => log?.close());
   const onLost = (count: number) => errors.inc({ plugin: 'webhook' }, count);
   const webhook = kubeconfig
-    ? (await import('./audit-webhook.ts')).startAuditWebhook(kubeconfig, flags, host, onLost)
+    ? (await platform.load.auditWebhook()).startAuditWebhook(kubeconfig, flags, host, onLost)
     : undefined;
   const sink: AuditSink = {
     write: (event) => {

@@ -1,3 +1,4 @@
+import { type ApiserverPlatform } from './platform.ts';
 import { quote } from '@wherry/api';
 import type { FlagSpec, Host } from '@wherry/daemon';
 import type { AnonymousPaths } from '../auth/authenticate.ts';
@@ -18,7 +19,7 @@ export interface Login {
 export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope'>;
 
 /** Loads only the code that the flags ask for. @throws Error for flags that contradict each other, or an invalid file */
-export async function loginFromFlags(flags: ApiserverFlags, host: LoginHost): Promise<Login> {
+export async function loginFromFlags(flags: ApiserverFlags, host: LoginHost, { load }: ApiserverPlatform): Promise<Login> {
   const isSet = (prefix: string): boolean =>
     Object.entries(loginFlags as FlagSpec).some(
       ([name, flag]) => name.startsWith(prefix) && ![flag.default, ''].includes(flags[name as keyof ApiserverFlags]),
@@ -47,8 +48,8 @@ export async function loginFromFlags(flags: ApiserverFlags, host: LoginHost): Pr
     anonymous: allowed === undefined ? undefined : allowed ? 'all' : [],
     authorizationModes: modes,
     ...((isSet('oidc-') || isSet('authentication-')) &&
-      (await (await import('./authentication.ts')).startAuthentication(flags, host))),
+      (await (await load.authentication()).startAuthentication(flags, host))),
     ...((isSet('authorization-config') || modes.includes('Webhook')) &&
-      (await (await import('./authorization.ts')).startAuthorization(flags, host))),
+      (await (await load.authorization()).startAuthorization(flags, host))),
   };
 }

@@ -1,21 +1,12 @@
-import { readFile } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
-import { type FrontProxy, readYaml } from '@wherry/client';
+import { type Files, readFiles } from './files.ts';
+import { connectStorage } from './store-client.ts';
+import { type ApiserverPlatform } from './platform.ts';
 import { bugParts, Health, type Host, pause } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
-import {
-  type AdmissionConfiguration,
-  defaultConfiguration,
-  readAdmissionConfiguration,
-} from '../admission/plugins/configuration.ts';
-import type { ProxyCredentials } from '../aggregation/extension-client.ts';
 import type { Auditor } from '../audit/auditor.ts';
-import { readTokenFile } from '../auth/token-file.ts';
-import type { UserInfo } from '../auth/user.ts';
 import { KubeletClient } from '../proxying/kubelet-client.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Storage } from '../storage/storage.ts';
-import { HttpServer } from '../transport/server.ts';
 import { type Apiserver, assemble, loadFromStore } from './assemble.ts';
 import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
@@ -32,26 +23,28 @@ import { StoreHealth } from './store-health.ts';
 /** Pause between attempts to load from or bootstrap the store. */
 const STORE_RETRY_MS = 100;
 
-export interface StartOptions {
+interface StartOptions {
   readonly flags: ApiserverFlags;
   readonly host: Host;
   readonly storage: Storage;
-  readonly defer: (fn: () => void) => void;
-  readonly platform: string;
-  readonly nodeVersion: string;
+  readonly platform: ApiserverPlatform;
 }
 
-/** Starts an API server. It listens at once, with /readyz listing what is pending, and is ready after bootstrap. */
-export async function startApiserver(given: StartOptions): Promise<HttpServer> {
-  const encryption = await encryptionFromFlags(given);
-  const options = { ...given, storage: encryption?.storage ?? given.storage };
-  const { flags, host, storage } = options;
+/**
+ * Starts an API server. It listens at once, with /readyz listing what is pending, and is ready after bootstrap.
+ * @returns its health checks
+ */
+export async function startApiserver(flags: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Health> {
+  const plain = { flags, host, platform, storage: await connectStorage(flags, host, platform) };
+  const encryption = await encryptionFromFlags(plain);
+  const storage = encryption?.storage ?? plain.storage;
+  const options = { ...plain, storage };
   const { scope, logger } = host;
   checkFamilies(flags);
   const health = new Health();
-  const files = await readFiles(flags);
-  const auditor = await startAudit(flags, host);
-  const login = await loginFromFlags(flags, host);
+  const files = await readFiles(flags, platform.readFile);
+  const auditor = await startAudit(flags, host, platform);
+  const login = await loginFromFlags(flags, host, platform);
   const server = assembleFromFlags(options, files, health, auditor, login);
   if (flags['encryption-provider-config-automatic-reload']) encryption?.reloadAutomatically(server.watchCache);
   const storeHealth = new StoreHealth(storage, host.clock);
@@ -67,7 +60,7 @@ export async function startApiserver(given: StartOptions): Promise<HttpServer> {
     "Number of requests dropped with 'TLS handshake error from' error",
   );
   const gate = new StartupGate(host.clock);
-  const http = await HttpServer.listen({
+  const http = await platform.listen({
     handle: gate.guard(server.handle),
     host: flags['bind-address'],
     port: flags['secure-port'],
@@ -96,12 +89,12 @@ export async function startApiserver(given: StartOptions): Promise<HttpServer> {
       compactEveryMs: flags['etcd-compaction-interval'],
     });
   });
-  return http;
+  return health;
 }
 
-async function encryptionFromFlags({ flags, host, storage }: StartOptions): Promise<Encryption | undefined> {
+async function encryptionFromFlags({ flags, host, storage, platform }: StartOptions): Promise<Encryption | undefined> {
   const path = flags['encryption-provider-config'];
-  if (path) return (await import('./encryption.ts')).startEncryption(path, storage, flags['etcd-prefix'], host);
+  if (path) return (await platform.load.encryption()).startEncryption(path, storage, flags['etcd-prefix'], host);
   if (!flags['encryption-provider-config-automatic-reload']) return undefined;
   throw new Error('--encryption-provider-config-automatic-reload must be set with --encryption-provider-config');
 }
@@ -114,77 +107,6 @@ function checkFamilies(flags: ApiserverFlags): void {
   throw new Error(`service IP family "${range.cidr}" must match public address family "${address}"`);
 }
 
-interface Files {
-  readonly certificate: string;
-  readonly key: string;
-  readonly clientAuthority: string;
-  readonly signingKey: string;
-  readonly verifyingKeys: readonly string[];
-  readonly tokenFile: ReadonlyMap<string, UserInfo>;
-  readonly admission: AdmissionConfiguration;
-  readonly proxy: ProxyCredentials | undefined;
-  readonly frontProxy: FrontProxy | undefined;
-  readonly kubelet:
-    | { readonly certificate: string; readonly key: string; readonly authority: string | undefined }
-    | undefined;
-}
-
-async function readFiles(flags: ApiserverFlags): Promise<Files> {
-  const read = (path: string): Promise<string> => readFile(path, 'utf8');
-  const kubeletCertificate = flags['kubelet-client-certificate'];
-  const kubeletKey = flags['kubelet-client-key'];
-  const kubeletAuthority = flags['kubelet-certificate-authority'];
-  const [certificate, key, clientAuthority, signingKey, verifyingKeys] = await Promise.all([
-    read(flags['tls-cert-file']),
-    read(flags['tls-private-key-file']),
-    read(flags['client-ca-file']),
-    read(flags['service-account-signing-key-file']),
-    Promise.all(flags['service-account-key-file'].map(read)),
-  ]);
-  const kubelet =
-    kubeletCertificate === undefined || kubeletKey === undefined
-      ? undefined
-      : {
-          certificate: await read(kubeletCertificate),
-          key: await read(kubeletKey),
-          authority: kubeletAuthority === undefined ? undefined : await read(kubeletAuthority),
-        };
-  const tokenPath = flags['token-auth-file'];
-  const tokenFile = tokenPath === undefined ? new Map() : readTokenFile(await read(tokenPath));
-  const admission = await admissionConfiguration(flags['admission-control-config-file']);
-  return {
-    certificate,
-    key,
-    clientAuthority,
-    signingKey,
-    verifyingKeys,
-    tokenFile,
-    admission,
-    proxy: await readKeyPair(flags['proxy-client-cert-file'], flags['proxy-client-key-file']),
-    frontProxy: await readFrontProxy(flags),
-    kubelet,
-  };
-}
-
-async function readOptional(path: string | undefined): Promise<string | undefined> {
-  return path === undefined ? undefined : await readFile(path, 'utf8');
-}
-
-async function readKeyPair(certificatePath?: string, keyPath?: string): Promise<ProxyCredentials | undefined> {
-  const [certificate, key] = await Promise.all([readOptional(certificatePath), readOptional(keyPath)]);
-  return certificate === undefined || key === undefined ? undefined : { certificate, key };
-}
-
-/** As upstream, relative paths in the file are resolved against its directory. */
-async function admissionConfiguration(path: string | undefined): Promise<AdmissionConfiguration> {
-  if (path === undefined) {
-    return defaultConfiguration;
-  }
-  const read = (file: string): Promise<string> => readFile(resolve(dirname(path), file), 'utf8');
-  const parsed = async (file: string): Promise<unknown> => readYaml(await readFile(resolve(dirname(path), file))).value;
-  return readAdmissionConfiguration(await parsed(path), parsed, read);
-}
-
 function assembleFromFlags(
   options: StartOptions,
   files: Files,
@@ -192,7 +114,7 @@ function assembleFromFlags(
   auditor: Auditor | undefined,
   login: Login,
 ): Apiserver {
-  const { flags, host, storage } = options;
+  const { flags, host, storage, platform } = options;
   const [issuer, ...formerIssuers] = flags['service-account-issuer'];
   if (issuer === undefined) {
     throw new Error('--service-account-issuer is empty, must name an issuer');
@@ -206,10 +128,9 @@ function assembleFromFlags(
     faults: host.faults?.registry,
     bugs: bugParts(bugs, flags.bug, host.faults),
     health,
-    defer: options.defer,
+    defer: platform.defer,
     tokens: {
-      signingKey: files.signingKey,
-      verifyingKeys: files.verifyingKeys,
+      keys: platform.tokenKeys(files.signingKey, files.verifyingKeys),
       issuers: [issuer, ...formerIssuers],
       audiences: flags['api-audiences'] ?? flags['service-account-issuer'],
       extendExpiration: flags['service-account-extend-token-expiration'],
@@ -248,8 +169,8 @@ function assembleFromFlags(
     priorityAndFairness: flags['enable-priority-and-fairness'],
     inflight: { readOnly: flags['max-requests-inflight'], mutating: flags['max-mutating-requests-inflight'] },
     serverAddress: formatHostPort(flags['advertise-address'], flags['secure-port']),
-    platform: options.platform,
-    nodeVersion: options.nodeVersion,
+    platform: platform.name,
+    nodeVersion: platform.nodeVersion,
   });
 }
 
@@ -299,17 +220,4 @@ async function bootstrapWithRetry(
       }
     }
   }
-}
-
-async function readFrontProxy(flags: ApiserverFlags): Promise<FrontProxy | undefined> {
-  const authority = await readOptional(flags['requestheader-client-ca-file']);
-  if (authority === undefined) return undefined;
-  return {
-    authority,
-    allowedNames: flags['requestheader-allowed-names'],
-    userHeaders: flags['requestheader-username-headers'],
-    uidHeaders: flags['requestheader-uid-headers'],
-    groupHeaders: flags['requestheader-group-headers'],
-    extraPrefixes: flags['requestheader-extra-headers-prefix'],
-  };
 }

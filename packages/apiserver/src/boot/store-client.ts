@@ -1,13 +1,17 @@
-import { readFile } from 'node:fs/promises';
 import type { Host } from '@wherry/daemon';
-import { createStoreClient, networkConnector, type StoreClient } from '@wherry/store/client';
+import { createStoreClient } from '@wherry/store/client';
+import { ClientStorage } from '../storage/client-storage.ts';
+import { MeteredStorage } from '../storage/metered-storage.ts';
+import type { Storage } from '../storage/storage.ts';
 import type { ApiserverFlags } from './flags.ts';
+import type { ApiserverPlatform } from './platform.ts';
 
 /** @throws Error for invalid or inconsistent --etcd-* flags */
-export async function storeClient(
+export async function connectStorage(
   flags: ApiserverFlags,
-  { clock, random, logger, faults }: Host,
-): Promise<StoreClient> {
+  { clock, random, logger, metrics }: Host,
+  platform: ApiserverPlatform,
+): Promise<Storage> {
   const endpoints = flags['etcd-servers'];
   for (const endpoint of endpoints) {
     if (!/^https?:\/\/[^/]+\/?$/.test(endpoint)) {
@@ -20,7 +24,8 @@ export async function storeClient(
   const files = { ca: flags['etcd-cafile'], cert: flags['etcd-certfile'], key: flags['etcd-keyfile'] };
   const tls: Record<string, string> = {};
   for (const [name, path] of Object.entries(files)) {
-    if (path !== undefined) tls[name] = await readFile(path, 'utf8');
+    if (path !== undefined) tls[name] = String(await platform.readFile(path));
   }
-  return createStoreClient({ endpoints, connector: networkConnector(tls, faults), clock, random, logger });
+  const client = createStoreClient({ endpoints, connector: platform.storeConnector(tls), clock, random, logger });
+  return new MeteredStorage(new ClientStorage(client, clock, flags['etcd-prefix']), clock, metrics);
 }

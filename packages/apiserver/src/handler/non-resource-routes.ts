@@ -158,13 +158,13 @@ export class Routes {
     return bytesResponse(200, { 'content-type': metrics.registry.contentType }, Buffer.from(text));
   }
 
-  async #openIdConfiguration(): Promise<ApiResponse | undefined> {
+  #openIdConfiguration(): ApiResponse | undefined {
     const { jwksUri, tokens } = this.#options;
     const { issuer } = tokens;
     if (!isOpenIdIssuer(issuer)) {
       return undefined;
     }
-    const algorithms = (await tokens.publicKeys()).map(({ alg = '' }) => alg);
+    const algorithms = tokens.publicKeys.map(({ alg = '' }) => alg);
     const configuration = {
       issuer,
       jwks_uri: jwksUri,
@@ -175,11 +175,11 @@ export class Routes {
     return valueResponse(200, configuration, plainJson, { 'cache-control': 'public, max-age=3600' });
   }
 
-  async #publicKeys(): Promise<ApiResponse | undefined> {
+  #publicKeys(): ApiResponse | undefined {
     if (!isOpenIdIssuer(this.#options.tokens.issuer)) {
       return undefined;
     }
-    const keys = await this.#options.tokens.publicKeys();
+    const keys = this.#options.tokens.publicKeys;
     return valueResponse(200, { keys }, plainJson, {
       'content-type': 'application/jwk-set+json',
       'cache-control': 'public, max-age=3600',

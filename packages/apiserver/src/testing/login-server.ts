@@ -1,3 +1,4 @@
+import { nodePlatform } from '../boot/node-platform.ts';
 import { mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
 import { createServer } from 'node:https';
@@ -47,8 +48,9 @@ export async function startLoginSite(listener: RequestListener) {
       logs.push(`${text} ${JSON.stringify(fields)} ${fields.err}`);
     const logger = Object.assign(Object.create(silentLogger), { info: log, warn: log });
     const host = { clock, logger, metrics: createMetrics(), scope: scope.child('apiserver') };
-    const auditor = await startAudit(values, host);
-    const started = await startTestServer({ login: await loginFromFlags(values, host), ...(auditor && { auditor }) });
+    const platform = nodePlatform({});
+    const auditor = await startAudit(values, host, platform);
+    const started = await startTestServer({ login: await loginFromFlags(values, host, platform), ...(auditor && { auditor }) });
     host.scope.onClose(() => started[Symbol.asyncDispose]());
     return { ...started, logs, metrics: host.metrics, [Symbol.asyncDispose]: () => host.scope.close() };
   }

@@ -1,3 +1,4 @@
+import { pemTokenKeys } from '../auth/pem-token-keys.ts';
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
 import type { FrontProxy } from '@wherry/client';
@@ -107,8 +108,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     disabledGates: options.disabledGates,
     defer: (fn) => void stallFreeClock.setTimer(0, fn),
     tokens: {
-      signingKey: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
-      verifyingKeys: [publicKey.export({ type: 'spki', format: 'pem' }).toString()],
+      keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [publicKey.export({ type: 'spki', format: 'pem' }).toString()]),
       issuers: [issuer, 'https://former.example.com'],
       audiences: [issuer],
       extendExpiration: true,

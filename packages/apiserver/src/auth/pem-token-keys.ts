@@ -1,0 +1,23 @@
+import { createPrivateKey, createPublicKey } from 'node:crypto';
+import { signToken, tokenAlgorithm, tokenKeyId, tokenPublicKeys } from '@wherry/pki';
+import { jwtVerify } from 'jose';
+import type { TokenKeys } from './service-account-tokens.ts';
+
+/**
+ * @param signingKey PEM of the private key that signs
+ * @param verifyingKeys PEM files, each with one or more of the keys that verify
+ */
+export function pemTokenKeys(signingKey: string, verifyingKeys: readonly string[]): TokenKeys {
+  const signing = createPrivateKey(signingKey);
+  const all = [createPublicKey(signing), ...verifyingKeys.flatMap(tokenPublicKeys)];
+  return {
+    sign: (claims) => signToken(claims, signing),
+    verifying: [...new Map(all.map((key) => [tokenKeyId(key), key]))].map(([kid, key]) => {
+      const alg = tokenAlgorithm(key);
+      return {
+        jwk: { ...key.export({ format: 'jwk' }), kid, use: 'sig', alg },
+        verify: async (token) => void (await jwtVerify(token, key, { algorithms: [alg], clockTolerance: Infinity })),
+      };
+    }),
+  };
+}

@@ -1,0 +1,86 @@
+import { type FrontProxy, readYaml } from '@wherry/client';
+import {
+  type AdmissionConfiguration,
+  defaultConfiguration,
+  readAdmissionConfiguration,
+} from '../admission/plugins/configuration.ts';
+import type { ProxyCredentials } from '../aggregation/extension-client.ts';
+import { readTokenFile } from '../auth/token-file.ts';
+import type { UserInfo } from '../auth/user.ts';
+import type { ApiserverFlags } from './flags.ts';
+
+/** The contents of the files that the flags name. */
+export interface Files {
+  readonly certificate: string;
+  readonly key: string;
+  readonly clientAuthority: string;
+  readonly signingKey: string;
+  readonly verifyingKeys: readonly string[];
+  readonly tokenFile: ReadonlyMap<string, UserInfo>;
+  readonly admission: AdmissionConfiguration;
+  readonly proxy: ProxyCredentials | undefined;
+  readonly frontProxy: FrontProxy | undefined;
+  readonly kubelet:
+    | { readonly certificate: string; readonly key: string; readonly authority: string | undefined }
+    | undefined;
+}
+
+type ReadFile = (path: string) => Promise<Buffer>;
+
+export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Promise<Files> {
+  const read = async (path: string): Promise<string> => String(await readFile(path));
+  const readOptional = async (path?: string) => (path === undefined ? undefined : await read(path));
+  const readPair = async (certificatePath?: string, keyPath?: string): Promise<ProxyCredentials | undefined> => {
+    const [certificate, key] = await Promise.all([readOptional(certificatePath), readOptional(keyPath)]);
+    return certificate === undefined || key === undefined ? undefined : { certificate, key };
+  };
+  const [certificate, key, clientAuthority, signingKey, verifyingKeys] = await Promise.all([
+    read(flags['tls-cert-file']),
+    read(flags['tls-private-key-file']),
+    read(flags['client-ca-file']),
+    read(flags['service-account-signing-key-file']),
+    Promise.all(flags['service-account-key-file'].map(read)),
+  ]);
+  const kubelet = await readPair(flags['kubelet-client-certificate'], flags['kubelet-client-key']);
+  const tokenPath = flags['token-auth-file'];
+  const tokenFile = tokenPath === undefined ? new Map() : readTokenFile(await read(tokenPath));
+  const admission = await admissionConfiguration(flags['admission-control-config-file'], readFile);
+  return {
+    certificate,
+    key,
+    clientAuthority,
+    signingKey,
+    verifyingKeys,
+    tokenFile,
+    admission,
+    proxy: await readPair(flags['proxy-client-cert-file'], flags['proxy-client-key-file']),
+    frontProxy: frontProxyOf(flags, await readOptional(flags['requestheader-client-ca-file'])),
+    kubelet: kubelet && { ...kubelet, authority: await readOptional(flags['kubelet-certificate-authority']) },
+  };
+}
+
+/** As upstream, relative paths in the file are resolved against its directory. */
+async function admissionConfiguration(path: string | undefined, readFile: ReadFile): Promise<AdmissionConfiguration> {
+  if (path === undefined) {
+    return defaultConfiguration;
+  }
+  const folder = path.slice(0, path.lastIndexOf('/') + 1);
+  const read = (file: string): Promise<Buffer> => readFile(file.startsWith('/') ? file : folder + file);
+  return readAdmissionConfiguration(
+    readYaml(await readFile(path)).value,
+    async (file) => readYaml(await read(file)).value,
+    async (file) => String(await read(file)),
+  );
+}
+
+function frontProxyOf(flags: ApiserverFlags, authority: string | undefined): FrontProxy | undefined {
+  if (authority === undefined) return undefined;
+  return {
+    authority,
+    allowedNames: flags['requestheader-allowed-names'],
+    userHeaders: flags['requestheader-username-headers'],
+    uidHeaders: flags['requestheader-uid-headers'],
+    groupHeaders: flags['requestheader-group-headers'],
+    extraPrefixes: flags['requestheader-extra-headers-prefix'],
+  };
+}

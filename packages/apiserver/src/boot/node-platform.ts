@@ -1,0 +1,28 @@
+import { readFile } from 'node:fs/promises';
+import type { Host } from '@wherry/daemon';
+import { networkConnector } from '@wherry/store/client';
+import { AuditLog } from '../audit/audit-log.ts';
+import { pemTokenKeys } from '../auth/pem-token-keys.ts';
+import { HttpServer } from '../transport/server.ts';
+import type { ApiserverPlatform } from './platform.ts';
+
+const architectures: Readonly<Record<string, string>> = { x64: 'amd64' };
+
+export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatform {
+  return {
+    name: `${process.platform}/${architectures[process.arch] ?? process.arch}`,
+    nodeVersion: process.version,
+    defer: (fn) => void setImmediate(fn),
+    readFile: (path) => readFile(path),
+    storeConnector: (tls) => networkConnector(tls, faults),
+    listen: (options) => HttpServer.listen(options),
+    openAuditLog: (options) => new AuditLog(options),
+    tokenKeys: pemTokenKeys,
+    load: {
+      encryption: () => import('./encryption.ts'),
+      authentication: () => import('./authentication.ts'),
+      authorization: () => import('./authorization.ts'),
+      auditWebhook: () => import('./audit-webhook.ts'),
+    },
+  };
+}

@@ -1,0 +1,26 @@
+import type { StoreConnector, StoreTls } from '@wherry/store/client';
+import type { AuditLog, AuditLogOptions } from '../audit/audit-log.ts';
+import type { TokenKeys } from '../auth/service-account-tokens.ts';
+import type { ServerOptions } from '../transport/server.ts';
+
+/** What the API server needs of the machine. `main.ts` passes that of Node.js, and the simulation its own. */
+export interface ApiserverPlatform {
+  /** For /version, for example `linux/amd64` and `v24.11.0`. */
+  readonly name: string;
+  readonly nodeVersion: string;
+  /** Calls `fn` after the I/O that is pending. */
+  defer(fn: () => void): void;
+  readFile(path: string): Promise<Buffer>;
+  storeConnector(tls: StoreTls): StoreConnector;
+  listen(options: ServerOptions): Promise<{ readonly address: { readonly port: number }; close(): Promise<void> }>;
+  openAuditLog(options: AuditLogOptions): Pick<AuditLog, 'write' | 'close'>;
+  /** From the texts of --service-account-signing-key-file and --service-account-key-file. */
+  tokenKeys(signingKey: string, verifyingKeys: readonly string[]): TokenKeys;
+  /** The code that only some flags need. */
+  readonly load: {
+    encryption(): Promise<typeof import('./encryption.ts')>;
+    authentication(): Promise<typeof import('./authentication.ts')>;
+    authorization(): Promise<typeof import('./authorization.ts')>;
+    auditWebhook(): Promise<typeof import('./audit-webhook.ts')>;
+  };
+}
