@@ -50,6 +50,7 @@ export { withTimeout } from './transport/timeout.ts';
 export {
   type ApiRequest,
   type ApiResponse,
+  BODY_BYTES_MAX,
   connectionError,
   HEADERS_TIMEOUT_MS,
   readBody,

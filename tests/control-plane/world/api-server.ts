@@ -1,3 +1,4 @@
+import { nodePlatform } from '../../../packages/apiserver/src/boot/node-platform.ts';
 import { pemTokenKeys } from '../../../packages/apiserver/src/auth/pem-token-keys.ts';
 import { Health, pause, type Random } from '@wherry/daemon';
 import type { StoreClient } from '@wherry/store/client';
@@ -81,7 +82,6 @@ function assembleOn(storage: ClientStorage, host: SimulatedHost, address: string
     logger,
     metrics,
     health: new Health(),
-    defer: (fn) => void clock.setTimer(0, fn),
     tokens: {
       keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [publicKey.export({ type: 'spki', format: 'pem' }).toString()]),
       issuers: [ISSUER],
@@ -95,7 +95,7 @@ function assembleOn(storage: ClientStorage, host: SimulatedHost, address: string
     kubelets: undefined,
     podsByKubelet: false,
     proxyCredentials: undefined,
-    probes: new Map(),
+    healthUrls: {},
     serviceRange: SERVICE_RANGE,
     nodePortRange: '30000-32767',
     authorizationModes: AUTHORIZATION_MODES,
@@ -105,7 +105,6 @@ function assembleOn(storage: ClientStorage, host: SimulatedHost, address: string
     priorityAndFairness: true,
     inflight: { readOnly: 400, mutating: 200 },
     serverAddress: `${address}:${SECURE_PORT}`,
-    platform: 'linux/amd64',
-    nodeVersion: 'v24',
+    platform: { ...nodePlatform({}), name: 'linux/amd64', nodeVersion: 'v24', defer: (fn) => void clock.setTimer(0, fn) },
   });
 }

@@ -1,9 +1,8 @@
 // Fetches an extension API server's discovery document; a good response makes its APIService available.
 
-import type { IncomingMessage } from 'node:http';
+import { type BackendResponse, readBodyText } from '../proxying/outbound.ts';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
-import { readBodyText } from '../proxying/send-request.ts';
 import { serverAddresses } from '../proxying/service-endpoints.ts';
 import { type Availability, checkService, failedCheck, passed } from './availability.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';
@@ -43,7 +42,7 @@ export async function checkExtension(
     const get = async (target: string) => {
       const headers = { accept: ['application/json'], ...callerHeaders(aggregatorUser) };
       const request = { method: 'GET', path: target, headers, signal, responseTimeoutMs: TIMEOUT_MS };
-      return read(await client.request(server, address, request));
+      return read(await client.request(server, { ...address, ...request }));
     };
     try {
       const { status, body } = await get(path);
@@ -64,7 +63,7 @@ export async function checkExtension(
   return { availability: failedCheck(problem), remote: undefined };
 }
 
-async function read(response: IncomingMessage): Promise<{ readonly status: number; readonly body: string }> {
+async function read(response: BackendResponse): Promise<{ readonly status: number; readonly body: string }> {
   return { status: response.statusCode ?? 0, body: await readBodyText(response, BODY_BYTES_MAX) };
 }
 

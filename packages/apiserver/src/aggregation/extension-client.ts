@@ -1,13 +1,9 @@
 // Sends requests to extension API servers on behalf of a user.
 
-import type { IncomingMessage } from 'node:http';
-import type { Agent } from 'node:https';
-import { type Clock, type Random, TlsClient } from '@wherry/daemon';
+import { type BackendResponse, type Connections, type Destination, type Outbound, sendInTime, type TimedRequest } from '../proxying/outbound.ts';
+import { type Clock, type Random } from '@wherry/daemon';
 import { headerOfText } from '@wherry/formats';
 import type { UserInfo } from '../auth/user.ts';
-import type { Destination, Dialer } from '../proxying/dialer.ts';
-import { DialingAgent } from '../proxying/dialing-agent.ts';
-import { type OutgoingRequest, sendRequest } from '../proxying/send-request.ts';
 import type { ExtensionServer } from './extension-servers.ts';
 
 /** The front-proxy client certificate and key (PEM), by which extension API servers trust the X-Remote-* headers. */
@@ -46,25 +42,16 @@ function escapedKey(key: string): string {
   );
 }
 
-interface CachedAgent {
-  readonly server: ExtensionServer;
-  readonly agent: Agent;
-}
-
-export interface ExtensionRequest extends Omit<OutgoingRequest, 'agent' | 'host' | 'port'> {
-  readonly body?: AsyncIterable<Uint8Array>;
-}
-
 export class ExtensionClient {
   readonly #credentials: ProxyCredentials | undefined;
-  readonly dialer: Dialer;
+  readonly #outbound: Outbound;
   readonly #clock: Clock;
   readonly #random: Random;
-  readonly #agents = new Map<string, CachedAgent>();
+  readonly #pools = new Map<string, { readonly server: ExtensionServer; readonly connections: Connections }>();
 
-  constructor(credentials: ProxyCredentials | undefined, dialer: Dialer, clock: Clock, random: Random) {
-    this.dialer = dialer;
+  constructor(credentials: ProxyCredentials | undefined, outbound: Outbound, clock: Clock, random: Random) {
     this.#credentials = credentials;
+    this.#outbound = outbound;
     this.#clock = clock;
     this.#random = random;
   }
@@ -73,41 +60,36 @@ export class ExtensionClient {
     return addresses.length === 0 ? undefined : addresses[this.#random.integer(addresses.length)];
   }
 
-  /** @throws Error for a caBundle without certificates */
-  tls({ service, namespace, authority, skipsTlsVerify }: ExtensionServer): TlsClient {
-    const pair = { cert: this.#credentials?.certificate, key: this.#credentials?.key };
-    return new TlsClient({
-      ...pair,
-      ca: authority,
-      tlsServerName: `${service}.${namespace}.svc`,
-      insecureSkipTlsVerify: skipsTlsVerify,
-    });
-  }
-
   /** @throws StatusError ServiceUnavailable when the server cannot be reached */
-  request(server: ExtensionServer, address: Destination, request: ExtensionRequest): Promise<IncomingMessage> {
-    const { body, ...options } = request;
-    return sendRequest({ ...options, ...address, agent: this.#agent(server) }, body, this.#clock);
+  request(server: ExtensionServer, request: TimedRequest): Promise<BackendResponse> {
+    return sendInTime(this.connectionsTo(server), request, this.#clock);
   }
 
-  #agent(server: ExtensionServer): Agent {
-    const cached = this.#agents.get(server.name);
+  /** @throws Error for a caBundle without certificates */
+  connectionsTo(server: ExtensionServer): Connections {
+    const cached = this.#pools.get(server.name);
     const isSame = (['service', 'namespace', 'authority', 'skipsTlsVerify'] as const).every(
       (field) => cached?.server[field] === server[field],
     );
-    if (cached !== undefined && isSame) return cached.agent;
-    cached?.agent.destroy();
-    const agent = new DialingAgent(this.dialer, this.tls(server));
-    this.#agents.set(server.name, { server, agent });
-    return agent;
+    if (cached !== undefined && isSame) return cached.connections;
+    cached?.connections.close();
+    const connections = this.#outbound.pooled({
+      cert: this.#credentials?.certificate,
+      key: this.#credentials?.key,
+      ca: server.authority,
+      tlsServerName: `${server.service}.${server.namespace}.svc`,
+      insecureSkipTlsVerify: server.skipsTlsVerify,
+    });
+    this.#pools.set(server.name, { server, connections });
+    return connections;
   }
 
   /** Closes the connections to servers whose APIServices are gone. */
   forgetOthers(servers: readonly ExtensionServer[]): void {
-    for (const [name, { agent }] of this.#agents) {
+    for (const [name, { connections }] of this.#pools) {
       if (servers.some((server) => server.name === name)) continue;
-      agent.destroy();
-      this.#agents.delete(name);
+      connections.close();
+      this.#pools.delete(name);
     }
   }
 }

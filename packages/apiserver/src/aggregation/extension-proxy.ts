@@ -2,13 +2,12 @@
 // Upstream: k8s.io/kube-aggregator/pkg/apiserver/handler_proxy.go.
 
 import { type FrontProxy, isIdentityHeader } from '@wherry/client';
-import type { Clock, Logger } from '@wherry/daemon';
+import type { Logger } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { UserInfo } from '../auth/user.ts';
 import { textResponse } from '../codecs/respond.ts';
 import { forwardedHeaders, proxiedResponse } from '../proxying/forwarding.ts';
 import { serverAddresses } from '../proxying/service-endpoints.ts';
-import { upgradeTo } from '../proxying/upgrade.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';
 import type { ExtensionServer, ExtensionServers } from './extension-servers.ts';
@@ -22,7 +21,6 @@ export interface ExtensionProxyOptions {
   readonly servers: ExtensionServers;
   readonly client: ExtensionClient;
   readonly frontProxy: FrontProxy | undefined;
-  readonly clock: Clock;
   readonly logger: Logger;
 }
 
@@ -39,7 +37,7 @@ export class ExtensionProxy {
   }
 
   async serve(server: ExtensionServer, request: ApiRequest, user: UserInfo, signal: AbortSignal): Promise<ApiResponse> {
-    const { servers, client, frontProxy, clock, logger } = this.#options;
+    const { servers, client, frontProxy, logger } = this.#options;
     const address = server.isAvailable
       ? client.pick(serverAddresses(server.port, servers.endpoints(server)))
       : undefined;
@@ -51,13 +49,13 @@ export class ExtensionProxy {
     try {
       const caller = { ...Object.fromEntries(claimed.map((name) => [name, []])), ...callerHeaders(user) };
       if (request.header('upgrade') !== undefined) {
-        const target = { ...address, path, tls: client.tls(server), headers: caller };
-        return upgradeTo(request, target, client.dialer, clock, (error) =>
+        return client.connectionsTo(server).upgrade(request, { ...address, path, headers: caller }, (error) =>
           logger.warn({ err: error, apiService: server.name }, 'upgraded connection to an extension API server failed'),
         );
       }
       const headers = { ...forwardedHeaders(request), ...caller };
-      const response = await client.request(server, address, {
+      const response = await client.request(server, {
+        ...address,
         method: request.method,
         path,
         headers,

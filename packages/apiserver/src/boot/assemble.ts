@@ -1,3 +1,6 @@
+import { type CorePlatform } from './platform.ts';
+import { componentProbes } from './component-probes.ts';
+import { type KubeletOptions } from '../proxying/kubelets.ts';
 import type { FrontProxy } from '@wherry/client';
 import type { Clock, FaultRegistry, Health, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { AdmissionMetrics } from '../admission/admission-metrics.ts';
@@ -30,9 +33,6 @@ import { Dispatcher } from '../handler/dispatch.ts';
 import { createHandler } from '../handler/handler.ts';
 import { Routes } from '../handler/non-resource-routes.ts';
 import { RequestMetrics } from '../handler/request-metrics.ts';
-import { Dialer } from '../proxying/dialer.ts';
-import type { KubeletClient } from '../proxying/kubelet-client.ts';
-import { PodTunnels } from '../proxying/pod-tunnel.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { NodePorts, parsePortRange } from '../registry/allocation/node-ports.ts';
 import { ServiceAllocation } from '../registry/allocation/service-allocation.ts';
@@ -41,7 +41,6 @@ import { type ConsistencyRules, consistencyRules } from '../registry/consistency
 import type { Registry } from '../registry/context.ts';
 import { CustomKinds } from '../registry/custom/custom-kinds.ts';
 import { ConnectHandler } from '../registry/subresources/connect.ts';
-import type { ComponentProbes } from '../registry/virtual/component-status.ts';
 import { Reviews } from '../registry/virtual/reviews.ts';
 import { WatchMetrics } from '../registry/watch-metrics.ts';
 import type { Handle } from '../request/exchange.ts';
@@ -62,21 +61,21 @@ export interface ApiserverOptions extends Login {
   /** Absent without --enable-fault-injection. */
   readonly faults?: FaultRegistry | undefined;
   readonly bugs?: Partial<ConsistencyRules>;
-  readonly defer: (fn: () => void) => void;
   readonly tokens: TokenOptions;
   /** Undefined: this server's /openid/v1/jwks. */
   readonly jwksUri: string | undefined;
   readonly bootstrapTokenAuth: boolean;
   /** Users from --token-auth-file, by token hash. */
   readonly tokenFile: ReadonlyMap<string, UserInfo>;
-  readonly kubelets: KubeletClient | undefined;
+  readonly kubelets: KubeletOptions | undefined;
   /** Reach pods through their kubelets, because this server is outside the pod network. */
   readonly podsByKubelet: boolean;
   /** The front-proxy client certificate for extension API servers. */
   readonly proxyCredentials: ProxyCredentials | undefined;
   /** Absent without --requestheader-client-ca-file. */
   readonly frontProxy?: FrontProxy | undefined;
-  readonly probes: ComponentProbes;
+  /** For componentstatuses, by component. */
+  readonly healthUrls: Readonly<Record<string, string>>;
   /** One CIDR, or one per IP family separated by a comma. */
   readonly serviceRange: string;
   readonly nodePortRange: string;
@@ -88,8 +87,7 @@ export interface ApiserverOptions extends Login {
   readonly disabledGates?: ReadonlySet<string> | undefined;
   readonly auditor?: Auditor;
   readonly serverAddress: string;
-  readonly platform: string;
-  readonly nodeVersion: string;
+  readonly platform: CorePlatform;
 }
 
 /** An API server without transport or background work. `startApiserver` runs one, and tests call it directly. */
@@ -104,8 +102,8 @@ export interface Apiserver extends ControllerContext {
 
 /** Wires the components together. */
 export function assemble(options: ApiserverOptions): Apiserver {
-  const { storage, clock, random, logger, metrics, faults } = options;
-  const watchCache = new WatchCache({ storage, clock, logger, faults, defer: options.defer });
+  const { storage, clock, random, logger, metrics, faults, platform } = options;
+  const watchCache = new WatchCache({ storage, clock, logger, faults, defer: platform.defer });
   const reader = new ObjectReader(watchCache);
   const kinds = new KindTable({ watchCache, reader, eventTtlSeconds: options.eventTtlSeconds });
   const objects = new ObjectStore(storage, watchCache, faults);
@@ -120,9 +118,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const rbac = new RbacAuthorizer(reader);
   const authorizer = authorizers(options, reader, rbac);
   const { kubelets } = options;
-  const tunnels = options.podsByKubelet && kubelets !== undefined ? new PodTunnels(kubelets, reader) : undefined;
-  const dialer = new Dialer(tunnels);
-  const webhooks = new WebhookClient({ dialer, reader, clock, random });
+  const outbound = platform.outbound(clock, options.podsByKubelet ? kubelets && { kubelets, reader } : undefined);
+  const webhooks = new WebhookClient({ outbound, reader, clock, random });
   const conversion = { client: webhooks, random };
   const customKinds = new CustomKinds({ kinds, watchCache, reader, clock, logger, conversion });
   const quotas = kinds.storedKind('', 'resourcequotas');
@@ -164,15 +161,15 @@ export function assemble(options: ApiserverOptions): Apiserver {
     reviews: new Reviews(authorizer, bearerTokens),
     tokens,
     bookmarks,
-    nodes: new ConnectHandler(kubelets, dialer, clock, logger),
-    probes: options.probes,
+    nodes: new ConnectHandler(kubelets, outbound, clock, logger),
+    probes: componentProbes(options.healthUrls, storage, outbound, clock),
   });
   const aggregation: Aggregation = {
     servers: new ExtensionServers(reader),
-    client: new ExtensionClient(options.proxyCredentials, dialer, clock, random),
+    client: new ExtensionClient(options.proxyCredentials, outbound, clock, random),
     discovery: new MergedDiscovery(),
   };
-  const version = versionInfo(options.platform, options.nodeVersion);
+  const version = versionInfo(platform.name, platform.nodeVersion);
   registerServerMetrics(metrics, { kinds, reader, version });
   const routes = new Routes({
     kinds,
@@ -200,7 +197,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     registry,
     dispatcher,
     routes,
-    extensions: new ExtensionProxy({ ...aggregation, frontProxy: options.frontProxy, clock, logger }),
+    extensions: new ExtensionProxy({ ...aggregation, frontProxy: options.frontProxy, logger }),
     metrics: new RequestMetrics(metrics),
     authMetrics: new AuthMetrics(metrics),
     disabledGates: options.disabledGates,

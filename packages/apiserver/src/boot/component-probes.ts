@@ -1,38 +1,43 @@
-import type { Agent } from 'undici';
+import { type Outbound, readBodyText } from '../proxying/outbound.ts';
+import { messageOf } from '@wherry/formats';
+import { type Clock } from '@wherry/daemon';
 import type { ComponentProbe, ComponentProbes } from '../registry/virtual/component-status.ts';
 import type { Storage } from '../storage/storage.ts';
 
 const TIMEOUT_MS = 5_000;
-/** As upstream, health probes skip certificate verification: they send no credentials. */
-const agentOptions = { connect: { rejectUnauthorized: false }, keepAliveTimeout: 1_000 };
-/** Made for the first probe, because undici takes 20 ms to load. */
-let agent: Promise<Agent> | undefined;
+const BODY_BYTES_MAX = 1 << 20;
 
-/** The components that `kubectl get componentstatuses` lists. */
-export function componentProbes(storage: Storage, schedulerUrl: string, controllerManagerUrl: string): ComponentProbes {
+/** The components that `kubectl get componentstatuses` lists. @param healthUrls by component */
+export function componentProbes(
+  healthUrls: Readonly<Record<string, string>>,
+  storage: Storage,
+  outbound: Outbound,
+  clock: Clock,
+): ComponentProbes {
   return new Map<string, ComponentProbe>([
-    ['scheduler', () => probeHttp(schedulerUrl)],
-    ['controller-manager', () => probeHttp(controllerManagerUrl)],
+    ...Object.entries(healthUrls).map(([name, url]) => [name, () => probeHttp(url, outbound, clock)] as const),
     ['etcd-0', () => probeStore(storage)],
   ]);
 }
 
-async function probeHttp(url: string): ReturnType<ComponentProbe> {
+/** As upstream, it does not verify certificates: it sends no credentials. */
+async function probeHttp(url: string, outbound: Outbound, clock: Clock): ReturnType<ComponentProbe> {
+  const late = new AbortController();
+  const timer = clock.setTimer(TIMEOUT_MS, () => late.abort(new Error('context deadline exceeded')));
   try {
-    const { origin, pathname: path } = new URL(url);
-    agent ??= import('undici').then(({ default: undici }) => new undici.Agent(agentOptions));
-    const signal = AbortSignal.timeout(TIMEOUT_MS);
-    const { statusCode, body } = await (await agent).request({ origin, path, method: 'GET', signal });
-    const text = (await body.text()).trim();
-    return { healthy: statusCode === 200, message: statusCode === 200 ? text : `${statusCode}: ${text}` };
+    const { protocol, hostname, port, pathname: path } = new URL(url);
+    const isSecure = protocol === 'https:';
+    const address = { host: hostname.replace(/^\[(.*)\]$/, '$1'), port: Number(port || (isSecure ? 443 : 80)) };
+    const request = { ...address, method: 'GET', path, headers: {}, signal: late.signal };
+    const response = await outbound.unpooled(isSecure).send(request);
+    const text = (await readBodyText(response, BODY_BYTES_MAX)).trim();
+    const healthy = response.statusCode === 200;
+    return { healthy, message: healthy ? text : `${response.statusCode}: ${text}` };
   } catch (error) {
-    return { healthy: false, message: `Get ${JSON.stringify(url)}: ${messageOf(error)}` };
+    return { healthy: false, message: `Get ${JSON.stringify(url)}: ${messageOf(late.signal.reason ?? error)}` };
+  } finally {
+    timer.cancel();
   }
-}
-
-function messageOf(error: unknown): string {
-  const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
-  return cause instanceof Error ? cause.message : String(cause);
 }
 
 async function probeStore(storage: Storage): ReturnType<ComponentProbe> {
@@ -40,6 +45,6 @@ async function probeStore(storage: Storage): ReturnType<ComponentProbe> {
     await storage.currentRevision();
     return { healthy: true, message: 'ok' };
   } catch (error) {
-    return { healthy: false, message: error instanceof Error ? error.message : String(error) };
+    return { healthy: false, message: messageOf(error) };
   }
 }

@@ -1,3 +1,4 @@
+import { nodeOutbound } from '../proxying/node-outbound.ts';
 import { readFile } from 'node:fs/promises';
 import type { Host } from '@wherry/daemon';
 import { networkConnector } from '@wherry/store/client';
@@ -13,6 +14,7 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
     name: `${process.platform}/${architectures[process.arch] ?? process.arch}`,
     nodeVersion: process.version,
     defer: (fn) => void setImmediate(fn),
+    outbound: nodeOutbound,
     readFile: (path) => readFile(path),
     storeConnector: (tls) => networkConnector(tls, faults),
     listen: (options) => HttpServer.listen(options),

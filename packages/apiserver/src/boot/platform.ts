@@ -1,15 +1,24 @@
+import { type TunnelOptions } from '../proxying/pod-tunnel.ts';
+import { type Outbound } from '../proxying/outbound.ts';
+import { type Clock } from '@wherry/daemon';
 import type { StoreConnector, StoreTls } from '@wherry/store/client';
 import type { AuditLog, AuditLogOptions } from '../audit/audit-log.ts';
 import type { TokenKeys } from '../auth/service-account-tokens.ts';
 import type { ServerOptions } from '../transport/server.ts';
 
-/** What the API server needs of the machine. `main.ts` passes that of Node.js, and the simulation its own. */
-export interface ApiserverPlatform {
+/** The part of the platform that `assemble` needs. */
+export interface CorePlatform {
   /** For /version, for example `linux/amd64` and `v24.11.0`. */
   readonly name: string;
   readonly nodeVersion: string;
   /** Calls `fn` after the I/O that is pending. */
   defer(fn: () => void): void;
+  /** @param tunnels given if pods are reached through their kubelets */
+  outbound(clock: Clock, tunnels?: TunnelOptions): Outbound;
+}
+
+/** What the API server needs of the machine. `main.ts` passes that of Node.js, and the simulation its own. */
+export interface ApiserverPlatform extends CorePlatform {
   readFile(path: string): Promise<Buffer>;
   storeConnector(tls: StoreTls): StoreConnector;
   listen(options: ServerOptions): Promise<{ readonly address: { readonly port: number }; close(): Promise<void> }>;

@@ -4,7 +4,6 @@ import { type ApiserverPlatform } from './platform.ts';
 import { bugParts, Health, type Host, pause } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import type { Auditor } from '../audit/auditor.ts';
-import { KubeletClient } from '../proxying/kubelet-client.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Storage } from '../storage/storage.ts';
 import { type Apiserver, assemble, loadFromStore } from './assemble.ts';
@@ -12,7 +11,6 @@ import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
 import { bootstrap } from './bootstrap.ts';
 import { bugs } from './bugs.ts';
-import { componentProbes } from './component-probes.ts';
 import type { Encryption } from './encryption.ts';
 import type { ApiserverFlags } from './flags.ts';
 import { type Login, loginFromFlags } from './login.ts';
@@ -128,7 +126,6 @@ function assembleFromFlags(
     faults: host.faults?.registry,
     bugs: bugParts(bugs, flags.bug, host.faults),
     health,
-    defer: platform.defer,
     tokens: {
       keys: platform.tokenKeys(files.signingKey, files.verifyingKeys),
       issuers: [issuer, ...formerIssuers],
@@ -139,19 +136,12 @@ function assembleFromFlags(
     jwksUri: flags['service-account-jwks-uri'],
     tokenFile: files.tokenFile,
     bootstrapTokenAuth: flags['enable-bootstrap-token-auth'],
-    kubelets:
-      files.kubelet === undefined
-        ? undefined
-        : new KubeletClient({
-            ...files.kubelet,
-            clock: host.clock,
-            addressTypes: flags['kubelet-preferred-address-types'],
-          }),
+    kubelets: files.kubelet && { ...files.kubelet, addressTypes: flags['kubelet-preferred-address-types'] },
     podsByKubelet: flags['pods-by-kubelet'],
     ...(auditor === undefined ? {} : { auditor }),
     proxyCredentials: files.proxy,
     frontProxy: files.frontProxy,
-    probes: componentProbes(storage, flags['scheduler-healthz-url'], flags['controller-manager-healthz-url']),
+    healthUrls: { scheduler: flags['scheduler-healthz-url'], 'controller-manager': flags['controller-manager-healthz-url'] },
     serviceRange: flags['service-cluster-ip-range'],
     nodePortRange: flags['service-node-port-range'],
     ...login,
@@ -169,8 +159,7 @@ function assembleFromFlags(
     priorityAndFairness: flags['enable-priority-and-fairness'],
     inflight: { readOnly: flags['max-requests-inflight'], mutating: flags['max-mutating-requests-inflight'] },
     serverAddress: formatHostPort(flags['advertise-address'], flags['secure-port']),
-    platform: platform.name,
-    nodeVersion: platform.nodeVersion,
+    platform,
   });
 }
 

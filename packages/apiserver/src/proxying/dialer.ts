@@ -1,21 +1,12 @@
+import { type Destination } from './outbound.ts';
 import { connect } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { type Clock, TlsClient } from '@wherry/daemon';
-import type { PodName, PodTunnels } from './pod-tunnel.ts';
+import type { Clock, TlsClient } from '@wherry/daemon';
+import type { PodTunnels } from './pod-tunnel.ts';
 
 /** Go's dial timeout. */
 const CONNECT_MS_MAX = 30_000;
-
-/** For pods and Services, whose certificates upstream does not verify either. */
-export const unverifiedTls = (): TlsClient => new TlsClient({ insecureSkipTlsVerify: true });
-
-export interface Destination {
-  readonly host: string;
-  readonly port: number;
-  /** The pod that has this address, if any. */
-  readonly pod?: PodName | undefined;
-}
 
 /** Opens connections, directly or through a pod's kubelet. They use TCP_NODELAY, since some carry keystrokes. */
 export class Dialer {

@@ -1,4 +1,4 @@
-import type { IncomingMessage } from 'node:http';
+import { type BackendResponse } from './outbound.ts';
 import { headersByName, setOwn } from '@wherry/formats';
 import type { ApiRequest, ChunksResponse, Headers } from '../request/exchange.ts';
 
@@ -36,13 +36,13 @@ export function forwardedHeaders(request: ApiRequest): Record<string, readonly s
 }
 
 /** The headers of a backend's response that are for the client. */
-export function endToEndHeaders({ rawHeaders }: IncomingMessage): Headers {
+export function endToEndHeaders({ rawHeaders }: BackendResponse): Headers {
   const kept = [...headersByName(rawHeaders)].filter(([name]) => !hopHeaders.has(name));
   return Object.fromEntries(kept.map(([name, values]) => [name, values.length === 1 ? String(values[0]) : values]));
 }
 
 /** Streams a backend's response to the client. */
-export function proxiedResponse(response: IncomingMessage, defaults: Headers): ChunksResponse {
+export function proxiedResponse(response: BackendResponse, defaults: Headers): ChunksResponse {
   const headers = { ...defaults, ...endToEndHeaders(response) };
   return { kind: 'chunks', status: response.statusCode ?? 502, headers, chunks: response, compressible: false };
 }

@@ -1,12 +1,13 @@
 // Connects to pods through their kubelets' port forwarding, for an API server outside the pod network.
 
+import { type PodName } from './outbound.ts';
+import { type KubeletOptions, kubeletAddress, kubeletTls } from './kubelets.ts';
 import { Duplex } from 'node:stream';
-import { type Endpoint, resources, serviceUnavailable } from '@wherry/api';
-import { TlsAgent } from '@wherry/daemon';
+import { resources, serviceUnavailable } from '@wherry/api';
+import { TlsAgent, TlsClient } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { WebSocket } from 'ws';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import type { KubeletClient } from './kubelet-client.ts';
 import { portForwardPath } from './kubelet-paths.ts';
 
 const PROTOCOL = 'v4.channel.k8s.io';
@@ -15,24 +16,20 @@ const ERROR = 1;
 /** A channel's first message starts with the channel number and the two-byte port. */
 const HEADER_BYTES = 3;
 
-export interface PodName {
-  readonly namespace: string;
-  readonly name: string;
-}
-
-/** Undefined for an endpoint that is not a pod. */
-export function podOf({ targetRef }: Endpoint): PodName | undefined {
-  const { kind, namespace = '', name = '' } = targetRef ?? {};
-  return kind === 'Pod' ? { namespace, name } : undefined;
+export interface TunnelOptions {
+  readonly kubelets: KubeletOptions;
+  readonly reader: ObjectReader;
 }
 
 export class PodTunnels {
-  readonly #kubelets: KubeletClient;
+  readonly #kubelets: KubeletOptions;
   readonly #reader: ObjectReader;
+  readonly #tls: TlsClient;
 
-  constructor(kubelets: KubeletClient, reader: ObjectReader) {
+  constructor({ kubelets, reader }: TunnelOptions) {
     this.#kubelets = kubelets;
     this.#reader = reader;
+    this.#tls = new TlsClient(kubeletTls(kubelets));
   }
 
   /** The stream emits `connect` after the handshake. @throws StatusError ServiceUnavailable when the pod has no node */
@@ -42,9 +39,9 @@ export class PodTunnels {
     if (pod === undefined || node === undefined) {
       throw serviceUnavailable(`pod ${namespace}/${name} is on no node`);
     }
-    const kubelet = this.#kubelets.addressOf(node);
+    const kubelet = kubeletAddress(node, this.#kubelets);
     const path = portForwardPath(pod, new URLSearchParams({ ports: String(port) }));
-    const options = { agent: new TlsAgent(this.#kubelets.tls), perMessageDeflate: false };
+    const options = { agent: new TlsAgent(this.#tls), perMessageDeflate: false };
     return new PodTunnel(
       new WebSocket(`wss://${formatHostPort(kubelet.host, kubelet.port)}${path}`, [PROTOCOL], options),
     );

@@ -4,13 +4,12 @@ import { Agent } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
 import { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { stallFreeClock } from '@wherry/daemon/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { pump, sendRequest } from './send-request.ts';
 
 it.each([
   ['GET', 'ok'],
-  ['POST', expect.stringContaining('error dialing backend')],
+  ['POST', expect.stringContaining('ECONNRESET')],
 ])('only a GET is retried when its reused connection is reset: %s', async (method, outcome) => {
   const used = new Set();
   const server = createServer({ keepAliveTimeout: 0 }, ({ socket }, response) => {
@@ -22,8 +21,8 @@ it.each([
   onTestFinished(() => server.close().closeAllConnections());
   const { address: host, port } = server.address() as AddressInfo;
   const agent = Object.assign(new Agent({ keepAlive: true }), { createConnection: () => connect(port, host) });
-  const request = { agent, host, port, method, path: '/', headers: {}, signal: new AbortController().signal };
-  const send = () => sendRequest(request, undefined, stallFreeClock).then(text, (error) => error.message);
+  const request = { host, port, method, path: '/', headers: {}, signal: new AbortController().signal };
+  const send = () => sendRequest('https', request, { agent }).then(text, (error) => error.message);
   await Promise.all([once(agent, 'free'), send()]);
   expect(await send()).toEqual(outcome);
 });

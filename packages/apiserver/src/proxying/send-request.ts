@@ -1,59 +1,34 @@
 import { type ClientRequest, request as httpRequest, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
-import { type Agent, request as httpsRequest, type RequestOptions } from 'node:https';
-import { serviceUnavailable } from '@wherry/api';
-import { type Clock, readAtMost } from '@wherry/daemon';
-import { formatHostPort, HEADER_BYTES_MAX, messageOf, withLengthLast } from '@wherry/formats';
+import { request as httpsRequest, type RequestOptions } from 'node:https';
+import { HEADER_BYTES_MAX, withLengthLast } from '@wherry/formats';
 import { drained } from '../request/drained.ts';
+import type { OutgoingRequest } from './outbound.ts';
 
-/** Timeout until the response headers arrive. */
-const RESPONSE_TIMEOUT_MS = 30_000;
-
-export interface OutgoingRequest {
-  /** Holds the connections and their TLS options. */
-  readonly agent: Agent;
-  readonly host: string;
-  readonly port: number;
-  readonly method: string;
-  readonly path: string;
-  readonly headers: Readonly<Record<string, string | readonly string[]>>;
-  readonly signal: AbortSignal;
-  readonly responseTimeoutMs?: number;
-  /** The timeout ends once there is a connection, as for upstream's long-running requests. */
-  readonly isLongRunning?: boolean;
-}
-
-/** Sends a request and resolves with its response, whatever its status. @throws StatusError ServiceUnavailable */
+/** Sends a request and resolves with its response, whatever its status. */
 export function sendRequest(
+  scheme: 'http' | 'https',
   request: OutgoingRequest,
-  body: AsyncIterable<Uint8Array> | undefined,
-  clock: Clock,
+  connection: Pick<RequestOptions, 'agent' | 'createConnection'>,
 ): Promise<IncomingMessage> {
-  const { responseTimeoutMs = RESPONSE_TIMEOUT_MS, isLongRunning, headers, ...target } = request;
+  const { body, onConnect, headers, ...target } = request;
   return new Promise((resolve, reject) => {
-    const options = { ...target, headers: headers as Record<string, string | string[]> };
-    let canRetry = target.method === 'GET' && body === undefined;
-    const outgoing = openRequest('https', options).once('response', (response) => {
+    const options = { ...target, ...connection, headers: headers as OutgoingHttpHeaders };
+    // A stream cannot be sent a second time.
+    let canRetry = body === undefined ? target.method === 'GET' : typeof body === 'string';
+    const outgoing = openRequest(scheme, options).once('response', (response) => {
       canRetry = false;
-      timer.cancel();
       resolve(response);
     });
-    const timer = clock.setTimer(responseTimeoutMs, () =>
-      outgoing.destroy(
-        new Error(`no answer from ${formatHostPort(target.host, target.port)} in ${responseTimeoutMs} ms`),
-      ),
-    );
-    if (isLongRunning) {
-      outgoing.once('socket', (socket) =>
-        outgoing.reusedSocket ? timer.cancel() : socket.once('secureConnect', () => timer.cancel()),
-      );
-    }
-    outgoing.on('error', (cause: NodeJS.ErrnoException) => {
-      timer.cancel();
+    if (onConnect !== undefined)
+      outgoing.once('socket', (socket) => (outgoing.reusedSocket ? onConnect() : socket.once('secureConnect', onConnect)));
+    outgoing.on('error', (error: NodeJS.ErrnoException) => {
       // The server may close an idle connection just as it is reused. Each retry uses up one pooled connection.
-      if (canRetry && outgoing.reusedSocket && cause.code === 'ECONNRESET') resolve(sendRequest(request, body, clock));
-      else reject(unreachable(target, cause));
+      const isStale = outgoing.reusedSocket && error.code === 'ECONNRESET';
+      if (isStale && canRetry && !target.signal.aborted) resolve(sendRequest(scheme, request, connection));
+      else reject(error);
     });
-    void pump(body, outgoing);
+    if (typeof body === 'string') outgoing.end(body);
+    else void pump(body, outgoing);
   });
 }
 
@@ -79,13 +54,4 @@ export async function pump(body: AsyncIterable<Uint8Array> | undefined, outgoing
   } catch (error) {
     outgoing.destroy(error as Error);
   }
-}
-
-export function unreachable({ host, port }: { readonly host: string; readonly port: number }, cause: unknown): Error {
-  return serviceUnavailable(`error dialing backend ${formatHostPort(host, port)}: ${messageOf(cause)}`, { cause });
-}
-
-/** @throws Error when the body is longer than `bytesMax` */
-export async function readBodyText(response: IncomingMessage, bytesMax: number): Promise<string> {
-  return (await readAtMost(response, bytesMax, `the response is longer than ${bytesMax} bytes`)).toString('utf8');
 }

@@ -1,7 +1,6 @@
-import { type EndpointSlice, primarySlices, resources, type Service } from '@wherry/api';
+import { type Destination, type PodName } from './outbound.ts';
+import { type EndpointSlice, primarySlices, resources, type Service, type Endpoint } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import type { Destination } from './dialer.ts';
-import { podOf } from './pod-tunnel.ts';
 
 /** A Service and the EndpointSlices of its primary IP family, from the watch cache. */
 export function serviceEndpoints(reader: ObjectReader, namespace: string, name: string): ServiceEndpoints {
@@ -40,4 +39,10 @@ export function serverAddresses(port: number, { service, slices }: ServiceEndpoi
   if (type === 'ExternalName') return externalName === undefined ? [] : [{ host: externalName, port }];
   const served = ports.find((servicePort) => servicePort.port === port);
   return served === undefined ? [] : readyAddresses(slices, served.name ?? '');
+}
+
+/** Undefined for an endpoint that is not a pod. */
+function podOf({ targetRef }: Endpoint): PodName | undefined {
+  const { kind, namespace = '', name = '' } = targetRef ?? {};
+  return kind === 'Pod' ? { namespace, name } : undefined;
 }

@@ -1,24 +1,20 @@
 // Upstream: k8s.io/apimachinery/pkg/util/proxy/upgradeaware.go.
 
+import { type UpgradeTarget } from './outbound.ts';
 import type { IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
 import type { Clock, TlsClient } from '@wherry/daemon';
 import { formatHostPort, responseHead } from '@wherry/formats';
 import { BEARER_PROTOCOL } from '../auth/websocket-token.ts';
 import type { ApiRequest, UpgradeResponse } from '../request/exchange.ts';
-import { connectInTime, type Destination, type Dialer } from './dialer.ts';
+import { connectInTime, type Dialer } from './dialer.ts';
 import { endToEndHeaders, forwardedHeaders } from './forwarding.ts';
 import { openRequest } from './send-request.ts';
 import type { SpdyTranslation } from './spdy-translation.ts';
 
-/** The backend of an upgraded connection. */
-export interface UpgradeTarget extends Destination {
-  /** Path and query. */
-  readonly path: string;
+interface Backend extends UpgradeTarget {
   /** Undefined: plain TCP. */
   readonly tls: TlsClient | undefined;
-  /** Added to the client's headers. */
-  readonly headers?: Readonly<Record<string, readonly string[]>>;
   /** The fallback if the backend rejects the client's WebSocket. */
   readonly translation?: SpdyTranslation | undefined;
 }
@@ -30,7 +26,7 @@ export interface UpgradeTarget extends Destination {
  */
 export function upgradeTo(
   request: ApiRequest,
-  target: UpgradeTarget,
+  target: Backend,
   dialer: Dialer,
   clock: Clock,
   onFailure: (error: unknown) => void,
@@ -123,7 +119,7 @@ function spdyHeaders({ host, port }: UpgradeTarget, protocol: string): Record<st
   };
 }
 
-function requestHeaders(request: ApiRequest, target: UpgradeTarget): Record<string, string | string[]> {
+function requestHeaders(request: ApiRequest, target: Backend): Record<string, string | string[]> {
   // Bytes after the headers belong to the upgraded protocol.
   const { 'content-length': _length, ...headers } = forwardedHeaders(request);
   const protocols = headers['sec-websocket-protocol'];

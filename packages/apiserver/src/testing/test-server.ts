@@ -1,3 +1,4 @@
+import { nodePlatform } from '../boot/node-platform.ts';
 import { pemTokenKeys } from '../auth/pem-token-keys.ts';
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
@@ -15,7 +16,7 @@ import { readTokenFile } from '../auth/token-file.ts';
 import { type Apiserver, assemble, loadFromStore } from '../boot/assemble.ts';
 import { bootstrap } from '../boot/bootstrap.ts';
 import type { Login } from '../boot/login.ts';
-import type { KubeletClient } from '../proxying/kubelet-client.ts';
+import type { KubeletOptions } from '../proxying/kubelets.ts';
 import type { ApiRequest, ApiResponse, PeerCertificate, StreamOutput } from '../request/exchange.ts';
 import { ClientStorage } from '../storage/client-storage.ts';
 
@@ -78,7 +79,7 @@ const admin: NonNullable<RequestOptions['user']> = { name: 'kubernetes-admin', g
 export interface TestServerOptions {
   /** Contents of a --token-auth-file. */
   readonly tokenFile?: string;
-  readonly kubelets?: KubeletClient;
+  readonly kubelets?: KubeletOptions;
   readonly proxyCredentials?: ProxyCredentials;
   readonly frontProxy?: FrontProxy;
   readonly admission?: Partial<AdmissionOptions>;
@@ -106,7 +107,6 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     health: new Health(),
     faults: options.faults,
     disabledGates: options.disabledGates,
-    defer: (fn) => void stallFreeClock.setTimer(0, fn),
     tokens: {
       keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [publicKey.export({ type: 'spki', format: 'pem' }).toString()]),
       issuers: [issuer, 'https://former.example.com'],
@@ -123,7 +123,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     podsByKubelet: options.kubelets !== undefined,
     proxyCredentials: options.proxyCredentials,
     frontProxy: options.frontProxy,
-    probes: new Map([['etcd-0', async () => ({ healthy: true, message: 'ok' })]]),
+    healthUrls: {},
     serviceRange,
     nodePortRange: '30000-32767',
     authorizationModes: ['Node', 'RBAC'],
@@ -134,8 +134,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     priorityAndFairness: true,
     inflight: { readOnly: 400, mutating: 200 },
     serverAddress: '127.0.0.1:6443',
-    platform: 'linux/amd64',
-    nodeVersion: 'v24',
+    platform: { ...nodePlatform({}), name: 'linux/amd64', nodeVersion: 'v24', defer: (fn) => void stallFreeClock.setTimer(0, fn) },
   });
   await loadFromStore(server, scope);
   const setUp = {

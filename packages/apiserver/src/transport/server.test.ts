@@ -22,7 +22,6 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { WebSocket, WebSocketServer } from 'ws';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
-import { KubeletClient } from '../proxying/kubelet-client.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 import { HttpServer } from './server.ts';
 
@@ -75,13 +74,12 @@ beforeAll(async () => {
   }
   kubelet = await fakeKubelet(await pair('nodes/n1/kubelet'));
   const own = await pair('apiserver-kubelet-client');
-  const kubelets = new KubeletClient({
-    clock: stallFreeClock,
+  const kubelets = {
     certificate: own.cert,
     key: own.key,
     authority: ca,
     addressTypes: ['InternalIP'],
-  });
+  };
   api = await startTestServer({ kubelets });
   const serving = await pair('apiserver');
   server = await HttpServer.listen({

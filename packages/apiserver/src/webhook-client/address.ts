@@ -2,7 +2,7 @@
 
 import type { WebhookClientConfig } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import type { Destination } from '../proxying/dialer.ts';
+import type { Destination } from '../proxying/outbound.ts';
 import { defaultServicePort, serverAddresses, serviceEndpoints } from '../proxying/service-endpoints.ts';
 
 export interface WebhookAddress {

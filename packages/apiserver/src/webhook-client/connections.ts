@@ -1,9 +1,6 @@
-import type { Agent } from 'node:https';
+import { type Connections, type Outbound } from '../proxying/outbound.ts';
 import type { WebhookClientConfig } from '@wherry/api';
-import { TlsClient } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
-import type { Dialer } from '../proxying/dialer.ts';
-import { DialingAgent } from '../proxying/dialing-agent.ts';
 import type { WebhookAddress } from './address.ts';
 import type { Credentials } from './credentials.ts';
 
@@ -11,34 +8,34 @@ import type { Credentials } from './credentials.ts';
 const CONNECTIONS_MAX = 1_000;
 /** Go's idle connection timeout. */
 const IDLE_MS_MAX = 90_000;
-/** Upstream's size of the client cache; the least recently used agent is evicted. */
+/** Upstream's size of the client cache; the least recently used pool is evicted. */
 const WEBHOOKS_MAX = 200;
 
 /** Keep-alive connections to webhooks. HTTP/1.1, as upstream, so that calls spread over a Service's endpoints. */
 export class WebhookConnections {
-  readonly #dialer: Dialer;
+  readonly #outbound: Outbound;
   /** By host, CA and client certificate, least recently used first. */
-  readonly #agents = new Map<string, Agent>();
+  readonly #pools = new Map<string, Connections>();
 
-  constructor(dialer: Dialer) {
-    this.#dialer = dialer;
+  constructor(outbound: Outbound) {
+    this.#outbound = outbound;
   }
 
   /** @throws Error for a caBundle without certificates */
-  agentFor(
+  poolFor(
     { host }: WebhookAddress,
     { caBundle }: WebhookClientConfig,
     { certificate, key: privateKey }: Credentials = {},
-  ): Agent {
+  ): Connections {
     const key = `${host} ${caBundle ?? ''} ${certificate ?? ''}`;
-    const open = (): Agent => {
+    const open = (): Connections => {
       const pair = certificate !== undefined && privateKey !== undefined && { cert: certificate, key: privateKey };
-      const tls = new TlsClient({ ...pair, ca: atob(caBundle ?? ''), tlsServerName: host });
-      return new DialingAgent(this.#dialer, tls, { maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX });
+      const tls = { ...pair, ca: atob(caBundle ?? ''), tlsServerName: host };
+      return this.#outbound.pooled(tls, { maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX });
     };
-    const agent = this.#agents.get(key) ?? open();
-    // An evicted agent's calls in flight continue, and its connections close once idle.
-    setNewest(this.#agents, key, agent, WEBHOOKS_MAX);
-    return agent;
+    const pool = this.#pools.get(key) ?? open();
+    // An evicted pool's calls in flight continue, and its connections close once idle.
+    setNewest(this.#pools, key, pool, WEBHOOKS_MAX);
+    return pool;
   }
 }

@@ -1,9 +1,8 @@
 // Reads a webhook's HTTP response, with client-go's messages for errors.
 
-import type { IncomingMessage } from 'node:http';
+import { type BackendResponse, readBodyText } from '../proxying/outbound.ts';
 import type { Status } from '@wherry/api';
 import { jsonSyntaxProblem, parseJson } from '@wherry/formats';
-import { readBodyText } from '../proxying/send-request.ts';
 import { noObjectText } from './review-type.ts';
 
 /** The server returned an error status or an unusable body. */
@@ -23,7 +22,7 @@ export class ResponseError extends Error {
 const SHOWN_CHARACTERS_MAX = 2_048;
 
 /** @throws ResponseError; Error when the connection fails or the body is too long */
-export async function readResponse(response: IncomingMessage, bytesMax: number): Promise<unknown> {
+export async function readResponse(response: BackendResponse, bytesMax: number): Promise<unknown> {
   const text = await readBodyText(response, bytesMax);
   const status = response.statusCode ?? 0;
   const type = response.headers['content-type'] ?? '';

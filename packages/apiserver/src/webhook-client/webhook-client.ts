@@ -1,14 +1,11 @@
 // The HTTPS client for admission and conversion webhooks. Unlike upstream's, it follows no redirects and has no
 // loopback identity for default/kubernetes; a kubeConfigFile can name one for `kubernetes.default.svc`.
 // Upstream: k8s.io/apiserver/pkg/util/webhook/client.go.
-import type { IncomingMessage } from 'node:http';
-import type { Agent, RequestOptions } from 'node:https';
+import { type Connections, type Destination, type Outbound } from '../proxying/outbound.ts';
 import type { WebhookClientConfig } from '@wherry/api';
 import type { Clock, Random } from '@wherry/daemon';
 import { formatDuration, messageOf } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import type { Dialer } from '../proxying/dialer.ts';
-import { openRequest } from '../proxying/send-request.ts';
 import { addressOf, serversOf, type WebhookAddress } from './address.ts';
 import { WebhookConnections } from './connections.ts';
 import { type CredentialsByHost, credentialsFor } from './credentials.ts';
@@ -47,12 +44,12 @@ export class UnusableConfigError extends WebhookCallError {}
 
 interface Route {
   readonly address: WebhookAddress;
-  readonly agent: Agent;
+  readonly pool: Connections;
   readonly authorization: string | undefined;
 }
 
 export interface WebhookClientOptions {
-  readonly dialer: Dialer;
+  readonly outbound: Outbound;
   readonly reader: ObjectReader;
   readonly clock: Clock;
   readonly random: Random;
@@ -64,24 +61,28 @@ export class WebhookClient {
 
   constructor(options: WebhookClientOptions) {
     this.#options = options;
-    this.#connections = new WebhookConnections(options.dialer);
+    this.#connections = new WebhookConnections(options.outbound);
   }
 
   /** Posts a review and resolves with the parsed, unchecked response. @throws WebhookCallError */
   async post(config: WebhookClientConfig, call: WebhookCall): Promise<unknown> {
     const { reader, random } = this.#options;
-    const { address, agent, authorization } = this.#route(config, call);
+    const { address, pool, authorization } = this.#route(config, call);
     const path = `${address.path}?timeout=${formatDuration(Math.ceil(call.timeoutMs / 1000) * 1000)}`;
     const { signal, done } = this.#deadline(call);
     try {
       const servers = serversOf(address, reader);
-      const options = {
-        ...servers[random.integer(servers.length)],
-        agent,
-        path,
-        headers: { host: address.origin.slice('https://'.length), ...(authorization && { authorization }) },
+      const server = servers[random.integer(servers.length)] as Destination;
+      const headers = {
+        host: address.origin.slice('https://'.length),
+        ...(authorization && { authorization }),
+        accept: 'application/json, */*',
+        'content-type': 'application/json',
+        'content-length': String(Buffer.byteLength(call.body)),
+        'user-agent': 'kube-apiserver-admission',
       };
-      return await readResponse(await send(options, call.body, signal), call.responseBytesMax ?? RESPONSE_BYTES_MAX);
+      const response = await pool.send({ ...server, method: 'POST', path, headers, body: call.body, signal });
+      return await readResponse(response, call.responseBytesMax ?? RESPONSE_BYTES_MAX);
     } catch (error) {
       if (error instanceof ResponseError) throw new WebhookCallError(error.message, error.code, { cause: error });
       const cause = signal.aborted ? signal.reason : error;
@@ -97,8 +98,8 @@ export class WebhookClient {
     try {
       const address = addressOf(config);
       const credentials = users && credentialsFor(users, address.host, address.port);
-      const agent = this.#connections.agentFor(address, config, credentials);
-      return { address, agent, authorization: credentials?.authorization };
+      const pool = this.#connections.poolFor(address, config, credentials);
+      return { address, pool, authorization: credentials?.authorization };
     } catch (cause) {
       throw new UnusableConfigError(messageOf(cause), 400, { cause });
     }
@@ -121,24 +122,4 @@ export class WebhookClient {
       },
     };
   }
-}
-
-function send(options: RequestOptions, body: string, signal: AbortSignal): Promise<IncomingMessage> {
-  const headers = {
-    ...options.headers,
-    accept: 'application/json, */*',
-    'content-type': 'application/json',
-    'content-length': Buffer.byteLength(body),
-    'user-agent': 'kube-apiserver-admission',
-  };
-  return new Promise((resolve, reject) => {
-    const request = openRequest('https', { ...options, method: 'POST', headers, signal }).once('response', resolve);
-    request.on('error', (error: NodeJS.ErrnoException) => {
-      // The server closed an idle connection just as it was reused, so the request was not read and can be retried.
-      const isStaleConnection = request.reusedSocket && error.code === 'ECONNRESET';
-      if (isStaleConnection && !signal.aborted) resolve(send(options, body, signal));
-      else reject(error);
-    });
-    request.end(body);
-  });
 }

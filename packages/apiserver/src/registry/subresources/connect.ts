@@ -1,6 +1,7 @@
 // Upstream: pkg/registry/core/pod/rest/subresources.go.
 
-import type { IncomingMessage } from 'node:http';
+import { type BackendResponse, type Connections, type Outbound, sendInTime, unreachable } from '../../proxying/outbound.ts';
+import { type KubeletOptions, kubeletAddress, kubeletTls } from '../../proxying/kubelets.ts';
 import {
   badRequest,
   internalError,
@@ -13,36 +14,31 @@ import {
 import type { Clock, Logger } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { bytesResponse } from '../../codecs/respond.ts';
-import { type Dialer, unverifiedTls } from '../../proxying/dialer.ts';
 import { forwardedHeaders, proxiedResponse } from '../../proxying/forwarding.ts';
-import { HttpProxy, type ProxyTarget } from '../../proxying/http-proxy.ts';
-import type { KubeletClient } from '../../proxying/kubelet-client.ts';
 import { execPath, logPath, portForwardPath } from '../../proxying/kubelet-paths.ts';
 import { withProxiedLinks } from '../../proxying/rewrite-links.ts';
-import { spdyTranslation } from '../../proxying/spdy-translation.ts';
-import { upgradeTo } from '../../proxying/upgrade.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { notAllowed } from '../../request/router-errors.ts';
 import type { RequestContext } from '../context.ts';
-import { proxyTarget, splitName } from './proxy-target.ts';
+import { proxyTarget, splitName, type ProxyTarget } from './proxy-target.ts';
 
 /** Captures the path up to `/proxy`, and the rest. */
 const proxyPath = /^(\/api\/v1(?:\/namespaces\/[^/]+)?\/[^/]+\/[^/]+\/proxy)(\/.*)?$/s;
 
+type Kubelets = KubeletOptions & { readonly connections: Connections };
+
 /** Serves the connect subresources: log, exec, attach, portforward and proxy. */
 export class ConnectHandler {
-  readonly #kubelets: KubeletClient | undefined;
-  readonly #proxy: HttpProxy;
-  readonly #dialer: Dialer;
+  readonly #kubelets: Kubelets | undefined;
+  readonly #outbound: Outbound;
   readonly #clock: Clock;
   readonly #logger: Logger;
 
   /** @param kubelets undefined without --kubelet-client-certificate; requests that need a kubelet then fail */
-  constructor(kubelets: KubeletClient | undefined, dialer: Dialer, clock: Clock, logger: Logger) {
-    this.#dialer = dialer;
+  constructor(kubelets: KubeletOptions | undefined, outbound: Outbound, clock: Clock, logger: Logger) {
+    this.#kubelets = kubelets && { ...kubelets, connections: outbound.pooled(kubeletTls(kubelets)) };
+    this.#outbound = outbound;
     this.#clock = clock;
-    this.#kubelets = kubelets;
-    this.#proxy = new HttpProxy(dialer, clock);
     this.#logger = logger;
   }
 
@@ -69,7 +65,8 @@ export class ConnectHandler {
       return bytesResponse(200, { 'content-type': 'text/plain' });
     }
     const address = await this.#addressOf(context, pod.spec?.nodeName ?? '');
-    const response = await this.#client().request(address, 'GET', path, {}, undefined, context.signal);
+    const request = { ...address, method: 'GET', path, headers: {}, signal: context.signal };
+    const response = await sendInTime(this.#client().connections, request, this.#clock);
     if ((response.statusCode ?? 500) >= 400) {
       throw await kubeletError(response, pod);
     }
@@ -87,13 +84,8 @@ export class ConnectHandler {
       throw badRequest(`pod ${context.info.name} does not have a host assigned`);
     }
     const address = await this.#addressOf(context, nodeName);
-    const target = {
-      ...address,
-      path,
-      tls: this.#client().tls,
-      translation: spdyTranslation(context.request, kind, path),
-    };
-    return upgradeTo(context.request, target, this.#dialer, this.#clock, (error) => this.#failed(error, context));
+    const target = { ...address, path, stream: kind };
+    return this.#client().connections.upgrade(context.request, target, (error) => this.#failed(error, context));
   }
 
   async #proxied(context: RequestContext): Promise<ApiResponse> {
@@ -103,21 +95,24 @@ export class ConnectHandler {
     // Taken from the raw path, to preserve its percent-encoding.
     const [, prefix = '', rest = ''] = proxyPath.exec(request.path) ?? [];
     const path = `${rest || '/'}${query}`;
+    const { kubelet, secure, ...address } = target;
+    const connections = kubelet ? this.#client().connections : this.#outbound.unpooled(secure);
     if (request.header('upgrade') !== undefined) {
-      const tls = target.kubelet ? this.#client().tls : target.secure ? unverifiedTls() : undefined;
-      const backend = { ...target, path, tls };
-      return upgradeTo(request, backend, this.#dialer, this.#clock, (error) => this.#failed(error, context));
+      return connections.upgrade(request, { ...address, path }, (error) => this.#failed(error, context));
     }
     if (rest === '' && (request.method === 'GET' || request.method === 'HEAD')) {
       // Without the trailing slash, the page's relative links would resolve outside the proxy.
       return bytesResponse(301, { location: `${request.path}/${query}` });
     }
     const headers = { ...forwardedHeaders(request), 'x-forwarded-uri': [request.path] };
-    const response = target.kubelet
-      ? await this.#client().request(target, request.method, path, headers, request.bodyStream(), context.signal)
-      : await this.#proxy.request(target, request, path, headers, context.signal);
+    const { method } = request;
+    const outgoing = { ...address, method, path, headers, body: request.bodyStream(), signal: context.signal };
+    // As upstream, the response may take any time.
+    const response = kubelet
+      ? await sendInTime(connections, { ...outgoing, isLongRunning: true }, this.#clock)
+      : await connections.send(outgoing).catch((error) => Promise.reject(unreachable(address, error)));
     const hosts = [formatHostPort(target.host, target.port), target.host];
-    return withProxiedLinks(proxiedResponse(response, {}), { prefix, hosts }, request.method);
+    return withProxiedLinks(proxiedResponse(response, {}), { prefix, hosts }, method, this.#outbound);
   }
 
   /** `nodes/<scheme:name:port>/proxy`: the kubelet, unless another port is named. */
@@ -133,7 +128,7 @@ export class ConnectHandler {
     return { host: kubelet.host, port: Number(port), secure: scheme === 'https' };
   }
 
-  #client(): KubeletClient {
+  #client(): Kubelets {
     if (this.#kubelets === undefined) {
       throw internalError('this API server has no client certificate for kubelets (--kubelet-client-certificate)');
     }
@@ -150,15 +145,15 @@ export class ConnectHandler {
 
   async #addressOf(context: RequestContext, nodeName: string): Promise<KubeletAddress> {
     const node = await context.registry.reader.readExisting(resources.nodes, '', nodeName);
-    return this.#client().addressOf(node);
+    return kubeletAddress(node, this.#client());
   }
 }
 
 /** Turns a kubelet's plain-text error into a Status. */
-async function kubeletError(response: IncomingMessage, pod: Stored<Pod>): Promise<Error> {
+async function kubeletError(response: BackendResponse, pod: Stored<Pod>): Promise<Error> {
   let text = '';
   for await (const chunk of response) {
-    text += String(chunk);
+    text += String(Buffer.from(chunk));
     if (text.length > 4_096) {
       break;
     }

@@ -1,10 +1,15 @@
+import { type Destination } from '../../proxying/outbound.ts';
 import { badRequest, type Pod, resources, type Service, type Stored, serviceUnavailable } from '@wherry/api';
 import { canonicalIp, isInCidr, parseIp } from '@wherry/formats';
-import type { Destination } from '../../proxying/dialer.ts';
-import type { ProxyTarget } from '../../proxying/http-proxy.ts';
 import { readyAddresses, serviceEndpoints } from '../../proxying/service-endpoints.ts';
 import type { RequestInfo } from '../../request/request-info.ts';
 import type { RequestContext } from '../context.ts';
+
+export interface ProxyTarget extends Destination {
+  readonly secure: boolean;
+  /** A kubelet, which requires the API server's client certificate. */
+  readonly kubelet?: true;
+}
 
 /** Resolves the backend of `pods/<scheme:name:port>/proxy` or `services/<scheme:name:port>/proxy`. */
 export async function proxyTarget(context: RequestContext): Promise<ProxyTarget> {

@@ -1,0 +1,24 @@
+import { type KubeletAddress, kubeletAddressOf, type Node, serviceUnavailable } from '@wherry/api';
+import type { TlsSettings } from '@wherry/daemon';
+
+/** How this server connects to kubelets. */
+export interface KubeletOptions {
+  /** PEM texts. */
+  readonly certificate: string;
+  readonly key: string;
+  /** Undefined skips verification, upstream's default, since kubelet certificates may be self-signed. */
+  readonly authority: string | undefined;
+  /** In order of preference. */
+  readonly addressTypes: readonly string[];
+}
+
+export function kubeletTls({ certificate: cert, key, authority: ca }: KubeletOptions): TlsSettings {
+  return { cert, key, ca, insecureSkipTlsVerify: ca === undefined };
+}
+
+/** @throws StatusError ServiceUnavailable when the node has no address of the preferred types */
+export function kubeletAddress(node: Node, { addressTypes }: KubeletOptions): KubeletAddress {
+  const address = kubeletAddressOf(node, addressTypes);
+  if (address !== undefined) return address;
+  throw serviceUnavailable(`node ${node.metadata?.name ?? ''} has no address of the types ${addressTypes.join(', ')}`);
+}
