@@ -1,11 +1,11 @@
-import { nodePlatform } from '../../../packages/apiserver/src/boot/node-platform.ts';
-import { pemTokenKeys } from '../../../packages/apiserver/src/auth/pem-token-keys.ts';
 import { Health, pause, type Random } from '@wherry/daemon';
 import type { StoreClient } from '@wherry/store/client';
 import { defaultConfiguration } from '../../../packages/apiserver/src/admission/plugins/configuration.ts';
+import { pemTokenKeys } from '../../../packages/apiserver/src/auth/pem-token-keys.ts';
 import { type Apiserver, assemble } from '../../../packages/apiserver/src/boot/assemble.ts';
 import { runBackground } from '../../../packages/apiserver/src/boot/background.ts';
 import { bootstrap } from '../../../packages/apiserver/src/boot/bootstrap.ts';
+import { nodePlatform } from '../../../packages/apiserver/src/boot/node-platform.ts';
 import type { Handle } from '../../../packages/apiserver/src/request/exchange.ts';
 import { ClientStorage } from '../../../packages/apiserver/src/storage/client-storage.ts';
 import { privateKey, publicKey } from '../../../packages/apiserver/src/testing/test-server.ts';
@@ -83,7 +83,9 @@ function assembleOn(storage: ClientStorage, host: SimulatedHost, address: string
     metrics,
     health: new Health(),
     tokens: {
-      keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [publicKey.export({ type: 'spki', format: 'pem' }).toString()]),
+      keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [
+        publicKey.export({ type: 'spki', format: 'pem' }).toString(),
+      ]),
       issuers: [ISSUER],
       audiences: [ISSUER],
       extendExpiration: true,
@@ -105,6 +107,11 @@ function assembleOn(storage: ClientStorage, host: SimulatedHost, address: string
     priorityAndFairness: true,
     inflight: { readOnly: 400, mutating: 200 },
     serverAddress: `${address}:${SECURE_PORT}`,
-    platform: { ...nodePlatform({}), name: 'linux/amd64', nodeVersion: 'v24', defer: (fn) => void clock.setTimer(0, fn) },
+    platform: {
+      ...nodePlatform({}),
+      name: 'linux/amd64',
+      nodeVersion: 'v24',
+      defer: (fn) => void clock.setTimer(0, fn),
+    },
   });
 }

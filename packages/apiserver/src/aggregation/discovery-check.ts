@@ -1,8 +1,8 @@
 // Fetches an extension API server's discovery document; a good response makes its APIService available.
 
-import { type BackendResponse, readBodyText } from '../proxying/outbound.ts';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
+import { type BackendResponse, readBodyText } from '../proxying/outbound.ts';
 import { serverAddresses } from '../proxying/service-endpoints.ts';
 import { type Availability, checkService, failedCheck, passed } from './availability.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';

@@ -1,9 +1,16 @@
 // Sends requests to extension API servers on behalf of a user.
 
-import { type BackendResponse, type Connections, type Destination, type Outbound, sendInTime, type TimedRequest } from '../proxying/outbound.ts';
-import { type Clock, type Random } from '@wherry/daemon';
+import type { Clock, Random } from '@wherry/daemon';
 import { headerOfText } from '@wherry/formats';
 import type { UserInfo } from '../auth/user.ts';
+import {
+  type BackendResponse,
+  type Connections,
+  type Destination,
+  type Outbound,
+  sendInTime,
+  type TimedRequest,
+} from '../proxying/outbound.ts';
 import type { ExtensionServer } from './extension-servers.ts';
 
 /** The front-proxy client certificate and key (PEM), by which extension API servers trust the X-Remote-* headers. */

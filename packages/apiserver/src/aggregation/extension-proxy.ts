@@ -49,9 +49,14 @@ export class ExtensionProxy {
     try {
       const caller = { ...Object.fromEntries(claimed.map((name) => [name, []])), ...callerHeaders(user) };
       if (request.header('upgrade') !== undefined) {
-        return client.connectionsTo(server).upgrade(request, { ...address, path, headers: caller }, (error) =>
-          logger.warn({ err: error, apiService: server.name }, 'upgraded connection to an extension API server failed'),
-        );
+        return client
+          .connectionsTo(server)
+          .upgrade(request, { ...address, path, headers: caller }, (error) =>
+            logger.warn(
+              { err: error, apiService: server.name },
+              'upgraded connection to an extension API server failed',
+            ),
+          );
       }
       const headers = { ...forwardedHeaders(request), ...caller };
       const response = await client.request(server, {

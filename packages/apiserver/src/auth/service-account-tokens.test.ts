@@ -1,9 +1,9 @@
-import { pemTokenKeys } from './pem-token-keys.ts';
 import { createPrivateKey, createPublicKey } from 'node:crypto';
 import { newPrivateKey, seededRandom, VirtualClock } from '@wherry/daemon';
 import { signToken } from '@wherry/pki';
 import { SignJWT } from 'jose';
 import { expect, it } from 'vitest';
+import { pemTokenKeys } from './pem-token-keys.ts';
 import { ServiceAccountTokens } from './service-account-tokens.ts';
 
 const [signingKey, first, second, foreign] = Array.from({ length: 4 }, newPrivateKey);

@@ -1,6 +1,3 @@
-import { type CorePlatform } from './platform.ts';
-import { componentProbes } from './component-probes.ts';
-import { type KubeletOptions } from '../proxying/kubelets.ts';
 import type { FrontProxy } from '@wherry/client';
 import type { Clock, FaultRegistry, Health, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { AdmissionMetrics } from '../admission/admission-metrics.ts';
@@ -33,6 +30,7 @@ import { Dispatcher } from '../handler/dispatch.ts';
 import { createHandler } from '../handler/handler.ts';
 import { Routes } from '../handler/non-resource-routes.ts';
 import { RequestMetrics } from '../handler/request-metrics.ts';
+import type { KubeletOptions } from '../proxying/kubelets.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { NodePorts, parsePortRange } from '../registry/allocation/node-ports.ts';
 import { ServiceAllocation } from '../registry/allocation/service-allocation.ts';
@@ -48,7 +46,9 @@ import { ObjectStore } from '../resources/object-store.ts';
 import { KindTable } from '../resources/served-kind.ts';
 import type { Storage } from '../storage/storage.ts';
 import { WebhookClient } from '../webhook-client/webhook-client.ts';
+import { componentProbes } from './component-probes.ts';
 import type { Login } from './login.ts';
+import type { CorePlatform } from './platform.ts';
 import { registerServerMetrics } from './server-metrics.ts';
 
 export interface ApiserverOptions extends Login {

@@ -1,11 +1,15 @@
-import { type ApiserverPlatform } from './platform.ts';
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { LoginHost } from './login.ts';
+import type { ApiserverPlatform } from './platform.ts';
 
 /** @returns undefined when auditing is off; as upstream, it needs both a policy and a backend */
-export async function startAudit(flags: ApiserverFlags, host: LoginHost, platform: ApiserverPlatform): Promise<Auditor | undefined> {
+export async function startAudit(
+  flags: ApiserverFlags,
+  host: LoginHost,
+  platform: ApiserverPlatform,
+): Promise<Auditor | undefined> {
   const { 'audit-policy-file': file, 'audit-log-path': path, 'audit-webhook-config-file': kubeconfig } = flags;
   const { clock, logger, metrics, scope } = host;
   if (file === undefined && kubeconfig) logger.warn({}, 'without --audit-policy-file the audit webhook gets no events');

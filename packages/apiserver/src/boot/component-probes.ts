@@ -1,6 +1,6 @@
-import { type Outbound, readBodyText } from '../proxying/outbound.ts';
+import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { type Clock } from '@wherry/daemon';
+import { type Outbound, readBodyText } from '../proxying/outbound.ts';
 import type { ComponentProbe, ComponentProbes } from '../registry/virtual/component-status.ts';
 import type { Storage } from '../storage/storage.ts';
 

@@ -1,4 +1,3 @@
-import { type ApiserverPlatform } from './platform.ts';
 import { quote } from '@wherry/api';
 import type { FlagSpec, Host } from '@wherry/daemon';
 import type { AnonymousPaths } from '../auth/authenticate.ts';
@@ -6,6 +5,7 @@ import type { Authorizer } from '../auth/authorizer.ts';
 import type { ExternalTokens } from '../auth/bearer-tokens.ts';
 import type { ApiserverFlags } from './flags.ts';
 import { loginFlags } from './login-flags.ts';
+import type { ApiserverPlatform } from './platform.ts';
 
 /** What the flags add to the built-in authentication and authorization. */
 export interface Login {
@@ -19,7 +19,11 @@ export interface Login {
 export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope'>;
 
 /** Loads only the code that the flags ask for. @throws Error for flags that contradict each other, or an invalid file */
-export async function loginFromFlags(flags: ApiserverFlags, host: LoginHost, { load }: ApiserverPlatform): Promise<Login> {
+export async function loginFromFlags(
+  flags: ApiserverFlags,
+  host: LoginHost,
+  { load }: ApiserverPlatform,
+): Promise<Login> {
   const isSet = (prefix: string): boolean =>
     Object.entries(loginFlags as FlagSpec).some(
       ([name, flag]) => name.startsWith(prefix) && ![flag.default, ''].includes(flags[name as keyof ApiserverFlags]),

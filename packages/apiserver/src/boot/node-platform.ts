@@ -1,9 +1,9 @@
-import { nodeOutbound } from '../proxying/node-outbound.ts';
 import { readFile } from 'node:fs/promises';
 import type { Host } from '@wherry/daemon';
 import { networkConnector } from '@wherry/store/client';
 import { AuditLog } from '../audit/audit-log.ts';
 import { pemTokenKeys } from '../auth/pem-token-keys.ts';
+import { nodeOutbound } from '../proxying/node-outbound.ts';
 import { HttpServer } from '../transport/server.ts';
 import type { ApiserverPlatform } from './platform.ts';
 

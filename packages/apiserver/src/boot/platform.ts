@@ -1,9 +1,9 @@
-import { type TunnelOptions } from '../proxying/pod-tunnel.ts';
-import { type Outbound } from '../proxying/outbound.ts';
-import { type Clock } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
 import type { StoreConnector, StoreTls } from '@wherry/store/client';
 import type { AuditLog, AuditLogOptions } from '../audit/audit-log.ts';
 import type { TokenKeys } from '../auth/service-account-tokens.ts';
+import type { Outbound } from '../proxying/outbound.ts';
+import type { TunnelOptions } from '../proxying/pod-tunnel.ts';
 import type { ServerOptions } from '../transport/server.ts';
 
 /** The part of the platform that `assemble` needs. */

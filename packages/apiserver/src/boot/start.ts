@@ -1,6 +1,3 @@
-import { type Files, readFiles } from './files.ts';
-import { connectStorage } from './store-client.ts';
-import { type ApiserverPlatform } from './platform.ts';
 import { bugParts, Health, type Host, pause } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import type { Auditor } from '../audit/auditor.ts';
@@ -12,10 +9,13 @@ import { runBackground } from './background.ts';
 import { bootstrap } from './bootstrap.ts';
 import { bugs } from './bugs.ts';
 import type { Encryption } from './encryption.ts';
+import { type Files, readFiles } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 import { type Login, loginFromFlags } from './login.ts';
+import type { ApiserverPlatform } from './platform.ts';
 import { PostStartHooks } from './post-start-hooks.ts';
 import { StartupGate } from './startup-gate.ts';
+import { connectStorage } from './store-client.ts';
 import { StoreHealth } from './store-health.ts';
 
 /** Pause between attempts to load from or bootstrap the store. */
@@ -141,7 +141,10 @@ function assembleFromFlags(
     ...(auditor === undefined ? {} : { auditor }),
     proxyCredentials: files.proxy,
     frontProxy: files.frontProxy,
-    healthUrls: { scheduler: flags['scheduler-healthz-url'], 'controller-manager': flags['controller-manager-healthz-url'] },
+    healthUrls: {
+      scheduler: flags['scheduler-healthz-url'],
+      'controller-manager': flags['controller-manager-healthz-url'],
+    },
     serviceRange: flags['service-cluster-ip-range'],
     nodePortRange: flags['service-node-port-range'],
     ...login,

@@ -1,8 +1,8 @@
-import { type Destination } from './outbound.ts';
 import { connect } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import type { Clock, TlsClient } from '@wherry/daemon';
+import type { Destination } from './outbound.ts';
 import type { PodTunnels } from './pod-tunnel.ts';
 
 /** Go's dial timeout. */

@@ -1,9 +1,9 @@
-import { type Destination } from './outbound.ts';
 import type { ClientRequestArgs } from 'node:http';
 import { Agent, type AgentOptions } from 'node:https';
 import type { Duplex } from 'node:stream';
 import type { TlsClient } from '@wherry/daemon';
 import type { Dialer } from './dialer.ts';
+import type { Destination } from './outbound.ts';
 
 /** A keep-alive agent that opens its connections through the Dialer. */
 export class DialingAgent extends Agent {

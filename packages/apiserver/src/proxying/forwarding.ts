@@ -1,6 +1,6 @@
-import { type BackendResponse } from './outbound.ts';
 import { headersByName, setOwn } from '@wherry/formats';
 import type { ApiRequest, ChunksResponse, Headers } from '../request/exchange.ts';
+import type { BackendResponse } from './outbound.ts';
 
 /** Hop-by-hop headers (RFC 9110, section 7.6.1). */
 const hopHeaders = new Set([

@@ -1,9 +1,9 @@
-import { nodeOutbound } from './node-outbound.ts';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
+import { nodeOutbound } from './node-outbound.ts';
 
 it('waits for a response as long as the backend takes, as for a long poll', async () => {
   const server = createServer();

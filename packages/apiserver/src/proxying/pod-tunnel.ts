@@ -1,7 +1,5 @@
 // Connects to pods through their kubelets' port forwarding, for an API server outside the pod network.
 
-import { type PodName } from './outbound.ts';
-import { type KubeletOptions, kubeletAddress, kubeletTls } from './kubelets.ts';
 import { Duplex } from 'node:stream';
 import { resources, serviceUnavailable } from '@wherry/api';
 import { TlsAgent, TlsClient } from '@wherry/daemon';
@@ -9,6 +7,8 @@ import { formatHostPort } from '@wherry/formats';
 import { WebSocket } from 'ws';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { portForwardPath } from './kubelet-paths.ts';
+import { type KubeletOptions, kubeletAddress, kubeletTls } from './kubelets.ts';
+import type { PodName } from './outbound.ts';
 
 const PROTOCOL = 'v4.channel.k8s.io';
 const DATA = 0;

@@ -27,4 +27,3 @@ export async function withProxiedLinks(
   const { 'content-encoding': _encoding, 'content-length': _length, ...rest } = headers;
   return { ...response, headers: rest, chunks: await rewritePage(response.chunks, encoding, proxied) };
 }
-

@@ -40,7 +40,11 @@ const linkAttributes = new Map(
 
 const decoders: Readonly<Record<string, () => Transform>> = { gzip: createGunzip, deflate: createInflate };
 
-export async function rewritePage(chunks: ChunksResponse['chunks'], encoding: string, proxied: Proxied): Promise<Readable> {
+export async function rewritePage(
+  chunks: ChunksResponse['chunks'],
+  encoding: string,
+  proxied: Proxied,
+): Promise<Readable> {
   const page = chunks as Readable;
   // Loaded on demand, since few clusters proxy HTML.
   const { RewritingStream } = await import('parse5-html-rewriting-stream');

@@ -20,7 +20,9 @@ export function sendRequest(
       resolve(response);
     });
     if (onConnect !== undefined)
-      outgoing.once('socket', (socket) => (outgoing.reusedSocket ? onConnect() : socket.once('secureConnect', onConnect)));
+      outgoing.once('socket', (socket) =>
+        outgoing.reusedSocket ? onConnect() : socket.once('secureConnect', onConnect),
+      );
     outgoing.on('error', (error: NodeJS.ErrnoException) => {
       // The server may close an idle connection just as it is reused. Each retry uses up one pooled connection.
       const isStale = outgoing.reusedSocket && error.code === 'ECONNRESET';

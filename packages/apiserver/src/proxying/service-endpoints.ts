@@ -1,6 +1,6 @@
-import { type Destination, type PodName } from './outbound.ts';
-import { type EndpointSlice, primarySlices, resources, type Service, type Endpoint } from '@wherry/api';
+import { type Endpoint, type EndpointSlice, primarySlices, resources, type Service } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
+import type { Destination, PodName } from './outbound.ts';
 
 /** A Service and the EndpointSlices of its primary IP family, from the watch cache. */
 export function serviceEndpoints(reader: ObjectReader, namespace: string, name: string): ServiceEndpoints {

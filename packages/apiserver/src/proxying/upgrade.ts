@@ -1,6 +1,5 @@
 // Upstream: k8s.io/apimachinery/pkg/util/proxy/upgradeaware.go.
 
-import { type UpgradeTarget } from './outbound.ts';
 import type { IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
 import type { Clock, TlsClient } from '@wherry/daemon';
@@ -9,6 +8,7 @@ import { BEARER_PROTOCOL } from '../auth/websocket-token.ts';
 import type { ApiRequest, UpgradeResponse } from '../request/exchange.ts';
 import { connectInTime, type Dialer } from './dialer.ts';
 import { endToEndHeaders, forwardedHeaders } from './forwarding.ts';
+import type { UpgradeTarget } from './outbound.ts';
 import { openRequest } from './send-request.ts';
 import type { SpdyTranslation } from './spdy-translation.ts';
 

@@ -1,4 +1,3 @@
-import { nodePlatform } from '../boot/node-platform.ts';
 import { mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
 import { createServer } from 'node:https';
@@ -11,6 +10,7 @@ import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { startAudit } from '../boot/audit.ts';
 import { type ApiserverFlags, flags } from '../boot/flags.ts';
 import { loginFromFlags } from '../boot/login.ts';
+import { nodePlatform } from '../boot/node-platform.ts';
 import { startTestServer } from './test-server.ts';
 
 /** A folder, an HTTPS server on loopback in the role of issuer or webhook, and API servers that are given flags. */
@@ -50,7 +50,10 @@ export async function startLoginSite(listener: RequestListener) {
     const host = { clock, logger, metrics: createMetrics(), scope: scope.child('apiserver') };
     const platform = nodePlatform({});
     const auditor = await startAudit(values, host, platform);
-    const started = await startTestServer({ login: await loginFromFlags(values, host, platform), ...(auditor && { auditor }) });
+    const started = await startTestServer({
+      login: await loginFromFlags(values, host, platform),
+      ...(auditor && { auditor }),
+    });
     host.scope.onClose(() => started[Symbol.asyncDispose]());
     return { ...started, logs, metrics: host.metrics, [Symbol.asyncDispose]: () => host.scope.close() };
   }

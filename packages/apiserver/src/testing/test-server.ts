@@ -1,5 +1,3 @@
-import { nodePlatform } from '../boot/node-platform.ts';
-import { pemTokenKeys } from '../auth/pem-token-keys.ts';
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
 import type { FrontProxy } from '@wherry/client';
@@ -11,11 +9,13 @@ import { defaultConfiguration } from '../admission/plugins/configuration.ts';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
 import type { Auditor } from '../audit/auditor.ts';
+import { pemTokenKeys } from '../auth/pem-token-keys.ts';
 import type { TokenOptions } from '../auth/service-account-tokens.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import { type Apiserver, assemble, loadFromStore } from '../boot/assemble.ts';
 import { bootstrap } from '../boot/bootstrap.ts';
 import type { Login } from '../boot/login.ts';
+import { nodePlatform } from '../boot/node-platform.ts';
 import type { KubeletOptions } from '../proxying/kubelets.ts';
 import type { ApiRequest, ApiResponse, PeerCertificate, StreamOutput } from '../request/exchange.ts';
 import { ClientStorage } from '../storage/client-storage.ts';
@@ -108,7 +108,9 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     faults: options.faults,
     disabledGates: options.disabledGates,
     tokens: {
-      keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [publicKey.export({ type: 'spki', format: 'pem' }).toString()]),
+      keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [
+        publicKey.export({ type: 'spki', format: 'pem' }).toString(),
+      ]),
       issuers: [issuer, 'https://former.example.com'],
       audiences: [issuer],
       extendExpiration: true,
@@ -134,7 +136,12 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     priorityAndFairness: true,
     inflight: { readOnly: 400, mutating: 200 },
     serverAddress: '127.0.0.1:6443',
-    platform: { ...nodePlatform({}), name: 'linux/amd64', nodeVersion: 'v24', defer: (fn) => void stallFreeClock.setTimer(0, fn) },
+    platform: {
+      ...nodePlatform({}),
+      name: 'linux/amd64',
+      nodeVersion: 'v24',
+      defer: (fn) => void stallFreeClock.setTimer(0, fn),
+    },
   });
   await loadFromStore(server, scope);
   const setUp = {

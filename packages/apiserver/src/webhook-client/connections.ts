@@ -1,6 +1,6 @@
-import { type Connections, type Outbound } from '../proxying/outbound.ts';
 import type { WebhookClientConfig } from '@wherry/api';
 import { setNewest } from '@wherry/formats';
+import type { Connections, Outbound } from '../proxying/outbound.ts';
 import type { WebhookAddress } from './address.ts';
 import type { Credentials } from './credentials.ts';
 

@@ -1,8 +1,8 @@
 // Reads a webhook's HTTP response, with client-go's messages for errors.
 
-import { type BackendResponse, readBodyText } from '../proxying/outbound.ts';
 import type { Status } from '@wherry/api';
 import { jsonSyntaxProblem, parseJson } from '@wherry/formats';
+import { type BackendResponse, readBodyText } from '../proxying/outbound.ts';
 import { noObjectText } from './review-type.ts';
 
 /** The server returned an error status or an unusable body. */

@@ -1,4 +1,3 @@
-import { nodeOutbound } from '../proxying/node-outbound.ts';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
@@ -10,6 +9,7 @@ import { seededRandom } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { nodeOutbound } from '../proxying/node-outbound.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 import { type WebhookCall, WebhookClient } from './webhook-client.ts';
 
@@ -62,7 +62,12 @@ beforeAll(async () => {
   port = (hook.address() as AddressInfo).port;
   api = await startTestServer();
   const { reader } = api.server.registry;
-  client = new WebhookClient({ outbound: nodeOutbound(stallFreeClock), reader, clock: stallFreeClock, random: seededRandom(1) });
+  client = new WebhookClient({
+    outbound: nodeOutbound(stallFreeClock),
+    reader,
+    clock: stallFreeClock,
+    random: seededRandom(1),
+  });
   const services = '/api/v1/namespaces/default/services';
   const outside = { type: 'ExternalName', externalName: 'localhost' };
   await api.request('POST', services, { body: { metadata: { name: 'hook' }, spec: outside } });

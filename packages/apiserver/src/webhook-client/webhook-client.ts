@@ -1,11 +1,12 @@
 // The HTTPS client for admission and conversion webhooks. Unlike upstream's, it follows no redirects and has no
 // loopback identity for default/kubernetes; a kubeConfigFile can name one for `kubernetes.default.svc`.
 // Upstream: k8s.io/apiserver/pkg/util/webhook/client.go.
-import { type Connections, type Destination, type Outbound } from '../proxying/outbound.ts';
+
 import type { WebhookClientConfig } from '@wherry/api';
 import type { Clock, Random } from '@wherry/daemon';
 import { formatDuration, messageOf } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
+import type { Connections, Destination, Outbound } from '../proxying/outbound.ts';
 import { addressOf, serversOf, type WebhookAddress } from './address.ts';
 import { WebhookConnections } from './connections.ts';
 import { type CredentialsByHost, credentialsFor } from './credentials.ts';

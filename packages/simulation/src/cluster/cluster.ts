@@ -1,6 +1,7 @@
 import { ApiClient, readBody, type Transport } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
 import { bugs } from '@wherry/presets';
+import { apiserverFiles, apiserverSpecs } from '../daemons/apiserver.ts';
 import { balancerSpecs } from '../daemons/balancer.ts';
 import { controllerManagerSpecs, schedulerSpecs } from '../daemons/leaders.ts';
 import { apiAddress, type ClusterSettings, defaultSettings } from '../daemons/settings.ts';
@@ -30,6 +31,7 @@ export class SimulatedCluster {
 
   constructor({ seed, nextTurn, print, ...settings }: ClusterOptions) {
     this.world = createWorld({ seed, nextTurn, print });
+    for (const [path, text] of Object.entries(apiserverFiles(seed))) this.world.files.set(path, text);
     this.settings = { ...defaultSettings, ...settings };
     this.outside = { life: this.world.clock, machine: 'outside' };
     this.client = new ApiClient(this.transport());
@@ -86,6 +88,7 @@ export class SimulatedCluster {
     const { settings } = this;
     const specs = [
       ...this.store.specs(settings),
+      ...apiserverSpecs(settings),
       ...balancerSpecs(settings),
       ...schedulerSpecs(settings),
       ...controllerManagerSpecs(settings),

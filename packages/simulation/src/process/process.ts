@@ -35,6 +35,8 @@ export interface SimulatedHost extends Host, NetworkHost {
   readonly linkFaults: FaultRegistry;
   /** Set by the daemon when it has health checks. */
   health?: Health;
+  /** Writes a line to its log, as standard output would. */
+  print(line: string): void;
   /** Ends the process at once, as an uncaught error does. @param what the message of its last log line */
   crash(error: unknown, what?: string): void;
 }
@@ -119,11 +121,12 @@ export class SimulatedProcess {
     const { name, machine } = this;
     const world = this.#world;
     const random = seededRandom(world.random.integer(2 ** 32));
-    const logger = jsonLogger(this.spec.kind, world.clock, (line) => {
+    const print = (line: string): void => {
       if (life.isDead) return;
       this.log.write(line);
       world.trace.line(`${name}  ${line}`);
-    });
+    };
+    const logger = jsonLogger(this.spec.kind, world.clock, print);
     const crash = (error: unknown, what = 'uncaught exception'): void => {
       if (life.isDead) return;
       logger.error({ err: error }, what);
@@ -138,6 +141,7 @@ export class SimulatedProcess {
       life,
       random,
       logger,
+      print,
       clock: faultyClock(life, registry),
       metrics: createMetrics(),
       scope: new Scope(name, logger, (work, error) => crash(error, `${work} failed`)),

@@ -1,7 +1,5 @@
 // Upstream: pkg/registry/core/pod/rest/subresources.go.
 
-import { type BackendResponse, type Connections, type Outbound, sendInTime, unreachable } from '../../proxying/outbound.ts';
-import { type KubeletOptions, kubeletAddress, kubeletTls } from '../../proxying/kubelets.ts';
 import {
   badRequest,
   internalError,
@@ -16,11 +14,19 @@ import { formatHostPort } from '@wherry/formats';
 import { bytesResponse } from '../../codecs/respond.ts';
 import { forwardedHeaders, proxiedResponse } from '../../proxying/forwarding.ts';
 import { execPath, logPath, portForwardPath } from '../../proxying/kubelet-paths.ts';
+import { type KubeletOptions, kubeletAddress, kubeletTls } from '../../proxying/kubelets.ts';
+import {
+  type BackendResponse,
+  type Connections,
+  type Outbound,
+  sendInTime,
+  unreachable,
+} from '../../proxying/outbound.ts';
 import { withProxiedLinks } from '../../proxying/rewrite-links.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { notAllowed } from '../../request/router-errors.ts';
 import type { RequestContext } from '../context.ts';
-import { proxyTarget, splitName, type ProxyTarget } from './proxy-target.ts';
+import { type ProxyTarget, proxyTarget, splitName } from './proxy-target.ts';
 
 /** Captures the path up to `/proxy`, and the rest. */
 const proxyPath = /^(\/api\/v1(?:\/namespaces\/[^/]+)?\/[^/]+\/[^/]+\/proxy)(\/.*)?$/s;

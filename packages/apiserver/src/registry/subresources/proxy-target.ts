@@ -1,6 +1,6 @@
-import { type Destination } from '../../proxying/outbound.ts';
 import { badRequest, type Pod, resources, type Service, type Stored, serviceUnavailable } from '@wherry/api';
 import { canonicalIp, isInCidr, parseIp } from '@wherry/formats';
+import type { Destination } from '../../proxying/outbound.ts';
 import { readyAddresses, serviceEndpoints } from '../../proxying/service-endpoints.ts';
 import type { RequestInfo } from '../../request/request-info.ts';
 import type { RequestContext } from '../context.ts';

@@ -1,0 +1,46 @@
+import { badRequest } from '@wherry/api';
+import type { Connections, Outbound } from '@wherry/apiserver';
+import { type ApiRequest, BODY_BYTES_MAX } from '@wherry/client';
+import { readAtMost } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
+import { HttpTransport, type Identity } from '../network/http.ts';
+import type { SimulatedHost } from '../process/process.ts';
+
+/** The API server's connections to kubelets, pods, extension API servers and webhooks: to their `HttpService`s. */
+export function simulatedOutbound(host: SimulatedHost): Outbound {
+  return {
+    // A simulated client certificate is its subject as JSON.
+    pooled: ({ cert }) => connections(host, cert === undefined ? undefined : JSON.parse(cert)),
+    unpooled: () => connections(host, undefined),
+    rewritePage: async (page) => page,
+  };
+}
+
+function connections(host: SimulatedHost, identity: Identity | undefined): Connections {
+  return {
+    async send({ host: ip, port, method, path, headers, body, signal }) {
+      const transport = new HttpTransport(host.world.network, host, formatHostPort(ip, port), identity);
+      const joined = Object.entries(headers).map(([name, values]) => [name.toLowerCase(), [values].flat().join(', ')]);
+      const response = await transport.request({
+        method: method as ApiRequest['method'],
+        path,
+        headers: Object.fromEntries(joined.filter(([, value]) => value !== '')),
+        body: typeof body === 'object' ? await readAtMost(body, BODY_BYTES_MAX, 'the body is too long') : (body ?? ''),
+        signal,
+      });
+      const pairs = Object.entries(response.headers).flatMap(([name, values = []]) =>
+        [values].flat().map((value) => [name, value]),
+      );
+      return {
+        statusCode: response.status,
+        headers: Object.fromEntries(pairs),
+        rawHeaders: pairs.flat(),
+        [Symbol.asyncIterator]: () => response.body[Symbol.asyncIterator](),
+      };
+    },
+    upgrade() {
+      throw badRequest('exec, attach and port-forward need real processes: a simulated connection cannot be upgraded');
+    },
+    close: () => undefined,
+  };
+}

@@ -1,0 +1,80 @@
+import { requestEntityTooLarge } from '@wherry/api';
+import type { Handle, ApiRequest as ServerRequest, StreamResponse } from '@wherry/apiserver';
+import { type ApiRequest, WholeBody } from '@wherry/client';
+import { ChunkQueue } from '../network/chunk-queue.ts';
+import type { HttpService, Identity } from '../network/http.ts';
+
+/** The API server's transport in the simulation. */
+export function apiService(handle: Handle): HttpService {
+  return async (request, caller) => {
+    const signal = request.signal ?? new AbortController().signal;
+    const response = await handle(serverRequest(request, caller), signal);
+    const { status, headers } = response;
+    switch (response.kind) {
+      case 'bytes': {
+        const { buffer, byteOffset, length } = response.body;
+        return { status, headers, body: new WholeBody(Buffer.from(buffer, byteOffset, length)) };
+      }
+      case 'chunks':
+        return { status, headers, body: pulled(response.chunks) };
+      case 'stream':
+        return { status, headers, body: pushed(response, signal) };
+      case 'upgrade':
+        throw new Error('A simulated connection cannot be upgraded');
+    }
+  };
+}
+
+async function* pulled(chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield* chunks;
+}
+
+function pushed(response: StreamResponse, closed: AbortSignal): ChunkQueue {
+  const queue = new ChunkQueue(() => undefined);
+  // As with a socket, the handler's signal also aborts after the handler has ended the stream.
+  const over = new AbortController();
+  const end = (): void => {
+    queue.end();
+    over.abort(closed.reason);
+  };
+  let onDrain = (): void => undefined;
+  const write = (chunk: Uint8Array): boolean => {
+    if (queue.write(chunk)) return true;
+    queue.onDrain(() => onDrain());
+    return false;
+  };
+  response.run({ write, end, onDrain: (listener) => (onDrain = listener) }, over.signal);
+  if (closed.aborted) end();
+  else closed.addEventListener('abort', end, { once: true });
+  return queue;
+}
+
+function serverRequest(request: ApiRequest, caller: Identity | undefined): ServerRequest {
+  const mark = request.path.indexOf('?');
+  const headers = new Map(Object.entries(request.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value]));
+  const body = Buffer.from(request.body ?? '');
+  return {
+    method: request.method,
+    path: mark === -1 ? request.path : request.path.slice(0, mark),
+    query: mark === -1 ? '' : request.path.slice(mark + 1),
+    header: (name) => headers.get(name),
+    headers: (name) => (headers.has(name) ? [headers.get(name) as string] : []),
+    headerNames: () => headers.keys(),
+    readBody: (bytesMax) =>
+      body.length > bytesMax ? Promise.reject(requestEntityTooLarge(`limit is ${bytesMax}`)) : Promise.resolve(body),
+    bodyStream: () => new WholeBody(body),
+    peer: {
+      address: '127.0.0.1',
+      certificate:
+        caller === undefined
+          ? { kind: 'none' }
+          : {
+              kind: 'trusted',
+              commonName: caller.name,
+              organizations: caller.groups,
+              fingerprint: caller.name,
+              expiresAtMs: Number.MAX_SAFE_INTEGER,
+            },
+    },
+  };
+}
