@@ -4,6 +4,7 @@ import { type Logger, silentLogger, systemClock, systemRandom } from '@wherry/da
 import { hashKv } from '../../packages/store/src/etcd/bolt/kv-hash.ts';
 import { Mvcc } from '../../packages/store/src/mvcc/mvcc.ts';
 import { put } from '../../packages/store/src/mvcc/txn.ts';
+import { nodeMachine } from '../../packages/store/src/operator/node-machine.ts';
 import { restoreMember } from '../../packages/store/src/operator/restore.ts';
 import type { LogIndex, NodeId, Term } from '../../packages/store/src/raft/types.ts';
 import type { Command } from '../../packages/store/src/replica/command.ts';
@@ -37,7 +38,7 @@ async function make(): Promise<void> {
   const peerUrl = 'https://127.0.0.1:2380';
   const initialCluster = [{ name: 'bench', peerUrl }];
   const flags = { name: 'bench', dataDir, initialCluster, initialClusterToken: 'bench' };
-  await restoreMember(mvcc, dataDir, bootstrapFromFlags(flags, undefined));
+  await nodeMachine.createDataDir(dataDir, (disk) => restoreMember(mvcc, disk, bootstrapFromFlags(flags, undefined)));
 }
 
 async function measure(): Promise<void> {

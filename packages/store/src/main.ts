@@ -23,9 +23,7 @@ async function start(values: StoreFlags, host: Host): Promise<void> {
     peerTls,
     peerCommonName: values['peer-cert-allowed-cn'],
     pid: process.pid,
-    clock: host.clock,
     logger: host.logger,
-    metrics: host.metrics,
     faults: host.faults,
     onFatal: (error) => {
       host.logger.error({ err: error }, 'cannot go on');
@@ -63,6 +61,9 @@ async function readTls(ca: string, cert: string, key: string): Promise<TlsFiles>
 
 // The same bundle runs the operations of `wherry store`, so they need no second program.
 if (process.argv[2] === 'operate') {
-  const { operate } = await import('./operator/operate.ts');
-  process.stdout.write(`${JSON.stringify(await operate(process.argv[3] ?? ''))}\n`);
+  const [{ operate }, { nodeMachine }] = await Promise.all([
+    import('./operator/operate.ts'),
+    import('./operator/node-machine.ts'),
+  ]);
+  process.stdout.write(`${JSON.stringify(await operate(nodeMachine, JSON.parse(process.argv[3] ?? '')))}\n`);
 } else runDaemon({ name: 'store', flags, faultKinds: ['disk'], start });

@@ -1,6 +1,10 @@
-// What the simulation needs to run members. None of it imports a module of Node.js.
+// What the simulation needs to run members and to operate them. None of it imports a module of Node.js.
+export { CallFailed } from './etcd/client/errors.ts';
+export type { Channel, OperatorMachine } from './operator/machine.ts';
+export { operate } from './operator/operate.ts';
+export type { Operation } from './operator/operations.ts';
 export type { Address } from './replica/identity.ts';
-export { addressOf } from './replica/identity.ts';
+export { type Codec, encode } from './schema/codec.ts';
 export { flags } from './server/flags.ts';
 export type { RunningMember, StorePlatform } from './server/platform.ts';
 export { runMember } from './server/run.ts';

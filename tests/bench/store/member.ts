@@ -2,12 +2,10 @@ import { readFileSync } from 'node:fs';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { createServer } from 'node:tls';
 import { createLogger, createMetrics, Health, startOpsServer, systemClock, systemRandom } from '@wherry/daemon';
-import { createEtcdApi } from '../../../packages/store/src/etcd/server/etcd-api.ts';
 import { serveGrpc } from '../../../packages/store/src/etcd/server/grpc-server.ts';
 import { replicaDefaults } from '../../../packages/store/src/replica/options.ts';
 import { nodePlatform } from '../../../packages/store/src/server/node-platform.ts';
 import { startStoreServer } from '../../../packages/store/src/server/store-server.ts';
-import { clientPages } from '../../../packages/store/src/service/pages.ts';
 import type { MemberPlace } from './members.ts';
 
 /** Sampling interval of the event loop delay. */
@@ -33,9 +31,7 @@ const platform = nodePlatform({
   peerTls: { ca, cert: read('peer.crt'), key: read('peer.key') },
   peerCommonName: undefined,
   pid: process.pid,
-  clock: systemClock,
   logger,
-  metrics,
   onFatal: (error) => {
     throw error;
   },
@@ -54,19 +50,9 @@ const server = await startStoreServer(
   },
   { clock: systemClock, random: systemRandom, logger, metrics, health, platform },
 );
-const { replica, requests, cluster } = server;
-const api = createEtcdApi({
-  replica,
-  requests,
-  cluster,
-  clock: systemClock,
-  logger,
-  pages: clientPages(replica, health, metrics),
-  onRequest: () => undefined,
-});
 createServer({ ...clientTls, ALPNProtocols: ['h2'], minVersion: 'TLSv1.3' }, (socket) => {
   socket.setNoDelay(true);
-  serveGrpc(socket, api);
+  serveGrpc(socket, server.grpc);
 }).listen(place.open, '127.0.0.1');
 const delay = monitorEventLoopDelay({ resolution: SAMPLE_MS });
 await startOpsServer({

@@ -10,6 +10,7 @@ import { isRefusal } from '../mvcc/refusal.ts';
 import { deleteRange, grantLease, put } from '../mvcc/txn.ts';
 import type { LeaseId } from '../schema/messages.ts';
 import { BackupFile } from './backup-file.ts';
+import { nodeMachine } from './node-machine.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-backup-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -31,7 +32,7 @@ async function saved(mvcc: Mvcc): Promise<string> {
 }
 
 async function restored(file: string, bump = 0, skipHashCheck = false): Promise<Mvcc> {
-  await using backup = await BackupFile.open(file, skipHashCheck);
+  await using backup = await BackupFile.open(nodeMachine, file, skipHashCheck);
   return await backup.restore(bump);
 }
 
@@ -68,7 +69,7 @@ describe('a backup', () => {
   });
 
   it("is described in etcd's terms", async () => {
-    await using backup = await BackupFile.open(await saved(sample()), false);
+    await using backup = await BackupFile.open(nodeMachine, await saved(sample()), false);
     const status = await backup.status();
     expect(status.revision).toBe(303);
     expect(status.totalSize % 4096).toBe(0);

@@ -1,5 +1,3 @@
-import { createHash } from 'node:crypto';
-import { type FileHandle, open } from 'node:fs/promises';
 import { ByteReader, MalformedBytes } from '@wherry/formats';
 import { CHECKSUM_BYTES } from '../etcd/bolt/backup.ts';
 import {
@@ -15,7 +13,9 @@ import type { Mvcc } from '../mvcc/mvcc.ts';
 import { Rebuild } from '../mvcc/rebuild.ts';
 import { keyValue } from '../schema/kv-codecs.ts';
 import type { KeyValue } from '../schema/messages.ts';
+import { sha256 } from '../wal/checksums.ts';
 import { crc32c } from '../wal/crc32c.ts';
+import type { OperatorMachine, ReadableFile } from './machine.ts';
 
 /** As in etcd, a file has a checksum if its size exceeds a multiple of this by exactly the checksum's size. */
 const SECTOR_BYTES = 512;
@@ -36,7 +36,7 @@ export interface BackupStatus {
  * A snapshot file of etcd or this store: bbolt data, followed by a checksum unless it was copied from a data directory.
  */
 export class BackupFile implements AsyncDisposable {
-  readonly #handle: FileHandle;
+  readonly #handle: ReadableFile;
   readonly #path: string;
   readonly #bolt: BoltFile;
 
@@ -44,8 +44,8 @@ export class BackupFile implements AsyncDisposable {
    * @param skipHashCheck accept a missing or wrong checksum
    * @throws Error naming the file if it is invalid or damaged
    */
-  static async open(path: string, skipHashCheck: boolean): Promise<BackupFile> {
-    const handle = await open(path, 'r');
+  static async open(machine: OperatorMachine, path: string, skipHashCheck: boolean): Promise<BackupFile> {
+    const handle = await machine.openFile(path);
     try {
       if (!skipHashCheck) await verifyChecksum(handle, path);
       return new BackupFile(handle, path, await withPathInErrors(path, () => BoltFile.open(readAhead(handle))));
@@ -55,7 +55,7 @@ export class BackupFile implements AsyncDisposable {
     }
   }
 
-  private constructor(handle: FileHandle, path: string, bolt: BoltFile) {
+  private constructor(handle: ReadableFile, path: string, bolt: BoltFile) {
     this.#handle = handle;
     this.#path = path;
     this.#bolt = bolt;
@@ -128,8 +128,8 @@ async function withPathInErrors<T>(path: string, work: () => Promise<T>): Promis
   }
 }
 
-async function verifyChecksum(handle: FileHandle, path: string): Promise<void> {
-  const { size } = await handle.stat();
+async function verifyChecksum(handle: ReadableFile, path: string): Promise<void> {
+  const size = await handle.size();
   if (size % SECTOR_BYTES !== CHECKSUM_BYTES) {
     throw new Error(
       `Cannot trust ${path}: it has no checksum at its end. If it was copied from a data directory rather than saved ` +
@@ -137,14 +137,14 @@ async function verifyChecksum(handle: FileHandle, path: string): Promise<void> {
     );
   }
   const end = size - CHECKSUM_BYTES;
-  const hash = createHash('sha256');
+  const hash = sha256();
   for (let position = 0; position < end; ) {
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(Math.min(BLOCK_BYTES, end - position)), { position });
-    if (bytesRead === 0) throw new Error(`Cannot read ${path}: it became shorter meanwhile`);
-    hash.update(buffer.subarray(0, bytesRead));
-    position += bytesRead;
+    const block = await handle.read(position, Math.min(BLOCK_BYTES, end - position));
+    if (block.length === 0) throw new Error(`Cannot read ${path}: it became shorter meanwhile`);
+    hash.update(block);
+    position += block.length;
   }
-  const { buffer: written } = await handle.read(Buffer.alloc(CHECKSUM_BYTES), { position: end });
+  const written = await handle.read(end, CHECKSUM_BYTES);
   if (!hash.digest().equals(written)) {
     throw new Error(
       `Cannot trust ${path}: it is not what its checksum was made of. It is damaged, take another backup`,
@@ -153,16 +153,16 @@ async function verifyChecksum(handle: FileHandle, path: string): Promise<void> {
 }
 
 /** Reads through a cache of large blocks, because pages are small and mostly adjacent. */
-function readAhead(handle: FileHandle): ReadAt {
+function readAhead(handle: ReadableFile): ReadAt {
   const blocks = new Map<number, Buffer>();
   const block = async (index: number): Promise<Buffer> => {
     const kept = blocks.get(index);
     if (kept !== undefined) return kept;
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(BLOCK_BYTES), { position: index * BLOCK_BYTES });
+    const bytes = await handle.read(index * BLOCK_BYTES, BLOCK_BYTES);
     const [oldest] = blocks.keys();
     if (blocks.size >= BLOCKS_KEPT && oldest !== undefined) blocks.delete(oldest);
-    blocks.set(index, buffer.subarray(0, bytesRead));
-    return buffer.subarray(0, bytesRead);
+    blocks.set(index, bytes);
+    return bytes;
   };
   return async (position, length) => {
     const first = Math.floor(position / BLOCK_BYTES);

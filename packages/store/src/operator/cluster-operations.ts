@@ -1,4 +1,4 @@
-import { CallFailed, type GrpcChannel } from '../etcd/client/channel.ts';
+import { CallFailed } from '../etcd/client/errors.ts';
 import {
   type AlarmMember,
   type AlarmRequest,
@@ -20,6 +20,7 @@ import {
 import { storeErrors } from '../schema/errors.ts';
 import { compactRequest, compactResponse, rangeRequest, rangeResponse } from '../schema/kv-codecs.ts';
 import type { MemberId } from '../schema/messages.ts';
+import type { Channel } from './machine.ts';
 import type { OperationOf } from './operations.ts';
 
 type MemberOperation = OperationOf<'memberList' | 'memberAdd' | 'memberRemove' | 'memberUpdate' | 'memberPromote'>;
@@ -34,7 +35,7 @@ function withHexIds(members: readonly MemberMessage[]): object {
   return { members: members.map((member) => ({ ...member, id: hex(member.id) })) };
 }
 
-export async function changeMembers(client: GrpcChannel, operation: MemberOperation): Promise<object> {
+export async function changeMembers(client: Channel, operation: MemberOperation): Promise<object> {
   const idOf = async (member: string) => findMember(await listMembers(client), member).id;
   switch (operation.kind) {
     case 'memberList':
@@ -65,7 +66,7 @@ export async function changeMembers(client: GrpcChannel, operation: MemberOperat
 }
 
 /** Lists the active alarms, and disarms them if `disarm` is set. */
-export async function alarms(client: GrpcChannel, disarm: boolean): Promise<object> {
+export async function alarms(client: Channel, disarm: boolean): Promise<object> {
   const call = (request: AlarmRequest) => client.unary('Maintenance/Alarm', alarmRequest, request, alarmResponse);
   const [{ alarms: raised }, members] = await Promise.all([
     call({ action: 'get', memberId: 0, alarm: 'NONE' }),
@@ -77,19 +78,19 @@ export async function alarms(client: GrpcChannel, disarm: boolean): Promise<obje
 }
 
 /** Compacts physically. @param wanted defaults to the current revision */
-export async function compact(client: GrpcChannel, wanted: number | undefined): Promise<object> {
+export async function compact(client: Channel, wanted: number | undefined): Promise<object> {
   const revision = wanted ?? (await clusterRevision(client));
   await client.unary('KV/Compact', compactRequest, { revision, physical: true }, compactResponse);
   return { revision };
 }
 
 /** A linearizable read: it returns once this member has applied every acknowledged write, which needs a majority. */
-export async function clusterRevision(client: GrpcChannel, signal?: AbortSignal): Promise<number> {
+export async function clusterRevision(client: Channel, signal?: AbortSignal): Promise<number> {
   return (await client.unary('KV/Range', rangeRequest, { key: '/', countOnly: true }, rangeResponse, signal)).revision;
 }
 
 /** The leader of the newest term or, without a leader, the member with the highest revision. */
-export async function mostCurrentMember(clients: readonly GrpcChannel[]): Promise<GrpcChannel> {
+export async function mostCurrentMember(clients: readonly Channel[]): Promise<Channel> {
   const { members } = await statusOfAll(clients);
   const answered = members.flatMap((member) => ('error' in member ? [] : [member]));
   const [best] = [
@@ -103,9 +104,9 @@ export async function mostCurrentMember(clients: readonly GrpcChannel[]): Promis
 }
 
 /** The status that each endpoint reports. */
-export async function statusOfAll(clients: readonly GrpcChannel[]) {
+export async function statusOfAll(clients: readonly Channel[]) {
   const members = await callEach(clients, async (client) => {
-    const timeout = AbortSignal.timeout(STATUS_MS_MAX);
+    const timeout = client.timeout(STATUS_MS_MAX);
     const [status, list] = await Promise.all([
       client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse, timeout),
       client.unary('Cluster/MemberList', memberListRequest, { linearizable: false }, membersResponse, timeout),
@@ -119,7 +120,7 @@ export async function statusOfAll(clients: readonly GrpcChannel[]) {
 }
 
 /** Hashes each endpoint at the newest revision that all have, so that results are comparable during writes. */
-export async function hashOfAll(clients: readonly GrpcChannel[]): Promise<object> {
+export async function hashOfAll(clients: readonly Channel[]): Promise<object> {
   const statuses = await callEach(clients, (client) =>
     client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse),
   );
@@ -134,7 +135,7 @@ export async function hashOfAll(clients: readonly GrpcChannel[]): Promise<object
 }
 
 /** Calls every endpoint. A failed call yields its error instead of a result. */
-function callEach<T extends object>(clients: readonly GrpcChannel[], call: (client: GrpcChannel) => Promise<T>) {
+function callEach<T extends object>(clients: readonly Channel[], call: (client: Channel) => Promise<T>) {
   return Promise.all(
     clients.map(async (client) => {
       try {
@@ -148,7 +149,7 @@ function callEach<T extends object>(clients: readonly GrpcChannel[], call: (clie
 }
 
 /** Finds the leader and transfers leadership to `member`. */
-export async function moveLeader(clients: readonly GrpcChannel[], member: string): Promise<object> {
+export async function moveLeader(clients: readonly Channel[], member: string): Promise<object> {
   return callLeader(clients, async (client) => {
     const { id, name } = findMember(await listMembers(client), member);
     await client.unary('Maintenance/MoveLeader', memberIdRequest, { id }, empty);
@@ -158,8 +159,8 @@ export async function moveLeader(clients: readonly GrpcChannel[], member: string
 
 /** Tries the endpoints in order, skipping those that are unreachable or not the leader. Any other error is final. */
 export async function callLeader(
-  clients: readonly GrpcChannel[],
-  call: (client: GrpcChannel) => Promise<object>,
+  clients: readonly Channel[],
+  call: (client: Channel) => Promise<object>,
 ): Promise<object> {
   let last: CallFailed | undefined;
   for (const client of clients) {
@@ -174,7 +175,7 @@ export async function callLeader(
   throw last ?? new Error('no endpoint is given');
 }
 
-async function listMembers(client: GrpcChannel): Promise<readonly MemberMessage[]> {
+async function listMembers(client: Channel): Promise<readonly MemberMessage[]> {
   return (await client.unary('Cluster/MemberList', memberListRequest, { linearizable: true }, membersResponse)).members;
 }
 

@@ -1,5 +1,3 @@
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
 import { silentLogger } from '@wherry/daemon';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { range } from '../mvcc/range.ts';
@@ -10,9 +8,9 @@ import { applyReconfiguration, checkReconfiguration, decodeReconfiguration } fro
 import { recoverMember } from '../replica/recovery.ts';
 import type { State } from '../replica/snapshots.ts';
 import type { Disk, DiskFile } from '../wal/disk.ts';
-import { openRealDisk } from '../wal/real-disk.ts';
 import { ForeignData } from '../wal/recovery.ts';
 import type { WalIdentity } from '../wal/wal.ts';
+import type { OperatorMachine } from './machine.ts';
 
 /** The state in a data directory, with every log entry applied whether or not it was committed. */
 export interface MemberData extends State {
@@ -28,13 +26,13 @@ export interface MemberData extends State {
  * @returns undefined if the directory has no WAL
  * @throws CorruptFile, ForeignData
  */
-export async function readMemberData(dataDir: string): Promise<MemberData | undefined> {
-  const folder = join(dataDir, 'member');
-  if (!(await holdsLog(folder))) return undefined;
+export async function readMemberData(machine: OperatorMachine, dataDir: string): Promise<MemberData | undefined> {
+  const disk = await machine.openDataDir(dataDir);
+  if (disk === undefined || !(await disk.list()).some((name) => name.endsWith('.wal'))) return undefined;
   const rejectOldFormat = () => {
     throw new ForeignData(`Cannot use ${dataDir}: it was made by an earlier version; start its member once`);
   };
-  const recovered = await recoverMember(readOnly(await openRealDisk(folder)), rejectOldFormat, silentLogger);
+  const recovered = await recoverMember(readOnly(disk), rejectOldFormat, silentLogger);
   await recovered.wal.close();
   const { identity, mvcc, cluster, persisted } = recovered;
   const state: State = { mvcc, cluster };
@@ -55,15 +53,6 @@ function replay(state: State, entry: Entry): void {
     const change = decodeReconfiguration(entry.data);
     if (checkReconfiguration(state.cluster, change) === undefined) applyReconfiguration(state.cluster, change);
   } else if (entry.data.length > 0) applyCommand(state, decodeCommand(entry.data));
-}
-
-async function holdsLog(folder: string): Promise<boolean> {
-  try {
-    return (await readdir(folder)).some((name) => name.endsWith('.wal'));
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
-    throw error;
-  }
 }
 
 /** Wraps a disk so that writes, such as the repair of a torn WAL tail, are discarded. */

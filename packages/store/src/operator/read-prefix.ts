@@ -1,13 +1,13 @@
-import type { GrpcChannel } from '../etcd/client/channel.ts';
 import { prefixEnd } from '../schema/keys.ts';
 import { rangeRequest, rangeResponse } from '../schema/kv-codecs.ts';
 import type { Bytes, RangeResponse } from '../schema/messages.ts';
 import { mostCurrentMember } from './cluster-operations.ts';
+import type { Channel } from './machine.ts';
 
 const PAGE_KEYS = 1_000;
 
 /** Reads the values below a prefix, as text, at one revision. */
-export async function readPrefix(clients: readonly GrpcChannel[], prefix: string): Promise<object> {
+export async function readPrefix(clients: readonly Channel[], prefix: string): Promise<object> {
   const client = await mostCurrentMember(clients);
   const values: { readonly value: string; readonly modRevision: number }[] = [];
   let key: Bytes = prefix;

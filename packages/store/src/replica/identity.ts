@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import type { NodeId } from '../raft/types.ts';
+import { sha256 } from '../wal/checksums.ts';
 import { ForeignData } from '../wal/recovery.ts';
 import type { WalIdentity } from '../wal/wal.ts';
 import { ClusterState, type Member } from './cluster-state.ts';
@@ -100,7 +100,7 @@ function deriveClusterId(ids: readonly NodeId[]): number {
 
 /** A non-zero 52-bit hash, which fits a JavaScript number. */
 function hash(text: string): number {
-  const digest = createHash('sha256').update(text).digest();
+  const digest = sha256().update(Buffer.from(text)).digest();
   return digest.readUIntBE(0, 6) * 16 + (digest.readUInt8(6) >> 4) + 1;
 }
 

@@ -1,6 +1,5 @@
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http';
-import type { Logger } from '@wherry/daemon';
-import { type GrpcServerParts, serveGrpc } from '../etcd/server/grpc-server.ts';
+import { serveGrpc } from '../etcd/server/grpc-server.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { Page, Pages } from '../service/pages.ts';
 import { type Listener, listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
@@ -24,7 +23,7 @@ const NEEDS_HTTP2: Page = {
 export function listenForClients(
   address: { readonly host: string; readonly port: number },
   tls: TlsFiles,
-  parts: Pick<RunningMember, 'serveFrames'> & { readonly logger: Logger; readonly grpc: GrpcServerParts },
+  parts: RunningMember,
 ): Promise<Listener> {
   const pages = pagesServer(parts.grpc.pages);
   const server = mutualTlsServer(
@@ -40,7 +39,7 @@ export function listenForClients(
       else if (socket.alpnProtocol === CLIENT_PROTOCOL) parts.serveFrames(socket);
       else pages.emit('connection', socket);
     },
-    (fields) => parts.logger.warn(fields, 'client refused'),
+    (fields) => parts.grpc.logger.warn(fields, 'client refused'),
   );
   server.maxConnections = CONNECTIONS_MAX;
   return listen(server, address);

@@ -1,9 +1,7 @@
 import { join } from 'node:path';
-import { type Clock, type FaultInjector, type Logger, type Metrics, TlsClient } from '@wherry/daemon';
-import { createEtcdApi } from '../etcd/server/etcd-api.ts';
+import { type FaultInjector, type Logger, TlsClient } from '@wherry/daemon';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
-import { clientPages } from '../service/pages.ts';
 import { listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
 import { lockDirectory } from '../wal/data-lock.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
@@ -17,27 +15,18 @@ export interface NodePlatformParts extends Pick<StorePlatform, 'onFatal'> {
   /** Common name required in peer certificates. It excludes other certificates from the same CA. */
   readonly peerCommonName: string | undefined;
   readonly pid: number;
-  readonly clock: Clock;
   readonly logger: Logger;
-  readonly metrics: Metrics;
   readonly faults?: FaultInjector | undefined;
 }
 
-/** Real files and TLS sockets. The client port also serves etcd's gRPC API and its HTTP pages. */
+/** Real files and TLS sockets. */
 export function nodePlatform(parts: NodePlatformParts): StorePlatform {
-  const { clientTls, clock, logger, metrics, onFatal } = parts;
+  const { clientTls, onFatal } = parts;
   return {
     onFatal,
     openData: (dataDir) => openData(dataDir, parts),
     peers: peerNetwork(parts),
-    clientPorts({ replica, requests, cluster, health, onRequest, serveFrames }) {
-      const pages = clientPages(replica, health, metrics);
-      const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, pages });
-      return {
-        listen: (address) => listenForClients(address, clientTls, { serveFrames, grpc, logger }),
-        leaderLost: () => grpc.leaderLost(),
-      };
-    },
+    listenForClients: (address, member) => listenForClients(address, clientTls, member),
   };
 }
 

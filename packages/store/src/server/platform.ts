@@ -1,4 +1,5 @@
 import type { Health } from '@wherry/daemon';
+import type { EtcdApi } from '../etcd/server/etcd-api.ts';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
 import type { Address } from '../replica/identity.ts';
 import type { ReplicaParts } from '../replica/options.ts';
@@ -16,7 +17,7 @@ export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
   readonly peers: PeerNetwork;
   /** Lets the simulation observe and lose single Raft messages. */
   wrapPeers?(peers: Peers): Peers;
-  clientPorts(member: RunningMember): ClientPorts;
+  listenForClients(address: Address, member: RunningMember): Promise<Listener>;
 }
 
 export interface MemberData extends Pick<ReplicaParts, 'disk' | 'files'> {
@@ -31,14 +32,7 @@ export interface RunningMember {
   readonly requests: Requests;
   readonly cluster: MemberOperations;
   readonly health: Health;
-  /** Counts a client's request. */
-  readonly onRequest: () => void;
+  readonly grpc: EtcdApi;
   /** Serves the framed protocol on an authenticated connection. */
   serveFrames(stream: ByteStream): void;
-}
-
-export interface ClientPorts {
-  listen(address: Address): Promise<Listener>;
-  /** Ends the calls of other protocols that require a leader. */
-  leaderLost(): void;
 }

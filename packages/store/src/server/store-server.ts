@@ -1,4 +1,5 @@
 import type { Clock, FaultInjector, Health, Logger, Metrics, Random } from '@wherry/daemon';
+import { createEtcdApi, type EtcdApi } from '../etcd/server/etcd-api.ts';
 import { bootstrapFromPeers } from '../peer/joining.ts';
 import { PeerHub } from '../peer/peer-hub.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
@@ -10,13 +11,14 @@ import { Replica } from '../replica/replica.ts';
 import { Ticker } from '../replica/ticker.ts';
 import { type CallPeer, handleLeaseRequest, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';
+import { clientPages } from '../service/pages.ts';
 import { Requests } from '../service/requests.ts';
 import type { Listener } from '../transport/listen.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
 import type { WalIdentity } from '../wal/wal.ts';
 import type { BugParts } from './bugs.ts';
 import { FramedSession } from './framed-session.ts';
-import type { ClientPorts, RunningMember, StorePlatform } from './platform.ts';
+import type { RunningMember, StorePlatform } from './platform.ts';
 import { addStoreMetrics, measuredDisk } from './store-metrics.ts';
 
 /** Election timeouts without a leader before watches are ended, as in etcd. */
@@ -121,23 +123,24 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const cluster = new MemberOperations({ replica, requests, callPeer, clock, random });
     hub.onRequest((payload) => cluster.answer(payload) ?? handleLeaseRequest(requests, payload));
     const onRequest = countRequests(metrics);
+    const pages = clientPages(replica, health, metrics);
+    const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, pages });
     const member: RunningMember = {
       replica,
       requests,
       cluster,
       health,
-      onRequest,
+      grpc,
       serveFrames(stream) {
         const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest });
         sessions.add(session);
         stream.on('close', () => sessions.delete(session));
       },
     };
-    const ports = platform.clientPorts(member);
     const clients: Listener[] = [];
-    opened.push(endWatchesWithoutLeader(replica, sessions, ports, clock));
+    opened.push(endWatchesWithoutLeader(replica, sessions, grpc, clock));
     for (const url of options.listenClientUrls) {
-      const listener = await ports.listen(addressOf(url));
+      const listener = await platform.listenForClients(addressOf(url), member);
       opened.push(() => listener.close());
       clients.push(listener);
     }
@@ -178,7 +181,7 @@ function openPeers(
 function endWatchesWithoutLeader(
   replica: Replica,
   sessions: ReadonlySet<FramedSession>,
-  ports: ClientPorts,
+  grpc: EtcdApi,
   clock: Clock,
 ): () => Promise<void> {
   const everyMs = replica.options.electionMs;
@@ -187,7 +190,7 @@ function endWatchesWithoutLeader(
     leaderless = replica.raft.leader === NO_MEMBER ? leaderless + 1 : 0;
     if (leaderless !== ELECTIONS_WITHOUT_LEADER_MAX) return;
     for (const session of sessions) session.endWatches('noLeader');
-    ports.leaderLost();
+    grpc.leaderLost();
   });
   ticker.start();
   return async () => ticker.stop();

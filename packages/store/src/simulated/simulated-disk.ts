@@ -29,7 +29,7 @@ export class SimulatedDisk implements Disk {
   /** The directory at its last sync; `#changes` holds the later changes, oldest first. */
   #durable = new Map<string, SimulatedFile>();
   #changes: DirectoryChange[] = [];
-  readonly #options: SimulatedDiskOptions;
+  #options: SimulatedDiskOptions;
   /** Total capacity. A write that exceeds it is done partly and fails. */
   capacityBytes = Number.POSITIVE_INFINITY;
   /** Incremented when the process dies, which invalidates its file handles. */
@@ -105,7 +105,8 @@ export class SimulatedDisk implements Disk {
   }
 
   /** The directory as seen by one process. After that process dies, its operations never complete. */
-  mount(): Disk {
+  mount(options: Omit<SimulatedDiskOptions, 'random'> = {}): Disk {
+    this.#options = { ...this.#options, ...options };
     const incarnation = this.#incarnation;
     const never = () => new Promise<never>(() => undefined);
     const guard = async <T>(work: () => Promise<T>): Promise<T> => {

@@ -3,7 +3,7 @@ const POLYNOMIAL = 0x82f63b78;
 const STRIDE = 8;
 
 /** Eight consecutive lookup tables of 256 entries, for the slicing-by-8 algorithm. */
-const table = makeTable();
+const table = crcTables(POLYNOMIAL);
 
 /** CRC32C of a byte range; pass an earlier result as `previous` to continue it. Assumes a little-endian machine. */
 export function crc32c(bytes: Buffer, start = 0, end = bytes.length, previous = 0): number {
@@ -38,11 +38,11 @@ function at(words: Int32Array, index: number): number {
   return words[index] as number;
 }
 
-function makeTable(): Int32Array {
+export function crcTables(polynomial: number): Int32Array {
   const tables = new Int32Array(STRIDE * 256);
   for (let byte = 0; byte < 256; byte++) {
     let crc = byte;
-    for (let bit = 0; bit < 8; bit++) crc = (crc & 1) === 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1;
+    for (let bit = 0; bit < 8; bit++) crc = (crc & 1) === 1 ? (crc >>> 1) ^ polynomial : crc >>> 1;
     tables[byte] = crc;
   }
   for (let i = 256; i < tables.length; i++)

@@ -1,6 +1,6 @@
-import { crc32 } from 'node:zlib';
 import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import { type LogIndex, type SnapshotMeta, type Term, votersOnly } from '../raft/types.ts';
+import { crc32 } from './checksums.ts';
 import { readConfiguration, readIds, writeConfiguration } from './configuration-codec.ts';
 import { crc32c } from './crc32c.ts';
 import { CorruptFile, type Disk, type DiskFile } from './disk.ts';

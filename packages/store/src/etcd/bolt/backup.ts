@@ -1,6 +1,6 @@
-import { createHash } from 'node:crypto';
 import type { Mvcc } from '../../mvcc/mvcc.ts';
 import { RevisionWalk } from '../../mvcc/revision-walk.ts';
+import { sha256 } from '../../wal/checksums.ts';
 import {
   BUCKETS,
   KEY_BUCKET,
@@ -73,7 +73,7 @@ export class Backup implements Disposable {
 
   /** Yields the file; iterate once. Each chunk takes about a millisecond and is overwritten by the next. */
   *chunks(): Generator<Buffer> {
-    const hash = createHash('sha256');
+    const hash = sha256();
     for (const chunk of this.#writer.write()) {
       hash.update(chunk);
       yield chunk;

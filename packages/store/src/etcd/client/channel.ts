@@ -5,27 +5,13 @@ import { ByteReader, ByteWriter, decodeGrpcStatusText, GrpcMessageReader, writeG
 import { type Codec, NO_HEADER_FIELDS } from '../../schema/codec.ts';
 import { RESPONSE_BYTES_MAX } from '../../schema/limits.ts';
 import { checkSendable } from '../../transport/request-size.ts';
+import { CallFailed } from './errors.ts';
 
 /** Receive windows of a call and of the connection. Large lists should not stall on WINDOW_UPDATE. */
 const CALL_WINDOW_BYTES = 4 << 20;
 const CHANNEL_WINDOW_BYTES = 16 << 20;
 /** Node's default session memory of 10 MB would refuse calls while one large list arrives. */
 const SESSION_MEGABYTES_MAX = 1024;
-
-/** A gRPC call that failed. */
-export class CallFailed extends Error {
-  override readonly name = 'CallFailed';
-  /** The gRPC status code; 0 if the connection broke before a status arrived. */
-  readonly code: number;
-  /** False if the server certainly did not start the call. */
-  readonly sent: boolean;
-
-  constructor(code: number, message: string, { cause, sent = true }: { cause?: unknown; sent?: boolean } = {}) {
-    super(message, { cause });
-    this.code = code;
-    this.sent = sent;
-  }
-}
 
 export interface CallEvents {
   message(bytes: Buffer): void;

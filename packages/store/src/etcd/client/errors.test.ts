@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { CallFailed } from './channel.ts';
-import { toStoreError } from './errors.ts';
+import { CallFailed, toStoreError } from './errors.ts';
 
 it.each([
   [11, 'etcdserver: mvcc: required revision has been compacted', 'compacted', 'none'],

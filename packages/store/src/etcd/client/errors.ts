@@ -1,10 +1,24 @@
 import { isStoreErrorKind, StoreError, type StoreErrorKind, storeErrors } from '../../schema/errors.ts';
-import type { CallFailed } from './channel.ts';
 
 const CANCELLED = 1;
 const DEADLINE_EXCEEDED = 4;
 const RESOURCE_EXHAUSTED = 8;
 const UNAVAILABLE = 14;
+
+/** A gRPC call that failed. */
+export class CallFailed extends Error {
+  override readonly name = 'CallFailed';
+  /** The gRPC status code; 0 if the connection broke before a status arrived. */
+  readonly code: number;
+  /** False if the server certainly did not start the call. */
+  readonly sent: boolean;
+
+  constructor(code: number, message: string, { cause, sent = true }: { cause?: unknown; sent?: boolean } = {}) {
+    super(message, { cause });
+    this.code = code;
+    this.sent = sent;
+  }
+}
 
 /** Error kinds by etcd's message, which is how etcd's own clients identify them. */
 const kinds = new Map<string, StoreErrorKind>(

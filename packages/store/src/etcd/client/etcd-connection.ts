@@ -5,8 +5,8 @@ import { LEADER_WAIT_MS } from '../../schema/limits.ts';
 import type { MemberId, StatusResponse, WatchRequest } from '../../schema/messages.ts';
 import type { StoreConnection, WatchEvents } from '../../transport/connection.ts';
 import { type Method, methods } from '../../transport/methods.ts';
-import { CallFailed, GrpcChannel } from './channel.ts';
-import { toStoreError } from './errors.ts';
+import { GrpcChannel } from './channel.ts';
+import { CallFailed, toStoreError } from './errors.ts';
 import { EtcdWatch } from './etcd-watch.ts';
 import { reportsProgressInOrder } from './ordered-progress.ts';
 

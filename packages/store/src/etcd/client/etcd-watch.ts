@@ -5,8 +5,8 @@ import { WATCH_WINDOW_BATCHES } from '../../schema/limits.ts';
 import type { WatchEvent, WatchRequest } from '../../schema/messages.ts';
 import type { WatchEvents } from '../../transport/connection.ts';
 import { watchCall, watchOptions, watchRequest, watchResponse } from '../protocol/codecs.ts';
-import type { CallFailed, GrpcChannel, OpenCall } from './channel.ts';
-import { kindOf, toStoreError } from './errors.ts';
+import type { GrpcChannel, OpenCall } from './channel.ts';
+import { type CallFailed, kindOf, toStoreError } from './errors.ts';
 
 /**
  * One watch on its own gRPC stream. It reassembles etcd's fragments into whole revisions, and takes a batch's revision

@@ -33,6 +33,9 @@ export interface CallHandler {
   closed?(): void;
 }
 
+/** A call as its method sees it. */
+export type Call = Omit<GrpcCall, 'serve'>;
+
 /** The server side of one gRPC call on an HTTP/2 stream: messages, deadline and final status. */
 export class GrpcCall {
   readonly #stream: Stream;

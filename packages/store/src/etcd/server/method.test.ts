@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Refusal } from '../../mvcc/refusal.ts';
 import type { Revision } from '../../schema/messages.ts';
 import { type Empty, empty, nothing } from '../protocol/codecs.ts';
-import type { GrpcCall } from './call.ts';
+import type { Call } from './call.ts';
 import { type MethodContext, unary } from './method.ts';
 
 /** The outcome of a call whose attempts get these results in order. */
@@ -16,7 +16,7 @@ function outcomeOf(...answers: readonly (Refusal | Empty)[]): string {
     finish: ({ message }: { readonly message: string }) => {
       outcome = message;
     },
-  } as unknown as GrpcCall;
+  } as unknown as Call;
   const header = () => ({ clusterId: 1, memberId: 1, term: 1 });
   const context: MethodContext = Object.assign(header, { onceLeaderKnown: (then: () => void) => then() });
   const left = [...answers];

@@ -4,11 +4,11 @@ import { isRefusal, type Refusal } from '../../mvcc/refusal.ts';
 import type { Answer } from '../../replica/waiters.ts';
 import type { Codec, HeaderFields } from '../../schema/codec.ts';
 import { REQUEST_BYTES_MAX } from '../../schema/limits.ts';
-import type { CallHandler, GrpcCall } from './call.ts';
+import type { Call, CallHandler } from './call.ts';
 import { grpcCodes, toGrpcStatus } from './status.ts';
 
 /** Creates the handler of one call. */
-export type GrpcMethod = (call: GrpcCall) => CallHandler;
+export type GrpcMethod = (call: Call) => CallHandler;
 
 /** What methods need from their member. */
 export interface MethodContext {

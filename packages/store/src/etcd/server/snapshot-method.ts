@@ -3,7 +3,7 @@ import { isRefusal } from '../../mvcc/refusal.ts';
 import type { Revision } from '../../schema/messages.ts';
 import type { Backup, BackupMeta } from '../bolt/backup.ts';
 import { snapshotResponse } from '../protocol/codecs.ts';
-import type { CallHandler, GrpcCall } from './call.ts';
+import type { Call, CallHandler } from './call.ts';
 import type { GrpcMethod } from './method.ts';
 import type { ServiceParts } from './services.ts';
 import { grpcCodes, OK, toGrpcStatus } from './status.ts';
@@ -22,13 +22,13 @@ export function snapshotMethod(
 }
 
 class SnapshotStream implements CallHandler {
-  readonly #call: GrpcCall;
+  readonly #call: Call;
   readonly #parts: ServiceParts;
   readonly #take: (mvcc: Mvcc, context: BackupMeta) => Promise<Backup>;
   #begun = false;
   #wake: (() => void) | undefined;
 
-  constructor(call: GrpcCall, parts: ServiceParts, take: (mvcc: Mvcc, context: BackupMeta) => Promise<Backup>) {
+  constructor(call: Call, parts: ServiceParts, take: (mvcc: Mvcc, context: BackupMeta) => Promise<Backup>) {
     this.#call = call;
     this.#parts = parts;
     this.#take = take;

@@ -17,7 +17,7 @@ import {
   watchRequest,
   watchResponse,
 } from '../protocol/codecs.ts';
-import type { CallHandler, GrpcCall } from './call.ts';
+import type { Call, CallHandler } from './call.ts';
 import type { GrpcMethod } from './method.ts';
 import type { ServiceParts } from './services.ts';
 import { toGrpcStatus } from './status.ts';
@@ -37,13 +37,13 @@ export function watchMethod(parts: ServiceParts): GrpcMethod {
 }
 
 class Watches implements CallHandler {
-  readonly #call: GrpcCall;
+  readonly #call: Call;
   readonly #parts: ServiceParts;
   readonly #watches = new Map<number, WatchStream>();
   #nextId = 0;
   #progressAsked = false;
 
-  constructor(call: GrpcCall, parts: ServiceParts) {
+  constructor(call: Call, parts: ServiceParts) {
     this.#call = call;
     this.#parts = parts;
     parts.watches.add(this);
@@ -186,6 +186,6 @@ export function fragments(events: readonly WatchEvent[], bytesMax = REQUEST_BYTE
 }
 
 /** Whether the call requires a leader and there is none. */
-export function lacksLeader(call: GrpcCall, { replica }: Pick<ServiceParts, 'replica'>): boolean {
+export function lacksLeader(call: Call, { replica }: Pick<ServiceParts, 'replica'>): boolean {
   return call.requiresLeader && replica.raft.leader === NO_MEMBER;
 }
