@@ -8,7 +8,8 @@ import {
   type TxnRequest,
   type TxnResponse,
 } from '@wherry/store/client';
-import { CallFailed, GrpcChannel } from '../../packages/store/src/etcd/client/channel.ts';
+import { GrpcChannel } from '../../packages/store/src/etcd/client/channel.ts';
+import { CallFailed } from '../../packages/store/src/etcd/client/errors.ts';
 import { storeErrors } from '../../packages/store/src/schema/errors.ts';
 import { rangeRequest, rangeResponse, txnRequest, txnResponse } from '../../packages/store/src/schema/kv-codecs.ts';
 import type { StoreProcesses } from '../harness/store-processes.ts';

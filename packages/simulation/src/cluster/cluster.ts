@@ -35,8 +35,8 @@ export class SimulatedCluster {
     this.settings = { ...defaultSettings, ...settings };
     this.outside = { life: this.world.clock, machine: 'outside' };
     this.client = new ApiClient(this.transport());
-    this.store = new SimulatedStore(this.world);
-    for (const spec of this.#specs()) this.processes.set(spec.name, new SimulatedProcess(this.world, spec));
+    this.store = new SimulatedStore(this.world, this.settings.stores, () => this.#updateSpecs());
+    this.#updateSpecs();
   }
 
   /** Lets time pass until `work` settles. */
@@ -84,10 +84,18 @@ export class SimulatedCluster {
     }
   }
 
+  /** A changed spec takes effect at the daemon's next start. */
+  #updateSpecs(): void {
+    for (const spec of this.#specs()) {
+      const process = this.processes.get(spec.name) ?? new SimulatedProcess(this.world, spec);
+      this.processes.set(spec.name, Object.assign(process, { spec }));
+    }
+  }
+
   #specs(): readonly DaemonSpec[] {
     const { settings } = this;
     const specs = [
-      ...this.store.specs(settings),
+      ...this.store.specs(),
       ...apiserverSpecs(settings),
       ...balancerSpecs(settings),
       ...schedulerSpecs(settings),

@@ -9,6 +9,7 @@ import {
 } from '@wherry/store/member';
 import type { SimulatedHost } from '../process/process.ts';
 import type { World } from '../process/world.ts';
+import type { ClientPort } from './channel.ts';
 import { openStream, type StreamServer } from './stream.ts';
 
 /** The machine of a store member: its disk, which outlasts the processes, and the process that runs there. */
@@ -16,6 +17,8 @@ export class SimulatedMember {
   disk: SimulatedDisk;
   /** Draws the duration of a durable write. */
   diskMs: () => number;
+  /** Called when a process has recovered and serves. */
+  onStart: (running: RunningMember) => void = () => undefined;
   readonly #world: World;
   #host: SimulatedHost | undefined;
   #running: RunningMember | undefined;
@@ -38,37 +41,36 @@ export class SimulatedMember {
     this.disk.kill();
     const running = await runMember(parseFlags(flags, args), host, this.#platform(host));
     host.health = running.health;
-    if (this.#host === host) this.#running = running;
+    if (host.life.isDead) return;
+    this.#running = running;
+    this.onStart(running);
+  }
+
+  /** Gives a stopped member an empty disk. */
+  loseData(): void {
+    this.disk = this.#newDisk();
   }
 
   #platform(host: SimulatedHost): StorePlatform {
-    const { network } = this.#world;
-    const listen = async (address: Address, server: StreamServer) => {
+    const { network, timeline } = this.#world;
+    const listen = async (address: Address, server: StreamServer | ClientPort) => {
       const stop = network.listen(host, `${address.host}:${address.port}`, server);
       return { ...address, close: async () => stop() };
     };
+    const delay = () => new Promise<void>((resolve) => timeline.after(this.diskMs(), () => host.life.happen(resolve)));
     return {
       onFatal: (error) => host.crash(error, 'cannot go on'),
-      openData: async () => ({ disk: this.disk.mount(), mayBlock: false, close: async () => undefined }),
+      openData: async () => ({ disk: this.disk.mount({ delay }), mayBlock: false, close: async () => undefined }),
       peers: {
         connect: (address) => openStream(network, host, `${address.host}:${address.port}`),
         listen: (address, accept) => listen(address, { accept }),
       },
-      clientPorts: (member) => ({
-        listen: (address) => listen(address, { accept: member.serveFrames }),
-        leaderLost: () => undefined,
-      }),
+      listenForClients: (address, { serveFrames, grpc }) =>
+        listen(address, { accept: serveFrames, methods: grpc.methods }),
     };
   }
 
   #newDisk(): SimulatedDisk {
-    const { random, timeline } = this.#world;
-    return new SimulatedDisk({
-      random: () => random.next(),
-      delay: () => {
-        const life = this.#host?.life;
-        return new Promise((resolve) => timeline.after(this.diskMs(), () => life?.happen(resolve)));
-      },
-    });
+    return new SimulatedDisk({ random: () => this.#world.random.next() });
   }
 }

@@ -1,7 +1,11 @@
+import type { ApiObject } from '@wherry/api';
+import { type Operation, operate } from '@wherry/store/member';
 import type { DaemonSpec } from '../process/process.ts';
 import type { World } from '../process/world.ts';
 import { clientUrl, storeIp } from './connector.ts';
+import { type StoreWrite, WriteFollower } from './history.ts';
 import { SimulatedMember } from './member.ts';
+import { SimulatedOperator } from './operator.ts';
 
 /** The store requires them. Simulated connections have no TLS, so they are not read. */
 const TLS_FLAGS = ['', 'peer-'].flatMap((port) => [
@@ -10,47 +14,181 @@ const TLS_FLAGS = ['', 'peer-'].flatMap((port) => [
   `--${port}trusted-ca-file=etcd/ca.crt`,
 ]);
 
-const nameOf = (number: number): string => `store-${number}`;
+export const CLUSTER_TOKEN = 'wherry-simulated';
 
-/** The store members of a simulated cluster. */
+/** A member that the cluster has addresses for. Its name is also the path of its data directory. */
+export interface Slot {
+  readonly name: string;
+  readonly clientUrl: string;
+  peerUrl: string;
+  /** False after its removal from the store. */
+  isMember: boolean;
+  readonly machine: SimulatedMember;
+}
+
+interface StoreHash {
+  readonly endpoint: string;
+  readonly hash: number;
+  readonly compactRevision: number;
+  readonly revision: number;
+}
+
+/** The store members of a simulated cluster. The methods that return promises complete only while time passes. */
 export class SimulatedStore {
-  readonly #world: World;
-  readonly #members = new Map<string, SimulatedMember>();
+  readonly slots: readonly Slot[];
+  readonly operator: SimulatedOperator;
+  /** Whether a member with an empty disk joins the others, as it must once the members have changed. */
+  #joins = false;
+  readonly #onChange: () => void;
+  readonly #followers = new Set<WriteFollower>();
 
-  constructor(world: World) {
-    this.#world = world;
-  }
-
-  specs({ stores }: { readonly stores: number }): readonly DaemonSpec[] {
-    const numbers = Array.from({ length: stores }, (_, index) => index + 1);
-    const peerUrl = (number: number): string => `https://${storeIp(number)}:2380`;
-    const all = numbers.map((number) => `${nameOf(number)}=${peerUrl(number)}`);
-    return numbers.map((number) => {
-      const name = nameOf(number);
+  /** @param onChange called when `specs` has another result */
+  constructor(world: World, members: number, onChange: () => void) {
+    this.#onChange = onChange;
+    this.operator = new SimulatedOperator(world, async (name) => this.#slot(name).machine.disk);
+    this.slots = Array.from({ length: members }, (_, index) => {
+      const [name, machine] = [`store-${index + 1}`, new SimulatedMember(world)];
+      machine.onStart = (running) => {
+        for (const follower of this.#followers) follower.attach(name, running);
+      };
       return {
         name,
-        kind: 'store',
-        addresses: [clientUrl(number), peerUrl(number)].map((url) => new URL(url).host),
-        args: [
-          `--name=${name}`,
-          `--data-dir=data/${name}`,
-          `--listen-client-urls=${clientUrl(number)}`,
-          `--advertise-client-urls=${clientUrl(number)}`,
-          `--listen-peer-urls=${peerUrl(number)}`,
-          `--initial-advertise-peer-urls=${peerUrl(number)}`,
-          `--initial-cluster=${all.join(',')}`,
-          '--initial-cluster-token=wherry-simulated',
-          ...TLS_FLAGS,
-        ],
-        run: (args, host) => this.member(name).run(args, host),
+        clientUrl: clientUrl(index + 1),
+        peerUrl: `https://${storeIp(index + 1)}:2380`,
+        isMember: true,
+        machine,
       };
     });
   }
 
-  /** @param name that of its daemon */
-  member(name: string): SimulatedMember {
-    const member = this.#members.get(name) ?? new SimulatedMember(this.#world);
-    this.#members.set(name, member);
-    return member;
+  get initialCluster(): string {
+    return this.slots.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
+  }
+
+  specs(): readonly DaemonSpec[] {
+    return this.slots
+      .filter(({ isMember }) => isMember)
+      .map(({ name, clientUrl, peerUrl, machine }) => ({
+        name,
+        kind: 'store',
+        addresses: [clientUrl, peerUrl].map((url) => new URL(url).host),
+        args: [
+          `--name=${name}`,
+          `--data-dir=${name}`,
+          `--listen-client-urls=${clientUrl}`,
+          `--advertise-client-urls=${clientUrl}`,
+          `--listen-peer-urls=${peerUrl}`,
+          `--initial-advertise-peer-urls=${peerUrl}`,
+          `--initial-cluster=${this.initialCluster}`,
+          `--initial-cluster-token=${CLUSTER_TOKEN}`,
+          ...(this.#joins ? ['--initial-cluster-state=existing'] : []),
+          ...TLS_FLAGS,
+        ],
+        run: (args, host) => machine.run(args, host),
+      }));
+  }
+
+  /** Whether the member believes so. A paused or cut-off one may be wrong. */
+  leads(name: string): boolean {
+    return this.#slot(name).machine.running?.replica.isLeader === true;
+  }
+
+  /** The unsynced writes of a killed member are kept, lost or torn. */
+  powerOff(name: string): void {
+    this.#slot(name).machine.disk.crash();
+  }
+
+  /** Gives a stopped member an empty disk. */
+  loseData(name: string): void {
+    this.#slot(name).machine.loseData();
+  }
+
+  /** Gives a stopped member a new peer address without telling the other members. */
+  readdress(name: string): void {
+    const slot = this.#slot(name);
+    slot.peerUrl = slot.peerUrl.replace(/\d+$/, (port) => String(Number(port) + 1));
+    this.#onChange();
+  }
+
+  setMembers(isMember: (slot: Slot) => boolean): void {
+    for (const slot of this.slots) {
+      this.#joins ||= slot.isMember !== isMember(slot);
+      slot.isMember = isMember(slot);
+    }
+    this.#onChange();
+  }
+
+  /**
+   * Makes a new cluster of the stopped members that have a draft from `operator`. The others lose their data.
+   * @param revision that of the drafts
+   */
+  switchToDrafts(revision: number): void {
+    const { drafts } = this.operator;
+    for (const slot of this.slots) {
+      const draft = drafts.get(slot.name);
+      slot.isMember = draft !== undefined;
+      if (draft === undefined) slot.machine.loseData();
+      else slot.machine.disk = draft;
+    }
+    for (const follower of this.#followers) {
+      follower.stop();
+      follower.nextRevision = revision + 1;
+    }
+    this.#joins = drafts.size < this.slots.length;
+    drafts.clear();
+    this.#onChange();
+  }
+
+  /**
+   * Runs an operation of the store's own program.
+   * @param request an `Operation`; its connection defaults to all members
+   * @throws Error with the program's message
+   */
+  async operate<T extends object>(
+    request: { readonly kind: string },
+    endpoints = this.slots.map(({ clientUrl }) => clientUrl),
+  ): Promise<T> {
+    const connection = { endpoints, ca: '', cert: '', key: '' };
+    const result = await operate(this.operator, { connection, ...request } as Operation);
+    if ('error' in result) throw new Error(String(result.error));
+    return result as T;
+  }
+
+  /** Hashes of the members that respond, all at one revision. */
+  async hashes(): Promise<readonly StoreHash[]> {
+    const { members } = await this.operate<{ members: readonly StoreHash[] }>({ kind: 'hashKv' });
+    return members.filter((member) => 'hash' in member);
+  }
+
+  /** Objects as the store has them, not an API server's cache. @param path such as `configmaps/default` */
+  async storedObjects(path: string): Promise<readonly ApiObject[]> {
+    const request = { kind: 'readPrefix', prefix: `/registry/${path}/` };
+    const { values } = await this.operate<{ values: readonly { value: string; modRevision: number }[] }>(request);
+    return values.map(({ value, modRevision }) => {
+      const object = JSON.parse(value) as ApiObject;
+      return { ...object, metadata: { ...object.metadata, resourceVersion: String(modRevision) } };
+    });
+  }
+
+  /**
+   * Reports every write from a revision on, once and in order, before any client can learn of it. Earlier writes are
+   * reported at once, unless they are compacted. After a restore or a recovery it continues with the new store.
+   * @returns a function that ends this
+   */
+  followWrites(onWrite: (write: StoreWrite) => void, fromRevision = 1): () => void {
+    const follower = new WriteFollower(fromRevision, onWrite);
+    this.#followers.add(follower);
+    for (const { name, machine } of this.slots)
+      if (machine.running !== undefined) follower.attach(name, machine.running);
+    return () => {
+      this.#followers.delete(follower);
+      follower.stop();
+    };
+  }
+
+  #slot(name: string): Slot {
+    const slot = this.slots.find((each) => each.name === name);
+    if (slot === undefined) throw new Error(`${name} is no member of the store`);
+    return slot;
   }
 }

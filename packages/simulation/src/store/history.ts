@@ -1,0 +1,58 @@
+import type { WatchEvent } from '@wherry/store/client';
+import type { RunningMember } from '@wherry/store/member';
+
+/** A put or a deletion. The writes of one transaction share a revision. */
+export interface StoreWrite {
+  readonly key: string;
+  /** Undefined for a deletion. */
+  readonly value: Buffer | undefined;
+  readonly revision: number;
+}
+
+/**
+ * Reports each write once and in order, as soon as the first member applies it. It reads the members' states directly,
+ * so no fault of the network delays it, and it does not change the run. Nothing is kept.
+ */
+export class WriteFollower {
+  /** The first revision that was not reported yet. */
+  nextRevision: number;
+  readonly #onWrite: (write: StoreWrite) => void;
+  /** How to stop following each member. */
+  readonly #stops = new Map<string, () => void>();
+
+  constructor(fromRevision: number, onWrite: (write: StoreWrite) => void) {
+    this.nextRevision = fromRevision;
+    this.#onWrite = onWrite;
+  }
+
+  /** Follows the member's process instead of its previous one. */
+  attach(name: string, member: RunningMember): void {
+    this.#stops.get(name)?.();
+    const { replica } = member;
+    const read = (): void => {
+      const { watches } = replica.mvcc;
+      for (let batch = watches.take(watcher); batch !== undefined; batch = watches.take(watcher)) {
+        // The member has skipped these revisions with a snapshot, or they were compacted before anybody followed.
+        if ('refused' in batch) this.attach(name, member);
+        else this.#report(batch.events);
+      }
+    };
+    const startRevision = Math.max(this.nextRevision, replica.mvcc.compactRevision);
+    const watcher = replica.mvcc.watches.add({ key: '\0', rangeEnd: '\0', startRevision }, () => queueMicrotask(read));
+    this.#stops.set(name, () => replica.mvcc.watches.remove(watcher));
+    read();
+  }
+
+  stop(): void {
+    for (const stop of this.#stops.values()) stop();
+  }
+
+  #report(events: readonly WatchEvent[]): void {
+    const from = this.nextRevision;
+    for (const { kind, kv } of events) {
+      if (kv.modRevision < from) continue;
+      this.nextRevision = kv.modRevision + 1;
+      this.#onWrite({ key: String(kv.key), value: kind === 'put' ? kv.value : undefined, revision: kv.modRevision });
+    }
+  }
+}

@@ -1,0 +1,55 @@
+import { type OperatorMachine, SimulatedDisk } from '@wherry/store/member';
+import type { World } from '../process/world.ts';
+import { SimulatedChannel } from './channel.ts';
+
+/** The machine on which `wherry store` runs. Its files are in memory. */
+export class SimulatedOperator implements OperatorMachine {
+  /** Backups, by path. */
+  readonly files = new Map<string, Buffer>();
+  /** The data directories that operations have made and no member has yet, by path. */
+  readonly drafts = new Map<string, SimulatedDisk>();
+  readonly #world: World;
+  readonly openDataDir: OperatorMachine['openDataDir'];
+
+  constructor(world: World, openDataDir: OperatorMachine['openDataDir']) {
+    this.#world = world;
+    this.openDataDir = openDataDir;
+  }
+
+  connect: OperatorMachine['connect'] = async ({ endpoints }) => {
+    const { network, clock } = this.#world;
+    return endpoints.map((url) => new SimulatedChannel(network, { life: clock, machine: 'outside' }, url));
+  };
+
+  openFile: OperatorMachine['openFile'] = async (path) => {
+    const bytes = this.files.get(path);
+    if (bytes === undefined)
+      throw new Error(`Cannot read ${path}: a simulated cluster has only the backups that it saved`);
+    return {
+      read: async (position, sizeBytes) => bytes.subarray(position, position + sizeBytes),
+      size: async () => bytes.length,
+      close: async () => undefined,
+    };
+  };
+
+  createFile: OperatorMachine['createFile'] = async (path, fill) => {
+    const parts: Buffer[] = [];
+    await fill(async (bytes) => void parts.push(bytes));
+    this.files.set(path, Buffer.concat(parts));
+  };
+
+  createDataDir: OperatorMachine['createDataDir'] = async (dataDir, fill) => {
+    const disk = new SimulatedDisk({ random: () => this.#world.random.next() });
+    await fill(disk);
+    this.drafts.set(dataDir, disk);
+  };
+
+  async removeDataDir(dataDir: string): Promise<void> {
+    this.drafts.delete(dataDir);
+  }
+
+  /** Nothing to lock: operations on disks take no virtual time. */
+  async lockDataDir(): Promise<() => Promise<void>> {
+    return async () => undefined;
+  }
+}
