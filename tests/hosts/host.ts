@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { connect } from 'node:net';
 import { basename, join } from 'node:path';
 import { ENGINE_IS_DOWN, logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
@@ -117,7 +117,7 @@ export class Host {
 
   /** The process that ends this host's faults. @throws while there is none */
   keeperPid(): number {
-    return JSON.parse(readFileSync(join(this.#home, '.faults/host/faults.lock'), 'utf8')).pid;
+    return Number.parseInt(readlinkSync(join(this.#home, '.faults/host/faults.lock')), 10);
   }
 
   /** The log of a daemon that `wherry join` started. */
