@@ -1,7 +1,8 @@
 // The timers of the gate's clusters, which no load on the machine can make expire. A test that needs a leader replaced
 // deletes its Lease, and one that needs a node's pods moved taints the node.
+
 import { resources } from '@wherry/api';
-import { extraFlagOptions } from '../../packages/cli/src/state/extra-flags.ts';
+import { extraFlagOptions } from '@wherry/presets';
 import { onEtcd } from './cluster.ts';
 import type { KubectlUser } from './kubectl-user.ts';
 

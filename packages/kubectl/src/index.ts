@@ -1,7 +1,7 @@
 // Loaded on every start of `wherry`: command definitions, errors and the terminal. Anything that needs the API client or
 // the API's types is exported by lazy/index.ts.
 export { normalizeArguments } from './command-line/arguments.ts';
-export type { Context } from './command-line/context.ts';
+export type { CommandDefinition, Context, Simulated } from './command-line/context.ts';
 export { durationMs } from './command-line/durations.ts';
 export { type ConnectionFlags, collect, collectArray, withConnectionFlags } from './command-line/flags.ts';
 export { apiResourcesCommand, apiVersionsCommand } from './commands/api-resources/command.ts';
@@ -45,3 +45,4 @@ export { alignTabs } from './printers/tabs.ts';
 export { Progress } from './terminal/progress.ts';
 export { table } from './terminal/table.ts';
 export { processTerminal } from './terminal/terminal.ts';
+export { textTerminal } from './terminal/text-terminal.ts';

@@ -26,7 +26,7 @@ export interface NodeNames {
   readonly ipAddresses: readonly string[];
 }
 
-const authority = (name: AuthorityName, commonName: string): CertificateSpec => ({
+export const authority = (name: AuthorityName, commonName: string): CertificateSpec => ({
   name,
   commonName,
   organizations: [],

@@ -25,3 +25,10 @@ export const bugs = (
     ['ignore-own-writes', 'controller-manager', 'cache-lags', undefined, 'controllers repeat what their cache lacks'],
   ] as const
 ).map(([name, daemon, experiment, invariant, what]) => ({ name, daemon, experiment, invariant, what }));
+
+/** Applies `--bug name` and `--bug name-` to the recorded bugs. @throws Error for an unknown name */
+export function changeBugs(recorded: readonly string[] = [], changes: readonly string[] = []): readonly string[] {
+  const unknown = changes.find((change) => !bugs.some(({ name }) => change === name || change === `${name}-`));
+  if (unknown !== undefined) throw new Error(`There is no bug "${unknown}": see "wherry lab bugs"`);
+  return [...new Set([...recorded, ...changes])].filter((name) => !name.endsWith('-') && !changes.includes(`${name}-`));
+}

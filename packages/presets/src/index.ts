@@ -1,3 +1,12 @@
 export { auditPolicy } from './audit-policy.ts';
-export { bugs } from './bugs.ts';
+export { bugs, changeBugs } from './bugs.ts';
+export {
+  changeExtraFlags,
+  configFlags,
+  type ExtraFlagChanges,
+  type ExtraFlags,
+  extraFlagOptions,
+  replaceFlags,
+} from './extra-flags.ts';
+export { faultOptions } from './fault-options.ts';
 export { type Profile, timings } from './timings.ts';

@@ -1,31 +1,24 @@
 import { Failure } from '@wherry/kubectl/failure';
+import type { FaultFlags } from '@wherry/lab';
+import { faultOptions } from '@wherry/presets';
 import { type Command, type CommandOptions, Option } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
-import type { AddFlags, SiteFlags } from '../lab/fault-actions.ts';
+import type { SiteFlags } from '../lab/fault-actions.ts';
 import { clusterCommand } from './options.ts';
 
 /** `wherry fault`: injects single faults by hand. `wherry lab` runs scripted experiments. */
 export const faultCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('fault').description('inject faults into a running cluster, and clear them');
   const actions = () => import('../lab/fault-actions.ts');
-  siteCommand(
+  const add = siteCommand(
     group,
     'add <kind> <targets...>',
     'inject a fault for a limited time; "wherry fault kinds" lists the kinds',
-  )
-    .option('--for <duration>', 'how long the fault lasts', '60s')
-    .option('--delay <duration>', 'added delay')
-    .option('--jitter <duration>', 'maximum random delay on top of --delay')
-    .option('--percent <number>', 'percentage of packets to drop; for slow-cpu, of one core')
-    .option('--field <change>', 'field to override, for example deployments/default/web:spec.replicas=9')
-    .option('--skew <duration>', 'clock offset, for example 1h or -30s')
-    .option('--rate <factor>', 'clock speed; 1 is normal')
-    .option('--one-way', 'affect only traffic from the first target to the second')
-    .addHelpText('after', targets)
-    .action(async (kind: string, targets: string[], flags: AddFlags) => {
-      const { addFault, parseRequest } = await actions();
-      await addFault(context, flags, parseRequest(kind, targets, flags));
-    });
+  );
+  for (const [flag, help, initial] of faultOptions) add.option(flag, help, initial);
+  add.addHelpText('after', targets).action(async (kind: string, targets: string[], flags: FaultFlags & SiteFlags) => {
+    await (await actions()).addFault(context, kind, targets, flags);
+  });
   group
     .command('kinds')
     .description('list the kinds of faults')

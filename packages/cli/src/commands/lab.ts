@@ -36,7 +36,13 @@ export const labCommands: CommandDefinition = (parent, context) => {
         .choices(['upstream', 'fast'])
         .default('upstream'),
     )
-    .option('--seed <number>', 'seed of the random waits, to repeat an earlier run')
+    .addOption(
+      new Option(
+        '--simulate',
+        'run the cluster in this process on virtual time: in seconds, without root or Docker',
+      ).conflicts(['cluster', 'kubeconfig', 'official', 'keep']),
+    )
+    .option('--seed <number>', 'seed of the random waits, and with --simulate of everything, to repeat an earlier run')
     .option('--cluster <name>', 'use this running cluster instead of creating one')
     .addOption(
       new Option(

@@ -1,10 +1,10 @@
 import { isIPv4 } from 'node:net';
 import { collectArray } from '@wherry/kubectl';
+import { extraFlagOptions } from '@wherry/presets';
 import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { UpFlags } from '../state/config.ts';
-import { extraFlagOptions } from '../state/extra-flags.ts';
 import { type ClusterFlag, clusterCommand, officialOptions, parseCount, parsePort } from './options.ts';
 
 function parseAddress(text: string): string {

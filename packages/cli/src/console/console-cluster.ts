@@ -1,13 +1,13 @@
 import { type ApiObject, qualified, type Resource } from '@wherry/api';
 import { type ConsoleCluster, type FaultView, Refused } from '@wherry/console';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { describeFault, followLogs } from '@wherry/lab';
+import { describeFault, followLogs, parseFaultFlags } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { findDaemon, observeDaemons } from '../daemons/records.ts';
-import { parseRequest } from '../lab/fault-actions.ts';
 import { beginFault, endFault } from '../lab/fault-lifecycle.ts';
 import { labCluster, listLogs } from '../lab/sites/lab-cluster.ts';
 import { ownSite } from '../lab/sites/local-cluster.ts';
+import { asUserError } from '../lab/sites/user-error.ts';
 import { showLog } from '../operations/daemon-logs.ts';
 import { readFaults } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -37,7 +37,7 @@ export function consoleCluster(context: Context, layout: ClusterLayout): Console
     faults: () => faultViews(layout),
     beginFault: ({ kind, targets, ...flags }) =>
       refusing(() => {
-        const request = parseRequest(kind, targets, { ...flags, name });
+        const request = asUserError(() => parseFaultFlags(kind, targets, flags));
         return beginFault(context, site, request, { name: 'wherry console', bound: true });
       }),
     async endFault(id) {

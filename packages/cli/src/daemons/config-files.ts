@@ -1,9 +1,10 @@
 // The files that a daemon's --config and --config-dir name.
+
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '@wherry/kubectl/failure';
+import { configFlags } from '@wherry/presets';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { configFlags } from '../state/extra-flags.ts';
 
 /** The kubelet and the proxy refuse a larger file. */
 const FILE_BYTES_MAX = 1024 * 1024;

@@ -1,14 +1,7 @@
-import { formatDuration, parseDuration } from '@wherry/formats';
+import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import {
-  checkRequest,
-  describeFault,
-  type FaultRequest,
-  faultCalled,
-  faultNames,
-  standardFaultName,
-} from '@wherry/lab';
+import { describeFault, type FaultFlags, faultNames, parseFaultFlags, standardFaultName } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { waitForStarted } from '../lifecycle/wait-for-started.ts';
@@ -21,7 +14,6 @@ import { composeSite } from './sites/compose.ts';
 import { hostSite } from './sites/host.ts';
 import { ownSite } from './sites/local-cluster.ts';
 import type { FaultSite } from './sites/site.ts';
-import { asUserError } from './sites/user-error.ts';
 
 /** Selects where a fault is made. The default is the cluster of `--name`. */
 export interface SiteFlags {
@@ -30,45 +22,13 @@ export interface SiteFlags {
   readonly host?: true;
 }
 
-/** The flags of `fault add`, not yet parsed. */
-export interface AddFlags extends SiteFlags {
-  readonly for: string;
-  readonly delay?: string;
-  readonly jitter?: string;
-  readonly percent?: string;
-  readonly skew?: string;
-  readonly rate?: string;
-  readonly oneWay?: true;
-  readonly field?: string;
-}
-
-const FAULT_MS_MAX = 3_600_000;
-
-/** @throws Failure for an unknown kind or invalid flags */
-export function parseRequest(kind: string, targets: readonly string[], flags: AddFlags): FaultRequest {
-  const fault = faultCalled(kind);
-  if (fault === undefined) {
-    throw new Failure(`There is no fault "${kind}": there are ${Object.keys(faultNames).join(', ')}`);
-  }
-  const forMs = parseDurationFlag('--for', flags.for);
-  if (forMs <= 0 || forMs > FAULT_MS_MAX) throw new Failure('--for must be more than 0 and at most 1h');
-  const request: FaultRequest = {
-    ...fault,
-    targets,
-    forMs,
-    ...(flags.delay === undefined ? {} : { delayMs: parseDurationFlag('--delay', flags.delay) }),
-    ...(flags.jitter === undefined ? {} : { jitterMs: parseDurationFlag('--jitter', flags.jitter) }),
-    ...(flags.percent === undefined ? {} : { percent: parseNumberFlag('--percent', flags.percent, 0, 100) }),
-    ...(flags.skew === undefined ? {} : { skewMs: parseDurationFlag('--skew', flags.skew) }),
-    ...(flags.rate === undefined ? {} : { rate: parseNumberFlag('--rate', flags.rate, 0.01, 100) }),
-    ...(flags.oneWay === undefined ? {} : { oneWay: true }),
-    ...(flags.field === undefined ? {} : { field: flags.field }),
-  };
-  asUserError(() => checkRequest(request));
-  return request;
-}
-
-export async function addFault(context: Context, flags: SiteFlags, request: FaultRequest): Promise<void> {
+export async function addFault(
+  context: Context,
+  kind: string,
+  targets: readonly string[],
+  flags: FaultFlags & SiteFlags,
+): Promise<void> {
+  const request = parseFaultFlags(kind, targets, flags);
   const site = selectSite(context, flags);
   const owner = { name: 'wherry fault add', bound: false };
   const record = await beginFault(context, site, request, owner);
@@ -152,17 +112,4 @@ function selectSite(context: Context, { name, compose, host }: SiteFlags): Fault
   const layout = clusterLayout(context.home, name);
   requireKnown(layout);
   return ownSite(context, layout);
-}
-
-function parseDurationFlag(flag: string, text: string): number {
-  const ms = parseDuration(text);
-  if (ms === undefined) throw new Failure(`${flag} is "${text}", must be a duration such as 200ms, 10s or 1m30s`);
-  return ms;
-}
-
-function parseNumberFlag(flag: string, text: string, min: number, max: number): number {
-  const value = Number(text);
-  if (text.trim() === '' || !(value >= min && value <= max))
-    throw new Failure(`${flag} is "${text}", must be from ${min} to ${max}`);
-  return value;
 }

@@ -11,6 +11,7 @@ import {
   type Faults,
   killsEngine,
   type LabCluster,
+  type RunOptions,
   type RunResult,
   restartExitedDaemons,
   runExperiment,
@@ -39,6 +40,7 @@ export interface RunFlags extends OfficialFlags {
   readonly yes?: true;
   readonly profile: 'upstream' | 'fast';
   readonly seed?: string;
+  readonly simulate?: true;
   readonly cluster?: string;
   readonly kubeconfig?: string;
   readonly keep?: true;
@@ -58,7 +60,8 @@ export async function runLab(context: Context, name: string, flags: RunFlags): P
   const seed = flags.seed === undefined ? context.random.integer(SEEDS) : Number(flags.seed);
   if (!Number.isSafeInteger(seed) || seed < 0) throw new Failure(`--seed is "${flags.seed}", must be a whole number`);
   const run = { name, seed, flags };
-  if (flags.kubeconfig === undefined) await runHere(context, experiment, run);
+  if (flags.simulate) await runSimulated(context, experiment, run);
+  else if (flags.kubeconfig === undefined) await runHere(context, experiment, run);
   else await runElsewhere(context, experiment, run, flags.kubeconfig);
 }
 
@@ -116,6 +119,16 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
     if (keepCluster) await restartExitedDaemons(cluster, before, context.clock);
     else await remove(cleanupContext, layout);
   }
+}
+
+async function runSimulated(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
+  const { simulate } = await import('@wherry/simulation/lab');
+  const { profile, bug: bugs = [] } = run.flags;
+  const where = ['--simulate', `--profile ${profile}`, ...bugs.map((bug) => `--bug ${bug}`)].join(' ');
+  const nextTurn = (fn: () => void) => context.clock.setTimer(0, fn);
+  await report(context, experiment, run, { where, bugs }, (common) =>
+    simulate(experiment, { ...common, profile, bugs, nextTurn }),
+  );
 }
 
 /** @throws Failure for an experiment that needs more than the Kubernetes API */
@@ -201,20 +214,25 @@ interface RunTarget {
   readonly where: string;
 }
 
-async function execute(
+function execute(context: Context, experiment: Experiment, run: RunRequest, target: RunTarget): Promise<void> {
+  const { cluster, faults, profile, official } = target;
+  const parts = { cluster, faults, profile, clock: context.clock, cpus: hostCpus(), random: seededRandom(run.seed) };
+  return report(context, experiment, run, target, (common) =>
+    runExperiment(experiment, { ...common, ...parts, isOfficial: official !== undefined }),
+  );
+}
+
+/** Prints the progress and the result of `play`, and saves the run. */
+async function report(
   context: Context,
   experiment: Experiment,
   { name, seed, flags }: RunRequest,
-  { where, bugs = [], official, ...target }: RunTarget,
+  { where, bugs = [], official }: Pick<RunTarget, 'where' | 'bugs' | 'official'>,
+  play: (common: Pick<RunOptions, 'seed' | 'command' | 'node' | 'signal' | 'onStep'>) => Promise<RunResult>,
 ): Promise<void> {
   const { terminal } = progress(context, flags);
   terminal.out(`${experiment.title}\n`);
-  const observed = await runExperiment(experiment, {
-    ...target,
-    clock: context.clock,
-    cpus: hostCpus(),
-    isOfficial: official !== undefined,
-    random: seededRandom(seed),
+  const observed = await play({
     seed,
     command: `wherry lab run ${name} ${where} --seed ${seed}`,
     node: process.version,

@@ -20,8 +20,10 @@ export async function saveRun(
   context: Context,
   result: RunResult,
 ): Promise<{ readonly run: string; readonly page: string }> {
-  const stamp = new Date(result.startedMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
-  const run = `${result.experiment}-${stamp}`;
+  // Every simulation begins at the same virtual time.
+  const atMs = result.simulated ? context.clock.now() : result.startedMs;
+  const stamp = new Date(atMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
+  const run = `${result.experiment}-${result.simulated ? `seed-${result.seed}-` : ''}${stamp}`;
   const folder = join(runsFolder(context), run);
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const page = join(folder, 'report.html');
@@ -40,7 +42,8 @@ export function pageAssets(context: Context, script: string): PageAssets {
 export function allRuns(context: Context): readonly SavedRun[] {
   const folder = runsFolder(context);
   const runs = existsSync(folder) ? readdirSync(folder).map(readRun(folder)) : [];
-  return runs.sort((a, b) => a.result.startedMs - b.result.startedMs);
+  const stamp = ({ name }: SavedRun): string => name.slice(-'20260101-120000'.length);
+  return runs.sort((a, b) => stamp(a).localeCompare(stamp(b)) || a.result.startedMs - b.result.startedMs);
 }
 
 /** @param run the run's name; the latest run if undefined */

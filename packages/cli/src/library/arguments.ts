@@ -5,7 +5,7 @@ import type { ManifestSource, StartRequest } from './protocol.ts';
 import type { ClusterOptions, FaultOptions } from './types.ts';
 
 const counts = ['nodes', 'hollowNodes', 'stores', 'apiservers', 'schedulers', 'controllerManagers'] as const;
-const clusterOptions = [...counts, 'profile', 'manifests', 'upArgs', 'signal'];
+const clusterOptions = [...counts, 'profile', 'manifests', 'upArgs', 'signal', 'clock', 'seed'];
 const durations = ['for', 'delay', 'jitter', 'skew'];
 const faultOptions = [...durations, 'percent', 'rate', 'oneWay', 'field'];
 
@@ -18,7 +18,7 @@ const ownFlags = [...[...counts, 'profile'].map(toFlag), '--name', '--bind-addre
  */
 export function startRequest(options: ClusterOptions, cwd: string): StartRequest {
   checkNames('startCluster', options, clusterOptions);
-  const { nodes = 0, profile = 'upstream', manifests = [], upArgs = [], signal } = options;
+  const { nodes = 0, profile = 'upstream', manifests = [], upArgs = [], signal, clock = 'real', seed } = options;
   const countArgs = counts.flatMap((name) => {
     const count = name === 'nodes' ? nodes : options[name];
     if (count === undefined) return [];
@@ -30,14 +30,23 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
     throw badValue('signal', 'an AbortSignal', signal);
   const own = checkedStrings('upArgs', upArgs).find((word) => ownFlags.includes(word.split('=')[0] ?? ''));
   if (own !== undefined) throw new TypeError(`upArgs cannot have ${own}: startCluster and its options decide that`);
+  if (!['real', 'virtual'].includes(clock)) throw badValue('clock', "'real' or 'virtual'", clock);
+  if (seed !== undefined && clock === 'real') throw new TypeError("seed needs clock: 'virtual'");
+  if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0))
+    throw badValue('seed', 'a whole number, 0 or more', seed);
+  const common = { kind: 'start', cwd, manifests: manifestSources(manifests, cwd) } as const;
+  if (clock === 'virtual') {
+    const given = Object.fromEntries(
+      counts.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])),
+    );
+    return { ...common, upArgs, hasRealNodes: false, simulation: { seed: seed ?? 1, profile, counts: given } };
+  }
   // Without --runtime, `up` would simulate the nodes where there is no engine.
   const runtime = nodes > 0 ? ['--runtime=docker'] : [];
   return {
-    kind: 'start',
-    cwd,
+    ...common,
     upArgs: ['--bind-address=127.0.0.1', ...countArgs, `--profile=${profile}`, ...runtime, ...upArgs],
     hasRealNodes: nodes > 0,
-    manifests: manifestSources(manifests, cwd),
   };
 }
 
@@ -62,6 +71,13 @@ export function faultArgs(kind: string, targets: string | readonly string[], opt
     return [`${toFlag(name)}=${value}${typeof value === 'number' && durations.includes(name) ? 'ms' : ''}`];
   });
   return ['fault', 'add', ...flags, '--', ...checkedStrings('The kind and the targets', [kind, targets].flat())];
+}
+
+/** The supervisor checks the value. */
+export function durationText(duration: unknown): string {
+  if (typeof duration === 'string') return duration;
+  if (typeof duration === 'number' && Number.isFinite(duration)) return `${duration.toFixed(6)}ms`;
+  throw badValue('The duration', "milliseconds, or a text such as '10m'", duration);
 }
 
 export function checkedStrings(name: string, words: unknown): readonly string[] {

@@ -1,9 +1,12 @@
 // The entry point of `import … from 'wherry'`. This folder runs in the user's process, under Node 20 or newer.
+
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
+import { rm } from 'node:fs/promises';
 import { delimiter, dirname, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { checkedStrings, faultArgs, manifestSources, startRequest } from './arguments.ts';
+import { checkedStrings, durationText, faultArgs, manifestSources, startRequest } from './arguments.ts';
+import { simulationFolder } from './protocol.ts';
 import { SupervisorClient } from './supervisor-client.ts';
 import type { Cluster, startCluster as declared, Fault } from './types.ts';
 
@@ -22,6 +25,8 @@ export const startCluster: typeof declared = async (options = {}) => {
   const stop = (): Promise<void> => {
     stopping ??= supervisor.close().then(async (isRemoved) => {
       if (isRemoved) return;
+      // A simulated cluster has died with its supervisor, and leaves only its kubeconfig.
+      if (request.simulation !== undefined) return rm(simulationFolder(name), { recursive: true, force: true });
       await promisify(execFile)('/bin/sh', [launcher, 'down', '--delete', '--name', name], { env: environment });
     });
     return stopping;
@@ -32,7 +37,12 @@ export const startCluster: typeof declared = async (options = {}) => {
   try {
     const kubeconfig = await supervisor.ask(request);
     signal?.throwIfAborted();
-    return clusterHandle(supervisor, { name, kubeconfig, stop }, () => stopping !== undefined);
+    return clusterHandle(
+      supervisor,
+      { name, kubeconfig, stop },
+      request.simulation !== undefined,
+      () => stopping !== undefined,
+    );
   } catch (error) {
     const reason: unknown = signal?.aborted === true ? signal.reason : error;
     await stop().catch((failure: unknown) => {
@@ -47,8 +57,10 @@ export const startCluster: typeof declared = async (options = {}) => {
 function clusterHandle(
   supervisor: SupervisorClient,
   basics: Pick<Cluster, 'name' | 'kubeconfig' | 'stop'>,
+  isVirtual: boolean,
   isStopped: () => boolean,
 ): Cluster {
+  const advance = (duration: unknown) => supervisor.ask({ kind: 'advance', duration: durationText(duration) });
   const wherry = async (...args: string[]): Promise<string> =>
     supervisor.ask({ kind: 'run', cwd: process.cwd(), args: checkedStrings('The arguments of wherry()', args) });
   const faultHandle = (id: string): Fault => {
@@ -62,6 +74,8 @@ function clusterHandle(
   return {
     ...basics,
     wherry,
+    advance: async (duration) => void (await advance(duration)),
+    now: async () => (isVirtual ? new Date(Number(await advance(0))) : new Date()),
     async apply(manifests) {
       await supervisor.ask({ kind: 'apply', manifests: manifestSources(manifests, process.cwd()) });
     },

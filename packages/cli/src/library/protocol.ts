@@ -1,6 +1,12 @@
 // The library and its supervisor exchange JSON lines over a socket. When the library's side closes, the cluster is
 // removed.
 
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** Holds the kubeconfig of a simulated cluster. */
+export const simulationFolder = (name: string): string => join(tmpdir(), `wherry-${name}`);
+
 /** The supervisor's file descriptor of that socket. */
 export const CHANNEL_FD = 3;
 
@@ -12,12 +18,21 @@ export interface StartRequest {
   readonly cwd: string;
   readonly upArgs: readonly string[];
   readonly hasRealNodes: boolean;
+  /** Set for a virtual clock. `upArgs` then has only the user's arguments. */
+  readonly simulation?: SimulationSettings;
   readonly manifests: readonly ManifestSource[];
+}
+
+export interface SimulationSettings {
+  readonly seed: number;
+  readonly profile: 'upstream' | 'fast';
+  readonly counts: Readonly<Record<string, number>>;
 }
 
 export type Request =
   | StartRequest
   | { readonly kind: 'apply'; readonly manifests: readonly ManifestSource[] }
+  | { readonly kind: 'advance'; readonly duration: string }
   | { readonly kind: 'run'; readonly cwd: string; readonly args: readonly string[] };
 
 /** Requests are numbered from 1. */
@@ -26,7 +41,7 @@ export type NumberedRequest = Request & { readonly id: number };
 /** The id of the supervisor's last reply, which says whether the cluster was removed. */
 export const REMOVAL_ID = 0;
 
-/** The value is the kubeconfig's path for `start`, and standard output for `run`. */
+/** The value is the kubeconfig's path for `start`, the time in milliseconds for `advance`, and standard output for `run`. */
 export type Reply = { readonly id: number } & ({ readonly value: string } | { readonly error: string });
 
 /** @returns undefined for a partial line, which a process leaves when it is killed mid-write */

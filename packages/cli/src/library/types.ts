@@ -25,12 +25,19 @@ export interface ClusterOptions {
   readonly manifests?: Manifest | readonly Manifest[] | undefined;
   /** Extra arguments for `wherry up`, for example `['--kube-apiserver-arg', 'max-requests-inflight=10']`. */
   readonly upArgs?: readonly string[] | undefined;
+  /**
+   * `virtual` simulates the whole cluster in one process, whose time passes only in `advance` and while it answers a
+   * request. `nodes` then need no Docker. @default 'real'
+   */
+  readonly clock?: 'real' | 'virtual' | undefined;
+  /** With a virtual clock: the same seed and the same requests give the same cluster. @default 1 */
+  readonly seed?: number | undefined;
   /** Cancels the start, and removes what it has made. It has no effect on a cluster that was returned. */
   readonly signal?: Signal | undefined;
 }
 
 export interface Cluster {
-  /** Unique; `wherry status --name <name>` shows the cluster while it runs. */
+  /** Unique; `wherry status --name <name>` shows a cluster with a real clock while it runs. */
   readonly name: string;
   /** Path of the administrator's kubeconfig. */
   readonly kubeconfig: string;
@@ -52,6 +59,13 @@ export interface Cluster {
    * @throws Error with the command's message when it fails
    */
   wherry(...args: string[]): Promise<string>;
+  /**
+   * Lets virtual time pass. The timers of a program outside the cluster are not affected.
+   * @throws Error if the cluster has a real clock
+   */
+  advance(duration: Duration): Promise<void>;
+  /** The cluster's time. A virtual clock starts at 2025-01-01T00:00:00Z. */
+  now(): Promise<Date>;
   /** Removes the cluster: processes, containers and files. A second call waits for the first. */
   stop(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
@@ -63,6 +77,7 @@ export type FaultKind =
   | 'move'
   | 'pause'
   | 'kill-node'
+  | 'power-loss'
   | 'unplug'
   | 'cut'
   | 'delay'

@@ -1,6 +1,7 @@
+import { resolve } from 'node:path';
 import type { Random } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import { bugs as knownBugs } from '@wherry/presets';
+import { changeBugs, changeExtraFlags, bugs as knownBugs } from '@wherry/presets';
 import type Docker from 'dockerode';
 import { dockerAt } from '../engine/docker.ts';
 import type { EngineOutcome } from '../engine/provider.ts';
@@ -9,7 +10,6 @@ import { networksInUse, ownSubnets } from '../nodes/network.ts';
 import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
 import { choosePorts, type PortRequest } from '../specs/ports.ts';
 import { changePublished } from '../specs/published-ports.ts';
-import { changeBugs } from '../state/bugs.ts';
 import {
   type ClusterConfig,
   checkFlags,
@@ -22,7 +22,6 @@ import {
   wideClusterCidr,
 } from '../state/config.ts';
 import { chooseEtcd } from '../state/external-etcd.ts';
-import { changeExtraFlags } from '../state/extra-flags.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import {
   chooseIpv6Subnet,
@@ -66,7 +65,7 @@ export async function configure(
   const count = (component: 'stores' | 'apiservers' | 'schedulers' | 'controllerManagers'): number =>
     flags[component] ?? recorded?.[component] ?? 1;
   const etcd = chooseEtcd(flags, recorded, known.held);
-  const extraFlags = changeExtraFlags(recorded?.extraFlags, flags);
+  const extraFlags = changeExtraFlags(recorded?.extraFlags, flags, resolve);
   const faultInjection = flags.enableFaultInjection ?? recorded?.faultInjection ?? false;
   const bugs = changeBugs(recorded?.bugs, flags.bug);
   if (bugs.length > 0 && !faultInjection) throw new Failure('--bug needs --enable-fault-injection');

@@ -1,6 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
-import { bugs as knownBugs } from '@wherry/presets';
-import { changeBugs } from '../state/bugs.ts';
+import { changeBugs, bugs as knownBugs } from '@wherry/presets';
 import type { ClusterConfig, UpFlags } from '../state/config.ts';
 import { chosenComponents, componentOfKind, officialComponents } from '../state/official.ts';
 

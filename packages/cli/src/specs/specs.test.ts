@@ -1,6 +1,6 @@
+import { changeExtraFlags } from '@wherry/presets';
 import { describe, expect, test } from 'vitest';
 import { type ClusterConfig, defaultPorts } from '../state/config.ts';
-import { changeExtraFlags } from '../state/extra-flags.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { clusterCertificates } from './certificates.ts';
 import { surplusNodes } from './hollow-nodes.ts';
@@ -271,7 +271,7 @@ describe('a replicated control plane', () => {
   ] as const)('only --balancer-arg sets the balancer’s timers in the profile %s', (profile) => {
     const large = { ...several, ports: { ...several.ports, hollowProcess: 2500 }, profile, hollowNodes: 1_000 };
     const timers = (balancerArg) =>
-      specsOf({ ...large, extraFlags: changeExtraFlags(undefined, { balancerArg }) })
+      specsOf({ ...large, extraFlags: changeExtraFlags(undefined, { balancerArg }, (path) => path) })
         .find(({ kind }) => kind === 'balancer')
         ?.flags.filter((text) => /interval|timeout|threshold/.test(text));
     expect(timers([])).toEqual([]);

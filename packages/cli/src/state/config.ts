@@ -1,7 +1,6 @@
 import { Failure } from '@wherry/kubectl/failure';
-import type { Profile } from '@wherry/presets';
+import type { ExtraFlagChanges, ExtraFlags, Profile } from '@wherry/presets';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
-import type { ExtraFlagChanges, ExtraFlags } from './extra-flags.ts';
 import type { OfficialFlags, OfficialPrograms } from './official.ts';
 import { nodeAddress, type Subnet } from './subnet.ts';
 

@@ -1,6 +1,8 @@
+import { resolve } from 'node:path';
+import { changeExtraFlags } from '@wherry/presets';
 import { expect, test } from 'vitest';
 import type { DaemonSpec } from './daemon-spec.ts';
-import { changeExtraFlags, configOverrides, withExtraFlags } from './extra-flags.ts';
+import { configOverrides, withExtraFlags } from './extra-flags.ts';
 
 test.each([
   [{}, { store: { v: '4' } }],
@@ -14,7 +16,7 @@ test.each([
   ],
   [{ etcdArg: ['v-', 'never-given-'] }, undefined],
 ])('changeExtraFlags: %j', (changes, wanted) => {
-  expect(changeExtraFlags({ store: { v: '4' } }, changes)).toEqual(wanted);
+  expect(changeExtraFlags({ store: { v: '4' } }, changes, resolve)).toEqual(wanted);
 });
 
 test.each([

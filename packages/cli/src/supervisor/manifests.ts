@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { type ApiObject, isConditionTrue, resources } from '@wherry/api';
 import { unlessNotFound } from '@wherry/client';
 import { CommandError, errorText, isServerError } from '@wherry/kubectl';
@@ -14,11 +13,10 @@ import {
   withSession,
 } from '@wherry/kubectl/lazy';
 import type { Context } from '../context/context.ts';
-import { waitWhileProgressing, watchedDaemons } from '../daemons/wait-for-progress.ts';
 import type { ManifestSource } from '../library/protocol.ts';
-import type { ClusterLayout } from '../state/layout.ts';
 
-const IDLE_MS_MAX = 60_000;
+/** Polls `isDone` until it returns true. @param what completes "waiting for" */
+export type Wait = (what: string, isDone: (signal: AbortSignal) => Promise<boolean>) => Promise<void>;
 
 interface Definition {
   readonly spec?: { readonly versions?: readonly { readonly name: string; readonly served: boolean }[] };
@@ -42,20 +40,15 @@ export async function loadManifests(sources: readonly ManifestSource[]): Promise
  * ServiceAccount `default`, without which pods are rejected.
  * @throws Failure at the first object that is rejected
  */
-export function applyManifests(context: Context, layout: ClusterLayout, manifests: readonly Manifest[]): Promise<void> {
+export function applyManifests(context: Context, manifests: readonly Manifest[], wait: Wait): Promise<void> {
   const namespaces = manifests.filter(({ object }) => object.apiVersion === 'v1' && object.kind === 'Namespace');
   const definitions = manifests.filter(
     ({ object }) => object.apiVersion === 'apiextensions.k8s.io/v1' && object.kind === 'CustomResourceDefinition',
   );
   const first = new Set([...namespaces, ...definitions]);
   return withSession(context, {}, async (session) => {
-    // The daemons of a cluster inside a container are not this machine's processes.
-    const watched = existsSync(layout.config) ? watchedDaemons(layout, () => true) : () => [];
     const waitFor = (what: string, isDone: (session: Session) => Promise<boolean>): Promise<void> =>
-      waitWhileProgressing(context, { what, watched, idleMsMax: IDLE_MS_MAX }, async (signal) => ({
-        done: await isDone({ ...session, signal }),
-        detail: 'not yet',
-      }));
+      wait(what, (signal) => isDone({ ...session, signal }));
     const names = ['default'];
     for (const manifest of namespaces) names.push(nameOf(await send(session, manifest)));
     for (const manifest of definitions) await send(session, manifest);

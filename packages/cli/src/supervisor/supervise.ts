@@ -14,7 +14,18 @@ export async function supervise(context: Context, name: string): Promise<void> {
   const ending = new AbortController();
   const end = (): void => ending.abort(new Error('The cluster was stopped'));
   const ended = new Promise((resolve) => ending.signal.addEventListener('abort', resolve));
-  const cluster = new SupervisedCluster({ ...context, signal: ending.signal }, name);
+  const own = { ...context, signal: ending.signal };
+  let cluster: Pick<SupervisedCluster, 'serve' | 'remove'> = new SupervisedCluster(own, name);
+  const serve = async (request: NumberedRequest): Promise<string> => {
+    if (request.kind === 'start' && request.simulation !== undefined)
+      cluster = new (await import('./virtual-cluster.ts')).VirtualCluster(
+        own,
+        name,
+        request.simulation,
+        request.upArgs,
+      );
+    return cluster.serve(request);
+  };
   const respond = async (id: number, work: () => Promise<string>): Promise<void> => {
     const reply: Reply = await work().then(
       (value) => ({ id, value }),
@@ -31,7 +42,7 @@ export async function supervise(context: Context, name: string): Promise<void> {
     if (ending.signal.aborted) return;
     const request = parseLine<NumberedRequest>(line);
     if (request === undefined) return end();
-    const served = respond(request.id, () => cluster.serve(request)).finally(() => inFlight.delete(served));
+    const served = respond(request.id, () => serve(request)).finally(() => inFlight.delete(served));
     inFlight.add(served);
   });
   // A killed process resets its sockets, and standard error is one of them.

@@ -4,9 +4,11 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { describeError, Failure } from '@wherry/kubectl/failure';
+import type { Manifest } from '@wherry/kubectl/lazy';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killDaemon, killProcess } from '../daemons/stop.ts';
+import { waitWhileProgressing, watchedDaemons } from '../daemons/wait-for-progress.ts';
 import { reservePorts } from '../host/port-reservations.ts';
 import { identify } from '../host/process-identity.ts';
 import { listProcesses } from '../host/process-list.ts';
@@ -20,6 +22,7 @@ import { runCommand } from './run-command.ts';
 /** Other programs do not know our port reservations, and clusters that start together may choose the same subnet. */
 const conflict = /EADDRINUSE|is in use by another process|already allocated|address already|Pool overlaps/i;
 const STARTS_MAX = 5;
+const IDLE_MS_MAX = 60_000;
 
 /** How long to wait for a command of the user that holds the cluster's lock. */
 const REMOVAL_MS_MAX = 60_000;
@@ -49,8 +52,10 @@ export class SupervisedCluster {
         await this.#start(request);
         return this.#layout.kubeconfig;
       case 'apply':
-        await applyManifests(this.#context, this.#layout, await loadManifests(request.manifests));
+        await this.#apply(await loadManifests(request.manifests));
         return '';
+      case 'advance':
+        throw new Failure("Only a cluster that was started with clock: 'virtual' can be advanced");
       case 'run':
         return runCommand(this.#context, request.args, request.cwd);
     }
@@ -115,7 +120,18 @@ export class SupervisedCluster {
     this.#isUp = true;
     // Held for the cluster's lifetime, so that a daemon killed by a fault gets its port back.
     await reservePorts(readConfig(this.#layout)?.ports);
-    await applyManifests(this.#context, this.#layout, manifests);
+    await this.#apply(manifests);
+  }
+
+  #apply(manifests: readonly Manifest[]): Promise<void> {
+    // The daemons of a cluster inside a container are not this machine's processes.
+    const watched = existsSync(this.#layout.config) ? watchedDaemons(this.#layout, () => true) : () => [];
+    return applyManifests(this.#context, manifests, (what, isDone) =>
+      waitWhileProgressing(this.#context, { what, watched, idleMsMax: IDLE_MS_MAX }, async (signal) => ({
+        done: await isDone(signal),
+        detail: 'not yet',
+      })),
+    );
   }
 
   async #up({ upArgs, cwd }: StartRequest): Promise<void> {

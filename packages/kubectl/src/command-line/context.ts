@@ -1,3 +1,4 @@
+import type { Transport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import type { Command } from 'commander';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -13,7 +14,19 @@ export interface Context {
   readonly signal: AbortSignal;
   /** Called before a local cluster's kubeconfig is used. @throws Failure if this release cannot read the folder's format */
   readonly checkClusterFormat: (folder: string) => void;
+  /** Set if the command runs inside a simulation. */
+  readonly simulated?: Simulated;
 }
+
+/** Takes the place of the kubeconfig, the network and the process's exit code. */
+export interface Simulated {
+  readonly server: string;
+  connect(): Transport;
+  exitCode?: number;
+}
+
+/** Where a command puts its exit code when it fails without an error. */
+export const outcomeOf = ({ simulated }: Context): { exitCode?: typeof process.exitCode } => simulated ?? process;
 
 /** Adds one command to its parent. The action imports the implementation, so that other commands do not load it. */
 export type CommandDefinition = (parent: Command, context: Context) => void;

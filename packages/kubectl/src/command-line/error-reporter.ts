@@ -1,6 +1,6 @@
 import { CommandError } from '../errors/command-error.ts';
 import { errorText, isServerError } from '../errors/error-text.ts';
-import type { Context } from './context.ts';
+import { type Context, outcomeOf } from './context.ts';
 
 /** Lets a command continue with its other objects after one has failed, and exit with code 1 at the end. */
 export class ErrorReporter {
@@ -17,7 +17,7 @@ export class ErrorReporter {
     } catch (error) {
       if (!isServerError(error) && !(error instanceof CommandError)) throw error;
       this.#context.terminal.err(errorText(error, typeof action === 'function' ? action() : action));
-      process.exitCode = 1;
+      outcomeOf(this.#context).exitCode = 1;
       return undefined;
     }
   }

@@ -1,13 +1,15 @@
 // --request-timeout and -v. Upstream: k8s.io/client-go/transport/round_trippers.go.
+
 import { STATUS_CODES } from 'node:http';
 import { unescape as percentDecode } from 'node:querystring';
 import type { ServerConnection, Transport } from '@wherry/client';
+import type { Clock, Timer } from '@wherry/daemon';
 import type { Context } from '../command-line/context.ts';
 import { durationMs } from '../command-line/durations.ts';
 import { CommandError } from '../errors/command-error.ts';
 
 /** Limits each request, its body included, and tells the server the limit. A watch just ends. Zero is no limit. */
-export function withRequestTimeout(inner: Transport, text: string): Transport {
+export function withRequestTimeout(inner: Transport, text: string, clock: Clock): Transport {
   const timeoutMs = Math.min(Math.ceil(durationMs('--request-timeout', text)), 2 ** 31 - 1);
   if (timeoutMs <= 0) return inner;
   const exceeded = (during: string) =>
@@ -15,9 +17,13 @@ export function withRequestTimeout(inner: Transport, text: string): Transport {
       `Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while ${during})`,
       { plain: true },
     );
+  const timers = new Set<Timer>();
   return {
     async request(request) {
-      const deadline = AbortSignal.timeout(timeoutMs);
+      const expiry = new AbortController();
+      const timer = clock.setTimer(timeoutMs, () => expiry.abort());
+      timers.add(timer);
+      const deadline = expiry.signal;
       const signal = AbortSignal.any(request.signal === undefined ? [deadline] : [deadline, request.signal]);
       const path = `${request.path}${request.path.includes('?') ? '&' : '?'}timeout=${timeoutMs / 1000}s`;
       const response = await inner.request({ ...request, path, signal }).catch((error: unknown) => {
@@ -29,11 +35,17 @@ export function withRequestTimeout(inner: Transport, text: string): Transport {
         } catch (error) {
           if (!deadline.aborted) throw error;
           if (!/[?&]watch=/.test(path)) throw exceeded('reading body');
+        } finally {
+          timer.cancel();
+          timers.delete(timer);
         }
       }
       return { ...response, body: body() };
     },
-    close: () => inner.close(),
+    close() {
+      for (const timer of timers) timer.cancel();
+      return inner.close();
+    },
   };
 }
 

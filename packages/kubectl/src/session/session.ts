@@ -1,11 +1,12 @@
 import { ApiClient, type ServerConnection, type Transport, undiciTransport } from '@wherry/client';
 import { headerOfText, withoutUndefined } from '@wherry/formats';
-import type { Context } from '../command-line/context.ts';
+import { type Context, outcomeOf } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import { describeError, isUnreachable } from '../errors/failure.ts';
 import { BuiltInDiscovery, Discovery } from './discovery.ts';
 import { resolveKubeconfig } from './kubeconfig.ts';
+import { simulatedConfig, withHeaders } from './simulated.ts';
 import { parseWarnings } from './warnings.ts';
 
 /** A command's context, with its connection to a cluster. */
@@ -35,7 +36,8 @@ export async function withSession<T>(
   work: (session: Session) => Promise<T>,
 ): Promise<T> {
   if (flags.local === true) return work(localSession(context, flags));
-  const configured = resolveKubeconfig(context, flags);
+  const { simulated } = context;
+  const configured = simulated === undefined ? resolveKubeconfig(context, flags) : simulatedConfig(simulated, flags);
   const { token } = flags;
   const headers = impersonation({ ...configured.impersonates, ...flags });
   const connection = {
@@ -50,18 +52,24 @@ export async function withSession<T>(
     configured.plugin === undefined || connection.token || connection.cert
       ? undefined
       : new (await import('./exec-plugin.ts')).ExecPluginTransport(context, connection, configured.plugin);
-  const authenticate = async (): Promise<ServerConnection> => plugin?.authenticate() ?? connection;
-  let transport: Transport = plugin ?? undiciTransport(connection);
+  const authenticate = async (): Promise<ServerConnection> => {
+    if (simulated !== undefined)
+      throw new CommandError('this command needs real containers and connections, and the cluster is simulated');
+    return plugin?.authenticate() ?? connection;
+  };
+  let transport: Transport =
+    plugin ?? (simulated ? withHeaders(simulated.connect(), connection) : undiciTransport(connection));
   if (flags.v !== undefined || flags.requestTimeout !== undefined) {
     const { withRequestLog, withRequestTimeout } = await import('./request-flags.ts');
     transport = withRequestTimeout(
       withRequestLog(transport, context, connection, flags.v ?? '0'),
       flags.requestTimeout ?? '0',
+      context.clock,
     );
   }
   const warn = (warning: string): void => {
     context.terminal.err(`Warning: ${warning}`);
-    if (flags.warningsAsErrors === true) process.exitCode = 1;
+    if (flags.warningsAsErrors === true) outcomeOf(context).exitCode = 1;
   };
   const client = new ApiClient(withWarnings(transport, warn));
   try {

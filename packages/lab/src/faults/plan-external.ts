@@ -33,6 +33,7 @@ export function planInCompose(request: FaultRequest, members: readonly Member[],
     case 'drop':
       return betweenContainers(request, members, fault);
     case 'move':
+    case 'power-loss':
     case 'delay':
     case 'slow-cpu':
     case 'slow-disk':
@@ -71,6 +72,7 @@ export function planOnHost(request: FaultRequest, members: readonly Member[], fa
     case 'kill-node':
     case 'unplug':
     case 'move':
+    case 'power-loss':
     case 'delay':
     case 'slow-cpu':
     case 'slow-disk':

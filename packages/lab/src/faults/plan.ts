@@ -6,7 +6,7 @@ import { running, select } from './select.ts';
 
 /** One reversible action of a fault. It is written to disk before it runs, so that it can be undone after a crash. */
 export type FaultStep =
-  | { readonly act: 'kill' | 'pause' | 'move' | 'killEngine'; readonly member: string }
+  | { readonly act: 'kill' | 'pause' | 'move' | 'killEngine' | 'powerOff'; readonly member: string }
   | { readonly act: 'killNode' | 'unplug'; readonly node: string }
   | { readonly act: 'lose'; readonly member: string; readonly loss: PacketLoss }
   | { readonly act: 'inject'; readonly member: string; readonly fault: Fault }
@@ -46,6 +46,10 @@ export function planFault(
       const act = request.kind;
       return running(members, first).map(({ name }) => ({ act, member: name }));
     }
+    case 'power-loss':
+      return running(members, first).map(({ name, node }) =>
+        node === undefined ? { act: 'powerOff', member: name } : { act: 'killNode', node },
+      );
     case 'move': {
       const found = running(members, first);
       if (found.some(({ kind }) => kind !== 'store')) throw new Error(`"${first}" is not a member of the store`);

@@ -35,6 +35,10 @@ export const faultNames = {
   move: { what: 'kills a store member, and restarts it at a new address when the fault ends', targets: 1 },
   pause: { what: 'freezes a daemon or a pod; its connections stay open', targets: 1 },
   'kill-node': { what: "kills a node's kubelet, proxy and containers, like a power failure", targets: 1 },
+  'power-loss': {
+    what: "in a simulation: switches off a daemon's machine, so its peers hear nothing and unsynced data is lost",
+    targets: 1,
+  },
   unplug: { what: 'disconnects a node or a pod from the network; its containers keep running', targets: 1 },
   cut: { what: 'silently drops all traffic between daemons', targets: 2, takes: ['oneWay'] },
   delay: {

@@ -8,6 +8,8 @@ import type { FaultStep, PodStep } from '../faults/plan.ts';
 export interface FaultTarget
   extends Pick<LabCluster, 'kill' | 'start' | 'pause' | 'resume'>,
     Partial<Pick<LabCluster, 'readdress' | 'killNode' | 'startNode' | 'plug' | 'inject' | 'withdraw'>> {
+  /** Kills a daemon together with its machine. `start` undoes it. */
+  powerOff?(member: string): Promise<void>;
   killEngine?(): Promise<void>;
   /** Does nothing if the engine is running. */
   startEngine?(): Promise<void>;
@@ -33,6 +35,10 @@ export async function perform(cluster: FaultTarget, step: FaultStep, owner: stri
     case 'move':
       await cluster.kill(step.member);
       await required(cluster.readdress)(step.member);
+      return { step };
+    case 'powerOff':
+      if (cluster.powerOff === undefined) throw new Error('Only a simulated daemon can lose power: use "kill"');
+      await cluster.powerOff(step.member);
       return { step };
     case 'pause':
       await cluster.pause(step.member);
@@ -64,6 +70,7 @@ export async function undo(cluster: FaultTarget, { step, id }: DoneStep): Promis
   switch (step.act) {
     case 'kill':
     case 'move':
+    case 'powerOff':
       return cluster.start(step.member);
     case 'pause':
       return cluster.resume(step.member);

@@ -16,6 +16,7 @@ const states: Readonly<Record<string, string>> = {
   pause: 'frozen',
   move: 'killed, to return at a new address',
   'kill-node': 'killed with its node',
+  'power-loss': 'without power',
   unplug: 'unplugged with its node',
 };
 

@@ -1,21 +1,21 @@
 import { ApiClient, readBody, type Transport } from '@wherry/client';
-import { messageOf } from '@wherry/formats';
-import { bugs } from '@wherry/presets';
+import type { Member } from '@wherry/lab';
+import { bugs, replaceFlags } from '@wherry/presets';
 import { apiserverFiles, apiserverSpecs } from '../daemons/apiserver.ts';
 import { balancerSpecs } from '../daemons/balancer.ts';
 import { controllerManagerSpecs, schedulerSpecs } from '../daemons/leaders.ts';
-import { apiAddress, type ClusterSettings, defaultSettings } from '../daemons/settings.ts';
+import { apiAddress, type ClusterSettings, checkSettings, defaultSettings } from '../daemons/settings.ts';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { NetworkHost } from '../network/network.ts';
-import { type DaemonSpec, SimulatedProcess } from '../process/process.ts';
+import { type DaemonSpec, type SimulatedHost, SimulatedProcess } from '../process/process.ts';
 import { createWorld, type World, type WorldOptions } from '../process/world.ts';
 import { SimulatedStore } from '../store/store.ts';
+import { SimulatedFaults } from './faults.ts';
+import { untilNoProblem, untilReady } from './readiness.ts';
 
 export type ClusterOptions = WorldOptions & Partial<ClusterSettings>;
 
 const ADMIN: Identity = { name: 'kubernetes-admin', groups: ['system:masters'] };
-const READY_MS_MAX = 120_000;
-const POLL_MS = 100;
 
 /** A whole cluster in this process, on virtual time. The seed determines every event. */
 export class SimulatedCluster {
@@ -29,13 +29,17 @@ export class SimulatedCluster {
   readonly client: ApiClient;
   readonly store: SimulatedStore;
 
+  readonly faults: SimulatedFaults;
+
+  /** @throws Error for settings beyond the limits */
   constructor({ seed, nextTurn, print, ...settings }: ClusterOptions) {
     this.world = createWorld({ seed, nextTurn, print });
     for (const [path, text] of Object.entries(apiserverFiles(seed))) this.world.files.set(path, text);
-    this.settings = { ...defaultSettings, ...settings };
+    this.settings = checkSettings({ ...defaultSettings, ...settings });
     this.outside = { life: this.world.clock, machine: 'outside' };
     this.client = new ApiClient(this.transport());
     this.store = new SimulatedStore(this.world, this.settings.stores, () => this.#updateSpecs());
+    this.faults = new SimulatedFaults(this);
     this.#updateSpecs();
   }
 
@@ -49,39 +53,76 @@ export class SimulatedCluster {
   }
 
   /** A new connection from outside. @param address one API server; by default the one that all clients use */
-  transport(address = apiAddress(this.settings), identity: Identity | undefined = ADMIN): Transport {
-    return new HttpTransport(this.world.network, this.outside, address, identity);
+  transport(address = apiAddress(this.settings), identity: Identity | 'anonymous' = ADMIN): Transport {
+    return new HttpTransport(
+      this.world.network,
+      this.outside,
+      address,
+      identity === 'anonymous' ? undefined : identity,
+    );
   }
 
-  /** @throws Error if there is no such daemon */
+  /** @param name of a daemon, or of a kind that has only one @throws Error if there is no such daemon */
   process(name: string): SimulatedProcess {
-    const found = this.processes.get(name);
+    const [ofKind, second] = [...this.processes.values()].filter(({ spec }) => spec.kind === name);
+    const found = this.processes.get(name) ?? (second === undefined ? ofKind : undefined);
     if (found === undefined)
       throw new Error(`There is no daemon "${name}": there are ${[...this.processes.keys()].join(', ')}`);
     return found;
   }
 
+  /** The daemons as the lab sees them. A paused leader does not count, since a real one would not answer. */
+  async members(): Promise<readonly Member[]> {
+    const members: Member[] = [];
+    for (const { spec, state, host } of this.processes.values()) {
+      const { name, kind, addresses, node } = spec;
+      const leader = state === 'running' && (kind === 'store' ? this.store.leads(name) : await holdsLease(host));
+      members.push({ name, kind, addresses, state, leader, ...(node !== undefined && { node }) });
+    }
+    return members;
+  }
+
   /** Starts the daemons that are not running, like `wherry up`. Resolves, while time passes, when all are ready. */
   async up(): Promise<void> {
-    const all = [...this.processes.values()];
-    const isServer = ({ spec }: SimulatedProcess) => ['store', 'apiserver', 'balancer'].includes(spec.kind);
+    const all = this.#specs().map(({ name }) => this.process(name));
     for (const process of all.filter(isServer)) process.start();
-    await this.#until(async () => {
+    await untilNoProblem(this.world.clock, async () => {
       const response = await this.client.raw({ method: 'GET', path: '/readyz' });
       return response.status === 200 ? undefined : `the API server is not ready: ${await readBody(response)}`;
     });
     for (const process of all) process.start();
-    for (const process of all) await this.#until(() => unreadiness(process));
+    await this.untilReady(all);
   }
 
-  /** @param problem says what is still missing */
-  async #until(problem: () => Promise<string | undefined>): Promise<void> {
-    const { clock } = this.world;
-    for (const endMs = clock.now() + READY_MS_MAX; ; await clock.sleep(POLL_MS)) {
-      const found = await problem().catch(messageOf);
-      if (found === undefined) return;
-      if (clock.now() > endMs) throw new Error(`The simulated cluster does not start: ${found}`);
-    }
+  /** Stops all daemons gracefully, the servers last. Disks and containers stay. */
+  async down(): Promise<void> {
+    for (const process of [...this.processes.values()].reverse()) await process.stop();
+  }
+
+  /** Restarts the daemons whose flags change, one by one. If one does not start, the old settings return. */
+  async reconfigure(settings: ClusterSettings): Promise<void> {
+    const before = this.settings;
+    const apply = async (next: ClusterSettings): Promise<void> => {
+      const old = new Map([...this.processes.values()].map((process) => [process, process.spec.args.join('\n')]));
+      this.settings = next;
+      this.#updateSpecs();
+      for (const [process, args] of old) {
+        if (process.state === 'gone' || args === process.spec.args.join('\n')) continue;
+        await process.stop();
+        process.start();
+        await this.untilReady([process]);
+      }
+      await this.up();
+    };
+    await apply(checkSettings(settings)).catch(async (error: unknown) => {
+      await apply(before);
+      throw error;
+    });
+  }
+
+  /** @param processes by default those that run @throws Error if one has ended, or is not ready in two minutes */
+  async untilReady(processes = [...this.processes.values()].filter(({ state }) => state === 'running')): Promise<void> {
+    for (const process of processes) await untilReady(this.world.clock, process);
   }
 
   /** A changed spec takes effect at the daemon's next start. */
@@ -105,14 +146,15 @@ export class SimulatedCluster {
       const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && settings.bugs.includes(name));
       return {
         ...spec,
-        args: [...spec.args, ...own.map(({ name }) => `--bug=${name}`), ...(settings.args[spec.kind] ?? [])],
+        args: replaceFlags([...spec.args, ...own.map(({ name }) => `--bug=${name}`)], settings.args[spec.kind] ?? []),
       };
     });
   }
 }
 
-async function unreadiness({ name, host, log }: SimulatedProcess): Promise<string | undefined> {
-  if (host === undefined) return `${name} has ended: ${log.lines().at(-1)}`;
-  const answer = await host.health?.answer('/readyz', true);
-  return answer === undefined || answer.status === 200 ? undefined : `${name} is not ready: ${answer.body}`;
+const isServer = ({ spec }: SimulatedProcess): boolean => ['store', 'apiserver', 'balancer'].includes(spec.kind);
+
+async function holdsLease(host: SimulatedHost | undefined): Promise<boolean> {
+  const gauge = await host?.metrics.registry.getSingleMetric('leader_election_master_status')?.get();
+  return gauge?.values[0]?.value === 1;
 }

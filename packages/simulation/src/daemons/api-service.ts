@@ -51,14 +51,16 @@ function pushed(response: StreamResponse, closed: AbortSignal): ChunkQueue {
 
 function serverRequest(request: ApiRequest, caller: Identity | undefined): ServerRequest {
   const mark = request.path.indexOf('?');
-  const headers = new Map(Object.entries(request.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value]));
+  const headers = new Map(
+    Object.entries(request.headers ?? {}).map(([name, value]) => [name.toLowerCase(), [value].flat()]),
+  );
   const body = Buffer.from(request.body ?? '');
   return {
     method: request.method,
     path: mark === -1 ? request.path : request.path.slice(0, mark),
     query: mark === -1 ? '' : request.path.slice(mark + 1),
-    header: (name) => headers.get(name),
-    headers: (name) => (headers.has(name) ? [headers.get(name) as string] : []),
+    header: (name) => headers.get(name)?.[0],
+    headers: (name) => headers.get(name) ?? [],
     headerNames: () => headers.keys(),
     readBody: (bytesMax) =>
       body.length > bytesMax ? Promise.reject(requestEntityTooLarge(`limit is ${bytesMax}`)) : Promise.resolve(body),

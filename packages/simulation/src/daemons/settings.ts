@@ -1,4 +1,4 @@
-import type { Profile } from '@wherry/presets';
+import { changeBugs, type Profile } from '@wherry/presets';
 
 /** What a simulated cluster consists of. The names are those of `wherry up`. */
 export interface ClusterSettings {
@@ -29,6 +29,24 @@ export const defaultSettings: ClusterSettings = {
   bugs: [],
   args: {},
 };
+
+/** The pod CIDR has this many ranges for nodes. */
+const NODES_MAX = 256;
+
+/** @throws Error that names the setting and its limits */
+export function checkSettings(settings: ClusterSettings): ClusterSettings {
+  const within = (name: string, count: number, min: number, max: number): void => {
+    if (!Number.isInteger(count) || count < min || count > max)
+      throw new Error(`A simulated cluster has ${min} to ${max} ${name}, not ${count}`);
+  };
+  within('store members', settings.stores, 1, 7);
+  within('API servers', settings.apiservers, 1, 9);
+  within('schedulers', settings.schedulers, 1, 9);
+  within('controller-managers', settings.controllerManagers, 1, 9);
+  within('nodes', settings.nodes, 0, NODES_MAX);
+  within('hollow nodes', settings.hollowNodes, 0, NODES_MAX - settings.nodes);
+  return { ...settings, bugs: changeBugs([], settings.bugs) };
+}
 
 export const SERVICE_CIDR = '10.96.0.0/12';
 export const CLUSTER_CIDR = '10.244.0.0/16';

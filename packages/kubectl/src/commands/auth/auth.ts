@@ -7,7 +7,7 @@ import type {
   SelfSubjectRulesReview,
 } from '@wherry/api';
 import { withoutUndefined } from '@wherry/formats';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { ruleRows } from '../../describers/access.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { isServerError } from '../../errors/error-text.ts';
@@ -46,7 +46,7 @@ export function canI(context: Context, args: readonly string[], flags: CanIFlags
     const reason = status?.reason === undefined || status.reason === '' ? '' : ` - ${status.reason}`;
     const evaluationError = status?.evaluationError === undefined ? '' : ` - ${status.evaluationError}`;
     if (flags.quiet !== true) context.terminal.out(status?.allowed === true ? 'yes' : `no${reason}${evaluationError}`);
-    if (status?.allowed !== true) process.exitCode = 1;
+    if (status?.allowed !== true) outcomeOf(context).exitCode = 1;
   });
 }
 

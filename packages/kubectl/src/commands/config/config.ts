@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { byBytes, withoutUndefined } from '@wherry/formats';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { parseOutput } from '../../command-line/output-format.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { alignColumns } from '../../printers/columns.ts';
@@ -55,7 +55,7 @@ export function getContexts(context: Context, names: readonly string[], flags: G
   const missing = names.find((name) => !all.some((entry) => entry.name === name));
   if (missing !== undefined) {
     context.terminal.err(`error: context ${missing} not found`);
-    process.exitCode = 1;
+    outcomeOf(context).exitCode = 1;
   }
   const shown = all
     .filter(({ name }) => names.length === 0 || names.includes(name))

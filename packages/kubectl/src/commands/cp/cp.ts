@@ -4,7 +4,7 @@ import { basename, posix } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
 import { requireNotTerminal } from '../../pods/choose-pods.ts';
@@ -70,7 +70,7 @@ async function copyToPod(session: Session, src: string, spec: FileSpec, flags: C
   const code = await execInPod(session, pod, flags, command, stdin);
   if (code === 0) return;
   session.terminal.err(`command terminated with exit code ${code}`);
-  process.exitCode = code;
+  outcomeOf(session).exitCode = code;
 }
 
 async function execInPod(

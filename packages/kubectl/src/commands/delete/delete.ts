@@ -2,7 +2,7 @@
 import { createInterface } from 'node:readline';
 import { isNotFound } from '@wherry/api';
 import type { DeleteOptions } from '@wherry/client';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { type DryRun, dryRunSuffix, parseDryRun } from '../../command-line/dry-run.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseInteger } from '../../command-line/integers.ts';
@@ -37,7 +37,7 @@ export function remove(context: Context, args: readonly string[], flags: DeleteF
       );
     }
     const targets = await resolveTargets(session, args, flags);
-    if (targets.length === 0 && !process.exitCode) context.terminal.out('No resources found');
+    if (targets.length === 0 && !outcomeOf(context).exitCode) context.terminal.out('No resources found');
     if (flags.interactive === true && !(await isConfirmed(context, targets)))
       return context.terminal.out('deletion is cancelled');
     const errors = new ErrorReporter(context);

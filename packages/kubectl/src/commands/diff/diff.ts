@@ -7,7 +7,7 @@ import type { ApiObject } from '@wherry/api';
 import { unlessNotFound, withoutManagedFields } from '@wherry/client';
 import { findProgram } from '@wherry/daemon';
 import { structuredPatch } from 'diff';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { errorText } from '../../errors/error-text.ts';
 import { LAST_APPLIED, lastAppliedOf, withLastApplied, withoutNullFields } from '../../objects/last-applied.ts';
@@ -37,16 +37,16 @@ export async function diff(context: Context, flags: DiffFlags): Promise<void> {
   try {
     const comparisons = await compare(context, flags);
     const external = context.environment['KUBECTL_EXTERNAL_DIFF']?.trim();
-    if (external) process.exitCode = runExternal(external, comparisons);
+    if (external) outcomeOf(context).exitCode = runExternal(external, comparisons);
     else {
       const changed = comparisons.filter(({ live, merged }) => live !== merged);
       await context.terminal.write(changed.map(unified).join(''));
-      process.exitCode = changed.length === 0 ? 0 : 1;
+      outcomeOf(context).exitCode = changed.length === 0 ? 0 : 1;
     }
   } catch (error) {
     context.signal.throwIfAborted();
     context.terminal.err(errorText(error));
-    process.exitCode = 2;
+    outcomeOf(context).exitCode = 2;
   }
 }
 

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/events/events.go.
 import { type Event, resources } from '@wherry/api';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { lastMs, seenText } from '../../objects/event-times.ts';
 import { ColumnAligner } from '../../printers/columns.ts';
@@ -49,7 +49,7 @@ async function show(session: Session, flags: EventFlags): Promise<void> {
     }
   } catch (error) {
     if (!signal.aborted) throw error;
-    process.exitCode = 130;
+    outcomeOf(session).exitCode = 130;
   }
 }
 

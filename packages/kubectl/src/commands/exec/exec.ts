@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/exec/exec.go, and cmd/attach/attach.go.
 import { allContainers, type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { sendRaw } from '../../objects/write.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
@@ -97,6 +97,6 @@ async function streamSession(
   const code = await runRemote(session, path, { stdin: flags.stdin === true, tty });
   if (code !== 0) {
     if (flags.quiet !== true) session.terminal.err(`command terminated with exit code ${code}`);
-    process.exitCode = code;
+    outcomeOf(session).exitCode = code;
   }
 }

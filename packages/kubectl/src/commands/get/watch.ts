@@ -1,6 +1,7 @@
 import { type ApiObject, groupVersion, type Status, StatusError, type Table } from '@wherry/api';
 import { lines, withoutManagedFields } from '@wherry/client';
 import { goJson, parseJson } from '@wherry/formats';
+import { outcomeOf } from '../../command-line/context.ts';
 import type { Selection } from '../../objects/selection.ts';
 import { ColumnAligner } from '../../printers/columns.ts';
 import { type OutputFormat, printObjects } from '../../printers/printer.ts';
@@ -98,6 +99,6 @@ async function* watchChanges<T>(
   } catch (error) {
     if (!signal.aborted) throw error;
     // Ctrl-C is the normal end of a watch. 130 is the shell's exit code for SIGINT.
-    process.exitCode = 130;
+    outcomeOf(session).exitCode = 130;
   }
 }

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/logs/logs.go.
 import { isNotFound, type Pod, resources } from '@wherry/api';
 import { lines, objectPath } from '@wherry/client';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseInteger } from '../../command-line/integers.ts';
@@ -134,6 +134,6 @@ async function copyLog(session: Session, source: Source, flags: LogFlags): Promi
     }
   } catch (error) {
     if (!session.signal.aborted) throw error;
-    process.exitCode = 130;
+    outcomeOf(session).exitCode = 130;
   }
 }

@@ -4,7 +4,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { Service } from '@wherry/api';
 import { isPodTerminal, type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { errorText } from '../../errors/error-text.ts';
@@ -49,7 +49,7 @@ export function portForward(
     try {
       for (const port of ports) servers.push(...(await listenAll(session, pod, port, addresses)));
       if (!context.signal.aborted) await once(context.signal, 'abort');
-      process.exitCode = 130;
+      outcomeOf(context).exitCode = 130;
     } finally {
       for (const server of servers) server.close();
     }

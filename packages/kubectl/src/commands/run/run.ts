@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/run/run.go.
 import { type ApiObject, type Pod, resources } from '@wherry/api';
 import { pollUntil, unlessNotFound } from '@wherry/client';
-import type { Context } from '../../command-line/context.ts';
+import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { parseInteger } from '../../command-line/integers.ts';
 import { parseLabelPairs, splitPair } from '../../command-line/label-pairs.ts';
@@ -131,5 +131,5 @@ async function propagateExitCode(session: Session, pod: Pod, container: string):
     code = status?.containerStatuses?.find(({ name }) => name === container)?.state?.terminated?.exitCode;
     return code !== undefined;
   });
-  if (code !== undefined && code !== 0) process.exitCode = code;
+  if (code !== undefined && code !== 0) outcomeOf(session).exitCode = code;
 }

@@ -1,0 +1,53 @@
+import { parseDuration } from '@wherry/formats';
+import { checkRequest, type FaultRequest, faultCalled, faultNames } from './request.ts';
+
+/** The flags of `fault add`, not yet parsed. */
+export interface FaultFlags {
+  readonly for: string;
+  readonly delay?: string;
+  readonly jitter?: string;
+  readonly percent?: string;
+  readonly skew?: string;
+  readonly rate?: string;
+  readonly oneWay?: true;
+  readonly field?: string;
+}
+
+const FAULT_MS_MAX = 3_600_000;
+
+/** @throws Error for an unknown kind or invalid flags */
+export function parseFaultFlags(kind: string, targets: readonly string[], flags: FaultFlags): FaultRequest {
+  const fault = faultCalled(kind);
+  if (fault === undefined) {
+    throw new Error(`There is no fault "${kind}": there are ${Object.keys(faultNames).join(', ')}`);
+  }
+  const forMs = parseDurationFlag('--for', flags.for);
+  if (forMs <= 0 || forMs > FAULT_MS_MAX) throw new Error('--for must be more than 0 and at most 1h');
+  const request: FaultRequest = {
+    ...fault,
+    targets,
+    forMs,
+    ...(flags.delay === undefined ? {} : { delayMs: parseDurationFlag('--delay', flags.delay) }),
+    ...(flags.jitter === undefined ? {} : { jitterMs: parseDurationFlag('--jitter', flags.jitter) }),
+    ...(flags.percent === undefined ? {} : { percent: parseNumberFlag('--percent', flags.percent, 0, 100) }),
+    ...(flags.skew === undefined ? {} : { skewMs: parseDurationFlag('--skew', flags.skew) }),
+    ...(flags.rate === undefined ? {} : { rate: parseNumberFlag('--rate', flags.rate, 0.01, 100) }),
+    ...(flags.oneWay === undefined ? {} : { oneWay: true }),
+    ...(flags.field === undefined ? {} : { field: flags.field }),
+  };
+  checkRequest(request);
+  return request;
+}
+
+function parseDurationFlag(flag: string, text: string): number {
+  const ms = parseDuration(text);
+  if (ms === undefined) throw new Error(`${flag} is "${text}", must be a duration such as 200ms, 10s or 1m30s`);
+  return ms;
+}
+
+function parseNumberFlag(flag: string, text: string, min: number, max: number): number {
+  const value = Number(text);
+  if (text.trim() === '' || !(value >= min && value <= max))
+    throw new Error(`${flag} is "${text}", must be from ${min} to ${max}`);
+  return value;
+}

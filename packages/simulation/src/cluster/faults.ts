@@ -1,0 +1,121 @@
+import { randomSuffix, type Timer } from '@wherry/daemon';
+import {
+  type DoneStep,
+  type FaultRequest,
+  type Faults,
+  type FaultTarget,
+  killsEngine,
+  perform,
+  planFault,
+  targetedPod,
+  undo,
+} from '@wherry/lab';
+import type { SimulatedProcess } from '../process/process.ts';
+import type { SimulatedCluster } from './cluster.ts';
+
+export interface ActiveFault {
+  readonly request: FaultRequest;
+  readonly endsAtMs: number;
+  readonly steps: readonly DoneStep[];
+  readonly expiry: Timer;
+}
+
+/** The lab's faults in a simulated cluster. All steps of a fault take effect in one moment. */
+export class SimulatedFaults implements Faults {
+  readonly active = new Map<string, ActiveFault>();
+  readonly target: Required<Omit<FaultTarget, 'killEngine' | 'startEngine' | 'nft' | 'breakPod' | 'restorePod'>>;
+  readonly #cluster: SimulatedCluster;
+
+  constructor(cluster: SimulatedCluster) {
+    this.#cluster = cluster;
+    this.target = faultTarget(cluster);
+  }
+
+  /** @throws Error if the target does not exist, or the fault needs real containers */
+  async begin(request: FaultRequest): Promise<{ readonly id: string; readonly steps: readonly DoneStep[] }> {
+    const { random, clock, timeline, trace } = this.#cluster.world;
+    const reason = whyNotSimulatedFault(request);
+    if (reason !== undefined) throw new Error(`This fault needs a real cluster: ${reason}`);
+    const id = randomSuffix(random);
+    const plan = planFault(request, await this.#cluster.members(), '', id);
+    trace.line(`fault ${id}: ${JSON.stringify(request)}`);
+    const steps: DoneStep[] = [];
+    const expiry = clock.setTimer(
+      request.forMs,
+      () => void this.end(id).catch((error: unknown) => timeline.fail(error)),
+    );
+    this.active.set(id, { request, endsAtMs: clock.now() + request.forMs, steps, expiry });
+    try {
+      for (const step of plan) steps.push(await perform(this.target, step, id, request.forMs));
+    } catch (error) {
+      await this.end(id);
+      throw error;
+    }
+    return { id, steps };
+  }
+
+  /** Does nothing if the fault has ended. */
+  async end(id: string): Promise<void> {
+    const fault = this.active.get(id);
+    this.active.delete(id);
+    fault?.expiry.cancel();
+    for (const step of fault?.steps.toReversed() ?? []) await undo(this.target, step);
+  }
+}
+
+export function whyNotSimulatedFault(request: FaultRequest): string | undefined {
+  if (killsEngine(request) || request.targets.includes('docker')) return 'a simulated node has no Docker engine';
+  return targetedPod(request) === undefined
+    ? undefined
+    : 'a simulated pod has no processes to freeze, slow or disconnect';
+}
+
+/** Which kind of daemon has each fault. All have `link` and `clock`. */
+const ownFaults: Readonly<Record<string, string>> = {
+  disk: 'store',
+  cache: 'apiserver',
+  watch: 'apiserver',
+  field: 'apiserver',
+};
+
+function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
+  const { network } = cluster.world;
+  const on = (node: string): readonly SimulatedProcess[] =>
+    [...cluster.processes.values()].filter(({ spec }) => spec.node === node);
+  const start = (process: SimulatedProcess): void => {
+    if (process.state === 'gone' && process.spec.node === undefined) network.setReachable(process.machine, true);
+    process.start();
+  };
+  return {
+    kill: async (member) => cluster.process(member).kill(),
+    start: async (member) => start(cluster.process(member)),
+    pause: async (member) => cluster.process(member).pause(),
+    resume: async (member) => cluster.process(member).resume(),
+    readdress: async (member) => cluster.store.readdress(member),
+    plug: async (node, isConnected) => network.setReachable(node, isConnected),
+    async powerOff(member) {
+      const process = cluster.process(member);
+      network.setReachable(process.machine, false);
+      process.kill();
+      if (process.spec.kind === 'store') cluster.store.powerOff(member);
+    },
+    async killNode(node) {
+      network.setReachable(node, false);
+      for (const process of on(node)) process.kill();
+    },
+    async startNode(node) {
+      network.setReachable(node, true);
+      for (const process of on(node)) start(process);
+    },
+    async inject(member, fault, owner, forMs) {
+      const { host, spec } = cluster.process(member);
+      if ((ownFaults[fault.kind] ?? spec.kind) !== spec.kind)
+        throw new Error(`${member} has no ${fault.kind} to break`);
+      if (host === undefined) throw new Error(`${member} does not run`);
+      const id = host.linkFaults.add(fault, owner, forMs);
+      host.logger.warn({ event: { kind: 'fault', id, fault } }, 'fault begins');
+      return id;
+    },
+    withdraw: async (member, id) => void cluster.process(member).host?.linkFaults.clear(id),
+  };
+}

@@ -1,0 +1,33 @@
+import type { Clock } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
+import type { SimulatedProcess } from '../process/process.ts';
+
+const READY_MS_MAX = 120_000;
+const POLL_MS = 100;
+
+/** Why a daemon is not ready; undefined if it is. */
+export async function unreadiness({ name, host, log, state }: SimulatedProcess): Promise<string | undefined> {
+  if (host === undefined) return `${name} has ended: ${log.lines().at(-1)}`;
+  if (state === 'paused') return `${name} is paused`;
+  // A daemon that dies during its check never answers.
+  const late = host.world.clock.sleep(READY_MS_MAX / 10).then(() => ({ status: 0, body: 'no answer' }));
+  const answer = await Promise.race([host.health?.answer('/readyz', true), late]);
+  return answer === undefined || answer.status === 200 ? undefined : `${name} is not ready: ${answer.body}`;
+}
+
+/** @throws Error at once if the daemon has ended */
+export async function untilReady(clock: Clock, process: SimulatedProcess): Promise<void> {
+  // A process runs its first code in the next moment.
+  await clock.sleep(0);
+  await untilNoProblem(clock, async () => (process.host === undefined ? undefined : unreadiness(process)));
+  if (process.host === undefined) throw new Error(await unreadiness(process));
+}
+
+/** @param problem says what is still missing @throws Error after two minutes */
+export async function untilNoProblem(clock: Clock, problem: () => Promise<string | undefined>): Promise<void> {
+  for (const endMs = clock.now() + READY_MS_MAX; ; await clock.sleep(POLL_MS)) {
+    const found = await problem().catch(messageOf);
+    if (found === undefined) return;
+    if (clock.now() > endMs) throw new Error(`The simulated cluster is not ready: ${found}`);
+  }
+}

@@ -1,0 +1,45 @@
+import { ownValue } from '@wherry/formats';
+import { allSteps, type Experiment, splitArguments } from '@wherry/lab';
+import { whyNotSimulatedFault } from '../cluster/faults.ts';
+import { commandNames } from '../commands/definitions.ts';
+
+/** More clients than this measure how the API server copes with load. */
+const CLIENTS_MAX = 8;
+
+const commandReasons: Readonly<Record<string, string>> = {
+  pki: 'simulated connections have no TLS, so no certificate can expire',
+  exec: 'a simulated container has no process to run a command in',
+};
+
+/** Why an experiment needs real processes, as the end of a sentence; undefined if it can be simulated. */
+export function whyNotSimulated({ steps }: Experiment): string | undefined {
+  return allSteps(steps)
+    .map(reasonOf)
+    .find((reason) => reason !== undefined);
+}
+
+function reasonOf(step: Experiment['steps'][number]): string | undefined {
+  switch (step.kind) {
+    case 'fault':
+      return whyNotSimulatedFault(step.request);
+    case 'certificate':
+      return 'its webhook needs TLS, which simulated connections do not have';
+    case 'clients':
+      return step.request.clients > CLIENTS_MAX
+        ? 'it overloads a daemon, and computing takes no virtual time'
+        : undefined;
+    case 'run':
+      return commandReason(step.command);
+    case 'until':
+    case 'assert':
+      return 'run' in step.condition ? commandReason(step.condition.run) : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function commandReason(command: string): string | undefined {
+  const [name = ''] = splitArguments(command);
+  if (commandNames.includes(name)) return undefined;
+  return ownValue(commandReasons, name) ?? `a simulated cluster has no command "${name}"`;
+}
