@@ -3,11 +3,13 @@ import { runDaemon } from '@wherry/daemon';
 import { flags } from './flags.ts';
 import { NAME, runControllerManager } from './run.ts';
 import { runHostCommand } from './runtime/host-commands.ts';
+import { nodeCryptography } from './runtime/node-cryptography.ts';
 
 runDaemon({
   name: NAME,
   flags,
   featureGates: ['DynamicResourceAllocation'],
   cachesPods: true,
-  start: (values, host) => runControllerManager(values, host, { ...nodePlatform(host), runHostCommand }),
+  start: (values, host) =>
+    runControllerManager(values, host, { ...nodePlatform(host), runHostCommand, cryptography: nodeCryptography }),
 });

@@ -6,7 +6,7 @@ import type { RunHostCommand } from './runtime/host-commands.ts';
 import type { Options } from './runtime/options.ts';
 import { ServedResources } from './runtime/served-resources.ts';
 
-export interface ManagerOptions extends Pick<ControllerContext, 'parts'> {
+export interface ManagerOptions extends Pick<ControllerContext, 'parts' | 'cryptography'> {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly random: Random;
@@ -21,13 +21,14 @@ export interface ManagerOptions extends Pick<ControllerContext, 'parts'> {
 
 /** Starts the chosen controllers on shared caches. */
 export function startControllers(manager: ManagerOptions): void {
-  const { client, clock, random, logger, metrics, scope, options, runHostCommand, parts } = manager;
+  const { controllers, ...shared } = manager;
+  const { client, clock, random, logger, metrics, scope } = shared;
   const factory = new InformerFactory({ client, clock, random, logger, scope });
   const caches = new Caches(factory);
   const queues = new QueueMetrics(metrics);
-  const base = { client, caches, clock, random, logger, metrics, queues, scope, options, runHostCommand, parts };
+  const base = { ...shared, caches, queues };
   const context: ControllerContext = { ...base, served: new ServedResources(base, factory), recorder: recorders(base) };
-  for (const [name, start] of manager.controllers) {
+  for (const [name, start] of controllers) {
     logger.info({ controller: name }, 'starting controller');
     start(context);
   }

@@ -4,7 +4,7 @@ import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
 import { type Files, type Flags, parseOptions } from './flags.ts';
 import { startControllers } from './manager.ts';
-import type { RunHostCommand } from './runtime/host-commands.ts';
+import type { ControllerContext } from './runtime/context.ts';
 
 export const NAME = 'kube-controller-manager';
 /** More concurrent requests cost the API server memory without completing sooner. */
@@ -14,10 +14,10 @@ const CONNECTIONS_MAX = 32;
 export async function runControllerManager(
   values: Flags,
   host: Host,
-  platform: Platform & { readonly runHostCommand: RunHostCommand },
+  platform: Platform & Pick<ControllerContext, 'runHostCommand' | 'cryptography'>,
 ): Promise<void> {
   const { metrics } = host;
-  const { runHostCommand } = platform;
+  const { runHostCommand, cryptography } = platform;
   const options = parseOptions(values, readFiles(values, platform));
   const parts = bugParts(bugs, values.bug, host.faults);
   const client = platform.connect(values.kubeconfig, { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
@@ -36,7 +36,7 @@ export async function runControllerManager(
   const controllers = chosenControllers([...values.controllers, ...gated]);
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
-    startControllers({ ...host, parts, client, options, controllers, runHostCommand });
+    startControllers({ ...host, parts, client, options, controllers, runHostCommand, cryptography });
   };
   if (!values['leader-elect']) {
     lead();

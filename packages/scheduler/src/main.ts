@@ -2,6 +2,7 @@ import { nodePlatform } from '@wherry/client';
 import { runDaemon } from '@wherry/daemon';
 import { flags } from './flags.ts';
 import { NAME, runScheduler } from './run.ts';
+import { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 
 runDaemon({
   name: NAME,
@@ -11,6 +12,8 @@ runDaemon({
   start: (values, host) =>
     runScheduler(values, host, {
       ...nodePlatform(host),
+      attemptsEndpoint,
+      loaded: (module) => module,
       async connectExtenders(configured) {
         if (configured.length === 0) return [];
         // Loaded only if needed, since it brings undici.

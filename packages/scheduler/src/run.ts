@@ -8,12 +8,13 @@ import {
 } from '@wherry/client';
 import { Health, type Host, type OpsServerOptions } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
+import type { Loaded } from './cluster/devices.ts';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
 import type { Flags } from './flags.ts';
 import { QUEUE_LIMITS } from './queue/scheduling-queue.ts';
-import { attemptsEndpoint } from './serving/attempts-endpoint.ts';
+import type { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 import { type SchedulingSettings, startScheduling } from './start-scheduling.ts';
 
 export const NAME = 'kube-scheduler';
@@ -21,6 +22,9 @@ export const NAME = 'kube-scheduler';
 const CONNECTIONS_MAX = 32;
 
 export interface SchedulerPlatform extends Platform {
+  /** Absent where there is no HTTP server. */
+  readonly attemptsEndpoint?: typeof attemptsEndpoint;
+  readonly loaded: Loaded;
   /** Connects to the extenders of a configuration file. */
   connectExtenders(configured: readonly ExtenderConfiguration[]): Promise<SchedulingSettings['extenders']>;
 }
@@ -40,16 +44,17 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   );
   const attempts = new AttemptLog();
   const parts = { settings, attempts, client, informers, events, clock, random, logger, metrics, scope };
-  const scheduling = startScheduling(parts);
+  const scheduling = startScheduling({ ...parts, loaded: platform.loaded });
   const health = new Health();
   health.addReady('informer-sync', () => (scheduling.hasSynced() ? undefined : 'caches have not synced'));
   const secure = tlsOptions(flags, platform);
+  const extra = platform.attemptsEndpoint?.(attempts, new DelegatedAccess(client, clock), secure.tls?.clientCa);
   await platform.serveOps({
     host: flags['bind-address'],
     port: flags['secure-port'],
     health,
     metrics,
-    extra: attemptsEndpoint(attempts, new DelegatedAccess(client, clock), secure.tls?.clientCa),
+    ...(extra && { extra }),
     ...secure,
   });
   const { election } = settings;
@@ -86,7 +91,10 @@ async function readSettings(flags: Flags, { disabledGates }: Host, platform: Sch
   const read =
     flags.config === undefined
       ? undefined
-      : (await import('./configuration/read.ts')).readConfiguration(platform.readFile(flags.config), disabledGates);
+      : (await platform.loaded(import('./configuration/read.ts'))).readConfiguration(
+          platform.readFile(flags.config),
+          disabledGates,
+        );
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   const kubeconfig = clientConnection?.kubeconfig || flags.kubeconfig;
   if (kubeconfig === undefined) throw new Error('--kubeconfig is required, or clientConnection.kubeconfig in --config');

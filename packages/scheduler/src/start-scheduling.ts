@@ -2,7 +2,7 @@ import { resources, type Stored, withEffectiveResources } from '@wherry/api';
 import type { ApiClient, InformerFactory, SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { Cluster } from './cluster/cluster.ts';
-import { Devices } from './cluster/devices.ts';
+import { Devices, type Loaded } from './cluster/devices.ts';
 import { projectNode, projectPod, projectService, projectWorkload } from './cluster/projections.ts';
 import { Storage } from './cluster/storage.ts';
 import { BY_NAMESPACE, workloadSelector } from './cluster/workload-selectors.ts';
@@ -42,6 +42,7 @@ export interface SchedulingOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly scope: Scope;
+  readonly loaded?: Loaded;
 }
 
 export interface Scheduling {
@@ -78,7 +79,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   const budgets = informers.informer(resources.poddisruptionbudgets);
   const reservations = new Reservations();
   const storage = new Storage(informers, reservations);
-  const devices = new Devices(informers);
+  const devices = new Devices(informers, options.loaded);
   const cache = new PodClaimsCache(devices);
   const all = [pods, nodes, namespaces, budgets, ...Object.values(workloads), storage];
 

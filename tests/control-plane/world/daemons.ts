@@ -1,6 +1,7 @@
 import { ApiClient, InformerFactory, LeaderElector, SeriesRecorder } from '@wherry/client';
 import { chosenControllers } from '../../../packages/controller-manager/src/controllers.ts';
 import { startControllers } from '../../../packages/controller-manager/src/manager.ts';
+import { nodeCryptography } from '../../../packages/controller-manager/src/runtime/node-cryptography.ts';
 import { testOptions } from '../../../packages/controller-manager/src/testing/world.ts';
 import { type HollowNodes, startHollowNodes } from '../../../packages/kubelet/src/hollow/hollow-nodes.ts';
 import { defaultProfile } from '../../../packages/scheduler/src/configuration/profiles.ts';
@@ -40,6 +41,7 @@ export function runControllerManager(network: Network, name: string, host: Simul
   const client = clientOf(network, host, name, 'system:kube-controller-manager');
   elect(host, client, 'kube-controller-manager', () =>
     startControllers({
+      cryptography: nodeCryptography,
       ...host,
       client,
       options: controllerOptions,

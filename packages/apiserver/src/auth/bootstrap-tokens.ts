@@ -1,8 +1,7 @@
 // Upstream: plugin/pkg/auth/authenticator/token/bootstrap/bootstrap.go.
-import { timingSafeEqual } from 'node:crypto';
 import { resources, type Secret } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { parseRfc3339 } from '@wherry/formats';
+import { constantTimeEqual, parseRfc3339 } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { groups, type UserInfo } from './user.ts';
 
@@ -75,10 +74,4 @@ function checkToken(tokenSecret: Secret, id: string, secret: string, nowMs: numb
 
 function field(secret: Secret, key: string): string {
   return Buffer.from(secret.data?.[key] ?? '', 'base64').toString('utf8');
-}
-
-/** Compares in constant time. Only the length leaks, and that is public. */
-function constantTimeEqual(left: string, right: string): boolean {
-  const [a, b] = [Buffer.from(left), Buffer.from(right)];
-  return a.length === b.length && timingSafeEqual(a, b);
 }

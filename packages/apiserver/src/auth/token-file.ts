@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import { authenticated } from '@wherry/client';
+import { sha256 } from '@wherry/formats';
 import { parse } from 'csv-parse/sync';
 import type { UserInfo } from './user.ts';
 
@@ -38,5 +38,5 @@ export function userOfToken(users: ReadonlyMap<string, UserInfo>, token: string)
 }
 
 function fingerprint(token: string): string {
-  return createHash('sha256').update(token).digest('base64');
+  return sha256(token).toString('base64');
 }

@@ -103,7 +103,8 @@ export interface Apiserver extends ControllerContext {
 /** Wires the components together. */
 export function assemble(options: ApiserverOptions): Apiserver {
   const { storage, clock, random, logger, metrics, faults, platform } = options;
-  const watchCache = new WatchCache({ storage, clock, logger, faults, defer: platform.defer });
+  const { defer, compression } = platform;
+  const watchCache = new WatchCache({ storage, clock, logger, faults, defer, compression });
   const reader = new ObjectReader(watchCache);
   const kinds = new KindTable({ watchCache, reader, eventTtlSeconds: options.eventTtlSeconds });
   const objects = new ObjectStore(storage, watchCache, faults);
@@ -146,6 +147,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     admission,
     authorizer,
     allocation,
+    checkSignature: platform.checkSignature,
     clock,
     random,
     logger,
@@ -172,6 +174,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const version = versionInfo(platform.name, platform.nodeVersion);
   registerServerMetrics(metrics, { kinds, reader, version });
   const routes = new Routes({
+    describe: platform.describe,
     kinds,
     flowControl,
     health: options.health,
@@ -200,6 +203,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     extensions: new ExtensionProxy({ ...aggregation, frontProxy: options.frontProxy, logger }),
     metrics: new RequestMetrics(metrics),
     authMetrics: new AuthMetrics(metrics),
+    compress: platform.compress,
     disabledGates: options.disabledGates,
     auditor: options.auditor,
     clock,

@@ -1,8 +1,10 @@
 import { readFile } from 'node:fs/promises';
-import type { Host } from '@wherry/daemon';
+import { checkSignature, type Host } from '@wherry/daemon';
 import { networkConnector } from '@wherry/store/client';
 import { AuditLog } from '../audit/audit-log.ts';
 import { pemTokenKeys } from '../auth/pem-token-keys.ts';
+import { zstd } from '../cache/zstd.ts';
+import { compress } from '../handler/compress.ts';
 import { nodeOutbound } from '../proxying/node-outbound.ts';
 import { HttpServer } from '../transport/server.ts';
 import type { ApiserverPlatform } from './platform.ts';
@@ -14,6 +16,10 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
     name: `${process.platform}/${architectures[process.arch] ?? process.arch}`,
     nodeVersion: process.version,
     defer: (fn) => void setImmediate(fn),
+    checkSignature,
+    describe: async (document) => (await import('../discovery/field-descriptions.ts')).withDescriptions(document),
+    compression: zstd,
+    compress,
     outbound: nodeOutbound,
     readFile: (path) => readFile(path),
     storeConnector: (tls) => networkConnector(tls, faults),

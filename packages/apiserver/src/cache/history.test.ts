@@ -3,6 +3,7 @@ import { Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';
 import { HISTORY_FRESH_MS, HISTORY_KEPT, HISTORY_KEPT_MS, HISTORY_MAX, HISTORY_MIN, History } from './history.ts';
 import type { WatchEncoder } from './watch-encoder.ts';
+import { zstd } from './zstd.ts';
 
 function change(revision: number): ChangeEvent {
   const bytes = Buffer.from(
@@ -25,7 +26,7 @@ describe('History', () => {
   });
 
   it('returns old events whole after it has compressed them and dropped older ones', () => {
-    const history = new History(0);
+    const history = new History(0, zstd);
     const entry = (revision: number) => {
       const identity = { key: `/k/n/${revision}`, namespace: 'n', name: `${revision}` };
       const bytes = Buffer.from(JSON.stringify({ data: `é${revision}`.repeat(2_000) }));
@@ -50,7 +51,7 @@ describe('History', () => {
   });
 
   it('keeps the events after a list that is still being read, however old', () => {
-    const history = new History(0);
+    const history = new History(0, zstd);
     for (let revision = 1; revision <= HISTORY_KEPT.events * 2; revision += 1) {
       history.append(change(revision), revision * HISTORY_FRESH_MS, 2_000);
     }
@@ -58,7 +59,7 @@ describe('History', () => {
   });
 
   it('drops the oldest events beyond its limit and keeps the positions of the others', () => {
-    const history = new History(0);
+    const history = new History(0, zstd);
     const count = HISTORY_KEPT.events * 2;
     for (let revision = 1; revision <= count; revision += 1) {
       history.append(change(revision), revision * HISTORY_FRESH_MS);
@@ -73,7 +74,7 @@ describe('History', () => {
   });
 
   it('drops an old burst of events, even if no event follows it', () => {
-    const history = new History(0);
+    const history = new History(0, zstd);
     for (let revision = 1; revision <= 1_000; revision += 1) history.append(change(revision), 0);
     history.sweep(HISTORY_KEPT_MS);
     expect(history.oldestRevision).toBe(0);
@@ -95,7 +96,7 @@ describe('History', () => {
   });
 
   it('keeps recent events beyond its limit, up to a maximum', () => {
-    const history = new History(0);
+    const history = new History(0, zstd);
     const appendAll = (from: number, to: number, nowMs: number) => {
       for (let revision = from; revision <= to; revision += 1) history.append(change(revision), nowMs);
     };

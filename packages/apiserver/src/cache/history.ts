@@ -1,5 +1,5 @@
 import { ChangeEvent } from './event.ts';
-import { PackedEvents } from './packed-events.ts';
+import { type Compression, PackedEvents } from './packed-events.ts';
 
 interface Capacity {
   readonly events: number;
@@ -46,8 +46,11 @@ export class History {
   #unpackedBytes = 0;
   /** Events at or below this revision are not in the history. */
   #droppedRevision: number;
+  readonly #compression: Compression | undefined;
 
-  constructor(startRevision: number) {
+  /** @param compression without it, old events stay as they are */
+  constructor(startRevision: number, compression?: Compression) {
+    this.#compression = compression;
     this.#droppedRevision = startRevision;
   }
 
@@ -60,7 +63,7 @@ export class History {
     this.#timesMs.push(nowMs);
     this.#bytes += event.sizeBytes;
     this.#unpackedBytes += event.sizeBytes;
-    if (this.#unpackedBytes - event.sizeBytes > UNPACKED_BYTES_MAX) this.#pack();
+    if (this.#compression && this.#unpackedBytes - event.sizeBytes > UNPACKED_BYTES_MAX) this.#pack(this.#compression);
     const capacity = this.#capacityFor(Math.min(TRIM_STEP, this.#events.length >> 1), nowMs, pinnedAfter);
     if (this.#events.length > capacity.events + TRIM_STEP || this.#bytes > capacity.bytes)
       this.#trim(nowMs, pinnedAfter);
@@ -71,14 +74,14 @@ export class History {
     this.#trim(nowMs, pinnedAfter);
   }
 
-  #pack(): void {
+  #pack(compression: Compression): void {
     const events: ChangeEvent[] = [];
     for (const leftBytes = this.#unpackedBytes - PACK_BYTES; this.#unpackedBytes > leftBytes; ) {
       const event = this.#events[this.#unpackedFrom + events.length] as ChangeEvent;
       events.push(event);
       this.#unpackedBytes -= event.sizeBytes;
     }
-    const pack = new PackedEvents(events);
+    const pack = new PackedEvents(events, compression);
     for (const [index, { revision, sizeBytes }] of events.entries()) {
       this.#events[this.#unpackedFrom++] = { revision, sizeBytes, pack, index };
     }

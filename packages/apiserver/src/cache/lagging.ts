@@ -1,4 +1,3 @@
-import { Readable } from 'node:stream';
 import { type Clock, pause } from '@wherry/daemon';
 
 /** Items held back. Beyond this the source is not read, so the lag grows. */
@@ -13,16 +12,49 @@ export async function* lagging<T>(
   clock: Clock,
   signal: AbortSignal,
 ): AsyncIterable<T> {
-  async function* stamped() {
-    for await (const item of source) yield { item, arrivedMs: clock.monotonicMs() };
-  }
-  const arrivals: AsyncIterable<{ item: T; arrivedMs: number }> = Readable.from(stamped(), { highWaterMark: HELD_MAX });
-  for await (const { item, arrivedMs } of arrivals) {
+  for await (const { item, arrivedMs } of readAhead(source, clock)) {
     while (lagMs() > 0) {
       const leftMs = arrivedMs + lagMs() - clock.monotonicMs();
       if (leftMs <= 0) break;
       if (!(await pause(clock, Math.min(leftMs, RECHECK_MS), signal))) return;
     }
     yield item;
+  }
+}
+
+/** The items with their times of arrival. An error of the source overtakes those that are held. */
+async function* readAhead<T>(source: AsyncIterable<T>, clock: Clock): AsyncIterable<{ item: T; arrivedMs: number }> {
+  const held: { item: T; arrivedMs: number }[] = [];
+  let isOver = false;
+  let failure: { readonly error: unknown } | undefined;
+  /** Wakes the side that waits: the reader when nothing is held, the source when too much is. */
+  let wake = (): void => undefined;
+  const woken = () => new Promise<void>((resolve) => (wake = resolve));
+  const read = async (): Promise<void> => {
+    try {
+      for await (const item of source) {
+        held.push({ item, arrivedMs: clock.monotonicMs() });
+        wake();
+        if (held.length >= HELD_MAX && !isOver) await woken();
+        if (isOver) break;
+      }
+    } catch (error) {
+      failure = { error };
+    }
+    isOver = true;
+    wake();
+  };
+  void read();
+  try {
+    while (failure === undefined && (held.length > 0 || !isOver)) {
+      const oldest = held.shift();
+      wake();
+      if (oldest === undefined) await woken();
+      else yield oldest;
+    }
+    if (failure !== undefined) throw failure.error;
+  } finally {
+    isOver = true;
+    wake();
   }
 }

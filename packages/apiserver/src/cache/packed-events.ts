@@ -1,4 +1,3 @@
-import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { type Attributes, Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';
 
@@ -19,18 +18,23 @@ interface Head {
   readonly events: readonly EventHead[];
 }
 
-const fastest = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
+export interface Compression {
+  compress(bytes: Buffer): Buffer;
+  decompress(bytes: Buffer): Buffer;
+}
 
 /**
  * Consecutive events of a history, compressed. Old events are rarely read, and the objects of one resource are much
  * alike, so they shrink to a few per cent. The format is a `Head` as JSON, followed by the bytes of its entries.
  */
 export class PackedEvents {
+  readonly #compression: Compression;
   readonly #compressed: Buffer;
   readonly #headBytes: number;
   #unpacked: WeakRef<readonly ChangeEvent[]> | undefined;
 
-  constructor(events: readonly ChangeEvent[]) {
+  constructor(events: readonly ChangeEvent[], compression: Compression) {
+    this.#compression = compression;
     const entries = [...new Set(events.flatMap((event) => event.entries))];
     const indexes = new Map<Entry | undefined, number>(entries.map((entry, index) => [entry, index]));
     const head: Head = {
@@ -43,9 +47,7 @@ export class PackedEvents {
     };
     const text = Buffer.from(JSON.stringify(head));
     this.#headBytes = text.length;
-    // Copied, because zlib returns a part of a larger buffer.
-    const compressed = zstdCompressSync(Buffer.concat([text, ...entries.map(({ bytes }) => bytes)]), fastest);
-    this.#compressed = Buffer.from(new Uint8Array(compressed).buffer);
+    this.#compressed = compression.compress(Buffer.concat([text, ...entries.map(({ bytes }) => bytes)]));
   }
 
   /** The events. Watchers that read them at the same time share them. */
@@ -59,7 +61,7 @@ export class PackedEvents {
   }
 
   #unpack(): readonly ChangeEvent[] {
-    const all = zstdDecompressSync(this.#compressed);
+    const all = this.#compression.decompress(this.#compressed);
     let end = this.#headBytes;
     const head: Head = JSON.parse(all.toString('utf8', 0, end));
     const entries = head.entries.map(([key, namespace, name, revision, attributes, isOutdated, sizeBytes]) => {

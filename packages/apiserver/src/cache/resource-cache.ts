@@ -6,6 +6,7 @@ import { type Encoding, encodeForStorage, withRevision } from './encoding.ts';
 import { type Attributes, Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';
 import { History } from './history.ts';
+import type { Compression } from './packed-events.ts';
 import { PagedLists, type Snapshot } from './paged-lists.ts';
 import { ProtobufMessages } from './protobuf-messages.ts';
 import { SortedEntries } from './sorted-entries.ts';
@@ -50,6 +51,7 @@ export interface CacheWatcher {
 /** The cache of one resource: its current objects, recent history and watchers. */
 export class ResourceCache {
   #resource: CachedResource;
+  readonly #compression: Compression | undefined;
   readonly #clock: Clock;
   readonly protobuf: ProtobufMessages;
   history: History;
@@ -75,11 +77,12 @@ export class ResourceCache {
   #filledAt = 0;
 
   /** @param protobuf shared by all caches of a server */
-  constructor(resource: CachedResource, clock: Clock, protobuf = new ProtobufMessages()) {
+  constructor(resource: CachedResource, clock: Clock, protobuf = new ProtobufMessages(), compression?: Compression) {
+    this.#compression = compression;
     this.#resource = resource;
     this.#clock = clock;
     this.protobuf = protobuf;
-    this.history = new History(0);
+    this.history = new History(0, compression);
     this.pagedLists = new PagedLists(clock);
   }
 
@@ -209,7 +212,7 @@ export class ResourceCache {
   #forgetHistory(revision: number): void {
     for (const watcher of [...this.watchers]) watcher.cutOff();
     this.#changedAt = revision;
-    this.history = new History(revision);
+    this.history = new History(revision, this.#compression);
     this.pagedLists.clear();
   }
 

@@ -12,6 +12,7 @@ import {
 } from '../storage/storage.ts';
 import type { Entry } from './entry.ts';
 import { lagging } from './lagging.ts';
+import type { Compression } from './packed-events.ts';
 import { ProtobufMessages } from './protobuf-messages.ts';
 import { type CachedResource, ResourceCache } from './resource-cache.ts';
 
@@ -43,6 +44,7 @@ export interface WatchCacheOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly faults?: FaultRegistry | undefined;
+  readonly compression?: Compression | undefined;
   /** Runs a function in the next turn of the event loop (setImmediate). */
   readonly defer: (fn: () => void) => void;
 }
@@ -80,7 +82,7 @@ export class WatchCache {
     if (this.#byPrefix.has(resource.prefix)) {
       throw new Error(`Two resources under ${resource.prefix}`);
     }
-    const cache = new ResourceCache(resource, this.#options.clock, this.protobuf);
+    const cache = new ResourceCache(resource, this.#options.clock, this.protobuf, this.#options.compression);
     this.#byPrefix.set(resource.prefix, cache);
     return cache;
   }
@@ -98,7 +100,9 @@ export class WatchCache {
       const { items, revision } = await this.#listReached(prefix, signal);
       if (reloads !== this.#reloads || missed.length > MISSED_MAX) continue;
       this.#missed.delete(prefix);
-      const cache = this.#byPrefix.get(prefix) ?? new ResourceCache(resource, this.#options.clock, this.protobuf);
+      const cache =
+        this.#byPrefix.get(prefix) ??
+        new ResourceCache(resource, this.#options.clock, this.protobuf, this.#options.compression);
       cache.reset(items, revision, resource);
       for (const event of missed) cache.apply(event);
       this.#byPrefix.set(prefix, cache);

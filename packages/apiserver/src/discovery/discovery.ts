@@ -1,5 +1,6 @@
-import { createHash } from 'node:crypto';
+import { sha512 } from '@noble/hashes/sha2.js';
 import { groupVersion, type ServedResource, type ServedSubresource } from '@wherry/api';
+import { sha256 } from '@wherry/formats';
 
 /** A discovery document, encoded once. */
 export interface Document {
@@ -12,7 +13,15 @@ export function document(value: unknown): Document {
 }
 
 export function documentOf(bytes: Buffer): Document {
-  return { bytes, etag: `"${createHash('sha512').update(bytes).digest('hex').toUpperCase()}"` };
+  let etag: string | undefined;
+  return {
+    bytes,
+    // On demand, since most documents are never requested.
+    get etag() {
+      etag ??= `"${Buffer.from(sha512(bytes)).toString('hex').toUpperCase()}"`;
+      return etag;
+    },
+  };
 }
 
 /** The discovery documents in both of upstream's formats: per group and version, and aggregated. */
@@ -117,7 +126,7 @@ function resourceList(name: string, resources: readonly ServedResource[], stored
 function storageVersion(apiVersion: string | undefined, kind: string): { readonly storageVersionHash?: string } {
   if (apiVersion === undefined) return {};
   const group = apiVersion.includes('/') ? '' : '/';
-  const hash = createHash('sha256').update(`${group}${apiVersion}/${kind}`).digest();
+  const hash = sha256(`${group}${apiVersion}/${kind}`);
   return { storageVersionHash: hash.subarray(0, 8).toString('base64') };
 }
 

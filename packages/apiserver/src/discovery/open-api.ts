@@ -22,17 +22,22 @@ const protobufAccepted = [PROTOBUF_TYPE, 'application/com.github.proto-openapi.s
 
 type Paths = ReturnType<typeof openApiV3Index>['paths'];
 
+/** Adds upstream's descriptions of types and fields to a built-in OpenAPI v3 document. */
+export type Describe = (document: Readonly<Record<string, unknown>>) => Promise<unknown>;
+
 /** Builds each document on first request and caches it until its kinds change. */
 export class OpenApi {
   readonly #kinds: KindTable;
   readonly #remotePaths: () => Paths;
+  readonly #describe: Describe;
   readonly #builtIn = new Map<string, Document>();
   readonly #version2 = new OpenApiV2();
   #custom = new Map<string, Document>();
   #customPaths: Paths | undefined;
   #builtInPaths: Paths | undefined;
 
-  constructor(kinds: KindTable, remotePaths: () => Paths) {
+  constructor(kinds: KindTable, remotePaths: () => Paths, describe: Describe) {
+    this.#describe = describe;
     this.#kinds = kinds;
     this.#remotePaths = remotePaths;
     kinds.onChange(() => {
@@ -83,8 +88,8 @@ export class OpenApi {
     if (known !== undefined) return known;
     const builtIn = openApiV3Document(path);
     if (builtIn !== undefined) {
-      const { withDescriptions } = await import('./field-descriptions.ts');
-      return getOrInsert(this.#builtIn, path, () => document(withDescriptions(builtIn)));
+      const described = await this.#describe(builtIn);
+      return getOrInsert(this.#builtIn, path, () => document(described));
     }
     const kinds = this.#kinds.custom().filter((kind) => pathOf(kind) === path);
     if (kinds.length === 0) return undefined;

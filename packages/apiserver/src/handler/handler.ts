@@ -36,7 +36,7 @@ import {
 import { pageNotFound } from '../request/router-errors.ts';
 import { deprecationOf } from '../resources/deprecation.ts';
 import type { KindTable, ServedKind } from '../resources/served-kind.ts';
-import { compress } from './compress.ts';
+import type { compress as gzip } from './compress.ts';
 import { deadlineMs, withDeadline } from './deadline.ts';
 import type { Dispatcher } from './dispatch.ts';
 import type { Routes } from './non-resource-routes.ts';
@@ -56,6 +56,7 @@ export interface HandlerOptions {
   readonly authMetrics: AuthMetrics;
   /** Undefined when auditing is off. */
   readonly auditor: Auditor | undefined;
+  readonly compress?: typeof gzip | undefined;
   readonly disabledGates?: ReadonlySet<string> | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -73,7 +74,7 @@ const withoutTable: readonly ObjectForm[] = ['object', 'partial'];
  */
 export function createHandler(options: HandlerOptions): Handle {
   const { clock, metrics, logger, random } = options;
-  const compresses = !options.disabledGates?.has('APIResponseCompression');
+  const compress = options.disabledGates?.has('APIResponseCompression') ? undefined : options.compress;
   return async (request, signal) => {
     const startedMs = clock.monotonicMs();
     const auditId = request.header('audit-id') ?? random.uuid();
@@ -116,7 +117,7 @@ export function createHandler(options: HandlerOptions): Handle {
       elapsedMs: () => clock.monotonicMs() - startedMs,
       delayedMs: () => latency.totalMs,
     };
-    const encoded = compresses ? compress(request, response) : response;
+    const encoded = compress?.(request, response) ?? response;
     return metrics.observe(observed, encoded instanceof Promise ? await encoded : encoded, signal);
   };
 }

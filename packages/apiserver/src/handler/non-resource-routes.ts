@@ -6,7 +6,7 @@ import { isPretty, mediaTypes, negotiate, plainJson, ranges } from '../codecs/ne
 import { encodeObject } from '../codecs/protobuf/encode.ts';
 import { bytesResponse, jsonBytesResponse, textResponse, valueResponse } from '../codecs/respond.ts';
 import { buildDiscovery, type Discovery, type Document } from '../discovery/discovery.ts';
-import { OpenApi } from '../discovery/open-api.ts';
+import { type Describe, OpenApi } from '../discovery/open-api.ts';
 import type { VersionInfo } from '../discovery/version.ts';
 import type { FlowControl } from '../flowcontrol/flow-control.ts';
 import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
@@ -16,6 +16,7 @@ import type { KindTable } from '../resources/served-kind.ts';
 
 export interface RouteOptions {
   readonly kinds: KindTable;
+  readonly describe: Describe;
   readonly health: Health;
   readonly metrics: Metrics;
   readonly tokens: ServiceAccountTokens;
@@ -38,7 +39,7 @@ export class Routes {
 
   constructor(options: RouteOptions) {
     this.#options = options;
-    this.#openApi = new OpenApi(options.kinds, () => options.mergedDiscovery.openApiPaths());
+    this.#openApi = new OpenApi(options.kinds, () => options.mergedDiscovery.openApiPaths(), options.describe);
     options.kinds.onChange(() => {
       this.#local = undefined;
     });

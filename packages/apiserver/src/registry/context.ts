@@ -1,5 +1,5 @@
-import { type Clock, checkSignature, type FaultRegistry, type Logger, type Random } from '@wherry/daemon';
-import { rfc3339 } from '@wherry/formats';
+import type { Clock, FaultRegistry, Logger, Random } from '@wherry/daemon';
+import { type CheckSignature, rfc3339 } from '@wherry/formats';
 import type { StrategyContext } from '@wherry/kinds';
 import type { AdmissionChain, AdmissionContext } from '../admission/chain.ts';
 import type { Authorizer } from '../auth/authorizer.ts';
@@ -24,6 +24,7 @@ export interface Registry {
   readonly admission: AdmissionChain;
   readonly authorizer: Authorizer;
   readonly allocation: ServiceAllocation;
+  readonly checkSignature: CheckSignature;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -55,7 +56,7 @@ export function strategyContext(registry: Registry, user: UserInfo): StrategyCon
     uuid: registry.random.uuid(),
     user,
     serviceFamilies: registry.allocation.families,
-    checkSignature,
+    checkSignature: registry.checkSignature,
   };
 }
 

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/storage/continue.go.
 import { badRequest, expired, type StatusError } from '@wherry/api';
-import { jsonSyntaxProblem } from '@wherry/formats';
+import { base64url, jsonSyntaxProblem } from '@wherry/formats';
 
 /** The position at which a paginated list continues. It is valid on any API server, also after a restart. */
 export interface ContinueToken {
@@ -13,16 +13,16 @@ export interface ContinueToken {
 const VERSION = 'meta.k8s.io/v1';
 
 export function encodeContinue(token: ContinueToken): string {
-  return Buffer.from(JSON.stringify({ v: VERSION, rv: token.revision, start: token.start })).toString('base64url');
+  return base64url(JSON.stringify({ v: VERSION, rv: token.revision, start: token.start }));
 }
 
 /** @throws StatusError BadRequest */
 export function decodeContinue(text: string): ContinueToken {
   let value: unknown;
   try {
-    value = JSON.parse(Buffer.from(text, 'base64url').toString());
+    value = JSON.parse(Buffer.from(text, 'base64').toString());
   } catch (cause) {
-    throw invalidToken(`: ${jsonSyntaxProblem(Buffer.from(text, 'base64url').toString())}`, { cause });
+    throw invalidToken(`: ${jsonSyntaxProblem(Buffer.from(text, 'base64').toString())}`, { cause });
   }
   const { v, rv, start } = (value ?? {}) as { v?: unknown; rv?: unknown; start?: unknown };
   if (v !== VERSION) {

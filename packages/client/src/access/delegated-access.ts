@@ -2,10 +2,9 @@
 // SubjectAccessReview, with cached results so that a frequent scraper does not load the API server.
 // Upstream: k8s.io/apiserver/pkg/authorization/authorizerfactory/delegating.go.
 
-import { createHash } from 'node:crypto';
 import { resources, type SubjectAccessReview, type TokenReview } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { setNewest, withoutUndefined } from '@wherry/formats';
+import { setNewest, sha256, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import { authenticated, type Caller } from './request-user.ts';
 
@@ -109,7 +108,7 @@ export class DelegatedAccess implements Access {
       return withoutUndefined({ name, groups, uid, extra });
     };
     // The cache is keyed by a hash, so that it does not hold tokens in memory.
-    const key = createHash('sha256').update(token).digest('base64');
+    const key = sha256(token).toString('base64');
     return this.#callers.get(key, load, (caller) => (caller === undefined ? deniedMs : tokenMs));
   }
 

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { sha256 } from '@wherry/formats';
 
 /** Distinct names per millisecond. */
 const NAMES_PER_MS = 1_000_000;
@@ -13,7 +13,7 @@ export class EventNames {
    * @param source the reporting component; it seeds the counter, so that names of different components do not collide
    */
   constructor(source: string) {
-    this.#counter = createHash('sha256').update(source).digest().readUInt32BE() % NAMES_PER_MS;
+    this.#counter = sha256(source).readUInt32BE() % NAMES_PER_MS;
   }
 
   next(object: string, nowMs: number): string {

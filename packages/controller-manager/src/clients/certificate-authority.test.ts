@@ -2,6 +2,7 @@ import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { newPrivateKey, seededRandom, signerOf } from '@wherry/daemon';
 import { createCertificate, createRequest, parseCertificates, parseRequest } from '@wherry/formats';
 import { expect, it } from 'vitest';
+import { nodeCryptography } from '../runtime/node-cryptography.ts';
 import { CertificateAuthority } from './certificate-authority.ts';
 
 const DAY_MS = 86_400_000;
@@ -19,7 +20,10 @@ function newAuthority(key = newPrivateKey()) {
     isAuthority: true,
   };
   const cert = createCertificate({ ...fields, notBeforeMs: NOW_MS - DAY_MS, notAfterMs: NOW_MS + 10 * DAY_MS }, signer);
-  return { own: new X509Certificate(cert), authority: new CertificateAuthority({ cert, key }, seededRandom(1)) };
+  return {
+    own: new X509Certificate(cert),
+    authority: new CertificateAuthority({ cert, key }, seededRandom(1), nodeCryptography),
+  };
 }
 
 const requestFor = (commonName, organization) =>

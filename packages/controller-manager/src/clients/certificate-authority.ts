@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/certificates/authority/authority.go and policies.go.
-import { checkSignature, type Random, signerOf } from '@wherry/daemon';
+
+import type { Random } from '@wherry/daemon';
 import {
   type Certificate,
   type CertificateRequest,
@@ -10,6 +11,7 @@ import {
   type Signer,
   signatureProblem,
 } from '@wherry/formats';
+import type { Cryptography } from '../runtime/cryptography.ts';
 
 /** notBefore is backdated by this much, for hosts whose clocks are behind. */
 const CLOCK_SKEW_MS = 5 * 60_000;
@@ -20,13 +22,19 @@ const SHORT_LIFETIME_MS = 8 * 3_600_000;
 export class CertificateAuthority {
   readonly #certificate: Certificate;
   readonly #signer: Signer;
+  readonly #cryptography: Cryptography;
   readonly #random: Random;
 
   /** @throws Error unless the pair belongs together */
-  constructor({ cert, key }: { readonly cert: string; readonly key: string }, random: Random) {
+  constructor(
+    { cert, key }: { readonly cert: string; readonly key: string },
+    random: Random,
+    cryptography: Cryptography,
+  ) {
     const pair = parseKeyPair(cert, key);
     this.#certificate = pair.certificate;
-    this.#signer = signerOf(pair.key);
+    this.#signer = cryptography.signerOf(pair.key);
+    this.#cryptography = cryptography;
     this.#random = random;
   }
 
@@ -36,7 +44,7 @@ export class CertificateAuthority {
    * @throws Error when the request's own key has not signed it, or the CA has expired
    */
   sign(request: CertificateRequest, usages: readonly string[], nowMs: number, lifetimeMs: number): string {
-    const problem = signatureProblem(request, request.publicKey, checkSignature, true);
+    const problem = signatureProblem(request, request.publicKey, this.#cryptography.checkSignature, true);
     if (problem !== undefined) throw new Error(`unable to verify certificate request signature: ${problem}`);
     const { notAfterMs } = this.#certificate;
     if (notAfterMs <= nowMs) throw new Error(`the signer has expired: NotAfter=${rfc3339(notAfterMs)}`);

@@ -3,6 +3,7 @@ import { type ApiClient, EventRecorder, type OwnWrites, type QueueMetrics, type 
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import type { PlannedEvent } from '../status/events.ts';
 import type { Caches } from './caches.ts';
+import type { Cryptography } from './cryptography.ts';
 import type { RunHostCommand } from './host-commands.ts';
 import type { Options } from './options.ts';
 import type { ServedResources } from './served-resources.ts';
@@ -22,6 +23,7 @@ export interface ControllerContext {
   readonly scope: Scope;
   readonly options: Options;
   readonly parts?: ControllerParts | undefined;
+  readonly cryptography: Cryptography;
   readonly runHostCommand: RunHostCommand;
   /** The event recorder for one of upstream's component names, for example `deployment-controller`. */
   recorder(component: string): EventRecorder;

@@ -5,6 +5,7 @@ import { createMetrics, type Logger, Scope, seededRandom, silentLogger, VirtualC
 import { rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
 import { startControllers } from '../manager.ts';
+import { nodeCryptography } from '../runtime/node-cryptography.ts';
 import type { Options } from '../runtime/options.ts';
 import { FakeApi } from './fake-api.ts';
 
@@ -125,6 +126,7 @@ export class World {
       scope,
       options: testOptions,
       controllers: chosenControllers(this.#controllers),
+      cryptography: nodeCryptography,
       runHostCommand: async (program, args, input) => this.hostCommand(program, args, input),
     });
     return scope;

@@ -12,6 +12,9 @@ import type { Scope } from '@wherry/daemon';
 import { type Claim, type DeviceView, exclusiveDeviceIds, poolIdOf, type Select } from '../devices/device-view.ts';
 import type { ClusterEvent } from '../framework/plugin.ts';
 
+/** Waits for an `import()`. The simulation stops its time meanwhile. */
+export type Loaded = <T>(module: Promise<T>) => Promise<T>;
+
 const BY_DEVICE = 'device';
 const BY_NODE = 'node';
 const BY_POOL = 'pool';
@@ -28,6 +31,7 @@ export class Devices implements DeviceView {
   revision = 0;
   isReady = false;
   select: Select = () => ({ cost: 0, error: 'CEL is not loaded' });
+  readonly #loaded: Loaded;
   readonly #claims: Informer<Claim>;
   readonly #slices: Informer<Stored<ResourceSlice>>;
   readonly #classes: Informer<DeviceClass>;
@@ -36,7 +40,8 @@ export class Devices implements DeviceView {
   readonly #assumedDevices = new Set<string>();
   #handler: (event: ClusterEvent) => void = () => undefined;
 
-  constructor(informers: InformerFactory) {
+  constructor(informers: InformerFactory, loaded: Loaded = (module) => module) {
+    this.#loaded = loaded;
     this.#claims = informers.informer(resources.resourceclaims, { indexers: { [BY_DEVICE]: exclusiveDeviceIds } });
     this.#slices = informers.informer(resources.resourceslices, {
       indexers: { [BY_NODE]: ({ spec }) => [spec.nodeName ?? ''], [BY_POOL]: (slice) => [poolIdOf(slice)] },
@@ -60,7 +65,7 @@ export class Devices implements DeviceView {
   }
 
   async #load(signal: AbortSignal): Promise<void> {
-    this.select = (await import('../devices/selectors.ts')).cachingSelect();
+    this.select = (await this.#loaded(import('../devices/selectors.ts'))).cachingSelect();
     await Promise.all([this.#claims, this.#slices, this.#classes].map((informer) => informer.synced(signal)));
     this.isReady = true;
     this.#changed();

@@ -6,8 +6,9 @@ import type { DaemonSpec, SimulatedHost } from '../process/process.ts';
 import { simulatedConnector, storeEndpoints } from '../store/connector.ts';
 import { simulatedOutbound } from './api-outbound.ts';
 import { apiService } from './api-service.ts';
+import { checkSignature } from './check-signature.ts';
+import { keyFiles, tokenKeys } from './keys.ts';
 import { apiserverIp, type ClusterSettings, numbers, SERVICE_CIDR } from './settings.ts';
-import { derivedTokenKeys } from './token-keys.ts';
 
 export function apiserverSpecs(settings: ClusterSettings): readonly DaemonSpec[] {
   return numbers(settings.apiservers).map((number) => ({
@@ -47,8 +48,7 @@ export function apiserverSpecs(settings: ClusterSettings): readonly DaemonSpec[]
 export function apiserverFiles(seed: number): Readonly<Record<string, string>> {
   return {
     'audit-policy.yaml': auditPolicy,
-    'ca.crt': '',
-    'sa.key': `service accounts of seed ${seed}`,
+    ...keyFiles(seed),
     'sa.pub': '',
     'apiserver.crt': '',
     'apiserver.key': '',
@@ -69,6 +69,9 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
     name: 'linux/amd64',
     nodeVersion: 'simulated',
     defer: (fn) => void host.life.setTimer(0, fn),
+    checkSignature,
+    // The descriptions are read from files.
+    describe: async (document) => document,
     outbound: () => simulatedOutbound(host),
     readFile: async (path) => Buffer.from(readFile(host, path)),
     storeConnector: () => simulatedConnector(host),
@@ -77,7 +80,7 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
       return { address: { port }, close: async () => close() };
     },
     openAuditLog: () => ({ write: (event) => void host.print(JSON.stringify(event)), close: () => undefined }),
-    tokenKeys: derivedTokenKeys,
+    tokenKeys,
     load: {
       encryption: refused('encryption at rest'),
       authentication: refused('JWT issuers or token webhook'),

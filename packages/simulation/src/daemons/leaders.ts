@@ -2,8 +2,10 @@ import { flags as managerFlags, runControllerManager } from '@wherry/controller-
 import { parseFlags } from '@wherry/daemon';
 import { timings } from '@wherry/presets';
 import { runScheduler, flags as schedulerFlags } from '@wherry/scheduler';
-import { simulatedPlatform } from '../process/platform.ts';
+import { loaded, simulatedPlatform } from '../process/platform.ts';
 import type { DaemonSpec } from '../process/process.ts';
+import { checkSignature } from './check-signature.ts';
+import { signerOf, tokenKeys } from './keys.ts';
 import { apiAddress, CLUSTER_CIDR, type ClusterSettings, numbers, SERVICE_CIDR } from './settings.ts';
 
 export function schedulerSpecs(settings: ClusterSettings): readonly DaemonSpec[] {
@@ -16,6 +18,7 @@ export function schedulerSpecs(settings: ClusterSettings): readonly DaemonSpec[]
     run: (args, host) =>
       runScheduler(parseFlags(schedulerFlags, args), host, {
         ...simulatedPlatform(host, apiAddress(settings), identity),
+        loaded: (module) => loaded(host, module),
         async connectExtenders(configured) {
           if (configured.length > 0) throw new Error('A simulated scheduler cannot call extenders');
           return [];
@@ -34,6 +37,10 @@ export function controllerManagerSpecs(settings: ClusterSettings): readonly Daem
     args: [
       '--kubeconfig=controller-manager.conf',
       '--controllers=*,bootstrapsigner,tokencleaner',
+      '--root-ca-file=ca.crt',
+      '--service-account-private-key-file=sa.key',
+      '--cluster-signing-cert-file=ca.crt',
+      '--cluster-signing-key-file=ca.key',
       '--allocate-node-cidrs=true',
       `--cluster-cidr=${CLUSTER_CIDR}`,
       `--service-cluster-ip-range=${SERVICE_CIDR}`,
@@ -43,6 +50,7 @@ export function controllerManagerSpecs(settings: ClusterSettings): readonly Daem
     run: (args, host) =>
       runControllerManager(parseFlags(managerFlags, args), host, {
         ...simulatedPlatform(host, apiAddress(settings), identity),
+        cryptography: { checkSignature, signerOf, tokenSigner: (key) => tokenKeys(key).sign },
         runHostCommand: (program) => Promise.reject(new Error(`A simulated daemon cannot run ${program}`)),
       }),
   }));

@@ -37,3 +37,11 @@ export function readFile({ world }: SimulatedHost, path: string): string {
   if (text === undefined) throw new Error(`Cannot read ${path}: a simulated daemon has no access to real files`);
   return text;
 }
+
+/** Waits for an `import()`. Time stands still meanwhile, so the process goes on at the same event in every run. */
+export async function loaded<T>({ world, life }: SimulatedHost, module: Promise<T>): Promise<T> {
+  const release = world.timeline.hold();
+  module.then(release, release);
+  await new Promise<void>((resolve) => life.setTimer(0, resolve));
+  return module;
+}

@@ -1,5 +1,4 @@
 import {
-  createMetrics,
   FaultRegistry,
   faultyClock,
   type Health,
@@ -11,6 +10,7 @@ import {
 import type { NetworkHost } from '../network/network.ts';
 import { Life } from '../time/life.ts';
 import { jsonLogger, Log } from './log.ts';
+import { portableMetrics } from './metrics.ts';
 import type { World } from './world.ts';
 
 /** How to run one daemon of a simulated cluster. */
@@ -143,7 +143,7 @@ export class SimulatedProcess {
       logger,
       print,
       clock: faultyClock(life, registry),
-      metrics: createMetrics(),
+      metrics: portableMetrics(),
       scope: new Scope(name, logger, (work, error) => crash(error, `${work} failed`)),
       linkFaults: registry,
       faults: { registry, connect: refuseSocket },

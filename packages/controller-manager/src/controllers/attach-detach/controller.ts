@@ -1,6 +1,5 @@
 // Upstream: pkg/controller/volume/attachdetach/attach_detach_controller.go.
 
-import { createHash } from 'node:crypto';
 import {
   ignoreErrors,
   isAlreadyExists,
@@ -12,7 +11,7 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
-import { jsonEqual, rfc3339 } from '@wherry/formats';
+import { jsonEqual, rfc3339, sha256 } from '@wherry/formats';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM, BY_NODE, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
@@ -25,7 +24,7 @@ const MANAGED_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-deta
 
 function attachmentName({ spec }: Stored<PersistentVolume>, node: string): string {
   const text = `${spec?.csi?.volumeHandle ?? ''}${spec?.csi?.driver ?? ''}${node}`;
-  return `csi-${createHash('sha256').update(text).digest('hex')}`;
+  return `csi-${sha256(text).toString('hex')}`;
 }
 
 /** Creates and deletes the VolumeAttachments that CSI attachers act on. Keys are node names. */

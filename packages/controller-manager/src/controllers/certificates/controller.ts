@@ -133,7 +133,7 @@ export function startCertificateSigning(context: ControllerContext): void {
   controller.run(WORKERS, [requests], async (name, sync) => {
     const request = requests.get(name);
     if (request === undefined || !needsSigning(request)) return undefined;
-    authority ??= new CertificateAuthority(clusterSigning, context.random);
+    authority ??= new CertificateAuthority(clusterSigning, context.random, context.cryptography);
     const now = rfc3339(context.clock.now());
     const { pkcs10, subject } = read(request);
     const problem = validationError(request, subject);

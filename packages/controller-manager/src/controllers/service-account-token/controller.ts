@@ -1,6 +1,5 @@
 // Upstream: pkg/controller/serviceaccount/tokens_controller.go.
 
-import { createPrivateKey } from 'node:crypto';
 import {
   ignoreErrors,
   isConflict,
@@ -12,7 +11,6 @@ import {
   type Stored,
 } from '@wherry/api';
 import { pick } from '@wherry/formats';
-import { signToken } from '@wherry/pki';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
@@ -29,7 +27,7 @@ export function startServiceAccountTokens(context: ControllerContext): void {
     logger.warn({ controller: name }, 'not started: no --service-account-private-key-file');
     return;
   }
-  const signingKey = createPrivateKey(serviceAccountKey);
+  const sign = context.cryptography.tokenSigner(serviceAccountKey);
   const secrets = caches.of(resources.secrets);
   const accounts = caches.of(resources.serviceaccounts);
   const controller = new Controller(context, name);
@@ -59,7 +57,7 @@ export function startServiceAccountTokens(context: ControllerContext): void {
       await sync.delete(resources.secrets, secret, { preconditions }).catch(ignoreStale);
       sync.logPlan([secret], 'the ServiceAccount was deleted');
     } else {
-      const next = planTokenSecret(secret, account, rootCa, (claims) => signToken(claims, signingKey));
+      const next = planTokenSecret(secret, account, rootCa, sign);
       if (next !== undefined) await sync.update(resources.secrets, next).catch(ignoreStale);
       sync.logPlan([secret, account], 'the Secret lacks its token data');
     }

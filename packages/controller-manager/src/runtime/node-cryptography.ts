@@ -1,0 +1,13 @@
+import { createPrivateKey } from 'node:crypto';
+import { checkSignature, signerOf } from '@wherry/daemon';
+import { signToken } from '@wherry/pki';
+import type { Cryptography } from './cryptography.ts';
+
+export const nodeCryptography: Cryptography = {
+  checkSignature,
+  signerOf,
+  tokenSigner(pem) {
+    const key = createPrivateKey(pem);
+    return (claims) => signToken(claims, key);
+  },
+};

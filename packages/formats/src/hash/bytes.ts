@@ -1,0 +1,11 @@
+/** RFC 4648, section 5, without padding. The `Buffer` for browsers lacks this encoding; `base64` decodes both. */
+export function base64url(data: string | Uint8Array): string {
+  return Buffer.from(data).toString('base64').replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+/** Compares secrets in constant time. Only the length leaks. */
+export function constantTimeEqual(left: string, right: string): boolean {
+  let difference = left.length ^ right.length;
+  for (let at = 0; at < left.length; at++) difference |= left.charCodeAt(at) ^ right.charCodeAt(at);
+  return difference === 0;
+}

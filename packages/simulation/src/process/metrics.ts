@@ -1,0 +1,87 @@
+import { type Metrics, QuickHistogram } from '@wherry/daemon';
+import { getOrInsert } from '@wherry/formats';
+import Registry from 'prom-client/lib/registry.js';
+
+type Labels = Readonly<Record<string, string>>;
+/** The arguments of prom-client's `labels`: an object, or the values in order. */
+type LabelArguments = [Labels] | string[];
+
+/**
+ * A daemon's metrics in prom-client's registry. The library's own counters, gauges and histograms import Node's modules,
+ * so these have the methods of them that daemons use.
+ */
+export function portableMetrics(): Metrics {
+  const registry = new Registry();
+  const scalar =
+    (type: 'counter' | 'gauge') =>
+    (name: string, help: string, labelNames: readonly string[] = []) => {
+      const metric = new Scalar({ name, help, type }, labelNames);
+      registry.registerMetric(metric as never);
+      return metric as never;
+    };
+  return {
+    registry,
+    counter: scalar('counter'),
+    gauge: scalar('gauge'),
+    histogram(name, help, buckets, labelNames = []) {
+      const histogram = new QuickHistogram(registry, name, help, buckets);
+      const labels = (...given: LabelArguments) => histogram.labels(labelsOf(labelNames, given));
+      const observe = (first: Labels | number, seconds = 0) =>
+        typeof first === 'number' ? labels().observe(first) : labels(first).observe(seconds);
+      return { labels, observe } as never;
+    },
+  };
+}
+
+function labelsOf(names: readonly string[], given: LabelArguments): Labels {
+  const [first] = given;
+  const entries = names.map((name, index) => [name, typeof first === 'object' ? first[name] : given[index]]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+}
+
+/** A counter or a gauge. */
+class Scalar {
+  readonly name: string;
+  /** Called before each scrape. */
+  collect?: () => void;
+  readonly #head: object;
+  readonly #labelNames: readonly string[];
+  readonly #series = new Map<string, { readonly labels: Labels; value: number }>();
+
+  constructor(head: { name: string; help: string; type: string }, labelNames: readonly string[]) {
+    this.name = head.name;
+    this.#head = head;
+    this.#labelNames = labelNames;
+    this.reset();
+  }
+
+  labels(...given: LabelArguments) {
+    const labels = labelsOf(this.#labelNames, given);
+    const key = Object.values(labels).join('\n');
+    const series = () => getOrInsert(this.#series, key, () => ({ labels, value: 0 }));
+    const set = (value = 0): void => {
+      series().value = value;
+    };
+    const inc = (amount = 1): void => set(series().value + amount);
+    return { set, inc, dec: (amount = 1) => inc(-amount) };
+  }
+
+  inc = this.#change('inc');
+  dec = this.#change('dec');
+  set = this.#change('set');
+
+  reset(): void {
+    this.#series.clear();
+    if (this.#labelNames.length === 0) this.set(0);
+  }
+
+  get(): object {
+    this.collect?.();
+    return { ...this.#head, values: [...this.#series.values()] };
+  }
+
+  #change(method: 'inc' | 'dec' | 'set') {
+    return (first?: Labels | number, amount?: number): void =>
+      typeof first === 'object' ? this.labels(first)[method](amount) : this.labels()[method](first);
+  }
+}
