@@ -1,8 +1,9 @@
 // A fake API server in its own process, so that tests can kill and pause it. Its parent controls it over IPC.
+// It imports no package, because each test starts two.
 import { createServer } from 'node:https';
 import { type AddressInfo, Socket } from 'node:net';
+import { scheduler } from 'node:timers/promises';
 import { TLSSocket } from 'node:tls';
-import { systemClock } from '@wherry/daemon';
 
 /** The interval between the chunks of an endless response. */
 const CHUNK_MS = 20;
@@ -54,7 +55,7 @@ function start({ name, port, cert, key, ca }: BackendSettings): void {
         const sendChunk = () => {
           if (response.destroyed) return;
           response.write(`${name} `);
-          systemClock.setTimer(CHUNK_MS, sendChunk);
+          void scheduler.wait(CHUNK_MS).then(sendChunk);
         };
         sendChunk();
       }
