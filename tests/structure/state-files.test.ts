@@ -15,7 +15,7 @@ const exceptions = {
   'cli/src/lab/sites/pod-faults.ts': 'settings of cgroups',
   'kubelet/src/cgroups': 'settings of cgroups',
   'kubelet/src/network/kernel-plugin.ts': 'settings of the kernel',
-  'kubelet/src/network/pod-network.ts': 'a hint, of which any contents will do',
+  'kubelet/src/assembly/real-machine.ts': 'the last pod address: a hint, of which any contents will do',
   'kubelet/src/pods': 'files that are mounted into containers, and must keep their inodes',
   'kubelet/src/volumes/atomic-writer.ts': "volumes' contents, written again after every start",
   'kubelet/src/volumes/empty-dir.ts': 'a mount point',

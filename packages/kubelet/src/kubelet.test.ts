@@ -218,7 +218,7 @@ describe('kubelet', () => {
   it.runIf(process.platform === 'linux')(
     'reports missing pull secrets and resolver settings beyond the limits',
     async () => {
-      const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { stubs: undefined } });
+      const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), hasDisk: true });
       const nameservers = ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4'];
       const spec = { imagePullSecrets: [{ name: 'later' }], dnsConfig: { nameservers } };
       putPod(api, { name: 'a', spec, container: { imagePullPolicy: 'Always' } });
@@ -236,7 +236,7 @@ describe('kubelet', () => {
   );
 
   it.runIf(process.platform === 'linux')('waits for the objects that the environment refers to', async () => {
-    const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { stubs: undefined } });
+    const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), hasDisk: true });
     const env = [{ name: 'X', valueFrom: { configMapKeyRef: { name: 'later', key: 'k' } } }];
     putPod(api, { name: 'a', container: { env } });
     await until('it waits', () => containerOf(api, 'a')?.state?.waiting?.reason === 'CreateContainerConfigError');

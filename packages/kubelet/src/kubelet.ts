@@ -2,16 +2,13 @@
 // before the API server has listed the node's pods.
 // Upstream: pkg/kubelet/kubelet.go, NewMainKubelet and Run.
 
-import { mkdir } from 'node:fs/promises';
 import { type BoundPod, podCidrsOf, resources } from '@wherry/api';
 import { EventRecorder, InformerFactory } from '@wherry/client';
 import { Health } from '@wherry/daemon';
 import { boundPods } from './apiclient/pod-source.ts';
+import type { KubeletAdapters } from './assembly/adapters.ts';
 import { assemble } from './assembly/assemble.ts';
-import { startEviction } from './assembly/eviction.ts';
-import { describeNode, type KubeletAdapters, type KubeletConfig } from './config/kubelet-config.ts';
-import { simulateDevices } from './hollow/simulated-devices.ts';
-import { hasAppArmor, hostCapacity, systemInfo } from './host/machine-info.ts';
+import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
 import { primaryFirst } from './network/plan/ip-family.ts';
 import { syncRoutes } from './network/sync-routes.ts';
 import { keepNodeLease } from './node/node-lease.ts';
@@ -22,10 +19,8 @@ import { keepMirrorPods } from './pods/mirror-pods.ts';
 import { PodAdmission } from './pods/pod-admission.ts';
 import type { PodDirectory } from './pods/pod-directory.ts';
 import { RunningCounts } from './pods/running-counts.ts';
-import { StaticPods } from './pods/static-pods.ts';
 import { StatusManager } from './pods/status-manager.ts';
 import { GracefulShutdown } from './shutdown/graceful-shutdown.ts';
-import { linuxMachine } from './stats/machine.ts';
 import { type NodeStats, nodeStats } from './stats/node-stats.ts';
 
 export interface Kubelet {
@@ -36,14 +31,12 @@ export interface Kubelet {
 
 /** Returns without waiting for the API server, which may come up later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
-  const { client, runtime, clock, random, logger } = adapters;
-  const isHollow = adapters.stubs !== undefined;
+  const { client, runtime, machine, statics, clock, random, logger } = adapters;
   // A failure in one pod, probe or event is logged; it must not stop the kubelet.
   const scope = adapters.scope.child('kubelet', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
   );
-  await mkdir(config.rootDirectory, { recursive: true });
-  const description = describeNode(config, await hostCapacity(config.rootDirectory));
+  const description = describeNode(config, machine);
   const factory = new InformerFactory({ client, clock, random, logger, scope });
   const informers = {
     pods: factory.informer(boundPods, { fieldSelector: `spec.nodeName=${config.nodeName}` }),
@@ -51,8 +44,6 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     services: factory.informer(resources.services),
   };
   const events = new EventRecorder({ client, clock, logger, scope, component: 'kubelet', host: config.nodeName });
-  const { manifestPath: path, nodeName } = config;
-  const statics = path === undefined ? undefined : new StaticPods({ path, nodeName, clock, logger });
   const pods = statics === undefined ? informers.pods : new MergedPodSource(informers.pods, statics);
   const uidInApi = (key: string) =>
     statics?.get(key) === undefined ? undefined : informers.pods.get(key)?.metadata.uid;
@@ -72,7 +63,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
       node: () => informers.nodes.get(config.nodeName) ?? newNode(description, nodeResources(description)),
       freshNode: () => client.get(resources.nodes, config.nodeName),
       allowedUnsafeSysctls: config.allowedUnsafeSysctls,
-      hasAppArmor: await hasAppArmor(),
+      hasAppArmor: machine.hasAppArmor,
       pressures: () => pressures(),
       isShuttingDown: () => isShuttingDown(),
     }),
@@ -89,7 +80,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     description,
     register: config.register,
     checkMs: config.statusCheckMs,
-    systemInfo: async () => systemInfo(await runtime.version()),
+    systemInfo: async () => machine.systemInfo(await runtime.version()),
     volumesInUse: () => volumes.inUse,
     ...(devices !== undefined && { devices: () => devices.amounts }),
     health: () =>
@@ -103,15 +94,11 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
       }),
   });
   if (devices !== undefined) devices.onChange = () => nodeStatus.checkNow();
-  if (isHollow) {
-    const publishDevices = simulateDevices({ client, clock, logger, scope });
-    informers.nodes.onChange(({ kind, key, object }) => {
-      if (kind !== 'deleted' && key === nodeName) publishDevices(object);
-    });
-  } else {
-    const onConditions = () => nodeStatus.checkNow();
-    pressures = startEviction(config, adapters, { workers, cache, events, onConditions, scope });
-  }
+  informers.nodes.onChange(({ kind, key, object }) => {
+    if (kind !== 'deleted' && key === config.nodeName) adapters.onNode?.(object);
+  });
+  const onConditions = () => nodeStatus.checkNow();
+  pressures = adapters.startEviction?.({ workers, cache, events, onConditions, scope }) ?? pressures;
   if (adapters.inhibitor !== undefined) {
     const shutdown = new GracefulShutdown({
       inhibitor: adapters.inhibitor,
@@ -152,9 +139,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     list: () => workers.list().map((pod) => withStatus(pod, status)),
     runtimePod: (uid) => cache.get(uid),
   };
-  const { rootDirectory } = config;
-  const persistent = (podUid: string) => volumes.persistent(podUid);
-  const place = isHollow ? undefined : { rootDirectory, persistent, machine: linuxMachine(clock), run: adapters.run };
+  const place = adapters.meters?.(volumes);
   const stats = nodeStats({ description, directory, runtime, clock, probes: () => probes.families(), place });
   const health = new Health();
   health.addLive('runtime', () => cache.problem);

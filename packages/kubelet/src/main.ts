@@ -2,113 +2,51 @@
 
 import { mkdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { DelegatedAccess } from '@wherry/client';
-import {
-  commandRunner,
-  configurationOf,
-  FlagError,
-  type FlagValues,
-  type Host,
-  pause,
-  runDaemon,
-} from '@wherry/daemon';
-import { pick } from '@wherry/formats';
+import { commandRunner, type Host, pause, runDaemon } from '@wherry/daemon';
+import type { KubeletAdapters } from './assembly/adapters.ts';
+import { realMachine } from './assembly/real-machine.ts';
 import { connectToApi } from './certificates/client-credentials.ts';
 import { servingCredentials } from './certificates/serving-credentials.ts';
 import { cpuShares } from './cgroups/plan/container-cgroup.ts';
-import { serveHealthz } from './config/healthz.ts';
-import { describeNode, type KubeletAdapters, type KubeletConfig } from './config/kubelet-config.ts';
-import { configz } from './config/plan/configz.ts';
-import { listOf, parseLabels, parseNodeIps, parseTaint } from './config/plan/node-flags.ts';
-import { configurationProblems, kubeletGates } from './config/plan/validation.ts';
-import { parseReserved } from './config/reservation.ts';
-import { criOptions } from './config/runtime-flags.ts';
+import { criOptions } from './config/cri-options.ts';
+import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
+import { kubeletGates } from './config/plan/validation.ts';
+import { serveHealthz } from './config/serve-healthz.ts';
 import { kubeletConfigFormat } from './config-format.ts';
-import { parseThresholds } from './eviction/plan/eviction.ts';
 import { kubeletFlags } from './flags.ts';
 import { hollowAdapters } from './hollow/adapters.ts';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
+import { simulateDevices } from './hollow/simulated-devices.ts';
 import { runCommand } from './host/commands.ts';
-import { hostCapacity } from './host/machine-info.ts';
-import { startKubelet } from './kubelet.ts';
+import { machineInfo } from './host/machine-info.ts';
+import type { MachineInfo } from './host/plan/machine.ts';
 import { Cni } from './network/cni.ts';
 import { KernelNetworkPlugin } from './network/kernel-plugin.ts';
 import { NodeFirewall } from './network/node-firewall.ts';
 import { waitForPolicies } from './network/wait-for-policies.ts';
-import { realProber } from './probes/prober.ts';
+import { StaticPods } from './pods/static-pods.ts';
+import { checkFlags, configOf, type Flags, runKubelet } from './run.ts';
 import { speaksCri } from './runtime/detect.ts';
 import { connectDocker } from './runtime/docker/connect.ts';
 import type { Runtime } from './runtime/runtime.ts';
-import { accessAges } from './server/authorize.ts';
 import { KubeletServer } from './server/kubelet-server.ts';
 import { Logind } from './shutdown/logind.ts';
-
-type Flags = FlagValues<typeof kubeletFlags>;
 
 runDaemon({
   name: 'kubelet',
   flags: kubeletFlags,
   configFormat: kubeletConfigFormat,
   featureGates: kubeletGates,
-  check,
+  check: checkFlags,
   start,
 });
 
-const LOG_FOLDER = '/var/log';
 /** Interval between attempts to connect to the engine. */
 const engineRetryMs = 1_000;
 
-function check(flags: Flags, disabledGates: ReadonlySet<string> | undefined): readonly string[] {
-  const hasFile = Boolean(flags.config || flags['config-dir']);
-  const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
-  const problems = configurationProblems(settings, disabledGates);
-  if (problems.length > 0) throw new FlagError(problems);
-  const reservesPids = [...flags['kube-reserved'], ...flags['system-reserved']].some((item) => /^\s*pid\b/.test(item));
-  return reservesPids ? ['reserving "pid" has no effect: only podPidsLimit (--pod-max-pids) limits processes'] : [];
-}
-
-function configOf(flags: Flags): KubeletConfig {
-  const hardThresholds = parseThresholds(flags['eviction-hard']);
-  return {
-    nodeName: flags['hostname-override'],
-    nodeIps: parseNodeIps(flags['node-ip']),
-    labels: parseLabels(flags['node-labels']),
-    taints: flags['register-with-taints'].map(parseTaint),
-    register: flags['register-node'],
-    rootDirectory: resolve(flags['root-dir']),
-    resolvConf: flags['resolv-conf'],
-    clusterDns: flags['cluster-dns'],
-    clusterDomain: flags['cluster-domain'],
-    clusterCidrs: listOf(flags['cluster-cidr']),
-    podCidrs: listOf(flags['pod-cidr']),
-    podsMax: flags['max-pods'],
-    cpu: flags.cpu,
-    memory: flags.memory,
-    capacityDivisor: flags['capacity-divisor'],
-    reserved: { amounts: parseReserved(pick(flags, 'kube-reserved', 'system-reserved')), hardThresholds },
-    port: flags.port,
-    statusCheckMs: flags['node-status-update-frequency'],
-    leaseSeconds: flags['node-lease-duration-seconds'],
-    drainMs: flags['service-drain-period'],
-    allowedUnsafeSysctls: flags['allowed-unsafe-sysctls'],
-    manifestPath: flags['pod-manifest-path'],
-    imageGc: {
-      high: flags['image-gc-high-threshold'] / 100,
-      low: flags['image-gc-low-threshold'] / 100,
-      ageMsMin: flags['minimum-image-ttl-duration'],
-    },
-    eviction: {
-      thresholds: [...hardThresholds, ...parseThresholds(flags['eviction-soft'], flags['eviction-soft-grace-period'])],
-      transitionMs: flags['eviction-pressure-transition-period'],
-      softGraceMs: flags['eviction-max-pod-grace-period'] * 1000,
-    },
-    shutdown: { allMs: flags['shutdown-grace-period'], criticalMs: flags['shutdown-grace-period-critical-pods'] },
-  };
-}
-
 /** Retries until the engine answers, since it may be restarting. */
-async function connectRuntime(flags: Flags, config: KubeletConfig, host: Host): Promise<Runtime> {
-  const node = describeNode(config, await hostCapacity(config.rootDirectory));
+async function connectRuntime(flags: Flags, config: KubeletConfig, machine: MachineInfo, host: Host): Promise<Runtime> {
+  const node = describeNode(config, machine);
   // As upstream, the pods' cgroup includes the eviction thresholds, so that eviction comes before the OOM killer.
   const cpuMillis = node.cpuMillis - (config.reserved?.amounts.cpuMillis ?? 0);
   const memoryBytes = node.memoryBytes - (config.reserved?.amounts.memoryBytes ?? 0);
@@ -147,13 +85,18 @@ async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): 
     certificateDirectory: certificateDirectory(flags),
     rotate: flags['rotate-certificates'],
   });
-  const common = { client, run: runCommand, clock, random, logger, metrics, scope };
+  const { manifestPath: path, nodeName } = config;
+  const statics = path === undefined ? undefined : new StaticPods({ path, nodeName, clock, logger });
+  const machine = await machineInfo(config.rootDirectory);
+  const common = { client, machine, statics, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {
-    return { ...common, ...hollowAdapters(new HollowRuntime({ clock, random }), clock) };
+    const runtime = new HollowRuntime({ clock, random });
+    return { ...common, ...hollowAdapters(runtime, common), onNode: simulateDevices(common) };
   }
-  const runtime = await connectRuntime(flags, config, host);
+  const runtime = await connectRuntime(flags, config, machine, host);
   return {
     ...common,
+    ...realMachine(config, { ...common, runtime }),
     runtime,
     networkPlugin: waitForPolicies(new KernelNetworkPlugin(runCommand, new NodeFirewall(commandRunner(), logger)), {
       run: commandRunner(),
@@ -168,7 +111,6 @@ async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): 
       run: runCommand,
       logger,
     }),
-    prober: realProber(runtime, clock),
     ...(flags['shutdown-grace-period'] > 0 && { inhibitor: new Logind(runCommand) }),
   };
 }
@@ -178,12 +120,12 @@ function certificateDirectory(flags: Flags): string {
 }
 
 async function start(flags: Flags, host: Host): Promise<void> {
-  const config = configOf(flags);
+  const config = { ...configOf(flags), rootDirectory: resolve(flags['root-dir']) };
   await mkdir(config.rootDirectory, { recursive: true });
   const clientCa = await readFile(flags['client-ca-file'], 'utf8');
   const adapters = await createAdapters(flags, config, host);
   const { 'tls-cert-file': cert, 'tls-private-key-file': key } = flags;
-  const serving = await servingCredentials({
+  const credentials = await servingCredentials({
     ...adapters,
     nodeName: config.nodeName,
     nodeIps: config.nodeIps,
@@ -191,32 +133,12 @@ async function start(flags: Flags, host: Host): Promise<void> {
     given: cert === undefined || key === undefined ? undefined : { cert, key },
     rotate: flags['rotate-server-certificates'],
   });
-  const kubelet = await startKubelet(config, adapters);
-  const { clock, logger, metrics, scope } = host;
-  const configuration = { ...configz(config), ...configurationOf(kubeletConfigFormat, kubeletFlags, flags) };
-  const isHollow = flags.runtime === 'hollow';
-  const server = new KubeletServer({
-    address: flags.address,
-    port: flags.port,
-    tls: { ...serving.pair, clientCa },
-    servedAt: () => ({
-      nodeName: config.nodeName,
-      directory: kubelet.directory,
-      runtime: adapters.runtime,
-      stats: kubelet.stats,
-      configuration,
-      logFolder: isHollow ? undefined : LOG_FOLDER,
-      isHollow,
-    }),
-    access: new DelegatedAccess(adapters.client, clock, accessAges),
-    health: kubelet.health,
-    metrics,
-    clock,
-    logger,
+  await runKubelet(flags, config, adapters, async (serving) => {
+    const tls = { ...credentials.pair, clientCa };
+    const server = new KubeletServer({ ...serving, address: flags.address, port: flags.port, tls });
+    await server.listen();
+    host.scope.onClose(() => server.close());
+    credentials.follow((pair) => server.useCertificate(pair));
+    await serveHealthz(flags, serving.health, host);
   });
-  await server.listen();
-  scope.onClose(() => server.close());
-  serving.follow((pair) => server.useCertificate(pair));
-  await serveHealthz(flags, kubelet.health, host);
-  logger.info({ node: config.nodeName, ips: config.nodeIps, port: flags.port }, 'kubelet started');
 }

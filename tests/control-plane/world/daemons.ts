@@ -85,7 +85,16 @@ export function runNode(network: Network, name: string, index: number, host: Sim
   const identity = { name: 'wherry:hollow-nodes', groups: ['system:masters'] };
   const transport = network.transport({ name, identity, life });
   const systemInfo = () => Promise.resolve(machine);
-  return startHollowNodes(config, { transport, clock, random, logger, metrics, scope, systemInfo });
+  return startHollowNodes(config, {
+    transport,
+    clock,
+    random,
+    logger,
+    metrics,
+    scope,
+    architecture: 'amd64',
+    systemInfo,
+  });
 }
 
 const machine = {

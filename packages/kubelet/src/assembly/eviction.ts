@@ -1,10 +1,11 @@
 // Connects the eviction manager and image garbage collection to this machine's statistics.
 import type { BoundPod } from '@wherry/api';
-import type { Scope } from '@wherry/daemon';
+import type { Clock, Logger, Scope } from '@wherry/daemon';
 import type { EventSink } from '../apiclient/pod-events.ts';
-import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
+import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { EvictionManager } from '../eviction/eviction-manager.ts';
 import { memoryObservation, type Observations } from '../eviction/plan/eviction.ts';
+import type { RunCommand } from '../host/commands.ts';
 import { measureHost } from '../host/machine-info.ts';
 import { ImageGcManager } from '../images/image-gc-manager.ts';
 import type { Pleg } from '../pods/pleg.ts';
@@ -40,7 +41,7 @@ export interface EvictionDependencies {
 /** Starts the eviction manager and image garbage collection. @returns a getter for the current pressure conditions */
 export function startEviction(
   config: KubeletConfig,
-  adapters: KubeletAdapters,
+  adapters: { readonly runtime: Runtime; readonly run: RunCommand; readonly clock: Clock; readonly logger: Logger },
   parts: EvictionDependencies,
 ): () => readonly string[] {
   const { runtime, run, clock, logger } = adapters;

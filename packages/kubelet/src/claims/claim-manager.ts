@@ -1,6 +1,5 @@
 // Has drivers prepare the ResourceClaims of pods, and unprepare each when its last pod on the node has ended.
 // Upstream: pkg/kubelet/cm/dra/manager.go.
-import { readFile } from 'node:fs/promises';
 import {
   type BoundPod,
   type Container,
@@ -12,10 +11,9 @@ import {
   splitKey,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { writeAtomically } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
-import { unlessMissing } from '../host/errors.ts';
+import type { StateFile } from '../host/state-file.ts';
 import { ContainerConfigError } from '../podspec/container-config-error.ts';
 
 export interface ClaimIdentity {
@@ -47,7 +45,7 @@ export interface ClaimManagerOptions {
   readonly client: ApiClient;
   readonly findDriver: (name: string) => DraDriver | undefined;
   /** Undefined on hollow nodes, which have no files. */
-  readonly checkpointFile: string | undefined;
+  readonly checkpointFile: StateFile | undefined;
 }
 
 export class ClaimManager {
@@ -66,12 +64,12 @@ export class ClaimManager {
   /** Reads the checkpoint. @throws if it is damaged */
   async start(): Promise<void> {
     const file = this.#options.checkpointFile;
-    const text = file === undefined ? undefined : await readFile(file, 'utf8').catch(unlessMissing);
+    const text = await file?.read();
     try {
       if (text !== undefined) this.#records = new Map(Object.entries(JSON.parse(text).claims));
     } catch (error) {
       const advice = 'drain the node and delete the file';
-      throw new Error(`Cannot read the checkpoint ${file}: ${messageOf(error)}; ${advice}`, { cause: error });
+      throw new Error(`Cannot read the checkpoint ${file?.path}: ${messageOf(error)}; ${advice}`, { cause: error });
     }
   }
 
@@ -171,8 +169,6 @@ export class ClaimManager {
   async #save(): Promise<void> {
     const file = this.#options.checkpointFile;
     if (file === undefined) return;
-    await this.#mutex.run('', () =>
-      writeAtomically(file, JSON.stringify({ claims: Object.fromEntries(this.#records) })),
-    );
+    await this.#mutex.run('', () => file.write(JSON.stringify({ claims: Object.fromEntries(this.#records) })));
   }
 }

@@ -5,6 +5,7 @@ import { ApiClient } from '@wherry/client';
 import { Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
+import { stateFile } from '../host/files.ts';
 import { FakeApi } from '../testing/fake-api.ts';
 import { putPod, startTestKubelet, statusOf } from '../testing/test-kubelet.ts';
 import { claimedDevices } from './cdi.ts';
@@ -44,7 +45,7 @@ describe('ClaimManager', () => {
     const drivers = new Map([['d', driver]]);
     const start = async () => {
       const options = { client: new ApiClient(api), findDriver: (name) => drivers.get(name) };
-      const manager = new ClaimManager({ ...options, checkpointFile: join(folder, 'state') });
+      const manager = new ClaimManager({ ...options, checkpointFile: stateFile(join(folder, 'state')) });
       await manager.start();
       return manager;
     };

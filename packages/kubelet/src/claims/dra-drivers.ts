@@ -1,8 +1,9 @@
 // The DRA drivers that have registered on this node.
 // Upstream: pkg/kubelet/cm/dra/plugin/dra_plugin_manager.go.
-import { ignoreErrors, isNotFound, resources } from '@wherry/api';
+
 import type { ApiClient } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { deleteSlices } from './delete-slices.ts';
 import type { DraPlugin } from './dra-plugin.ts';
 
 export interface DraDriversOptions {
@@ -16,12 +17,6 @@ export interface DraDriversOptions {
 /** A driver may be gone for this long, as during its update, before its ResourceSlices are deleted. */
 const wipeAfterMs = 30_000;
 const checkMs = 5_000;
-
-/** Deletes the node's ResourceSlices, or those of one driver. */
-export async function deleteSlices(client: ApiClient, nodeName: string, signal: AbortSignal, driver?: string) {
-  const fieldSelector = `spec.nodeName=${nodeName}${driver === undefined ? '' : `,spec.driver=${driver}`}`;
-  await client.deleteCollection(resources.resourceslices, { fieldSelector, signal }).catch(ignoreErrors(isNotFound));
-}
 
 /** Pods that were given the devices of an absent driver could not start, so such devices are withdrawn. */
 export class DraDrivers {

@@ -1,20 +1,10 @@
-// The kubelet's settings, and the adapters through which it reaches the API, the runtime and the host.
+// The kubelet's settings.
 
 import { milliValue, quantityToNumber, type Taint } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
-import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
-import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { Threshold } from '../eviction/plan/eviction.ts';
-import type { RunCommand } from '../host/commands.ts';
-import { goArchitecture, type HostCapacity } from '../host/machine-info.ts';
+import type { HostCapacity, MachineInfo } from '../host/plan/machine.ts';
 import type { ImageGcPolicy } from '../images/plan/image-gc.ts';
-import type { Cni } from '../network/cni.ts';
-import type { NetworkPlugin } from '../network/network-plugin.ts';
 import type { NodeAmounts, NodeDescription } from '../node/plan/node-object.ts';
-import type { ContainerServices } from '../pods/pod-environment.ts';
-import type { RunProbe } from '../probes/prober.ts';
-import type { Runtime } from '../runtime/runtime.ts';
-import type { ShutdownInhibitor } from '../shutdown/graceful-shutdown.ts';
 import type { ShutdownGrace } from '../shutdown/plan/shutdown-order.ts';
 import { allocatableOf } from './reservation.ts';
 
@@ -56,27 +46,11 @@ export interface KubeletConfig {
   readonly shutdown: ShutdownGrace;
 }
 
-export interface KubeletAdapters {
-  readonly client: ApiClient;
-  readonly runtime: Runtime;
-  readonly networkPlugin: NetworkPlugin;
-  /** Undefined on hollow nodes. */
-  readonly cni?: Cni;
-  readonly prober: RunProbe;
-  readonly run: RunCommand;
-  /** Undefined when graceful node shutdown is off. */
-  readonly inhibitor?: ShutdownInhibitor;
-  /** Set on a hollow node, whose containers read no files and answer no requests. */
-  readonly stubs?: ((events: PodEvents) => ContainerServices) | undefined;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
-  readonly metrics: Metrics;
-  readonly scope: Scope;
-}
-
 /** The node's capacity is the configured one, or else its share of the host's. @throws Error if more is reserved */
-export function describeNode(config: KubeletConfig, host: HostCapacity): NodeDescription {
+export function describeNode(
+  config: KubeletConfig,
+  host: HostCapacity & Pick<MachineInfo, 'architecture'>,
+): NodeDescription {
   const share = (amount: number) => Math.floor(amount / config.capacityDivisor);
   const capacity = {
     cpuMillis: config.cpu === undefined ? share(host.cpuMillis) : milliValue(config.cpu),
@@ -87,7 +61,7 @@ export function describeNode(config: KubeletConfig, host: HostCapacity): NodeDes
   return {
     name: config.nodeName,
     ips: config.nodeIps,
-    architecture: goArchitecture(),
+    architecture: host.architecture,
     labels: config.labels,
     taints: config.taints,
     ...capacity,

@@ -1,7 +1,5 @@
 // The flags for a CRI runtime and for CNI plugins. Those for CNI are the ones that upstream's kubelet had until v1.23.
-import { resolve } from 'node:path';
-import { quantityToNumber } from '@wherry/api';
-import type { FlagSpec, FlagValues } from '@wherry/daemon';
+import type { FlagSpec } from '@wherry/daemon';
 
 export const criFlags = {
   'runtime-request-timeout': {
@@ -51,17 +49,3 @@ export const cniFlags = {
     help: 'directory for the results of CNI plugins; by default cni in --root-dir',
   },
 } as const satisfies FlagSpec;
-
-/** @throws for a log size that is no quantity */
-export function criOptions(flags: FlagValues<typeof criFlags>) {
-  return {
-    requestMs: flags['runtime-request-timeout'],
-    cgroupDriver: flags['cgroup-driver'],
-    podLogsDirectory: resolve(flags['pod-logs-dir']),
-    logLimits: {
-      bytesMax: quantityToNumber(flags['container-log-max-size']),
-      filesMax: flags['container-log-max-files'],
-    },
-    logCheckMs: Math.max(100, flags['container-log-monitor-interval']),
-  };
-}

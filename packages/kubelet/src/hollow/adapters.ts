@@ -1,17 +1,16 @@
 // The adapters of a hollow node other than its runtime: no-op network and volumes, simulated probes.
 
-import type { Clock } from '@wherry/daemon';
 import type { References } from '../apiclient/object-cache.ts';
 import type { PodEvents } from '../apiclient/pod-events.ts';
+import type { NodeAdapters } from '../assembly/adapters.ts';
 import { cgroupSettings } from '../cgroups/plan/container-cgroup.ts';
-import type { KubeletAdapters } from '../config/kubelet-config.ts';
+import { ClaimManager, type DraDriver } from '../claims/claim-manager.ts';
 import { ImagePuller } from '../images/image-puller.ts';
 import { PullRecords } from '../images/pull-records.ts';
 import type { NetworkPlugin } from '../network/network-plugin.ts';
 import { type ContainerInputs, containerIdentity } from '../pods/container-spec.ts';
 import { effectiveSecurity } from '../podspec/security.ts';
-import type { HttpGet } from '../probes/http-probe.ts';
-import type { RunProbe } from '../probes/prober.ts';
+import type { ProbeSockets, RunProbe } from '../probes/prober.ts';
 import { type ContainerSpec, RuntimeError } from '../runtime/runtime.ts';
 import { files, type HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodVolumes } from '../volumes/pod-volumes.ts';
@@ -20,14 +19,16 @@ import type { HollowRuntime } from './runtime/hollow-runtime.ts';
 
 export function hollowAdapters(
   runtime: HollowRuntime,
-  clock: Clock,
-): Pick<KubeletAdapters, 'runtime' | 'networkPlugin' | 'prober' | 'stubs'> {
+  { client, clock }: Pick<NodeAdapters, 'client' | 'clock'>,
+): Pick<NodeAdapters, 'runtime' | 'networkPlugin' | 'prober' | 'startServices'> {
   return {
     runtime,
     networkPlugin: hollowNetworkPlugin,
     prober: hollowProber(runtime),
-    stubs: (events) => ({
+    startServices: async ({ events }) => ({
       volumes: hollowVolumes,
+      claims: new ClaimManager({ client, findDriver: () => hollowDriver, checkpointFile: undefined }),
+      files: undefined,
       puller: new ImagePuller({ runtime, references: noReferences, events, clock, keys: new PullRecords(undefined) }),
       makeSpec: (inputs) => hollowSpec(inputs, events),
       runtimeHandler: () => Promise.resolve(undefined),
@@ -37,6 +38,9 @@ export function hollowAdapters(
     }),
   };
 }
+
+/** A hollow node has every DRA driver. */
+const hollowDriver: DraDriver = { prepare: () => Promise.resolve([]), unprepare: () => Promise.resolve() };
 
 export const hollowNetworkPlugin: NetworkPlugin = {
   prepare: () => Promise.resolve(),
@@ -66,7 +70,7 @@ const noReferences: References = {
   secret: () => Promise.resolve(undefined),
 };
 
-const hollowHttpGet: HttpGet = () => Promise.resolve({ status: 200, body: '' });
+const hollowHttpGet: ProbeSockets['httpGet'] = () => Promise.resolve({ status: 200, body: '' });
 
 /** Returns the results that the pod's annotations specify. */
 function hollowProber(runtime: HollowRuntime): RunProbe {

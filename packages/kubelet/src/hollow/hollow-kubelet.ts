@@ -10,7 +10,7 @@ import { describeNode, type KubeletConfig } from '../config/kubelet-config.ts';
 import { configz } from '../config/plan/configz.ts';
 import { keepNodeLease } from '../node/node-lease.ts';
 import { NodeStatusManager } from '../node/node-status-manager.ts';
-import type { ServedNode } from '../server/kubelet-server.ts';
+import type { ServedNode } from '../server/routes.ts';
 import { nodeStats } from '../stats/node-stats.ts';
 import { hollowAdapters } from './adapters.ts';
 import type { HollowDefaults } from './plan/behaviour.ts';
@@ -27,6 +27,7 @@ export interface HollowKubeletOptions {
   readonly shared: SharedDependencies;
   /** Limits concurrent writes of Node objects, across all nodes. */
   readonly nodeWrites: Semaphore;
+  readonly architecture: string;
   readonly systemInfo: () => Promise<NodeSystemInfo>;
   readonly clock: Clock;
   readonly random: Random;
@@ -55,15 +56,14 @@ const leaseGroups = 40;
 const reportShareMin = 0.8;
 
 export async function startHollowKubelet(options: HollowKubeletOptions): Promise<HollowKubelet> {
-  const { config, client, nodes, shared, clock, random, logger, metrics, scope } = options;
+  const { config, client, nodes, shared, architecture, clock, random, logger, metrics, scope } = options;
   const { nodeName } = config;
   const ownReportMs = jitter(random, reportMs * reportShareMin, 1 / reportShareMin - 1);
   // A hollow node has no machine. Its disk is as large as its memory.
   const memoryBytes = quantityToNumber(config.memory ?? '1Gi');
-  const description = describeNode(config, { cpuMillis: 1_000, memoryBytes, diskBytes: memoryBytes });
+  const description = describeNode(config, { cpuMillis: 1_000, memoryBytes, diskBytes: memoryBytes, architecture });
   const runtime = new HollowRuntime({ clock, random, defaults: options.defaults });
-  const run = () => Promise.reject(new Error('a hollow node runs no programs'));
-  const adapters = { client, ...hollowAdapters(runtime, clock), run, clock, random, logger, metrics, scope };
+  const adapters = { client, ...hollowAdapters(runtime, options), clock, random, logger, metrics, scope };
   const { workers, cache, network, probes } = await assemble(config, adapters, description, shared, scope);
   const nodeStatus = new NodeStatusManager({
     client,

@@ -39,6 +39,7 @@ describe('startHollowNodes', () => {
         logger: silentLogger,
         metrics: createMetrics(),
         scope,
+        architecture: 'amd64',
         systemInfo: () => systemInfo('hollow://1'),
       },
     );

@@ -8,7 +8,7 @@ import { Semaphore } from '../concurrency/semaphore.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { RunningCounts } from '../pods/running-counts.ts';
 import { StatusManager } from '../pods/status-manager.ts';
-import type { ServedNode } from '../server/kubelet-server.ts';
+import type { ServedNode } from '../server/routes.ts';
 import { boundedTransport } from './bounded-transport.ts';
 import { type HollowKubelet, startHollowKubelet } from './hollow-kubelet.ts';
 import { impersonateNode } from './impersonation.ts';
@@ -44,7 +44,8 @@ export interface HollowNodesAdapters {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly scope: Scope;
-  /** The nodeInfo that all nodes report: that of the machine that simulates them. */
+  /** What all nodes report is that of the machine that simulates them. */
+  readonly architecture: string;
   readonly systemInfo: () => Promise<NodeSystemInfo>;
 }
 
@@ -63,7 +64,7 @@ const otherRequestsMax = (nodes: number): number => Math.min(400, Math.max(16, M
 
 /** Returns at once: the API server need not be up yet. */
 export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNodesAdapters): HollowNodes {
-  const { clock, random, metrics } = adapters;
+  const { architecture, clock, random, metrics } = adapters;
   const logger = rateLimitedLogger(adapters.logger, clock);
   const transport = boundedTransport(adapters.transport, nodeWritesMax + otherRequestsMax(config.count));
   // Statuses have their own queue, so leases and statuses never wait behind thousands of each other.
@@ -96,7 +97,8 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   };
   const podsByNode = new PodsByNode(pods);
   const nodeWrites = new Semaphore(nodeWritesMax);
-  const common = { nodes, nodeWrites, defaults: config.defaults, systemInfo, clock, random, logger, metrics };
+  const { defaults } = config;
+  const common = { nodes, nodeWrites, defaults, architecture, systemInfo, clock, random, logger, metrics };
   const shared = { services: () => [], status, counts: new RunningCounts(metrics), admission: undefined };
   const events = new RateLimitedEvents(config.events, clock, metrics);
   const kubelets = new Map<string, HollowKubelet>();

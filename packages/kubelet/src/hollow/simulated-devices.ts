@@ -2,7 +2,7 @@
 import { controllerReference, type Node, type ResourceSlice, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import { deleteSlices } from '../claims/dra-drivers.ts';
+import { deleteSlices } from '../claims/delete-slices.ts';
 
 const ANNOTATION = 'hollow.wherry.io/devices';
 /** The driver and the devices of the tasks on kubernetes.io, and of examples/dra-driver.yaml. */

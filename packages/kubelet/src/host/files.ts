@@ -1,5 +1,14 @@
-import { open, readdir } from 'node:fs/promises';
+import { open, readdir, readFile } from 'node:fs/promises';
+import { writeAtomically } from '@wherry/daemon';
 import { unlessMissing } from './errors.ts';
+import type { StateFile } from './state-file.ts';
+
+export function stateFile(
+  path: string,
+  write: (path: string, text: string) => Promise<void> = writeAtomically,
+): StateFile {
+  return { path, read: () => readFile(path, 'utf8').catch(unlessMissing), write: (text) => write(path, text) };
+}
 
 /** The entries of a directory; none if it does not exist. */
 export async function namesIn(folder: string): Promise<readonly string[]> {

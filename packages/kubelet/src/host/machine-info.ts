@@ -4,14 +4,7 @@ import { readFile, statfs } from 'node:fs/promises';
 import { arch, cpus, release, totalmem } from 'node:os';
 import type { NodeSystemInfo } from '@wherry/api';
 import { unlessSystemError } from './errors.ts';
-
-export const kubeletVersion = 'v1.35.0';
-
-export interface HostCapacity {
-  readonly cpuMillis: number;
-  readonly memoryBytes: number;
-  readonly diskBytes: number;
-}
+import { kubeletVersion, type MachineInfo } from './plan/machine.ts';
 
 async function readOr(path: string, fallback: string): Promise<string> {
   return (await readFile(path, 'utf8').catch(unlessSystemError))?.trim() ?? fallback;
@@ -22,9 +15,17 @@ export function goArchitecture(): string {
   return arch() === 'x64' ? 'amd64' : arch();
 }
 
-export async function hostCapacity(directory: string): Promise<HostCapacity> {
+/** @param directory on the file system that holds pods' data */
+export async function machineInfo(directory: string): Promise<MachineInfo> {
   const disk = await statfs(directory);
-  return { cpuMillis: machineCpuMillis(), memoryBytes: totalmem(), diskBytes: disk.blocks * disk.bsize };
+  return {
+    cpuMillis: machineCpuMillis(),
+    memoryBytes: totalmem(),
+    diskBytes: disk.blocks * disk.bsize,
+    architecture: goArchitecture(),
+    hasAppArmor: (await readOr('/sys/module/apparmor/parameters/enabled', 'N')) === 'Y',
+    systemInfo,
+  };
 }
 
 export async function systemInfo(runtimeVersion: string): Promise<NodeSystemInfo> {
@@ -42,11 +43,6 @@ export async function systemInfo(runtimeVersion: string): Promise<NodeSystemInfo
     osImage: /^PRETTY_NAME="?([^"\n]*)/m.exec(osRelease)?.[1] ?? 'Linux',
     systemUUID: await readOr('/sys/class/dmi/id/product_uuid', machineId),
   };
-}
-
-/** Whether the kernel enforces AppArmor profiles. */
-export async function hasAppArmor(): Promise<boolean> {
-  return (await readOr('/sys/module/apparmor/parameters/enabled', 'N')) === 'Y';
 }
 
 export interface HostUsage {

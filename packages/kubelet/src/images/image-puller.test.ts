@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Pod, Secret } from '@wherry/api';
 import { VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { stateFile } from '../host/files.ts';
 import { type ImageInfo, type RegistryAuth, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { ImagePuller } from './image-puller.ts';
 import { PullRecords } from './pull-records.ts';
@@ -56,7 +57,7 @@ function puller(): ImagePuller {
     references,
     events,
     clock: new VirtualClock(),
-    keys: new PullRecords(join(folder, 'keys')),
+    keys: new PullRecords(stateFile(join(folder, 'keys'))),
   });
 }
 

@@ -2,12 +2,10 @@
 // an image. Images that this kubelet never pulled are open to all pods.
 // Upstream: pkg/kubelet/images/pullmanager/image_pull_manager.go.
 
-import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
+import { sha256 } from '@noble/hashes/sha2.js';
 import type { Secret } from '@wherry/api';
-import { writeAtomically } from '@wherry/daemon';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
-import { unlessMissing } from '../host/errors.ts';
+import type { StateFile } from '../host/state-file.ts';
 import type { PullCredential } from './plan/keyring.ts';
 
 /** More images than a disk holds. Beyond it the oldest record is dropped, which opens that image to all pods. */
@@ -17,18 +15,18 @@ const imagesMax = 10_000;
  * The keys that grant access to an image: the UID of the pull secret, and a hash of the credentials. Either is enough.
  */
 export function accessKeys({ metadata }: Secret, { server, username, password }: PullCredential): readonly string[] {
-  const hash = createHash('sha256').update(JSON.stringify([server, username, password]));
-  return [metadata?.uid ?? '', hash.digest('hex')].filter((key) => key !== '');
+  const hash = Buffer.from(sha256(Buffer.from(JSON.stringify([server, username, password]))));
+  return [metadata?.uid ?? '', hash.toString('hex')].filter((key) => key !== '');
 }
 
 export class PullRecords {
-  readonly #path: string | undefined;
+  readonly #file: StateFile | undefined;
   readonly #mutex = new KeyedMutex();
   #images: Map<string, readonly string[]> | undefined;
 
-  /** @param path the file that keeps the records across restarts; undefined keeps them in memory only */
-  constructor(path: string | undefined) {
-    this.#path = path;
+  /** @param file keeps the records across restarts; undefined keeps them in memory only */
+  constructor(file: StateFile | undefined) {
+    this.#file = file;
   }
 
   /** @param keys returns the pod's keys; called only for a restricted image */
@@ -51,7 +49,7 @@ export class PullRecords {
 
   async #read(): Promise<Map<string, readonly string[]>> {
     if (this.#images !== undefined) return this.#images;
-    const text = this.#path === undefined ? undefined : await readFile(this.#path, 'utf8').catch(unlessMissing);
+    const text = await this.#file?.read();
     const stored: Readonly<Record<string, readonly string[]>> = JSON.parse(text ?? '{}');
     // A concurrent call may have loaded the file meanwhile.
     this.#images ??= new Map(Object.entries(stored));
@@ -59,7 +57,6 @@ export class PullRecords {
   }
 
   async #write(images: ReadonlyMap<string, readonly string[]>): Promise<void> {
-    if (this.#path === undefined) return;
-    await writeAtomically(this.#path, JSON.stringify(Object.fromEntries(images)));
+    await this.#file?.write(JSON.stringify(Object.fromEntries(images)));
   }
 }

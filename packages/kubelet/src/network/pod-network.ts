@@ -1,11 +1,9 @@
 // Allocates pod IPs and keeps the node's links, routes and rules in sync. After a restart, the allocations are
 // recovered from the sandboxes' labels.
 
-import { readFile, writeFile } from 'node:fs/promises';
-import { isIP } from 'node:net';
 import type { BoundPod, Node } from '@wherry/api';
-import { messageOf } from '@wherry/formats';
-import { unlessMissing } from '../host/errors.ts';
+import { messageOf, parseIp } from '@wherry/formats';
+import type { StateFile } from '../host/state-file.ts';
 import { rpcErrorMessage } from '../plugins/rpc-error.ts';
 import type { RuntimePod, RuntimeSandbox } from '../runtime/plan/runtime-state.ts';
 import type { Cni } from './cni.ts';
@@ -32,7 +30,7 @@ export interface PodNetworkOptions {
   /** The cluster's pod CIDRs, if known. Traffic to them is not masqueraded. */
   readonly clusterCidrs: readonly string[];
   /** Stores the last allocated address. Losing the file is harmless. */
-  readonly stateFile: string | undefined;
+  readonly stateFile: StateFile | undefined;
 }
 
 export class PodNetwork {
@@ -77,7 +75,7 @@ export class PodNetwork {
     await this.#prepare().catch((error: unknown) => this.#failed(error));
     await this.#options.cni?.start();
     if (this.#options.stateFile === undefined) return;
-    this.#lastAllocated = (await readFile(this.#options.stateFile, 'utf8').catch(unlessMissing))?.trim();
+    this.#lastAllocated = (await this.#options.stateFile.read())?.trim();
   }
 
   /**
@@ -151,7 +149,7 @@ export class PodNetwork {
     }
     this.#addresses.set(podUid, ips);
     this.#lastAllocated = ips[0];
-    if (this.#options.stateFile !== undefined) await writeFile(this.#options.stateFile, `${ips[0]}\n`);
+    if (this.#options.stateFile !== undefined) await this.#options.stateFile.write(`${ips[0]}\n`);
     return ips;
   }
 
@@ -333,8 +331,8 @@ export class PodNetwork {
   }
 }
 
-/** The API accepts any string in these fields, and they end up in firewall rules. */
-const isAddress = (text: string): boolean => isIP(text) !== 0 && !text.includes('%');
+/** The API accepts any string in these fields, and they end up in firewall rules, where `010` would be octal. */
+const isAddress = (text: string): boolean => parseIp(text) !== undefined && !/(?:^|:)0\d+\.|\.0\d/.test(text);
 const hasValidHostIp = ({ hostIp }: HostPort): boolean => hostIp === '' || isAddress(hostIp);
 
 /** Each host port maps to the pod's address of the same IP family. */

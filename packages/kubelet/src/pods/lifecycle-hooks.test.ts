@@ -2,7 +2,7 @@ import type { LifecycleHandler } from '@wherry/api';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { podEvents } from '../apiclient/pod-events.ts';
-import { httpResponseToHttps } from '../probes/http-probe.ts';
+import { httpResponseToHttps } from '../probes/plan/connection-message.ts';
 import type { HttpRequest } from '../probes/plan/http-request.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { runHook } from './lifecycle-hooks.ts';

@@ -5,7 +5,7 @@ import { type Container, type HTTPGetAction, type LifecycleHandler, type Pod, qu
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { withDeadline } from '../concurrency/deadline.ts';
-import { httpResponseToHttps } from '../probes/http-probe.ts';
+import { httpResponseToHttps } from '../probes/plan/connection-message.ts';
 import { httpRequest, withoutHeader } from '../probes/plan/http-request.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 

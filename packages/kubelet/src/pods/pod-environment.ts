@@ -6,13 +6,13 @@ import type { ClaimManager } from '../claims/claim-manager.ts';
 import type { ImagePuller } from '../images/image-puller.ts';
 import type { ClusterDns, ResolverConfig } from '../network/plan/dns.ts';
 import type { PodNetwork } from '../network/pod-network.ts';
-import type { HttpGet } from '../probes/http-probe.ts';
 import type { ProbeManager } from '../probes/probe-manager.ts';
-import type { RuntimePod, StartFailure } from '../runtime/plan/runtime-state.ts';
+import type { ProbeSockets } from '../probes/prober.ts';
+import type { RuntimeContainer, RuntimePod, StartFailure } from '../runtime/plan/runtime-state.ts';
 import type { ContainerSpec, PodIdentity, Runtime } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodVolumes } from '../volumes/pod-volumes.ts';
-import type { ContainerInputs, NodeHost } from './container-spec.ts';
+import type { ContainerInputs } from './container-spec.ts';
 import type { Reservation } from './plan/admission.ts';
 import { type PodStatusInputs, podStatus, type TerminationReason, withReported } from './plan/pod-status.ts';
 import type { Allocation, PendingResize, ResizeInProgress } from './plan/resize.ts';
@@ -31,23 +31,37 @@ export interface PodEnvironment {
   readonly puller: ImagePuller;
   readonly status: StatusManager;
   readonly events: PodEvents;
-  readonly place: NodeHost;
+  /** One address, or one for each IP family with the primary first. */
+  readonly hostIps: readonly string[];
+  /** Undefined on hollow nodes, which have no files. */
+  readonly files: PodFiles | undefined;
   /** @throws ContainerConfigError when a reference cannot be resolved now */
   readonly makeSpec: (inputs: ContainerInputs) => Promise<ContainerSpec>;
   readonly runtimeHandler: RuntimeHandlerOf;
   /** For lifecycle hooks. */
-  readonly httpGet: HttpGet;
+  readonly httpGet: ProbeSockets['httpGet'];
   readonly services: () => readonly Service[];
   readonly clock: Clock;
   readonly logger: Logger;
   readonly dns: ClusterDns;
-  readonly hostResolver: () => Promise<ResolverConfig>;
   /** Interval of the periodic sync, which also refreshes volumes. Infinity disables it. */
   readonly resyncMs: number;
   /** Undefined on hollow nodes, which accept every pod that is bound to them. */
   readonly admission: PodAdmission | undefined;
   /** How long SIGTERM may be delayed for pods behind a Service. */
   readonly drainMs: number;
+}
+
+/** The files that the kubelet and a pod's containers share. */
+export interface PodFiles {
+  hostResolver(): Promise<ResolverConfig>;
+  /** The node's own /etc/hosts. */
+  hostHosts(): Promise<string>;
+  /** Called before the first `write` for a sandbox. */
+  prepare(podUid: string): Promise<unknown>;
+  write(podUid: string, file: 'etcHosts' | 'resolvConf', text: string): Promise<void>;
+  /** The end of what the container wrote to its termination log. */
+  terminationMessage(container: RuntimeContainer, bytesMax: number): Promise<Buffer | undefined>;
 }
 
 export type WorkerPhase = 'running' | 'terminating' | 'terminated';
@@ -147,16 +161,10 @@ export async function orAborted<T>(work: Promise<T>, signal: AbortSignal): Promi
 export function computeStatus(
   pod: BoundPod,
   runtime: RuntimePod,
-  { runtime: { name }, probes, status, place, clock }: PodEnvironment,
+  { runtime: { name }, probes, status, hostIps, clock }: PodEnvironment,
   more: Partial<PodStatusInputs> = {},
 ): PodStatus {
   const base = withReported(pod, status.get(pod.metadata.uid));
-  const node = { runtimeName: name, probes, hostIps: place.hostIps, nowMs: clock.now() };
+  const node = { runtimeName: name, probes, hostIps, nowMs: clock.now() };
   return podStatus(base, { ...node, runtime, startFailures: new Map(), terminal: false, ...more });
 }
-
-/** The part of the environment that only matters when containers run real processes. Hollow nodes replace it with stubs. */
-export type ContainerServices = Pick<
-  PodEnvironment,
-  'runtimeHandler' | 'volumes' | 'puller' | 'makeSpec' | 'httpGet' | 'resyncMs'
->;

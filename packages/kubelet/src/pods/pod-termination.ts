@@ -43,7 +43,7 @@ export async function killContainer(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<void> {
-  const { cache, clock, events, logger, place, runtime } = environment;
+  const { cache, clock, events, logger, hostIps, runtime } = environment;
   if (pod !== undefined) events.container(pod, kill.name, 'Normal', 'Killing', kill.message);
   const startedAtMs = clock.monotonicMs();
   const interrupted = AbortSignal.any([signal, state.graceOver.signal]);
@@ -52,7 +52,7 @@ export async function killContainer(
   const drained = drainMs > 0 ? pause(clock, drainMs, interrupted) : undefined;
   const hook = kill.runPreStop ? container?.lifecycle?.preStop : undefined;
   if (pod !== undefined && container !== undefined && hook !== undefined) {
-    const [podIp = ''] = cache.get(state.identity.uid)?.sandboxes[0]?.ips ?? place.hostIps;
+    const [podIp = ''] = cache.get(state.identity.uid)?.sandboxes[0]?.ips ?? hostIps;
     const target = { pod, container, containerId: kill.id, podIp };
     try {
       await orAborted(
@@ -99,9 +99,9 @@ function isSelected(pod: BoundPod, environment: PodEnvironment): boolean {
 /** Reads the pod's state from the runtime, with the termination messages of its exited containers. */
 export async function readRuntimeState(
   state: PodState,
-  { cache, runtime, place }: PodEnvironment,
+  { cache, runtime, files }: PodEnvironment,
 ): Promise<RuntimePod> {
-  return withTerminationMessages(state, await cache.refresh(state.identity), runtime, place.rootDirectory);
+  return withTerminationMessages(state, await cache.refresh(state.identity), runtime, files);
 }
 
 /** The pod's current grace period. */

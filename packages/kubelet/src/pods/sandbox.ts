@@ -1,7 +1,6 @@
 // Creates a pod's sandbox: the namespaces that its containers share, its addresses, /etc/hosts and /etc/resolv.conf.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go.
 
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { allContainers, type BoundPod } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
@@ -16,7 +15,6 @@ import {
 } from '../network/plan/dns.ts';
 import { normalSysctl } from '../podspec/sysctls.ts';
 import { identityOf, type SandboxSpec } from '../runtime/runtime.ts';
-import { podPaths } from '../volumes/mount/paths.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 
@@ -112,7 +110,7 @@ export async function beginSandbox(
 }
 
 async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnvironment, signal: AbortSignal) {
-  const { runtime, network, dns, place } = environment;
+  const { runtime, network, dns, hostIps } = environment;
   if (pod.spec?.hostUsers === false) {
     // Docker maps users for all of its containers or for none.
     throw new Error("can't set `spec.hostUsers: false`, runtime does not support user namespaces");
@@ -122,7 +120,7 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
   const hasOwnNetwork = pod.spec?.hostNetwork !== true;
   const cni = hasOwnNetwork ? await network.cniNetwork() : undefined;
   const ips = hasOwnNetwork && cni === undefined ? await network.reserve(uid) : undefined;
-  const podIps = ips ?? place.hostIps;
+  const podIps = ips ?? hostIps;
   // The files are written while the sandbox is created and started.
   const files = writeDnsFiles(pod, podIps, environment);
   files.catch(() => undefined);
@@ -151,23 +149,22 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
 }
 
 async function writeDnsFiles(pod: BoundPod, podIps: readonly string[], environment: PodEnvironment): Promise<void> {
-  const { place, dns, hostResolver, events } = environment;
-  if (place.rootDirectory === undefined) return;
-  const paths = podPaths(place.rootDirectory, pod.metadata.uid);
-  await mkdir(paths.root, { recursive: true, mode: 0o750 });
-  const { resolver, problems } = truncateResolver(podResolver(pod, dns, await hostResolver()));
+  const { files, dns, events } = environment;
+  if (files === undefined) return;
+  await files.prepare(pod.metadata.uid);
+  const { resolver, problems } = truncateResolver(podResolver(pod, dns, await files.hostResolver()));
   for (const problem of problems) events.pod(pod, 'Warning', 'DNSConfigForming', problem);
   await Promise.all([
     writeHostsFile(pod, podIps, environment),
-    writeFile(paths.resolvConf, formatResolvConf(resolver), { mode: 0o644 }),
+    files.write(pod.metadata.uid, 'resolvConf', formatResolvConf(resolver)),
   ]);
 }
 
-async function writeHostsFile(pod: BoundPod, podIps: readonly string[], { place, dns }: PodEnvironment): Promise<void> {
-  if (place.rootDirectory === undefined) return;
+async function writeHostsFile(pod: BoundPod, podIps: readonly string[], { files, dns }: PodEnvironment): Promise<void> {
+  if (files === undefined) return;
   const hosts =
     pod.spec?.hostNetwork === true
-      ? nodeHostsFile(pod, await readFile('/etc/hosts', 'utf8'))
+      ? nodeHostsFile(pod, await files.hostHosts())
       : podHostsFile(pod, podIps, dns.domain);
-  await writeFile(podPaths(place.rootDirectory, pod.metadata.uid).etcHosts, hosts, { mode: 0o644 });
+  await files.write(pod.metadata.uid, 'etcHosts', hosts);
 }

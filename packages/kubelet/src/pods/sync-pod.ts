@@ -69,7 +69,7 @@ export async function syncPod(
 }
 
 function podIpsOf(pod: BoundPod, runtime: RuntimePod, environment: PodEnvironment): readonly string[] {
-  if (pod.spec?.hostNetwork === true) return environment.place.hostIps;
+  if (pod.spec?.hostNetwork === true) return environment.hostIps;
   return readySandbox(runtime)?.ips ?? [];
 }
 
@@ -99,7 +99,7 @@ function reportAddress(
   sandbox: { readonly id: string; readonly ips: readonly string[]; readonly attempt: number },
   environment: PodEnvironment,
 ): void {
-  if (pod.spec?.hostNetwork === true || environment.place.rootDirectory === undefined) return;
+  if (pod.spec?.hostNetwork === true || environment.files === undefined) return;
   const createdAtMs = environment.clock.now();
   const starting = { ...sandbox, podUid: state.identity.uid, ready: true, hostNetwork: false, createdAtMs };
   reportStatus(state, pod, { ...runtime, sandboxes: [starting, ...runtime.sandboxes] }, environment);

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
 import { podPaths } from '../volumes/mount/paths.ts';
+import { diskPodFiles } from './disk-files.ts';
 import { newPodState } from './pod-environment.ts';
 import { withTerminationMessages } from './termination-messages.ts';
 
@@ -19,7 +20,7 @@ async function messageOf(written: string, containerCount: number, logs: () => un
   const state = newPodState(identity, { spec: { containers } }, 0);
   const failed = { id: 'id', podUid: 'u', name: 'c', attempt: 0, phase: 'exited', exitCode: 1 };
   const pod = { ...identity, sandboxes: [], containers: [failed as never] };
-  return (await withTerminationMessages(state, pod, { logs } as never, root)).containers[0]?.message;
+  return (await withTerminationMessages(state, pod, { logs } as never, diskPodFiles(root, ''))).containers[0]?.message;
 }
 
 const [a, b] = ['a'.repeat(2048), 'b'.repeat(2048)];

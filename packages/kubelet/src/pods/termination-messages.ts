@@ -3,13 +3,10 @@
 
 import type { Container } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
-import { unlessMissing } from '../host/errors.ts';
-import { readTail } from '../host/files.ts';
 import { containerNamed, everyContainer } from '../podspec/pod-containers.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { Runtime } from '../runtime/runtime.ts';
-import { podPaths } from '../volumes/mount/paths.ts';
-import type { PodState } from './pod-environment.ts';
+import type { PodFiles, PodState } from './pod-environment.ts';
 
 /** Upstream's limits. */
 const fileBytesMax = 4096;
@@ -22,7 +19,7 @@ async function logTail(runtime: Runtime, id: string): Promise<Buffer> {
   const options = { follow: false, timestamps: false, tailLines: logLines, sinceMs: undefined };
   try {
     let tail = Buffer.alloc(0);
-    const log: AsyncIterable<Buffer> = await runtime.logs(id, options, new AbortController().signal);
+    const log = await runtime.logs(id, options, new AbortController().signal);
     for await (const chunk of log) tail = Buffer.concat([tail, chunk]).subarray(-logBytesMax);
     return tail;
   } catch (error) {
@@ -34,10 +31,9 @@ async function readMessage(
   container: RuntimeContainer,
   spec: Container | undefined,
   runtime: Runtime,
-  rootDirectory: string,
+  files: PodFiles,
 ): Promise<Buffer> {
-  const path = podPaths(rootDirectory, container.podUid).terminationLog(container.name, container.attempt);
-  const written = (await readTail(path, fileBytesMax).catch(unlessMissing)) ?? Buffer.alloc(0);
+  const written = (await files.terminationMessage(container, fileBytesMax)) ?? Buffer.alloc(0);
   const failed = (container.exitCode ?? 0) !== 0;
   if (written.length > 0 || !failed || spec?.terminationMessagePolicy !== 'FallbackToLogsOnError') return written;
   return logTail(runtime, container.id);
@@ -48,9 +44,9 @@ export async function withTerminationMessages(
   state: PodState,
   pod: RuntimePod,
   runtime: Runtime,
-  rootDirectory: string | undefined,
+  files: PodFiles | undefined,
 ): Promise<RuntimePod> {
-  if (rootDirectory === undefined) return pod;
+  if (files === undefined) return pod;
   const containers = await Promise.all(
     pod.containers.map(async (container) => {
       if (container.phase !== 'exited' || container.message !== undefined) return container;
@@ -58,7 +54,7 @@ export async function withTerminationMessages(
       if (message === undefined) {
         const spec = containerNamed(state.pod, container.name);
         const bytesMax = podBytesMax / Math.max(1, everyContainer(state.pod).length);
-        message = (await readMessage(container, spec, runtime, rootDirectory)).subarray(0, bytesMax).toString('utf8');
+        message = (await readMessage(container, spec, runtime, files)).subarray(0, bytesMax).toString('utf8');
         state.messages.set(container.id, message);
       }
       return message === '' ? container : { ...container, message };

@@ -21,8 +21,6 @@ export interface HealthAnswer {
   readonly serving: number;
 }
 
-/** Names of `ServingStatus`. */
-export const servingNames: readonly string[] = ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN'];
 const unknownCode = 2;
 const answerBytesMax = 64 * 1024;
 

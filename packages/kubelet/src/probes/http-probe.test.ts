@@ -3,6 +3,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Runtime } from '../runtime/runtime.ts';
+import { nodeSockets } from './node-sockets.ts';
 import { realProber } from './prober.ts';
 
 /** Probes a server of this test. @returns kind and text of the result, without the request's URL */
@@ -15,7 +16,7 @@ async function probe(serve: (socket: Socket, clock: VirtualClock) => unknown, sc
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const target = { kind: 'readiness', container: { name: 'c' }, containerId: 'id', podIp: '127.0.0.1' } as const;
-  const run = realProber({} as Runtime, clock);
+  const run = realProber({} as Runtime, clock, nodeSockets);
   const result = await run({ httpGet: { port, scheme, path: '/' } }, target, new AbortController().signal);
   const text = result.kind === 'error' ? result.message : result.output;
   return `${result.kind}: ${text.replace(`Get "${scheme.toLowerCase()}://127.0.0.1:${port}/": `, '')}`;

@@ -1,6 +1,7 @@
 // Sends the HTTP requests of probes and lifecycle hooks. As upstream, connections are not reused and certificates are
 // not verified.
 // Upstream: pkg/probe/http/http.go.
+
 import { once } from 'node:events';
 import { connect, isIP, type Socket } from 'node:net';
 import { addAbortSignal } from 'node:stream';
@@ -8,36 +9,11 @@ import { connect as connectTls } from 'node:tls';
 import { quote } from '@wherry/api';
 import { formatHostPort } from '@wherry/formats';
 import { MalformedResponse, type ResponseHead, ResponseReader } from './http-response.ts';
-import { type HttpRequest, redirected, requestText, requestUrl } from './plan/http-request.ts';
-
-export interface HttpResponse {
-  readonly status: number;
-  readonly body: string;
-  /** Why the body could not be read to its end. */
-  readonly bodyError?: string;
-}
-
-export type HttpGet = typeof httpGet;
-
-export const httpResponseToHttps = 'http: server gave HTTP response to HTTPS client';
+import { connectionMessage, headersTimeout } from './plan/connection-message.ts';
+import { type HttpRequest, type HttpResponse, redirected, requestText, requestUrl } from './plan/http-request.ts';
 
 const requestsMax = 10;
 const redirects: readonly number[] = [301, 302, 303, 307, 308];
-const goMessages = new Map([
-  ['ECONNREFUSED', 'connect: connection refused'],
-  ['EHOSTUNREACH', 'connect: no route to host'],
-  ['ENETUNREACH', 'connect: network is unreachable'],
-  ['ECONNRESET', 'read: connection reset by peer'],
-  ['ETIMEDOUT', 'i/o timeout'],
-  ['ERR_SSL_WRONG_VERSION_NUMBER', httpResponseToHttps],
-]);
-
-/** A connection error in Go's wording. */
-export function connectionMessage(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  return goMessages.get('code' in error ? String(error.code) : '') ?? error.message;
-}
-
 function headErrorMessage(error: unknown, { host, port }: HttpRequest, socket: Socket | undefined): string {
   if (error instanceof MalformedResponse) return `net/http: HTTP/1.x transport connection broken: ${error.message}`;
   const message = connectionMessage(error);
@@ -82,9 +58,7 @@ export async function httpGet(first: HttpRequest, signal: AbortSignal): Promise<
       if (count >= requestsMax) throw new Error(`stopped after ${requestsMax} redirects`);
       request = next;
     } catch (cause) {
-      const reason = signal.aborted
-        ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
-        : headErrorMessage(cause, request, socket);
+      const reason = signal.aborted ? headersTimeout : headErrorMessage(cause, request, socket);
       throw new Error(`Get ${quote(shownUrl)}: ${reason}`, { cause });
     } finally {
       socket?.destroy();

@@ -7,6 +7,7 @@ import { seededRandom } from '@wherry/daemon';
 import { stallFreeClock, testAuthority } from '@wherry/daemon/testing';
 import { afterEach, describe, expect, it } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
+import { nodeSockets } from './node-sockets.ts';
 import { realProber } from './prober.ts';
 
 const servers: Http2Server[] = [];
@@ -28,7 +29,11 @@ function serve(answer: readonly number[], status: number, message = ''): Promise
 }
 
 function run(probe: Probe) {
-  const prober = realProber(new HollowRuntime({ clock: stallFreeClock, random: seededRandom(1) }), stallFreeClock);
+  const prober = realProber(
+    new HollowRuntime({ clock: stallFreeClock, random: seededRandom(1) }),
+    stallFreeClock,
+    nodeSockets,
+  );
   const target = { kind: 'liveness', container: { name: 'c' }, containerId: 'id', podIp: '127.0.0.1' } as const;
   return prober({ timeoutSeconds: 5, ...probe }, target, new AbortController().signal);
 }
@@ -69,7 +74,11 @@ it('an exec probe expands the literal variables of its container', async () => {
   ];
   const target = { kind: 'liveness', container: { name: 'c', env }, containerId: 'id', podIp: '' } as const;
   const exec = { command: ['$(A)', '$(B)', '$(IP)', '$(constructor)', '$$(A)'] };
-  const result = await realProber(runtime as never, stallFreeClock)({ exec }, target, new AbortController().signal);
+  const result = await realProber(runtime as never, stallFreeClock, nodeSockets)(
+    { exec },
+    target,
+    new AbortController().signal,
+  );
   expect(result).toEqual({ kind: 'success', output: '1|$(A)||$(constructor)|$(A)' });
 });
 

@@ -1,7 +1,5 @@
 // Runs one probe once. A connection error counts as a failed probe, with upstream's message.
 // Upstream: pkg/kubelet/prober/prober.go.
-import { once } from 'node:events';
-import { connect } from 'node:net';
 import type { Container, Probe } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort, messageOf } from '@wherry/formats';
@@ -9,9 +7,9 @@ import { DeadlineExceeded, withDeadline } from '../concurrency/deadline.ts';
 import { rpcErrorMessage } from '../plugins/rpc-error.ts';
 import { expandAll } from '../podspec/expand.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
-import { checkHealth, servingNames } from './grpc-probe.ts';
-import { connectionMessage, type HttpResponse, httpGet } from './http-probe.ts';
-import { httpRequest, portNumber } from './plan/http-request.ts';
+import type { HealthAnswer } from './grpc-probe.ts';
+import { connectionMessage } from './plan/connection-message.ts';
+import { type HttpRequest, type HttpResponse, httpRequest, portNumber } from './plan/http-request.ts';
 import { type ProbeResult, probeTiming } from './plan/probe-state.ts';
 import type { ProbeKind } from './plan/probe-status.ts';
 
@@ -25,12 +23,27 @@ export interface ProbeTarget {
 /** Probes a container. Hollow nodes simulate the result. */
 export type RunProbe = (probe: Probe, target: ProbeTarget, signal: AbortSignal) => Promise<ProbeResult>;
 
+/** The connections that probes open. */
+export interface ProbeSockets {
+  /** @throws Error with upstream's message when there is no response */
+  httpGet(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
+  dial(host: string, port: number, signal: AbortSignal): Promise<void>;
+  checkHealth(host: string, port: number, service: string, signal: AbortSignal): Promise<HealthAnswer>;
+}
+
+type Dialer = ProbeSockets & { readonly clock: Clock };
+
 /** Probe output ends up in events; upstream has the same limit. */
 const outputCharsMax = 10_240;
 /** Attempts for a probe that cannot be run, before its result is dropped (upstream's maxProbeRetries). */
 const triesMax = 3;
 
-async function probeHttp(probe: Probe, target: ProbeTarget, clock: Clock, signal: AbortSignal): Promise<ProbeResult> {
+async function probeHttp(
+  probe: Probe,
+  target: ProbeTarget,
+  { clock, httpGet }: Dialer,
+  signal: AbortSignal,
+): Promise<ProbeResult> {
   const action = probe.httpGet;
   if (action === undefined) return { kind: 'error', message: 'no HTTP action' };
   const request = httpRequest(action, target.container, target.podIp, 'probe');
@@ -50,13 +63,12 @@ function httpResult({ status, body, bodyError }: HttpResponse): ProbeResult {
   return { kind: 'success', output: warning, warning };
 }
 
-async function dial(host: string, port: number, signal: AbortSignal): Promise<void> {
-  const socket = connect({ host, port, signal });
-  await once(socket, 'connect');
-  socket.destroy();
-}
-
-async function probeTcp(probe: Probe, target: ProbeTarget, clock: Clock, signal: AbortSignal): Promise<ProbeResult> {
+async function probeTcp(
+  probe: Probe,
+  target: ProbeTarget,
+  { clock, dial }: Dialer,
+  signal: AbortSignal,
+): Promise<ProbeResult> {
   const action = probe.tcpSocket;
   if (action === undefined) return { kind: 'error', message: 'no TCP action' };
   const host = action.host ? action.host : target.podIp;
@@ -71,6 +83,8 @@ async function probeTcp(probe: Probe, target: ProbeTarget, clock: Clock, signal:
   }
 }
 
+/** Names of `ServingStatus`. */
+const servingNames: readonly string[] = ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN'];
 const codes = { deadlineExceeded: 4, unimplemented: 12 } as const;
 
 /** gRPC's first back-off between attempts to connect. */
@@ -88,7 +102,12 @@ async function onceConnected<T>(call: () => Promise<T>, clock: Clock, signal: Ab
   }
 }
 
-async function probeGrpc(probe: Probe, target: ProbeTarget, clock: Clock, signal: AbortSignal): Promise<ProbeResult> {
+async function probeGrpc(
+  probe: Probe,
+  target: ProbeTarget,
+  { clock, checkHealth }: Dialer,
+  signal: AbortSignal,
+): Promise<ProbeResult> {
   const { port = 0, service = '' } = probe.grpc ?? {};
   const { timeoutMs } = probeTiming(probe);
   const address = formatHostPort(target.podIp, port);
@@ -135,13 +154,14 @@ async function probeExec(probe: Probe, target: ProbeTarget, runtime: Runtime): P
   }
 }
 
-export function realProber(runtime: Runtime, clock: Clock): RunProbe {
+export function realProber(runtime: Runtime, clock: Clock, sockets: ProbeSockets): RunProbe {
+  const dialer = { ...sockets, clock };
   const runOnce: RunProbe = async (probe, target, signal) => {
     try {
       if (probe.exec !== undefined) return await probeExec(probe, target, runtime);
-      if (probe.httpGet !== undefined) return await probeHttp(probe, target, clock, signal);
-      if (probe.tcpSocket !== undefined) return await probeTcp(probe, target, clock, signal);
-      if (probe.grpc !== undefined) return await probeGrpc(probe, target, clock, signal);
+      if (probe.httpGet !== undefined) return await probeHttp(probe, target, dialer, signal);
+      if (probe.tcpSocket !== undefined) return await probeTcp(probe, target, dialer, signal);
+      if (probe.grpc !== undefined) return await probeGrpc(probe, target, dialer, signal);
       return { kind: 'error', message: 'missing probe handler' };
     } catch (error) {
       signal.throwIfAborted();

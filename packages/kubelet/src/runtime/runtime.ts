@@ -114,7 +114,7 @@ export interface HeldImage {
   /** Directories of its layers on this machine, topmost first; undefined if the engine does not expose them. */
   readonly layers: readonly string[] | undefined;
   /** All files as a tar archive. */
-  archive(): Promise<Readable>;
+  archive(): Promise<AsyncIterable<Buffer>>;
 }
 
 /** Which container an image is pulled for. */
@@ -243,7 +243,7 @@ export interface Runtime {
   openExec(containerId: string, options: ExecOptions): Promise<Session>;
   attach(containerId: string, options: { readonly tty: boolean; readonly stdin: boolean }): Promise<Session>;
   /** Standard output and error in the order they were written. */
-  logs(containerId: string, options: LogOptions, signal: AbortSignal): Promise<Readable>;
+  logs(containerId: string, options: LogOptions, signal: AbortSignal): Promise<AsyncIterable<Buffer>>;
   /** Whether this node is alone on its machine, so that the machine's usage is the node's. */
   readonly ownsMachine: boolean;
   /** The cumulative usage of a running container or sandbox. Cheap enough to call for all of them every few seconds. */

@@ -1,12 +1,9 @@
 // Authenticates and authorizes requests to the kubelet's port. The API server and administrators pass by their
 // certificates. Other callers, with a client certificate or a token, need a SubjectAccessReview for this node.
 // Upstream: pkg/kubelet/server/auth.go.
-import type { IncomingMessage } from 'node:http';
-import { type Access, callerOf } from '@wherry/client';
 
-export type Authorization =
-  | { readonly kind: 'allowed'; readonly user: string }
-  | { readonly kind: 'refused'; readonly status: 401 | 403; readonly message: string };
+import type { Access, Caller } from '@wherry/client';
+import { HttpError } from './http-error.ts';
 
 const adminGroups: readonly string[] = ['system:masters', 'kubeadm:cluster-admins'];
 const apiServerUser = 'kube-apiserver-kubelet-client';
@@ -35,26 +32,26 @@ const verbs: Readonly<Record<string, string>> = { POST: 'create', PUT: 'update',
  * The normalized URL. Authorization and routing must both use it, or `/metrics/../exec` would pass as a metrics
  * request.
  */
-export function urlOf({ url = '/' }: IncomingMessage): URL {
+export function urlOf({ url = '/' }: { readonly url?: string | undefined }): URL {
   return new URL(url, 'https://kubelet');
 }
 
+/** @throws HttpError 401 or 403 */
 export async function authorize(
-  request: IncomingMessage,
+  request: { readonly method?: string | undefined; readonly url?: string | undefined },
+  caller: Caller | undefined,
   nodeName: string,
-  clientCa: string,
   access: Access,
-): Promise<Authorization> {
-  const caller = await callerOf(request, { clients: clientCa }, access);
-  if (caller === undefined) return { kind: 'refused', status: 401, message: 'Unauthorized' };
+): Promise<void> {
+  if (caller === undefined) throw new HttpError(401, 'Unauthorized');
   const { name: user, groups } = caller;
-  if (user === apiServerUser || groups.some((group) => adminGroups.includes(group))) return { kind: 'allowed', user };
+  if (user === apiServerUser || groups.some((group) => adminGroups.includes(group))) return;
   const verb = verbs[request.method ?? ''] ?? 'get';
   const wanted = subresources.get(urlOf(request).pathname.split('/')[1] ?? '') ?? ['proxy'];
   for (const subresource of wanted) {
     const resourceAttributes = { verb, resource: 'nodes', subresource, name: nodeName, version: 'v1' };
-    if ((await access.permit(caller, { resourceAttributes })).allowed) return { kind: 'allowed', user };
+    if ((await access.permit(caller, { resourceAttributes })).allowed) return;
   }
   const message = `Forbidden (user=${user}, verb=${verb}, resource=nodes, subresource(s)=[${wanted.join(' ')}])`;
-  return { kind: 'refused', status: 403, message };
+  throw new HttpError(403, message);
 }

@@ -1,8 +1,4 @@
 // GET /containerLogs/{namespace}/{pod}/{container}
-import type { ServerResponse } from 'node:http';
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
-import { hasCode } from '../host/errors.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { HttpError } from './http-error.ts';
@@ -23,9 +19,9 @@ function flag(query: URLSearchParams, name: string): boolean {
 }
 
 /** Yields the first `count` bytes, then closes the source. */
-async function* firstBytes(source: Readable, count: number): AsyncGenerator<Buffer> {
+async function* firstBytes(source: AsyncIterable<Buffer>, count: number): AsyncGenerator<Buffer> {
   let left = count;
-  for await (const chunk of source as AsyncIterable<Buffer>) {
+  for await (const chunk of source) {
     yield chunk.subarray(0, left);
     left -= chunk.length;
     if (left <= 0) return;
@@ -40,12 +36,13 @@ export interface LogsRequest {
   readonly nowMs: number;
 }
 
-export async function serveLogs(
+/** @param signal aborts when the client has left */
+export async function containerLogs(
   request: LogsRequest,
   directory: PodDirectory,
   runtime: Runtime,
-  response: ServerResponse,
-): Promise<void> {
+  signal: AbortSignal,
+): Promise<AsyncIterable<Buffer>> {
   const { query } = request;
   const tailLines = integerParameter(query, 'tailLines', 0);
   const limitBytes = integerParameter(query, 'limitBytes', 1);
@@ -56,19 +53,8 @@ export async function serveLogs(
   if (sinceMs !== undefined && Number.isNaN(sinceMs)) throw new HttpError(400, `invalid sinceTime: "${sinceTime}"`);
   const found = findContainer(directory, request.namespace, request.pod, request.container);
   const container = loggedContainer(found, flag(query, 'previous'));
-  const controller = new AbortController();
-  response.on('close', () => controller.abort());
   const follow = flag(query, 'follow') && container.phase === 'running';
   const options = { follow, timestamps: flag(query, 'timestamps'), tailLines, sinceMs };
-  const logs = await runtime.logs(container.id, options, controller.signal);
-  response.writeHead(200, { 'content-type': 'text/plain; charset=utf-8' });
-  // A client that follows the log must learn at once that the request was accepted.
-  response.flushHeaders();
-  try {
-    await pipeline(limitBytes === undefined ? logs : Readable.from(firstBytes(logs, limitBytes)), response);
-  } catch (error) {
-    // A client that disconnects is not an error.
-    if (!response.writableEnded && !response.destroyed) response.end();
-    if (!controller.signal.aborted && !hasCode(error, 'ERR_STREAM_PREMATURE_CLOSE')) throw error;
-  }
+  const logs = await runtime.logs(container.id, options, signal);
+  return limitBytes === undefined ? logs : firstBytes(logs, limitBytes);
 }

@@ -1,55 +1,31 @@
 // The kubelet's HTTPS server on :10250: logs, exec, attach, port-forward, pods, statistics and metrics.
 // Upstream: pkg/kubelet/server/server.go.
+
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { Socket } from 'node:net';
-import type { Duplex } from 'node:stream';
+import { type Duplex, Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import type { Pod } from '@wherry/api';
-import type { Access } from '@wherry/client';
-import {
-  type Clock,
-  closerOf,
-  type Health,
-  type Logger,
-  levelOfFailure,
-  listenHost,
-  listenOn,
-  type Metrics,
-  openExtraListeners,
-  serverOptions,
-} from '@wherry/daemon';
+import { callerOf } from '@wherry/client';
+import { closerOf, levelOfFailure, listenHost, listenOn, openExtraListeners, serverOptions } from '@wherry/daemon';
 import { HEADER_BYTES_MAX, messageOf } from '@wherry/formats';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
-import type { PodDirectory } from '../pods/pod-directory.ts';
+import { hasCode } from '../host/errors.ts';
 import { readySandbox } from '../runtime/plan/runtime-state.ts';
-import { type Runtime, RuntimeError, type Session } from '../runtime/runtime.ts';
-import type { NodeStats } from '../stats/node-stats.ts';
+import type { Session } from '../runtime/runtime.ts';
 import { authorize, urlOf } from './authorize.ts';
 import { ChannelSocket } from './channel-socket.ts';
 import { channelClient } from './command-channels.ts';
 import { serveCommandSpdy } from './command-spdy.ts';
-import { serveLogs } from './container-logs.ts';
 import { serveHostLogs } from './host-logs.ts';
 import { HttpError } from './http-error.ts';
 import { negotiate, protocolsOf } from './negotiate.ts';
-import { findContainer, findPod, runningContainer, runningPods } from './pod-lookup.ts';
+import { findContainer, findPod, runningContainer } from './pod-lookup.ts';
 import { type ForwardTarget, portsOf, servePortForward } from './port-forward.ts';
 import { type ForwardOptions, servePortForwardSpdy, tunnelledPortForwardProtocol } from './port-forward-spdy.ts';
 import { type CommandClient, serveSession, streamsOf } from './remote-command.ts';
-
-/** A node that this server serves. A hollow-nodes process has many. */
-export interface ServedNode {
-  readonly nodeName: string;
-  readonly directory: PodDirectory;
-  readonly runtime: Runtime;
-  readonly stats: NodeStats;
-  /** Upstream's KubeletConfiguration. */
-  readonly configuration: object;
-  /** The host's log directory; undefined on hollow nodes. */
-  readonly logFolder: string | undefined;
-  /** Its pods are simulated, so nothing listens on their addresses. */
-  readonly isHollow: boolean;
-}
+import { answer, PLAIN_TEXT, type ServedNode, type Serving, segmentsOf, servedNode, statusOf } from './routes.ts';
 
 /** PEM. */
 export interface KeyPair {
@@ -57,7 +33,7 @@ export interface KeyPair {
   readonly key: string;
 }
 
-export interface KubeletServerOptions {
+export interface KubeletServerOptions extends Serving {
   readonly address: string;
   readonly port: number;
   readonly tls: KeyPair & {
@@ -67,14 +43,6 @@ export interface KubeletServerOptions {
   };
   /** Certificates by local address, when one certificate cannot name all addresses. */
   readonly certificates?: ReadonlyMap<string, KeyPair>;
-  /** The node that has this address; undefined if none does. */
-  readonly servedAt: (localAddress: string) => ServedNode | undefined;
-  /** Reviews callers other than the API server and administrators. */
-  readonly access: Access;
-  readonly health: Health;
-  readonly metrics: Metrics;
-  readonly clock: Clock;
-  readonly logger: Logger;
 }
 
 /** Maximum size of a client's WebSocket message; kubectl sends at most 32 KiB. */
@@ -160,7 +128,7 @@ export class KubeletServer {
       response.destroy();
       return;
     }
-    response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' });
+    response.writeHead(status, { 'content-type': PLAIN_TEXT });
     response.end(messageOf(error));
   }
 
@@ -175,79 +143,36 @@ export class KubeletServer {
     );
   }
 
-  #servedBy(request: IncomingMessage): ServedNode {
-    const address = dialledAddress(request.socket);
-    const node = this.#options.servedAt(address);
-    if (node === undefined) throw new HttpError(404, `no node has the address ${address}`);
-    return node;
-  }
-
   /** @throws HttpError 401 or 403 */
   async #authorized(request: IncomingMessage): Promise<ServedNode> {
-    const served = this.#servedBy(request);
-    const authorization = await authorize(request, served.nodeName, this.#options.tls.clientCa, this.#options.access);
-    if (authorization.kind === 'refused') throw new HttpError(authorization.status, authorization.message);
+    const { tls, access } = this.#options;
+    const served = servedNode(this.#options, dialledAddress(request.socket));
+    await authorize(request, await callerOf(request, { clients: tls.clientCa }, access), served.nodeName, access);
     return served;
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { health, metrics, clock } = this.#options;
-    const { directory, runtime, stats, configuration, logFolder } = await this.#authorized(request);
+    const served = await this.#authorized(request);
     const url = urlOf(request);
-    const [kind = '', ...names] = url.pathname.split('/').slice(1).map(decodeURIComponent);
-    if (kind === 'containerLogs') {
-      const [namespace = '', pod = '', container = ''] = names;
-      await serveLogs(
-        { namespace, pod, container, query: url.searchParams, nowMs: clock.now() },
-        directory,
-        runtime,
-        response,
-      );
+    const [kind, ...names] = segmentsOf(url);
+    if (kind === 'logs' && names.length > 0 && served.logFolder !== undefined) {
+      await serveHostLogs(request, url.pathname.slice('/logs'.length), served.logFolder, response);
       return;
     }
-    if (kind === 'logs' && names.length > 0 && logFolder !== undefined) {
-      await serveHostLogs(request, url.pathname.slice('/logs'.length), logFolder, response);
-      return;
-    }
-    if (url.pathname === '/metrics/slis') {
-      response.setHeader('content-type', metrics.registry.contentType);
-      response.end(health.slis());
-      return;
-    }
-    if (kind === 'metrics' && names.length === 0) {
-      response.setHeader('content-type', metrics.registry.contentType);
-      response.end((await metrics.registry.metrics()) + (await stats.volumes()));
-      return;
-    }
-    if (kind === 'pods' || kind === 'runningpods') {
-      const items = kind === 'pods' ? directory.list() : runningPods(await runtime.list());
-      json(response, { kind: 'PodList', apiVersion: 'v1', metadata: {}, items });
-      return;
-    }
-    if (kind === 'configz') {
-      json(response, { kubeletconfig: configuration });
-      return;
-    }
-    const statsResponse = await stats.answer(url);
-    if (statsResponse !== undefined) {
-      response.writeHead(200, { 'content-type': statsResponse.contentType });
-      response.end(statsResponse.body);
-      return;
-    }
-    if (kind === 'exec' || kind === 'attach' || kind === 'portForward') {
-      throw new HttpError(400, `you must specify at least one supported protocol: ${kind} needs a WebSocket upgrade`);
-    }
-    const answer = await health.answer(url.pathname, url.searchParams.has('verbose'));
-    if (answer === undefined) throw new HttpError(404, '404 page not found');
-    response.writeHead(answer.status, { 'content-type': 'text/plain; charset=utf-8' });
-    response.end(answer.body);
+    const left = new AbortController();
+    if (kind === 'containerLogs') response.on('close', () => left.abort());
+    const { status, contentType, body } = await answer(url, served, this.#options, left.signal);
+    response.statusCode = status;
+    response.setHeader('content-type', contentType);
+    if (typeof body === 'string') response.end(body);
+    else await stream(body, response, left.signal);
   }
 
   async #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
     socket.on('error', (error) => this.#options.logger.debug({ err: error }, 'a client left'));
     const served = await this.#authorized(request);
     const url = urlOf(request);
-    const [kind = '', namespace = '', podName = '', ...rest] = url.pathname.split('/').slice(1).map(decodeURIComponent);
+    const [kind = '', namespace = '', podName = '', ...rest] = segmentsOf(url);
     if (kind !== 'exec' && kind !== 'attach' && kind !== 'portForward') throw new HttpError(404, '404 page not found');
     const { upgrade, protocol } = negotiate(request, kind);
     if (kind === 'portForward') {
@@ -329,16 +254,16 @@ export class KubeletServer {
   }
 }
 
-function json(response: ServerResponse, value: unknown): void {
-  response.writeHead(200, { 'content-type': 'application/json' });
-  response.end(JSON.stringify(value));
-}
-
-function statusOf(error: unknown): number {
-  if (error instanceof HttpError) return error.status;
-  if (error instanceof URIError) return 400;
-  if (!(error instanceof RuntimeError)) return 500;
-  return error.failure === 'not-found' ? 404 : error.failure === 'refused' ? 400 : 500;
+async function stream(body: AsyncIterable<Buffer>, response: ServerResponse, left: AbortSignal): Promise<void> {
+  // A client that follows a log must learn at once that the request was accepted.
+  response.flushHeaders();
+  try {
+    await pipeline(body instanceof Readable ? body : Readable.from(body), response);
+  } catch (error) {
+    // A client that disconnects is not an error.
+    if (!response.writableEnded && !response.destroyed) response.end();
+    if (!left.aborted && !hasCode(error, 'ERR_STREAM_PREMATURE_CLOSE')) throw error;
+  }
 }
 
 async function openSession(

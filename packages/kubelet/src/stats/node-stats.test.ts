@@ -5,6 +5,7 @@ import type { ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { runCommand } from '../host/commands.ts';
 import type { RuntimeContainer } from '../runtime/plan/runtime-state.ts';
+import { diskStats } from './disk-stats.ts';
 import type { Machine } from './machine.ts';
 import { NodeMeter } from './node-meter.ts';
 import { nodeStats } from './node-stats.ts';
@@ -127,7 +128,10 @@ describe('NodeStats', () => {
       podsMax: 1,
       kubeletPort: 1,
     };
-    const place = { rootDirectory: '/proc/self', persistent, machine, run: runCommand };
+    const place = {
+      machine,
+      disks: diskStats({ rootDirectory: '/proc/self', persistent, runtime, clock }, runCommand),
+    };
     return nodeStats({ description, directory, runtime, clock, probes: () => [], place });
   };
   const answer = async (path: string) => (await statsOf().answer(new URL(path, 'https://kubelet')))?.body;

@@ -1,19 +1,15 @@
 // Serves one node's statistics endpoints.
+import type { BoundPod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import type { RunCommand } from '../host/commands.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import { exposition, expositionContentType, type Family } from '../prometheus/exposition.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { cadvisorMetrics } from './cadvisor-metrics.ts';
-import { DiskUsage } from './disk-usage.ts';
 import type { Machine } from './machine.ts';
-import { NodeMeter } from './node-meter.ts';
-import type { NodeDisks } from './pod-disks.ts';
+import { type MeasuredNode, NodeMeter } from './node-meter.ts';
 import { resourceMetrics } from './resource-metrics.ts';
-import { cpuAndMemorySummary, fullSummary } from './summary.ts';
-import { VolumeMeter } from './volume-meter.ts';
-import { volumeMetrics } from './volume-metrics.ts';
+import { cpuAndMemorySummary } from './summary.ts';
 
 export interface NodeStatsOptions {
   readonly description: NodeDescription;
@@ -23,9 +19,13 @@ export interface NodeStatsOptions {
   /** The counters of probe results. */
   readonly probes: () => readonly Family[];
   /** Undefined on hollow nodes, which have no machine or disk. */
-  readonly place:
-    | (Pick<NodeDisks, 'rootDirectory' | 'persistent'> & { readonly machine: Machine; readonly run: RunCommand })
-    | undefined;
+  readonly place: { readonly machine: Machine; readonly disks: DiskStats } | undefined;
+}
+
+export interface DiskStats {
+  /** The summary with disk statistics. */
+  summary(node: MeasuredNode): Promise<object>;
+  volumes(pods: readonly BoundPod[]): Promise<readonly Family[]>;
 }
 
 export interface StatsResponse {
@@ -43,13 +43,7 @@ export interface NodeStats {
 export function nodeStats({ description, directory, runtime, clock, probes, place }: NodeStatsOptions): NodeStats {
   const { name: nodeName, memoryBytes: memoryCapacityBytes, cpuMillis } = description;
   const meter = new NodeMeter({ nodeName, memoryCapacityBytes, directory, runtime, machine: place?.machine, clock });
-  const disks = place && {
-    ...place,
-    usage: new DiskUsage(clock),
-    volumes: new VolumeMeter(place.run, clock),
-    runtime,
-    clock,
-  };
+  const disks = place?.disks;
   return {
     async answer({ pathname, searchParams }) {
       if (pathname === '/metrics/resource') return asText(resourceMetrics(meter.measure()));
@@ -59,10 +53,10 @@ export function nodeStats({ description, directory, runtime, clock, probes, plac
       if (pathname !== '/stats/summary') return undefined;
       const node = meter.measure();
       const isShort = searchParams.get('only_cpu_and_memory') === 'true' || disks === undefined;
-      const summary = isShort ? cpuAndMemorySummary(node) : await fullSummary(node, disks);
+      const summary = isShort ? cpuAndMemorySummary(node) : await disks.summary(node);
       return { contentType: 'application/json', body: JSON.stringify(summary) };
     },
-    volumes: async () => (disks === undefined ? '' : exposition(await volumeMetrics(directory.list(), disks))),
+    volumes: async () => (disks === undefined ? '' : exposition(await disks.volumes(directory.list()))),
   };
 }
 

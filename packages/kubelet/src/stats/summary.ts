@@ -1,14 +1,9 @@
 // GET /stats/summary, in the format of stats/v1alpha1.
 // Upstream: pkg/kubelet/server/stats/summary.go.
 
-import { claimNameOf } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { InterfaceCounters } from '../cgroups/plan/resource-usage.ts';
-import { unlessSystemError } from '../host/errors.ts';
-import { measureHost } from '../host/machine-info.ts';
-import { type DiskUse, type FileSystem, fileSystemOf } from './disk-usage.ts';
 import type { Measured, MeasuredContainer, MeasuredNode, MeasuredPod } from './node-meter.ts';
-import { type NodeDisks, podDisks } from './pod-disks.ts';
 
 function cpuStats({ usage, nanoCores }: Measured) {
   return { time: rfc3339(usage.atMs), usageNanoCores: nanoCores, usageCoreNanoSeconds: usage.cpuNanos };
@@ -38,10 +33,6 @@ function networkStats(interfaces: readonly InterfaceCounters[], atMs: number) {
   }));
   const first = shown.find(({ name }) => name === 'eth0') ?? shown[0];
   return first === undefined ? {} : { network: { time: rfc3339(atMs), ...first, interfaces: shown } };
-}
-
-function fsStats(use: DiskUse, system: FileSystem, atMs: number) {
-  return { time: rfc3339(atMs), ...system, usedBytes: use.bytes, inodesUsed: use.inodes };
 }
 
 function containerStats(item: MeasuredContainer) {
@@ -95,63 +86,5 @@ export function cpuAndMemorySummary(node: MeasuredNode) {
       ...networkStats(node.interfaces, total.usage.atMs),
     },
     pods: node.pods.map(podStats),
-  };
-}
-
-async function diskParts(measured: MeasuredPod, disks: NodeDisks, system: FileSystem) {
-  const atMs = disks.clock.now();
-  const found = await podDisks(measured, disks);
-  const perVolume = await Promise.all(
-    found.volumes.map(async ({ name, path, use, system: ofVolume }) => {
-      // The volume may have been removed meanwhile.
-      const own = ofVolume ?? (await fileSystemOf(path).catch(unlessSystemError));
-      if (own === undefined) return [];
-      const volume = measured.pod.spec?.volumes?.find((item) => item.name === name);
-      const claim = volume && claimNameOf(measured.pod, volume);
-      const reference = { name: claim, namespace: measured.pod.metadata.namespace };
-      const shown = { ...fsStats(use, own, atMs), name };
-      return [claim === undefined ? shown : { ...shown, pvcRef: reference }];
-    }),
-  );
-  const volumes = perVolume.flat();
-  return {
-    containers: found.containers.map(({ layer, logs }) => ({
-      rootfs: fsStats(layer, system, atMs),
-      logs: fsStats(logs, system, atMs),
-    })),
-    shown: {
-      ...(volumes.length > 0 && { volume: volumes }),
-      'ephemeral-storage': fsStats(found.ephemeral, system, atMs),
-    },
-  };
-}
-
-/** The summary with disk statistics. */
-export async function fullSummary(node: MeasuredNode, disks: NodeDisks) {
-  const short = cpuAndMemorySummary(node);
-  const atMs = disks.clock.now();
-  const [system, images, { processes, processesMax }] = await Promise.all([
-    fileSystemOf(disks.rootDirectory),
-    disks.runtime.images(),
-    measureHost(disks.rootDirectory),
-  ]);
-  const own: DiskUse = {
-    bytes: system.capacityBytes - system.availableBytes,
-    inodes: system.inodes - system.inodesFree,
-  };
-  const imageBytes = images.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-  const perPod = await Promise.all(node.pods.map((pod) => diskParts(pod, disks, system)));
-  return {
-    node: {
-      ...short.node,
-      fs: fsStats(own, system, atMs),
-      runtime: { imageFs: fsStats({ ...own, bytes: imageBytes }, system, atMs) },
-      rlimit: { time: rfc3339(atMs), maxpid: processesMax, curproc: processes },
-    },
-    pods: short.pods.map((pod, index) => ({
-      ...pod,
-      containers: pod.containers.map((item, position) => ({ ...item, ...perPod[index]?.containers[position] })),
-      ...perPod[index]?.shown,
-    })),
   };
 }

@@ -8,7 +8,6 @@ import { KernelNetworkPlugin } from '../network/kernel-plugin.ts';
 import { ipv4, ipv6 } from '../network/plan/ip-family.ts';
 import { routeProtocol } from '../network/plan/node-routes.ts';
 import { nodeTable } from '../network/plan/node-ruleset.ts';
-import { realProber } from '../probes/prober.ts';
 import { connectCri } from '../runtime/cri/connect.ts';
 import { connectDocker } from '../runtime/docker/connect.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -103,7 +102,6 @@ export class DockerNode {
       config: { drainMs: 300, ...options.config },
       adapters: {
         networkPlugin: new KernelNetworkPlugin(runCommand),
-        prober: realProber(this.runtime, systemClock),
         ...options.adapters,
       },
     });

@@ -1,6 +1,6 @@
 // A kubelet in this process for tests, with the API in memory.
 
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ContainerStatus, Pod, PodSpec, PodStatus } from '@wherry/api';
@@ -16,12 +16,15 @@ import {
   systemRandom,
 } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
-import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
+import type { KubeletAdapters } from '../assembly/adapters.ts';
+import { realMachine } from '../assembly/real-machine.ts';
+import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { hollowAdapters, hollowNetworkPlugin } from '../hollow/adapters.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
-import { runCommand } from '../host/commands.ts';
+import { simulateDevices } from '../hollow/simulated-devices.ts';
+import { machineInfo } from '../host/machine-info.ts';
 import { type Kubelet, startKubelet } from '../kubelet.ts';
-import { realProber } from '../probes/prober.ts';
+import { StaticPods } from '../pods/static-pods.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { FakeApi } from './fake-api.ts';
 
@@ -44,6 +47,8 @@ export interface TestKubeletOptions {
   readonly config?: Partial<KubeletConfig>;
   readonly adapters?: Partial<KubeletAdapters>;
   readonly logger?: Logger;
+  /** Gives a hollow runtime the files and volumes of a real node. */
+  readonly hasDisk?: boolean;
 }
 
 export async function startTestKubelet(options: TestKubeletOptions): Promise<TestKubelet> {
@@ -80,19 +85,28 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
   };
   const isHollow = options.runtime instanceof HollowRuntime;
   const clock = isHollow ? hollowClock : systemClock;
-  const kubelet = await startKubelet(config, {
+  await mkdir(rootDirectory, { recursive: true });
+  const { runtime } = options;
+  const base = {
     client: new ApiClient(api),
-    runtime: options.runtime,
-    networkPlugin: hollowNetworkPlugin,
-    prober: realProber(options.runtime, clock),
-    ...(options.runtime instanceof HollowRuntime && hollowAdapters(options.runtime, clock)),
-    run: runCommand,
+    runtime,
     clock,
     // Kubelets on one real engine must not draw the same names.
     random: isHollow ? seededRandom(1) : systemRandom,
     logger,
     metrics: createMetrics(),
     scope,
+    ...options.adapters,
+  };
+  const { manifestPath: path, nodeName } = config;
+  const kubelet = await startKubelet(config, {
+    ...base,
+    machine: await machineInfo(rootDirectory),
+    statics: path === undefined ? undefined : new StaticPods({ ...base, path, nodeName }),
+    networkPlugin: hollowNetworkPlugin,
+    ...(runtime instanceof HollowRuntime && options.hasDisk !== true
+      ? { ...hollowAdapters(runtime, base), onNode: simulateDevices(base) }
+      : realMachine(config, base)),
     ...options.adapters,
   });
   return {

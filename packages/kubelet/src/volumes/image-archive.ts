@@ -3,7 +3,6 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { lstat, mkdir, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { CommandError } from '../host/commands.ts';
 import { hasCode } from '../host/errors.ts';
@@ -25,7 +24,7 @@ const additions = [
 ];
 
 /** @throws CommandError */
-export async function unpackImage(archive: Readable, folder: string): Promise<void> {
+export async function unpackImage(archive: AsyncIterable<Buffer>, folder: string): Promise<void> {
   // Removes the leftovers of an earlier attempt.
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true, mode: 0o755 });

@@ -1,5 +1,4 @@
 // The log of a simulated container: one line for its start and one for its exit.
-import { Readable } from 'node:stream';
 import { type Clock, pause } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
@@ -29,7 +28,7 @@ export function hollowLog(
   options: LogOptions | undefined,
   clock: Clock,
   signal: AbortSignal = new AbortController().signal,
-): Readable {
+): AsyncIterable<Buffer> {
   const since = (line: Line) => options?.sinceMs === undefined || line.atMs >= options.sinceMs;
   const show = ({ atMs, text }: Line) =>
     Buffer.from(options?.timestamps === true ? `${rfc3339Micro(atMs)} ${text}\n` : `${text}\n`);
@@ -45,5 +44,5 @@ export function hollowLog(
       shown = lines.length;
     }
   }
-  return Readable.from(chunks());
+  return chunks();
 }

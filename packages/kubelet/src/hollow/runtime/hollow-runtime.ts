@@ -1,7 +1,6 @@
 // A Runtime whose containers exist only in memory, so that one process can simulate thousands of nodes. Delays come
 // from pod annotations and pass on the injected clock.
 
-import { Readable } from 'node:stream';
 import type { BoundPod } from '@wherry/api';
 import type { Clock, Random, Timer } from '@wherry/daemon';
 import type { PodSource } from '../../apiclient/pod-source.ts';
@@ -315,7 +314,7 @@ export class HollowRuntime implements Runtime {
   readonly pinnedImages: readonly string[] = [];
 
   holdImage(): Promise<HeldImage> {
-    return Promise.resolve({ layers: [], archive: () => Promise.resolve(Readable.from([])) });
+    return Promise.resolve({ layers: [], archive: () => Promise.resolve((async function* () {})()) });
   }
 
   async releaseImages(): Promise<void> {}
@@ -350,7 +349,7 @@ export class HollowRuntime implements Runtime {
     return Promise.reject(new RuntimeError('refused', message));
   }
 
-  logs(containerId: string, options?: LogOptions, signal?: AbortSignal): Promise<Readable> {
+  logs(containerId: string, options?: LogOptions, signal?: AbortSignal): Promise<AsyncIterable<Buffer>> {
     const { pod } = this.#find(containerId);
     const read = () => this.#lookUp(containerId)?.container;
     return Promise.resolve(hollowLog(pod.identity, read, options, this.#options.clock, signal));

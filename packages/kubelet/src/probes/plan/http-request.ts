@@ -17,6 +17,13 @@ export interface HttpRequest {
   readonly headers: readonly Header[];
 }
 
+export interface HttpResponse {
+  readonly status: number;
+  readonly body: string;
+  /** Why the body could not be read to its end. */
+  readonly bodyError?: string;
+}
+
 /** The number of a port given by number or by the name of one of the container's ports. @throws Error if there is none */
 export function portNumber(container: Container, port: number | string): number {
   if (typeof port === 'number') return port;

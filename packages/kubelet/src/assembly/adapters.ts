@@ -1,0 +1,70 @@
+// The adapters through which a kubelet reaches the API, the runtime and its machine.
+import type { Node, Service } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
+import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { PodEvents } from '../apiclient/pod-events.ts';
+import type { DeviceManager } from '../devices/device-manager.ts';
+import type { MachineInfo } from '../host/plan/machine.ts';
+import type { StateFile } from '../host/state-file.ts';
+import type { Cni } from '../network/cni.ts';
+import type { NetworkPlugin } from '../network/network-plugin.ts';
+import type { NodeDescription } from '../node/plan/node-object.ts';
+import type { PodEnvironment } from '../pods/pod-environment.ts';
+import type { StaticPods } from '../pods/static-pods.ts';
+import type { RunProbe } from '../probes/prober.ts';
+import type { Runtime } from '../runtime/runtime.ts';
+import type { ShutdownInhibitor } from '../shutdown/graceful-shutdown.ts';
+import type { NodeStatsOptions } from '../stats/node-stats.ts';
+import type { PodVolumes } from '../volumes/pod-volumes.ts';
+import type { EvictionDependencies } from './eviction.ts';
+
+/** What every node needs to run pods. */
+export interface NodeAdapters {
+  readonly client: ApiClient;
+  readonly runtime: Runtime;
+  readonly networkPlugin: NetworkPlugin;
+  readonly cni?: Cni;
+  readonly prober: RunProbe;
+  readonly startServices: (parts: ServiceParts) => Promise<ContainerServices>;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+  readonly scope: Scope;
+}
+
+/** Those of a kubelet that has a process to itself. It goes without the feature of one that is absent. */
+export interface KubeletAdapters extends NodeAdapters {
+  readonly machine: MachineInfo;
+  readonly statics?: StaticPods | undefined;
+  /** For graceful node shutdown. */
+  readonly inhibitor?: ShutdownInhibitor;
+  /** @returns a getter for the current pressure conditions */
+  readonly startEviction?: (parts: EvictionDependencies) => () => readonly string[];
+  /** For the statistics of the machine and its disks. */
+  readonly meters?: (volumes: PodVolumes) => NodeStatsOptions['place'];
+  /** Called with each version of the node's object. */
+  readonly onNode?: (node: Node) => void;
+}
+
+export interface ServiceParts {
+  readonly description: NodeDescription;
+  readonly events: PodEvents;
+  readonly services: () => readonly Service[];
+  /** Whether the pod has ended and has no containers left. */
+  readonly isOver: (podUid: string) => boolean;
+  readonly scope: Scope;
+}
+
+/** What containers need besides their runtime. */
+export interface ContainerServices
+  extends Pick<
+    PodEnvironment,
+    'runtimeHandler' | 'volumes' | 'claims' | 'files' | 'puller' | 'makeSpec' | 'httpGet' | 'resyncMs'
+  > {
+  /** Absent for a runtime that never loses an event. */
+  readonly relistMs?: number;
+  /** Holds the pod address that was allocated last. */
+  readonly lastAddress?: StateFile;
+  readonly devices?: DeviceManager;
+}

@@ -1,0 +1,30 @@
+// What the containers of a node get from the API when they run programs, on a real machine or a simulated one.
+import { apiReferences } from '../apiclient/object-cache.ts';
+import type { StateFile } from '../host/state-file.ts';
+import { ImagePuller } from '../images/image-puller.ts';
+import { PullRecords } from '../images/pull-records.ts';
+import { nodeAllocatable } from '../node/plan/node-object.ts';
+import { type ContainerFiles, type ContainerInputs, containerSpec } from '../pods/container-spec.ts';
+import { runtimeHandlers } from '../pods/runtime-handlers.ts';
+import { ServiceAccountTokens } from '../volumes/objects/service-account-tokens.ts';
+import type { NodeAdapters, ServiceParts } from './adapters.ts';
+
+/** @param imageKeys holds the `PullRecords` */
+export function processServices(
+  { client, runtime, clock, random }: Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random'>,
+  { description, events, services }: ServiceParts,
+  files: ContainerFiles,
+  imageKeys?: StateFile,
+) {
+  const references = apiReferences(client, clock);
+  const runtimeHandler = runtimeHandlers(client, clock);
+  const node = { references, hostIps: description.ips, allocatable: () => nodeAllocatable(description) };
+  const sources = { ...node, ...files, runtimeHandler, services, memoryCapacityBytes: description.memoryBytes };
+  return {
+    /** For the contents of volumes. */
+    sources: { ...node, tokens: new ServiceAccountTokens(client, clock, random) },
+    puller: new ImagePuller({ runtime, references, events, clock, keys: new PullRecords(imageKeys) }),
+    makeSpec: (inputs: ContainerInputs) => containerSpec(inputs, sources),
+    runtimeHandler,
+  };
+}

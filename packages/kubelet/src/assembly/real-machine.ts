@@ -1,0 +1,107 @@
+// The adapters of a kubelet on a real machine: its disk, devices, plugins and sockets.
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Scope } from '@wherry/daemon';
+import { claimedDevices } from '../claims/cdi.ts';
+import { ClaimManager } from '../claims/claim-manager.ts';
+import { DraDrivers } from '../claims/dra-drivers.ts';
+import type { KubeletConfig } from '../config/kubelet-config.ts';
+import { DeviceManager } from '../devices/device-manager.ts';
+import { runCommand as run } from '../host/commands.ts';
+import { stateFile } from '../host/files.ts';
+import { diskContainerFiles, diskPodFiles } from '../pods/disk-files.ts';
+import { nodeSockets } from '../probes/node-sockets.ts';
+import { realProber } from '../probes/prober.ts';
+import { diskStats } from '../stats/disk-stats.ts';
+import { linuxMachine } from '../stats/machine.ts';
+import { publishDrivers } from '../volumes/csi/csi-node.ts';
+import { CsiVolumes } from '../volumes/csi/csi-volumes.ts';
+import { PluginRegistry, type RegisteredDriver } from '../volumes/csi/plugin-registry.ts';
+import { apiStorageObjects } from '../volumes/objects/storage-objects.ts';
+import type { PayloadSources } from '../volumes/payloads.ts';
+import { PersistentVolumes } from '../volumes/persistent-volumes.ts';
+import { DiskVolumes, type PodVolumes } from '../volumes/pod-volumes.ts';
+import type { ContainerServices, KubeletAdapters, NodeAdapters, ServiceParts } from './adapters.ts';
+import { startEviction } from './eviction.ts';
+import { processServices } from './process-services.ts';
+
+type Base = Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random' | 'logger'>;
+
+const resyncMs = 60_000;
+const relistMs = 30_000;
+
+export function realMachine(
+  config: KubeletConfig,
+  base: Base,
+): Pick<KubeletAdapters, 'prober' | 'startServices' | 'startEviction' | 'meters'> {
+  const { runtime, clock } = base;
+  const { rootDirectory } = config;
+  return {
+    prober: realProber(runtime, clock, nodeSockets),
+    startServices: (parts) => startServices(config, base, parts),
+    startEviction: (parts) => startEviction(config, { ...base, run }, parts),
+    meters: (volumes) => ({
+      machine: linuxMachine(clock),
+      disks: diskStats({ rootDirectory, persistent: (podUid) => volumes.persistent(podUid), runtime, clock }, run),
+    }),
+  };
+}
+
+async function startServices(config: KubeletConfig, base: Base, parts: ServiceParts): Promise<ContainerServices> {
+  const { client, runtime, clock, logger } = base;
+  const { rootDirectory, nodeName } = config;
+  const { isOver, scope } = parts;
+  const drivers = new DraDrivers({ client, nodeName, clock, logger, scope });
+  const checkpointFile = stateFile(join(rootDirectory, 'resource-claims.json'));
+  const claims = new ClaimManager({ client, findDriver: (name) => drivers.find(name), checkpointFile });
+  const devices = new DeviceManager({ rootDirectory, isOver, clock, logger, scope });
+  await devices.start();
+  await claims.start();
+  drivers.start();
+  const cdi = { runtimeVersion: () => runtime.version(), rootDirectory };
+  const files = diskContainerFiles({
+    rootDirectory,
+    run,
+    devices: (pod, container) => devices.allocate(pod, container),
+    claimedDevices: (pod, container) => claimedDevices(claims.cdiDevices(pod, container), cdi),
+  });
+  const { sources, ...services } = processServices(
+    base,
+    parts,
+    files,
+    stateFile(join(rootDirectory, 'image-keys.json')),
+  );
+  return {
+    ...services,
+    volumes: await diskVolumes(config, base, sources, drivers, scope),
+    claims,
+    devices,
+    files: diskPodFiles(rootDirectory, config.resolvConf),
+    lastAddress: stateFile(join(rootDirectory, 'last-pod-address'), (path, text) => writeFile(path, text)),
+    httpGet: nodeSockets.httpGet,
+    resyncMs,
+    relistMs,
+  };
+}
+
+async function diskVolumes(
+  config: KubeletConfig,
+  { client, clock, runtime, logger }: Base,
+  sources: PayloadSources,
+  draDrivers: DraDrivers,
+  scope: Scope,
+): Promise<PodVolumes> {
+  const { references, tokens } = sources;
+  const { rootDirectory, nodeName } = config;
+  const objects = apiStorageObjects(client, clock, nodeName);
+  const publish = (drivers: readonly RegisteredDriver[]) => publishDrivers(client, nodeName, drivers);
+  const registerDra = draDrivers.register.bind(draDrivers);
+  const registry = new PluginRegistry({ rootDirectory, publish, registerDra, clock, logger, scope });
+  const csi = new CsiVolumes({ rootDirectory, nodeName, registry, references, objects, tokens, run, logger });
+  const persistentVolumes = new PersistentVolumes({ rootDirectory, objects, csi, run, logger });
+  const volumes = new DiskVolumes({ rootDirectory, sources, csi, persistentVolumes, runtime, run, clock, logger });
+  await volumes.prepare();
+  await registry.start();
+  return volumes;
+}

@@ -1,0 +1,49 @@
+// The hollow-nodes daemon, apart from its files and sockets.
+import { ApiClient, DelegatedAccess } from '@wherry/client';
+import type { FlagValues, Host } from '@wherry/daemon';
+import { parseLabels, parseTaint } from '../config/plan/node-flags.ts';
+import { accessAges } from '../server/authorize.ts';
+import type { Serving } from '../server/routes.ts';
+import type { hollowFlags } from './flags.ts';
+import { type HollowNodesAdapters, type HollowNodesConfig, startHollowNodes } from './hollow-nodes.ts';
+import { hollowAddress } from './plan/address.ts';
+
+type Flags = FlagValues<typeof hollowFlags>;
+
+export interface HollowNodesPlatform extends Pick<HollowNodesAdapters, 'transport' | 'architecture' | 'systemInfo'> {
+  /** Serves the kubelets' port and the health checks. @param addresses those that need a listener of their own */
+  serve(serving: Serving, addresses: readonly string[]): Promise<void>;
+}
+
+export async function runHollowNodes(flags: Flags, host: Host, platform: HollowNodesPlatform): Promise<void> {
+  const { clock, logger, metrics } = host;
+  const config = configOf(flags);
+  const { servedAt, health } = startHollowNodes(config, { ...host, ...platform });
+  const access = new DelegatedAccess(new ApiClient(platform.transport), clock, accessAges);
+  const count = flags['listen-on-node-addresses'] ? config.count : 0;
+  const addresses = Array.from({ length: count }, (_, index) => hollowAddress(config.network, index));
+  await platform.serve({ servedAt, access, health, metrics, clock, logger }, addresses);
+  logger.info({ nodes: config.count, port: flags.port }, 'hollow nodes started');
+}
+
+function configOf(flags: Flags): HollowNodesConfig {
+  return {
+    count: flags['hollow-nodes'],
+    prefix: flags['hollow-node-prefix'],
+    network: flags['node-network'],
+    labels: parseLabels(flags['node-labels']),
+    taints: flags['register-with-taints'].map(parseTaint),
+    podsMax: flags['max-pods'],
+    cpu: flags.cpu,
+    memory: flags.memory,
+    port: flags.port,
+    leaseSeconds: flags['node-lease-duration-seconds'],
+    defaults: {
+      pullMs: flags['image-pull-time'],
+      startMs: flags['container-start-time'],
+      stopMs: flags['container-stop-time'],
+    },
+    statusWriters: flags['status-writers'],
+    events: { perSecond: flags['event-qps'], burst: flags['event-burst'] },
+  };
+}

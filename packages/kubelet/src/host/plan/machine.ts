@@ -1,0 +1,18 @@
+import type { NodeSystemInfo } from '@wherry/api';
+
+export const kubeletVersion = 'v1.35.0';
+
+export interface HostCapacity {
+  readonly cpuMillis: number;
+  readonly memoryBytes: number;
+  readonly diskBytes: number;
+}
+
+/** What a kubelet reports about its machine. */
+export interface MachineInfo extends HostCapacity {
+  /** In Go's words. */
+  readonly architecture: string;
+  /** Whether the kernel enforces AppArmor profiles. */
+  readonly hasAppArmor: boolean;
+  systemInfo(runtimeVersion: string): Promise<NodeSystemInfo>;
+}

@@ -1,0 +1,8 @@
+/** A small file that a restarted kubelet reads again. */
+export interface StateFile {
+  /** For messages. */
+  readonly path: string;
+  /** Undefined if it does not exist. */
+  read(): Promise<string | undefined>;
+  write(text: string): Promise<void>;
+}

@@ -1,0 +1,114 @@
+// The files and devices of pods and their containers, on the node's disk.
+
+import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { BoundPod, Container, FileKeySelector } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
+import type { AllocatedDevices } from '../devices/device-manager.ts';
+import type { RunCommand } from '../host/commands.ts';
+import { unlessMissing } from '../host/errors.ts';
+import { readTail } from '../host/files.ts';
+import { readHostResolver } from '../network/host-resolver.ts';
+import { envFileValue } from '../podspec/env-file.ts';
+import { ContainerConfigError } from '../podspec/environment.ts';
+import type { EffectiveSecurity } from '../podspec/security.ts';
+import type { ContainerSpec, Mount } from '../runtime/runtime.ts';
+import { visibleMounts } from '../volumes/mount/mount-points.ts';
+import { podPaths } from '../volumes/mount/paths.ts';
+import { readVolumeFile } from '../volumes/mount/volume-file.ts';
+import { volumeDevices, volumeMounts } from '../volumes/volume-mounts.ts';
+import type { ContainerFiles, ContainerInputs } from './container-spec.ts';
+import type { PodFiles } from './pod-environment.ts';
+
+/** @param resolvConf the path of the node's own */
+export function diskPodFiles(rootDirectory: string, resolvConf: string): PodFiles {
+  const pathsOf = (podUid: string) => podPaths(rootDirectory, podUid);
+  return {
+    hostResolver: () => readHostResolver(resolvConf),
+    hostHosts: () => readFile('/etc/hosts', 'utf8'),
+    prepare: (podUid) => mkdir(pathsOf(podUid).root, { recursive: true, mode: 0o750 }),
+    write: (podUid, file, text) => writeFile(pathsOf(podUid)[file], text, { mode: 0o644 }),
+    terminationMessage: ({ podUid, name, attempt }, bytesMax) =>
+      readTail(pathsOf(podUid).terminationLog(name, attempt), bytesMax).catch(unlessMissing),
+  };
+}
+
+export interface DiskContainerFilesOptions {
+  readonly rootDirectory: string;
+  readonly run: RunCommand;
+  readonly devices: (pod: BoundPod, container: Container) => Promise<AllocatedDevices>;
+  /** The devices of the container's ResourceClaims. */
+  readonly claimedDevices: (pod: BoundPod, container: Container) => Promise<AllocatedDevices>;
+}
+
+export function diskContainerFiles(options: DiskContainerFilesOptions): ContainerFiles {
+  const { rootDirectory, run } = options;
+  return {
+    fileValues,
+    async attachments(inputs, environment, security) {
+      const { pod, container } = inputs;
+      const lookUp = (name: string) => environment.get(name);
+      const paths = podPaths(rootDirectory, pod.metadata.uid);
+      const mountInputs = { pod, container, volumes: inputs.volumes, paths, run, lookUp };
+      const volumes = [...(await kubeletMounts(rootDirectory, inputs)), ...(await volumeMounts(mountInputs))];
+      const claimed = await options.claimedDevices(pod, container);
+      // Devices come last, so that a container that fails earlier holds none.
+      const granted = await options.devices(pod, container);
+      return {
+        environment: new Map([...granted.environment, ...environment, ...claimed.environment]),
+        mounts: visibleMounts([...granted.mounts, ...volumes, ...claimed.mounts]),
+        devices: [...volumeDevices(mountInputs), ...granted.devices, ...claimed.devices],
+        cdiDevices: [...granted.cdiDevices, ...claimed.cdiDevices],
+        ...(await seccompProfile(security, rootDirectory)),
+      };
+    },
+  };
+}
+
+async function fileValues({ container, volumes }: ContainerInputs): ReturnType<ContainerFiles['fileValues']> {
+  const values = new Map<FileKeySelector, string | undefined>();
+  for (const { valueFrom } of container.env ?? []) {
+    const source = valueFrom?.fileKeyRef;
+    const volume = source === undefined ? undefined : volumes.get(source.volumeName);
+    if (source === undefined || volume === undefined) continue;
+    const text = await readVolumeFile(volume.path, source.path);
+    values.set(source, text === undefined ? undefined : envFileValue(text, source.key));
+  }
+  return (source) => values.get(source);
+}
+
+async function kubeletMounts(rootDirectory: string, inputs: ContainerInputs): Promise<readonly Mount[]> {
+  const { pod, container } = inputs;
+  const paths = podPaths(rootDirectory, pod.metadata.uid);
+  const log = paths.terminationLog(container.name, inputs.attempt);
+  await mkdir(dirname(log), { recursive: true });
+  await writeFile(log, '');
+  // The container must be able to write its termination message as any user.
+  await chmod(log, 0o666);
+  const bind = (hostPath: string, containerPath: string, readOnly = false): Mount => ({
+    hostPath,
+    containerPath,
+    readOnly,
+    propagation: 'private',
+    relabel: true,
+  });
+  return [
+    bind(paths.etcHosts, '/etc/hosts'),
+    bind(paths.resolvConf, '/etc/resolv.conf', container.securityContext?.readOnlyRootFilesystem === true),
+    bind(log, container.terminationMessagePath ?? '/dev/termination-log'),
+  ];
+}
+
+/** Localhost profiles are in `<root-dir>/seccomp`, as upstream. */
+async function seccompProfile(
+  { seccomp, privileged }: EffectiveSecurity,
+  rootDirectory: string,
+): Promise<Pick<ContainerSpec, 'seccompProfile' | 'seccompPath'>> {
+  if (typeof seccomp === 'string' || privileged) return {};
+  const path = join(rootDirectory, 'seccomp', seccomp.file);
+  try {
+    return { seccompProfile: await readFile(path, 'utf8'), seccompPath: path };
+  } catch (cause) {
+    throw new ContainerConfigError(`cannot load seccomp profile "${path}": ${messageOf(cause)}`);
+  }
+}

@@ -1,0 +1,88 @@
+// The kubelet, apart from its machine and sockets.
+
+import { DelegatedAccess } from '@wherry/client';
+import { configurationOf, FlagError, type FlagValues } from '@wherry/daemon';
+import { pick } from '@wherry/formats';
+import type { KubeletAdapters } from './assembly/adapters.ts';
+import type { KubeletConfig } from './config/kubelet-config.ts';
+import { configz } from './config/plan/configz.ts';
+import { listOf, parseLabels, parseNodeIps, parseTaint } from './config/plan/node-flags.ts';
+import { configurationProblems } from './config/plan/validation.ts';
+import { parseReserved } from './config/reservation.ts';
+import { kubeletConfigFormat } from './config-format.ts';
+import { parseThresholds } from './eviction/plan/eviction.ts';
+import { kubeletFlags } from './flags.ts';
+import { startKubelet } from './kubelet.ts';
+import { accessAges } from './server/authorize.ts';
+import type { Serving } from './server/routes.ts';
+
+export type Flags = FlagValues<typeof kubeletFlags>;
+
+const LOG_FOLDER = '/var/log';
+
+/** @param serve serves the kubelet's port and its health checks */
+export async function runKubelet(
+  flags: Flags,
+  config: KubeletConfig,
+  adapters: KubeletAdapters,
+  serve: (serving: Serving) => Promise<void>,
+): Promise<void> {
+  const { client, runtime, clock, logger, metrics } = adapters;
+  const { nodeName } = config;
+  const { directory, stats, health } = await startKubelet(config, adapters);
+  const configuration = { ...configz(config), ...configurationOf(kubeletConfigFormat, kubeletFlags, flags) };
+  const isHollow = flags.runtime === 'hollow';
+  const logFolder = isHollow ? undefined : LOG_FOLDER;
+  const servedAt = () => ({ nodeName, directory, runtime, stats, configuration, logFolder, isHollow });
+  await serve({ servedAt, access: new DelegatedAccess(client, clock, accessAges), health, metrics, clock, logger });
+  logger.info({ node: nodeName, ips: config.nodeIps, port: flags.port }, 'kubelet started');
+}
+
+/** @returns warnings @throws FlagError */
+export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): readonly string[] {
+  const hasFile = Boolean(flags.config || flags['config-dir']);
+  const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
+  const problems = configurationProblems(settings, disabledGates);
+  if (problems.length > 0) throw new FlagError(problems);
+  const reservesPids = [...flags['kube-reserved'], ...flags['system-reserved']].some((item) => /^\s*pid\b/.test(item));
+  return reservesPids ? ['reserving "pid" has no effect: only podPidsLimit (--pod-max-pids) limits processes'] : [];
+}
+
+export function configOf(flags: Flags): KubeletConfig {
+  const hardThresholds = parseThresholds(flags['eviction-hard']);
+  return {
+    nodeName: flags['hostname-override'],
+    nodeIps: parseNodeIps(flags['node-ip']),
+    labels: parseLabels(flags['node-labels']),
+    taints: flags['register-with-taints'].map(parseTaint),
+    register: flags['register-node'],
+    rootDirectory: flags['root-dir'],
+    resolvConf: flags['resolv-conf'],
+    clusterDns: flags['cluster-dns'],
+    clusterDomain: flags['cluster-domain'],
+    clusterCidrs: listOf(flags['cluster-cidr']),
+    podCidrs: listOf(flags['pod-cidr']),
+    podsMax: flags['max-pods'],
+    cpu: flags.cpu,
+    memory: flags.memory,
+    capacityDivisor: flags['capacity-divisor'],
+    reserved: { amounts: parseReserved(pick(flags, 'kube-reserved', 'system-reserved')), hardThresholds },
+    port: flags.port,
+    statusCheckMs: flags['node-status-update-frequency'],
+    leaseSeconds: flags['node-lease-duration-seconds'],
+    drainMs: flags['service-drain-period'],
+    allowedUnsafeSysctls: flags['allowed-unsafe-sysctls'],
+    manifestPath: flags['pod-manifest-path'],
+    imageGc: {
+      high: flags['image-gc-high-threshold'] / 100,
+      low: flags['image-gc-low-threshold'] / 100,
+      ageMsMin: flags['minimum-image-ttl-duration'],
+    },
+    eviction: {
+      thresholds: [...hardThresholds, ...parseThresholds(flags['eviction-soft'], flags['eviction-soft-grace-period'])],
+      transitionMs: flags['eviction-pressure-transition-period'],
+      softGraceMs: flags['eviction-max-pod-grace-period'] * 1000,
+    },
+    shutdown: { allMs: flags['shutdown-grace-period'], criticalMs: flags['shutdown-grace-period-critical-pods'] },
+  };
+}
