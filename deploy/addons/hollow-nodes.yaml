@@ -1,6 +1,6 @@
 # RBAC of the hollow-nodes daemon, for `wherry up --hollow-nodes`. Beyond these rules it impersonates its nodes, so the
-# Node authorizer and NodeRestriction limit it as they limit kubelets. packages/cli/src/addons/hollow-nodes.ts adds
-# the rule that lists the nodes' user names.
+# Node authorizer and NodeRestriction limit it as they limit kubelets. packages/presets/src/addons/hollow-rbac.ts
+# adds the rule that lists the nodes' user names.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

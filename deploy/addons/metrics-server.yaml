@@ -1,5 +1,5 @@
 # RBAC and Service of the metrics-server, with the names of upstream's manifests.
-# The APIService holds the cluster's CA, so packages/cli/src/addons/metrics-api.ts creates it.
+# The APIService holds the cluster's CA, so packages/presets/src/addons/metrics-api.ts creates it.
 apiVersion: v1
 kind: Service
 metadata:

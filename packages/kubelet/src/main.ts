@@ -96,7 +96,7 @@ async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): 
   const runtime = await connectRuntime(flags, config, machine, host);
   return {
     ...common,
-    ...realMachine(config, { ...common, runtime }),
+    ...realMachine(config, { ...common, runtime, run: runCommand }),
     runtime,
     networkPlugin: waitForPolicies(new KernelNetworkPlugin(runCommand, new NodeFirewall(commandRunner(), logger)), {
       run: commandRunner(),

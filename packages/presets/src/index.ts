@@ -1,3 +1,4 @@
+export { hollowNodeNames, hollowUser } from './addons/hollow-nodes.ts';
 export { auditPolicy } from './audit-policy.ts';
 export { bugs, changeBugs } from './bugs.ts';
 export {
@@ -9,4 +10,5 @@ export {
   replaceFlags,
 } from './extra-flags.ts';
 export { faultOptions } from './fault-options.ts';
+export { applets, samples } from './samples.ts';
 export { type Profile, timings } from './timings.ts';

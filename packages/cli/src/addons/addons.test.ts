@@ -1,10 +1,11 @@
 import { resolve } from 'node:path';
 import { alreadyExists, notFound } from '@wherry/api';
+import { ensureHollowRbac } from '@wherry/presets/addons';
 import { expect, it } from 'vitest';
 import { dnsIp } from '../state/config.ts';
 import { ensureAddons } from './addons.ts';
-import { ensureHollowRbac } from './hollow-nodes.ts';
 import { ensureVerticalPodAutoscaler } from './vertical-pod-autoscaler.ts';
+import { readAddon } from './manifests.ts';
 
 const context = { root: resolve(import.meta.dirname, '../../../..'), signal: new AbortController().signal };
 const info = { server: 'https://192.0.2.1:6443', authority: 'PEM' };
@@ -66,8 +67,8 @@ it("reads the autoscaler's mode Off as a string, not as a YAML 1.1 boolean", asy
 
 it('lets the hollow-nodes daemon impersonate only its current nodes', async () => {
   const { client, objects } = fakeApi();
-  await ensureHollowRbac(context, client, { hollowNodes: 3 });
-  await ensureHollowRbac(context, client, { hollowNodes: 1 });
+  await ensureHollowRbac(client, readAddon(context.root, 'hollow-nodes'), { hollowNodes: 3 }, context.signal);
+  await ensureHollowRbac(client, readAddon(context.root, 'hollow-nodes'), { hollowNodes: 1 }, context.signal);
   const { rules } = objects.get('clusterroles/wherry:hollow-nodes');
   const impersonated = rules.filter(({ verbs }) => verbs.includes('impersonate')).map((rule) => rule.resourceNames);
   expect(impersonated).toEqual([['system:nodes'], ['system:node:hollow-node-1']]);

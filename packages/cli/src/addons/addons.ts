@@ -1,7 +1,8 @@
 import { type ConfigMap, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { getOrCreate } from '@wherry/presets/addons';
 import { CLUSTER_INFO, type ClusterInfo, CONTENT_KEY, renderClusterInfo } from './cluster-info.ts';
-import { type AddonContext, ensureAddon, getOrCreate } from './manifests.ts';
+import { type AddonContext, ensureAddon } from './manifests.ts';
 
 /** The add-ons of every cluster. The other files in deploy/addons depend on flags of `up`. */
 const standardAddons = ['dns', 'network', 'ingress', 'local-path', 'metrics-server', 'node-bootstrap'];

@@ -1,13 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ApiObject, groupVersion, isAlreadyExists, type Resource, resources } from '@wherry/api';
-import { type ApiClient, readDocuments, unlessNotFound } from '@wherry/client';
+import type { ApiObject } from '@wherry/api';
+import { type ApiClient, readDocuments } from '@wherry/client';
+import { type EnsureOptions, ensureObjects } from '@wherry/presets/addons';
 import type { Context } from '../context/context.ts';
 
-export interface AddonContext extends Pick<Context, 'root' | 'signal'> {
-  /** The objects are probably missing, so they are created without a GET first. */
-  readonly isNewCluster?: boolean;
-}
+export type AddonContext = Pick<Context, 'root'> & EnsureOptions;
 
 /** The objects in deploy/addons/<name>.yaml. */
 export function readAddon(root: string, name: string): readonly ApiObject[] {
@@ -16,46 +14,5 @@ export function readAddon(root: string, name: string): readonly ApiObject[] {
 
 /** Creates the objects of an add-on that do not exist yet. Existing objects are not changed. */
 export async function ensureAddon(context: AddonContext, client: ApiClient, name: string): Promise<void> {
-  const { root, signal, isNewCluster } = context;
-  const ensure = async (object: ApiObject): Promise<unknown> => {
-    const resource = findResource(object);
-    if (!isNewCluster || object.kind === 'Service') return getOrCreate(client, resource, object, signal);
-    return client.create(resource, object, scopeOf(object, signal)).catch((error: unknown) => {
-      if (!isAlreadyExists(error)) throw error;
-    });
-  };
-  await Promise.all(readAddon(root, name).map(ensure));
-}
-
-function scopeOf({ metadata }: ApiObject, signal: AbortSignal): { namespace?: string; signal: AbortSignal } {
-  return metadata?.namespace === undefined ? { signal } : { namespace: metadata.namespace, signal };
-}
-
-/** Gets first, because creating a Service that exists fails on its allocated cluster IP, not with AlreadyExists. */
-export async function getOrCreate<T extends ApiObject>(
-  client: ApiClient,
-  resource: Resource<T>,
-  object: T,
-  signal: AbortSignal,
-): Promise<T> {
-  const { name = '' } = object.metadata ?? {};
-  const scope = scopeOf(object, signal);
-  return (await unlessNotFound(client.get(resource, name, scope))) ?? client.create(resource, object, scope);
-}
-
-/** @returns whether the object existed */
-export async function deleteIfExists<T extends ApiObject>(
-  client: ApiClient,
-  resource: Resource<T>,
-  name: string,
-  signal: AbortSignal,
-): Promise<boolean> {
-  return (await unlessNotFound(client.delete(resource, name, { signal }))) !== undefined;
-}
-
-function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {
-  const all: readonly Resource<ApiObject>[] = Object.values(resources);
-  const found = all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
-  if (found === undefined) throw new Error(`An add-on has the unknown kind ${kind} of ${apiVersion}`);
-  return found;
+  await ensureObjects(client, readAddon(context.root, name), context);
 }

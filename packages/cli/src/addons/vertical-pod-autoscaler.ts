@@ -1,6 +1,7 @@
 import { resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { type AddonContext, deleteIfExists, ensureAddon } from './manifests.ts';
+import { deleteIfExists } from '@wherry/presets/addons';
+import { type AddonContext, ensureAddon } from './manifests.ts';
 
 /** Creates the autoscaler's CRDs and RBAC. CRDs that were installed from upstream's manifests are kept. */
 export function ensureVerticalPodAutoscaler(context: AddonContext, client: ApiClient): Promise<void> {

@@ -4,13 +4,16 @@ import type { Plugin } from 'esbuild';
 /**
  * Runs a `*.build-time.ts` module while bundling, and keeps only its export `text`. Its export `library` is the
  * package.json of the text's source; importing that lists the package among the bundle's libraries, for its licence.
+ * Its export `sources` lists YAML files that the text is made from, so that a change of one makes the bundle stale.
  */
 export const buildTimeModules: Plugin = {
   name: 'build-time',
   setup(build) {
     build.onLoad({ filter: /\.build-time\.ts$/ }, ({ path }) => {
-      const { text, library } = createRequire(path)(path);
-      return { contents: `import ${JSON.stringify(library)};\nexport const text = ${JSON.stringify(text)};` };
+      const { text, library, sources = [library] } = createRequire(path)(path);
+      const imports = sources.map((source: string) => `import ${JSON.stringify(source)};\n`).join('');
+      return { contents: `${imports}export const text = ${JSON.stringify(text)};` };
     });
+    build.onLoad({ filter: /\.yaml$/ }, () => ({ contents: '' }));
   },
 };

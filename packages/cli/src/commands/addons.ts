@@ -22,7 +22,7 @@ export const addonsCommands: CommandDefinition = (parent, context) => {
       const [{ whenReady, withSession }, { ensureAddons }, { ensureMetricsApi }] = await Promise.all([
         import('@wherry/kubectl/lazy'),
         import('../addons/addons.ts'),
-        import('../addons/metrics-api.ts'),
+        import('@wherry/presets/addons'),
       ]);
       const timeoutMs = durationMs('--timeout', flags.timeout);
       if (timeoutMs < 0) throw new Failure(`--timeout ${flags.timeout} is negative: give a duration such as 2m`);

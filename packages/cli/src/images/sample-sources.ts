@@ -4,35 +4,9 @@ import { join } from 'node:path';
 import { findSystemProgram } from '@wherry/daemon';
 import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
+import { applets, samples } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { linkedLibraries } from './linked-libraries.ts';
-
-/** Each runs one file of examples/. Echo has two versions to demonstrate a rollout, which differ only in their response. */
-const samples = [
-  { name: 'echo', version: '1', program: 'server.mjs', port: 8080 },
-  { name: 'echo', version: '2', program: 'server.mjs', port: 8080 },
-  { name: 'client', version: '1', program: 'client.mjs', port: 8080 },
-  { name: 'webhook', version: '1', program: 'webhook.mjs', port: 8443 },
-] as const;
-
-/** The busybox applets to link, if this machine has busybox: enough to debug a pod. */
-const applets = [
-  'sh',
-  'ls',
-  'cat',
-  'ps',
-  'env',
-  'ip',
-  'wget',
-  'nslookup',
-  'ping',
-  'sleep',
-  'hostname',
-  'id',
-  'kill',
-  'mount',
-  'vi',
-];
 
 /**
  * The sample images, built from this machine's Node.js and its libraries, busybox if present, and

@@ -1,6 +1,6 @@
 import { resources } from '@wherry/api';
 import { Failure } from '@wherry/kubectl/failure';
-import { deleteIfExists } from '../addons/manifests.ts';
+import { deleteIfExists } from '@wherry/presets/addons';
 import type { Context } from '../context/context.ts';
 import { STEP_MS_MAX } from '../context/wait-limit.ts';
 import { requestProbe } from '../daemons/health.ts';

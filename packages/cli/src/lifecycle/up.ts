@@ -8,12 +8,11 @@ import { writeAtomically } from '@wherry/daemon';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { readIfExists } from '@wherry/pki';
-import { auditPolicy } from '@wherry/presets';
+import { auditPolicy, hollowNodeNames } from '@wherry/presets';
+import { deleteIfExists, ensureHollowRbac, ensureMetricsApi } from '@wherry/presets/addons';
 import { ensureAddons } from '../addons/addons.ts';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
-import { ensureHollowRbac } from '../addons/hollow-nodes.ts';
-import { deleteIfExists, ensureAddon } from '../addons/manifests.ts';
-import { ensureMetricsApi } from '../addons/metrics-api.ts';
+import { ensureAddon, readAddon } from '../addons/manifests.ts';
 import { ensureVerticalPodAutoscaler, removeAutoscalerWebhook } from '../addons/vertical-pod-autoscaler.ts';
 import { describeCheck } from '../checks/check.ts';
 import { checkApiReachable, preflight } from '../checks/preflight.ts';
@@ -31,7 +30,6 @@ import { findOfficialPrograms } from '../official/find-programs.ts';
 import { checkOfficialFlags } from '../official/refusals.ts';
 import { apiAddresses, LOOPBACK, publicAddress } from '../specs/addresses.ts';
 import { ensureIdentities } from '../specs/certificates.ts';
-import { hollowNodeNames } from '../specs/hollow-nodes.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { isFree, portInUse } from '../specs/ports.ts';
 import { daemonSpecs, isServer } from '../specs/specs.ts';
@@ -343,7 +341,8 @@ class Startup {
       await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, signal);
     if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(context, client);
     else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, signal);
-    if (config.hollowNodes !== undefined || !isNewCluster) await ensureHollowRbac(context, client, config);
+    if (config.hollowNodes !== undefined || !isNewCluster)
+      await ensureHollowRbac(client, readAddon(context.root, 'hollow-nodes'), config, signal);
   }
 
   /** The contents of the cluster-info ConfigMap. On a machine without a network the address is loopback. */

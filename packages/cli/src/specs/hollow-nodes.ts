@@ -1,15 +1,12 @@
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { CertificateSpec } from '@wherry/pki';
-import { timings } from '@wherry/presets';
+import { hollowUser, timings } from '@wherry/presets';
 import type { ClusterConfig } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { kubeconfigFile, LOOPBACK, localServer } from './addresses.ts';
 import type { HostInfo } from './host-info.ts';
-
-/** The user of the `hollow-nodes` daemon. It may read nodes and pods, and impersonate each of its nodes. */
-export const hollowUser = 'wherry:hollow-nodes';
 
 const DAEMON = 'hollow-nodes';
 const PREFIX = 'hollow-node';
@@ -24,9 +21,6 @@ const servingNames = (nodes: number): readonly string[] =>
 
 /** A part of the loopback range that is otherwise unused. */
 const network = { cidr: '127.128.0.0/16', first: '127.128' };
-
-export const hollowNodeNames = ({ hollowNodes = 0 }: Pick<ClusterConfig, 'hollowNodes'>): readonly string[] =>
-  Array.from({ length: hollowNodes }, (_, index) => `${PREFIX}-${index + 1}`);
 
 /** The hollow nodes among `names` whose index is above the configured count. */
 export function surplusNodes(

@@ -16,6 +16,11 @@ export interface ExchangeOptions {
   readonly accepts: (response: Buffer) => boolean;
 }
 
+export type Exchange = (options: ExchangeOptions) => Promise<Buffer>;
+export type Exchanges = Readonly<Record<'udp' | 'tcp', Exchange>>;
+
+export const socketExchanges: Exchanges = { udp: exchangeUdp, tcp: exchangeTcp };
+
 /** Sends one query over UDP from a new socket. With a random port and ID, a response is hard to spoof (RFC 5452). */
 export function exchangeUdp({ upstream, request, timeoutMs, clock, accepts }: ExchangeOptions): Promise<Buffer> {
   const server = formatHostPort(upstream.address, upstream.port);

@@ -6,7 +6,7 @@ import { FLAG, type Query, RCODE, TYPE_OPT } from '../wire/query.ts';
 import { EDNS_BYTES, optRecord, withRecords } from '../wire/response.ts';
 import { HEADER_BYTES, scanMessage } from '../wire/scan.ts';
 import { AnswerCache } from './answer-cache.ts';
-import { exchangeTcp, exchangeUdp } from './exchange.ts';
+import type { Exchanges } from './exchange.ts';
 import type { ForwardMetrics } from './forward-metrics.ts';
 import type { Upstream } from './upstreams.ts';
 
@@ -31,6 +31,7 @@ export type ForwardQuestion = Pick<Query, 'question' | 'name' | 'type' | 'edns' 
 export interface ForwarderOptions {
   /** The upstreams for a name, in order of preference. Called for each query. */
   readonly upstreams: (name: string) => readonly Upstream[];
+  readonly exchanges: Exchanges;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -120,8 +121,8 @@ export class Forwarder {
     const options = { upstream, request, timeoutMs, clock, accepts };
     const to = hostPort(upstream);
     metrics.asked(to);
-    let response = await exchangeUdp(options);
-    if ((response.readUInt16BE(2) & FLAG.TRUNCATED) !== 0) response = await exchangeTcp(options);
+    let response = await this.#options.exchanges.udp(options);
+    if ((response.readUInt16BE(2) & FLAG.TRUNCATED) !== 0) response = await this.#options.exchanges.tcp(options);
     metrics.answered(to, response.readUInt16BE(2) & 0xf, clock.monotonicMs() - startMs);
     return withoutOpt(response);
   }

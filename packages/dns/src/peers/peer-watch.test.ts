@@ -2,6 +2,7 @@ import type { EndpointSlice } from '@wherry/api';
 import { ApiClient, InformerCache, ownSlice } from '@wherry/client';
 import { Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
+import { exchangeUdp } from '../forward/exchange.ts';
 import { startFakeUpstream } from '../testing/fake-upstream.ts';
 import { MANAGER, PeerWatch } from './peer-watch.ts';
 
@@ -30,7 +31,15 @@ it('removes only the name server that does not respond', async () => {
   const scope = new Scope('test', silentLogger);
   const ownKeys = ['kube-system/own'];
   const clock = new VirtualClock();
-  new PeerWatch({ client, slices, ownKeys, clock, random: seededRandom(1), logger: silentLogger }).run(scope);
+  new PeerWatch({
+    client,
+    slices,
+    ownKeys,
+    exchange: exchangeUdp,
+    clock,
+    random: seededRandom(1),
+    logger: silentLogger,
+  }).run(scope);
   for (const round of [1, 2, 3]) {
     expect(removed).toEqual([]);
     await clock.advance(1_000);

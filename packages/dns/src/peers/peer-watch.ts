@@ -2,7 +2,7 @@ import { type EndpointSlice, isConflict, isNotFound, objectKey, resources, type 
 import { type ApiClient, type Informer, logPlan } from '@wherry/client';
 import { type Clock, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
 import { encode } from 'dns-packet';
-import { exchangeUdp } from '../forward/exchange.ts';
+import type { Exchange } from '../forward/exchange.ts';
 import type { Upstream } from '../forward/upstreams.ts';
 
 export const MANAGER = 'wherry-dns';
@@ -18,6 +18,8 @@ export interface PeerWatchOptions {
   readonly slices: Informer<Stored<EndpointSlice>>;
   /** `namespace/name` of this server's own slices. */
   readonly ownKeys: readonly string[];
+  /** Over UDP. */
+  readonly exchange: Exchange;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -67,13 +69,13 @@ export class PeerWatch {
   }
 
   async #responds(upstream: Upstream): Promise<boolean> {
-    const { clock, random } = this.#options;
+    const { exchange, clock, random } = this.#options;
     const id = random.integer(0x1_0000);
     // Any response counts, also an error.
     const request = encode({ type: 'query', id, questions: [{ type: 'A', name: 'localhost' }] });
     const accepts = (response: Buffer) => response.length >= 2 && response.readUInt16BE(0) === id;
     try {
-      await exchangeUdp({ upstream, request, timeoutMs: ANSWER_MS_MAX, clock, accepts });
+      await exchange({ upstream, request, timeoutMs: ANSWER_MS_MAX, clock, accepts });
       return true;
     } catch {
       // The failure is logged when the endpoint is removed.

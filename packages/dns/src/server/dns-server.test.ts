@@ -1,6 +1,7 @@
 import { createMetrics, type Metrics, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { decode } from 'dns-packet';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { socketExchanges } from '../forward/exchange.ts';
 import { createForwardMetrics } from '../forward/forward-metrics.ts';
 import { Forwarder } from '../forward/forwarder.ts';
 import type { Upstream } from '../forward/upstreams.ts';
@@ -40,6 +41,7 @@ describe('DNS over sockets', () => {
     const common = { clock, random: seededRandom(1), logger: silentLogger };
     const forwarder = new Forwarder({
       ...common,
+      exchanges: socketExchanges,
       upstreams: () => upstreams,
       metrics: createForwardMetrics(metrics, 'dns://:53'),
       inFlightMax,

@@ -8,7 +8,7 @@ import { ClaimManager } from '../claims/claim-manager.ts';
 import { DraDrivers } from '../claims/dra-drivers.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { DeviceManager } from '../devices/device-manager.ts';
-import { runCommand as run } from '../host/commands.ts';
+import type { RunCommand } from '../host/commands.ts';
 import { stateFile } from '../host/files.ts';
 import { diskContainerFiles, diskPodFiles } from '../pods/disk-files.ts';
 import { nodeSockets } from '../probes/node-sockets.ts';
@@ -26,7 +26,7 @@ import type { ContainerServices, KubeletAdapters, NodeAdapters, ServiceParts } f
 import { startEviction } from './eviction.ts';
 import { processServices } from './process-services.ts';
 
-type Base = Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random' | 'logger'>;
+type Base = Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random' | 'logger'> & { readonly run: RunCommand };
 
 const resyncMs = 60_000;
 const relistMs = 30_000;
@@ -35,12 +35,12 @@ export function realMachine(
   config: KubeletConfig,
   base: Base,
 ): Pick<KubeletAdapters, 'prober' | 'startServices' | 'startEviction' | 'meters'> {
-  const { runtime, clock } = base;
+  const { runtime, clock, run } = base;
   const { rootDirectory } = config;
   return {
     prober: realProber(runtime, clock, nodeSockets),
     startServices: (parts) => startServices(config, base, parts),
-    startEviction: (parts) => startEviction(config, { ...base, run }, parts),
+    startEviction: (parts) => startEviction(config, base, parts),
     meters: (volumes) => ({
       machine: linuxMachine(clock),
       disks: diskStats({ rootDirectory, persistent: (podUid) => volumes.persistent(podUid), runtime, clock }, run),
@@ -49,7 +49,7 @@ export function realMachine(
 }
 
 async function startServices(config: KubeletConfig, base: Base, parts: ServiceParts): Promise<ContainerServices> {
-  const { client, runtime, clock, logger } = base;
+  const { client, runtime, clock, logger, run } = base;
   const { rootDirectory, nodeName } = config;
   const { isOver, scope } = parts;
   const drivers = new DraDrivers({ client, nodeName, clock, logger, scope });
@@ -87,7 +87,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
 
 async function diskVolumes(
   config: KubeletConfig,
-  { client, clock, runtime, logger }: Base,
+  { client, clock, runtime, logger, run }: Base,
   sources: PayloadSources,
   draDrivers: DraDrivers,
   scope: Scope,

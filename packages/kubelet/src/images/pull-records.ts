@@ -2,8 +2,8 @@
 // an image. Images that this kubelet never pulled are open to all pods.
 // Upstream: pkg/kubelet/images/pullmanager/image_pull_manager.go.
 
-import { sha256 } from '@noble/hashes/sha2.js';
 import type { Secret } from '@wherry/api';
+import { sha256 } from '@wherry/formats';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import type { StateFile } from '../host/state-file.ts';
 import type { PullCredential } from './plan/keyring.ts';
@@ -15,7 +15,7 @@ const imagesMax = 10_000;
  * The keys that grant access to an image: the UID of the pull secret, and a hash of the credentials. Either is enough.
  */
 export function accessKeys({ metadata }: Secret, { server, username, password }: PullCredential): readonly string[] {
-  const hash = Buffer.from(sha256(Buffer.from(JSON.stringify([server, username, password]))));
+  const hash = sha256(JSON.stringify([server, username, password]));
   return [metadata?.uid ?? '', hash.toString('hex')].filter((key) => key !== '');
 }
 

@@ -16,10 +16,10 @@ import {
   until,
 } from '../testing/test-kubelet.ts';
 
-async function start(adapters = {}) {
+async function start(options = {}) {
   const runtime = new HollowRuntime({ clock: hollowClock, random: seededRandom(1) });
   const created = vi.spyOn(runtime, 'createContainer');
-  const kubelet = await startTestKubelet({ runtime, adapters });
+  const kubelet = await startTestKubelet({ runtime, ...options });
   onTestFinished(() => kubelet[Symbol.asyncDispose]());
   const { api } = kubelet;
   return {
@@ -45,7 +45,7 @@ async function start(adapters = {}) {
 }
 
 describe.runIf(process.platform === 'linux')('a changed ConfigMap', () => {
-  const withFiles = { stubs: undefined, run: async () => '' };
+  const withFiles = { hasDisk: true, run: async () => '' };
   const env = [{ name: 'X', valueFrom: { configMapKeyRef: { name: 'm', key: 'k' } } }];
   const volumes = ['m', 'n', 'unused'].map((name) => ({ name, configMap: { name } }));
   const mounts = (...names) => ({ volumeMounts: names.map((name) => ({ name, mountPath: `/${name}` })) });

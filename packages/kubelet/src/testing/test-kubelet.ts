@@ -22,6 +22,7 @@ import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { hollowAdapters, hollowNetworkPlugin } from '../hollow/adapters.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { simulateDevices } from '../hollow/simulated-devices.ts';
+import { type RunCommand, runCommand } from '../host/commands.ts';
 import { machineInfo } from '../host/machine-info.ts';
 import { type Kubelet, startKubelet } from '../kubelet.ts';
 import { StaticPods } from '../pods/static-pods.ts';
@@ -47,6 +48,7 @@ export interface TestKubeletOptions {
   readonly config?: Partial<KubeletConfig>;
   readonly adapters?: Partial<KubeletAdapters>;
   readonly logger?: Logger;
+  readonly run?: RunCommand;
   /** Gives a hollow runtime the files and volumes of a real node. */
   readonly hasDisk?: boolean;
 }
@@ -106,7 +108,7 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
     networkPlugin: hollowNetworkPlugin,
     ...(runtime instanceof HollowRuntime && options.hasDisk !== true
       ? { ...hollowAdapters(runtime, base), onNode: simulateDevices(base) }
-      : realMachine(config, base)),
+      : realMachine(config, { ...base, run: options.run ?? runCommand })),
     ...options.adapters,
   });
   return {

@@ -1,6 +1,8 @@
 // Fetches the contents of configMap, secret, downwardAPI and projected volumes.
 // Upstream: pkg/volume/projected/projected.go, collectData.
-import type { BoundPod, Volume, VolumeProjection } from '@wherry/api';
+
+import { type BoundPod, StatusError, type Volume, type VolumeProjection } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { NodeAllocatable } from '../podspec/resource-ref.ts';
 import { commonUser } from '../podspec/security.ts';
@@ -15,6 +17,7 @@ import {
   type Payload,
   secretPayload,
   VolumeError,
+  VolumePending,
 } from './plan/volume-payload.ts';
 
 export interface PayloadSources {
@@ -102,4 +105,13 @@ export async function volumePayload(
   if (messages.size > 1) throw new VolumeError(`[${[...messages].join(', ')}]`, { cause: errors[0] });
   if (errors.length > 0) throw errors[0];
   return mergePayloads(parts.flatMap((part) => (part.status === 'fulfilled' ? [part.value] : [])));
+}
+
+/** The error for a pod's FailedMount event. */
+export function setUpFailure(volume: Volume, error: unknown): VolumeError {
+  const reason = messageOf(error);
+  // The Node authorizer may learn of a new pod slightly later than its node does.
+  const isPending = error instanceof VolumePending || (error instanceof StatusError && error.code === 403);
+  const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`;
+  return new (isPending ? VolumePending : VolumeError)(message, { cause: error });
 }

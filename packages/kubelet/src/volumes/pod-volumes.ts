@@ -3,9 +3,8 @@
 
 import { chmod, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type BoundPod, StatusError, type Volume } from '@wherry/api';
+import type { BoundPod, Volume } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { realPath } from '../plugins/node-paths.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
@@ -19,9 +18,9 @@ import { files, type HostVolume, type HostVolumes, relabelled } from './mount/ho
 import { mountsBelow, mountTmpfs, shareMounts, unmountBelow } from './mount/mounts.ts';
 import { assertResponsive } from './mount/network-filesystem.ts';
 import { podPaths, podsRoot, secretRoot } from './mount/paths.ts';
-import { type PayloadSources, volumePayload } from './payloads.ts';
+import { type PayloadSources, setUpFailure, volumePayload } from './payloads.ts';
 import type { PersistentVolumes } from './persistent-volumes.ts';
-import { type Payload, type PayloadFile, samePayload, VolumeError, VolumePending } from './plan/volume-payload.ts';
+import { type Payload, type PayloadFile, samePayload, type VolumeError } from './plan/volume-payload.ts';
 import { volumeUse } from './plan/volume-use.ts';
 
 export interface VolumesOutcome {
@@ -134,11 +133,7 @@ export class DiskVolumes implements PodVolumes {
     try {
       return [volume.name, await this.#make(pod, volume, notOlderThanMs)];
     } catch (error) {
-      const reason = messageOf(error);
-      // The Node authorizer may learn of a new pod slightly later than its node does.
-      const isPending = error instanceof VolumePending || (error instanceof StatusError && error.code === 403);
-      const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`;
-      throw new (isPending ? VolumePending : VolumeError)(message, { cause: error });
+      throw setUpFailure(volume, error);
     }
   }
 

@@ -7,6 +7,8 @@ import { controllerManagerSpecs, schedulerSpecs } from '../daemons/leaders.ts';
 import { apiAddress, type ClusterSettings, checkSettings, defaultSettings } from '../daemons/settings.ts';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { NetworkHost } from '../network/network.ts';
+import { ensureAddons } from '../nodes/addons.ts';
+import { SimulatedNodes } from '../nodes/nodes.ts';
 import { type DaemonSpec, type SimulatedHost, SimulatedProcess } from '../process/process.ts';
 import { createWorld, type World, type WorldOptions } from '../process/world.ts';
 import { SimulatedStore } from '../store/store.ts';
@@ -28,6 +30,7 @@ export class SimulatedCluster {
   /** The administrator's. Its requests complete only while time passes: see `run`. */
   readonly client: ApiClient;
   readonly store: SimulatedStore;
+  readonly nodes: SimulatedNodes;
 
   readonly faults: SimulatedFaults;
 
@@ -38,6 +41,7 @@ export class SimulatedCluster {
     this.settings = checkSettings({ ...defaultSettings, ...settings });
     this.outside = { life: this.world.clock, machine: 'outside' };
     this.client = new ApiClient(this.transport());
+    this.nodes = new SimulatedNodes(this.world);
     this.store = new SimulatedStore(this.world, this.settings.stores, () => this.#updateSpecs());
     this.faults = new SimulatedFaults(this);
     this.#updateSpecs();
@@ -90,8 +94,10 @@ export class SimulatedCluster {
       const response = await this.client.raw({ method: 'GET', path: '/readyz' });
       return response.status === 200 ? undefined : `the API server is not ready: ${await readBody(response)}`;
     });
+    await ensureAddons(this.client, this.settings);
     for (const process of all) process.start();
     await this.untilReady(all);
+    await untilNoProblem(this.world.clock, () => this.nodes.unreadiness(this.client));
   }
 
   /** Stops all daemons gracefully, the servers last. Disks and containers stay. */
@@ -141,6 +147,7 @@ export class SimulatedCluster {
       ...balancerSpecs(settings),
       ...schedulerSpecs(settings),
       ...controllerManagerSpecs(settings),
+      ...this.nodes.specs(settings),
     ];
     return specs.map((spec) => {
       const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && settings.bugs.includes(name));

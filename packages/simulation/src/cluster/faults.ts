@@ -102,9 +102,11 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
     async killNode(node) {
       network.setReachable(node, false);
       for (const process of on(node)) process.kill();
+      cluster.nodes.powerOff(node);
     },
     async startNode(node) {
       network.setReachable(node, true);
+      cluster.nodes.powerOn(node);
       for (const process of on(node)) start(process);
     },
     async inject(member, fault, owner, forMs) {

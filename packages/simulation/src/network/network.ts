@@ -74,6 +74,10 @@ export class Network {
     return () => void (this.#listeners.get(address) === listener && this.#listeners.delete(address));
   }
 
+  listens(address: string): boolean {
+    return this.#listeners.has(address);
+  }
+
   /** Closes the listeners and connections of a process that has died. */
   ended(life: Life): void {
     for (const [address, { host }] of this.#listeners) if (host.life === life) this.#listeners.delete(address);

@@ -1,4 +1,4 @@
-import { ApiClient, countedTransport, type Platform } from '@wherry/client';
+import { ApiClient, countedTransport, type Platform, type Transport } from '@wherry/client';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { SimulatedHost } from './process.ts';
 
@@ -7,20 +7,11 @@ import type { SimulatedHost } from './process.ts';
  * @param server the address of the API server or its balancer
  */
 export function simulatedPlatform(host: SimulatedHost, server: string, identity: Identity): Platform {
-  const { world } = host;
   return {
     hostname: host.machine,
     readFile: (path) => Buffer.from(readFile(host, path)),
     connect(_kubeconfig, { userAgent, metrics }) {
-      const plain = new HttpTransport(world.network, host, server, identity);
-      const transport = world.wrapTransport(
-        {
-          request: (request) => plain.request({ ...request, headers: { 'user-agent': userAgent, ...request.headers } }),
-          close: () => plain.close(),
-        },
-        host,
-      );
-      host.scope.onClose(() => transport.close());
+      const transport = simulatedTransport(host, server, identity, userAgent);
       return new ApiClient(
         metrics === undefined ? transport : countedTransport(transport, `https://${server}`, metrics),
       );
@@ -29,6 +20,26 @@ export function simulatedPlatform(host: SimulatedHost, server: string, identity:
       host.health = health;
     },
   };
+}
+
+/** A daemon's connection to the API, which is closed with its scope. */
+export function simulatedTransport(
+  host: SimulatedHost,
+  server: string,
+  identity: Identity,
+  userAgent: string,
+): Transport {
+  const { world } = host;
+  const plain = new HttpTransport(world.network, host, server, identity);
+  const transport = world.wrapTransport(
+    {
+      request: (request) => plain.request({ ...request, headers: { 'user-agent': userAgent, ...request.headers } }),
+      close: () => plain.close(),
+    },
+    host,
+  );
+  host.scope.onClose(() => transport.close());
+  return transport;
 }
 
 /** @throws Error if the simulation has no such file */

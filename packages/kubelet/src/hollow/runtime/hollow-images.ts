@@ -6,10 +6,10 @@ const imageSizeBytes = 10 << 20;
 
 export class HollowImages {
   readonly #clock: Clock;
-  readonly #missing: ReadonlySet<string>;
+  readonly #missing: Pick<ReadonlySet<string>, 'has'>;
   readonly #present = new Map<string, ImageInfo>();
 
-  constructor(clock: Clock, missing: ReadonlySet<string> = new Set()) {
+  constructor(clock: Clock, missing: Pick<ReadonlySet<string>, 'has'> = new Set()) {
     this.#clock = clock;
     this.#missing = missing;
   }

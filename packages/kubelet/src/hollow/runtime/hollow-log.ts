@@ -1,4 +1,4 @@
-// The log of a simulated container: one line for its start and one for its exit.
+// The log of a simulated container.
 import { type Clock, pause } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
@@ -7,13 +7,20 @@ import type { LogOptions, PodIdentity } from '../../runtime/runtime.ts';
 /** Poll interval of `logs --follow`. */
 const followMs = 500;
 
-interface Line {
+export interface LogLine {
   readonly atMs: number;
   readonly text: string;
 }
 
-function linesOf(pod: PodIdentity, container: RuntimeContainer | undefined): readonly Line[] {
-  if (container?.startedAtMs === undefined) return [];
+export interface ContainerLog {
+  readonly lines: readonly LogLine[];
+  /** The number of older lines that are no longer kept. */
+  readonly dropped: number;
+}
+
+/** One line for the container's start and one for its exit. */
+export function hollowLines(pod: PodIdentity, container: RuntimeContainer): readonly LogLine[] {
+  if (container.startedAtMs === undefined) return [];
   const { name, image, startedAtMs, finishedAtMs, exitCode } = container;
   const subject = `container "${name}" of pod "${pod.namespace}/${pod.name}"`;
   const began = { atMs: startedAtMs, text: `hollow: simulated ${subject} started; image ${image} is not run` };
@@ -21,28 +28,25 @@ function linesOf(pod: PodIdentity, container: RuntimeContainer | undefined): rea
   return [began, { atMs: finishedAtMs, text: `hollow: simulated ${subject} ended with exit code ${exitCode ?? 0}` }];
 }
 
-/** @param read the container as it is now; undefined once it has been removed */
-export function hollowLog(
-  pod: PodIdentity,
-  read: () => RuntimeContainer | undefined,
+/** @param read the log as it is now */
+export async function* readLog(
+  read: () => ContainerLog & { readonly isRunning: boolean },
   options: LogOptions | undefined,
   clock: Clock,
   signal: AbortSignal = new AbortController().signal,
-): AsyncIterable<Buffer> {
-  const since = (line: Line) => options?.sinceMs === undefined || line.atMs >= options.sinceMs;
-  const show = ({ atMs, text }: Line) =>
+): AsyncGenerator<Buffer> {
+  const since = (line: LogLine) => options?.sinceMs === undefined || line.atMs >= options.sinceMs;
+  const show = ({ atMs, text }: LogLine) =>
     Buffer.from(options?.timestamps === true ? `${rfc3339Micro(atMs)} ${text}\n` : `${text}\n`);
-  async function* chunks(): AsyncGenerator<Buffer> {
-    const first = linesOf(pod, read()).filter(since);
-    const tail = options?.tailLines;
-    yield* (tail === undefined ? first : first.slice(Math.max(0, first.length - tail))).map(show);
-    if (options?.follow !== true) return;
-    let shown = linesOf(pod, read()).length;
-    while (read()?.phase === 'running' && (await pause(clock, followMs, signal))) {
-      const lines = linesOf(pod, read());
-      yield* lines.slice(shown).map(show);
-      shown = lines.length;
-    }
+  let log = read();
+  let shown = log.dropped + log.lines.length;
+  const first = log.lines.filter(since);
+  const tail = options?.tailLines;
+  yield* (tail === undefined ? first : first.slice(Math.max(0, first.length - tail))).map(show);
+  while (options?.follow === true && log.isRunning && (await pause(clock, followMs, signal))) {
+    log = read();
+    const fresh = log.lines.slice(Math.max(0, shown - log.dropped));
+    shown = log.dropped + log.lines.length;
+    yield* fresh.map(show);
   }
-  return chunks();
 }

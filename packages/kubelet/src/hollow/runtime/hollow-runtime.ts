@@ -27,7 +27,7 @@ import { type HollowBehaviour, type HollowDefaults, hollowBehaviour } from '../p
 import { recoveredPod } from '../plan/recovery.ts';
 import { hollowUsage, usageSince } from '../plan/usage.ts';
 import { HollowImages } from './hollow-images.ts';
-import { hollowLog } from './hollow-log.ts';
+import { type ContainerLog, hollowLines, readLog } from './hollow-log.ts';
 
 export interface HollowRuntimeOptions {
   readonly clock: Clock;
@@ -35,7 +35,7 @@ export interface HollowRuntimeOptions {
   /** @default 20 ms to start, 10 ms to stop, none to pull */
   readonly defaults?: Partial<HollowDefaults>;
   /** Images that cannot be pulled; every other one can. */
-  readonly missingImages?: ReadonlySet<string>;
+  readonly missingImages?: Pick<ReadonlySet<string>, 'has'>;
 }
 
 interface HollowPod {
@@ -60,7 +60,8 @@ export class HollowRuntime implements Runtime {
   readonly #used = new Map<string, { readonly atMs: number; readonly cpuNanos: number }>();
   readonly #images: HollowImages;
   readonly #watchers = new Set<(hint: RuntimeHint) => void>();
-  #source: PodSource | undefined;
+  /** Has the annotations. */
+  protected source: PodSource | undefined;
 
   constructor(options: HollowRuntimeOptions) {
     this.#options = options;
@@ -69,7 +70,7 @@ export class HollowRuntime implements Runtime {
   }
 
   follow(pods: PodSource): void {
-    this.#source = pods;
+    this.source = pods;
     for (const pod of pods.list()) {
       const found = recoveredPod(pod);
       if (found !== undefined && !this.#pods.has(found.uid)) this.#adopt(found);
@@ -83,7 +84,7 @@ export class HollowRuntime implements Runtime {
     for (const container of found.containers) {
       this.#storeContainer(pod, container);
       this.#images.add(container.image);
-      if (container.phase === 'running') this.#scheduleExit(pod.identity, container);
+      if (container.phase === 'running') this.scheduleExit(pod.identity, container);
     }
   }
 
@@ -106,7 +107,7 @@ export class HollowRuntime implements Runtime {
   }
 
   #specOf(identity: PodIdentity): BoundPod | undefined {
-    const pod = this.#source?.get(`${identity.namespace}/${identity.name}`);
+    const pod = this.source?.get(`${identity.namespace}/${identity.name}`);
     return pod?.metadata.uid === identity.uid ? pod : undefined;
   }
 
@@ -233,7 +234,7 @@ export class HollowRuntime implements Runtime {
     const { pod, container } = this.#find(id);
     const running: RuntimeContainer = { ...container, phase: 'running', startedAtMs: this.#options.clock.now() };
     pod.containers.set(id, running);
-    this.#scheduleExit(pod.identity, running);
+    this.scheduleExit(pod.identity, running);
     this.#hint(pod.identity.uid, id, 'start');
   }
 
@@ -245,7 +246,7 @@ export class HollowRuntime implements Runtime {
   async resizePod(): Promise<void> {}
 
   /** Schedules the container's exit relative to its start time, so that it survives a restart of this process. */
-  #scheduleExit(identity: PodIdentity, container: RuntimeContainer): void {
+  protected scheduleExit(identity: PodIdentity, container: RuntimeContainer): void {
     const { runMs, exitCode } = this.#behaviour(identity, container.name);
     if (!Number.isFinite(runMs)) return;
     const { clock } = this.#options;
@@ -263,14 +264,15 @@ export class HollowRuntime implements Runtime {
   }
 
   /** Ends a container as if its process had exited. */
-  exit(id: string, exitCode: number, reason = exitCode === 0 ? 'Completed' : 'Error'): void {
+  exit(id: string, exitCode: number, reason = exitCode === 0 ? 'Completed' : 'Error', message?: string): void {
     this.#cancelExit(id);
     const found = this.#lookUp(id);
     if (found === undefined || found.container.phase === 'exited') return;
     const { pod, container } = found;
     const finishedAtMs = this.#options.clock.now();
     const startedAtMs = container.startedAtMs ?? finishedAtMs;
-    pod.containers.set(id, { ...container, phase: 'exited', startedAtMs, finishedAtMs, exitCode, reason });
+    const end = { startedAtMs, finishedAtMs, exitCode, reason, ...(message !== undefined && { message }) };
+    pod.containers.set(id, { ...container, phase: 'exited', ...end });
     this.#hint(pod.identity.uid, id, 'die');
   }
 
@@ -351,8 +353,16 @@ export class HollowRuntime implements Runtime {
 
   logs(containerId: string, options?: LogOptions, signal?: AbortSignal): Promise<AsyncIterable<Buffer>> {
     const { pod } = this.#find(containerId);
-    const read = () => this.#lookUp(containerId)?.container;
-    return Promise.resolve(hollowLog(pod.identity, read, options, this.#options.clock, signal));
+    const read = () => {
+      const container = this.#lookUp(containerId)?.container;
+      if (container === undefined) return { lines: [], dropped: 0, isRunning: false };
+      return { ...this.logOf(pod.identity, container), isRunning: container.phase === 'running' };
+    };
+    return Promise.resolve(readLog(read, options, this.#options.clock, signal));
+  }
+
+  protected logOf(pod: PodIdentity, container: RuntimeContainer): ContainerLog {
+    return { lines: hollowLines(pod, container), dropped: 0 };
   }
 
   readonly ownsMachine = false;

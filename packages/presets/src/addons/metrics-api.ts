@@ -1,7 +1,6 @@
 import { type APIService, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
-import { LOOPBACK } from '../specs/addresses.ts';
-import { deleteIfExists } from './manifests.ts';
+import { deleteIfExists } from './objects.ts';
 
 const NAME = 'metrics-server';
 const NAMESPACE = 'kube-system';
@@ -42,6 +41,8 @@ async function setServiceType(client: ApiClient, isLocal: boolean, signal: Abort
   const scope = { namespace: NAMESPACE, signal };
   const existing = await client.get(resources.services, NAME, scope);
   if ((existing.spec?.type === 'ExternalName') === isLocal) return;
-  const spec = isLocal ? { type: 'ExternalName', externalName: LOOPBACK } : { type: 'ClusterIP', externalName: null };
+  const spec = isLocal
+    ? { type: 'ExternalName', externalName: '127.0.0.1' }
+    : { type: 'ClusterIP', externalName: null };
   await client.patch(resources.services, NAME, { spec }, scope);
 }

@@ -1,21 +1,24 @@
-import { type ClusterRole, type ClusterRoleBinding, resources } from '@wherry/api';
+import { type ApiObject, type ClusterRole, type ClusterRoleBinding, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
-import { hollowNodeNames, hollowUser } from '../specs/hollow-nodes.ts';
-import type { ClusterConfig } from '../state/config.ts';
-import { type AddonContext, deleteIfExists, readAddon } from './manifests.ts';
+import { hollowNodeNames, hollowUser } from './hollow-nodes.ts';
+import { deleteIfExists } from './objects.ts';
 
-/** Lets the hollow-nodes daemon impersonate exactly its current nodes. Without hollow nodes, its RBAC is removed. */
+/**
+ * Lets the hollow-nodes daemon impersonate exactly its current nodes. Without hollow nodes, its RBAC is removed.
+ * @param addon the objects of deploy/addons/hollow-nodes.yaml
+ */
 export async function ensureHollowRbac(
-  { root, signal }: AddonContext,
   client: ApiClient,
-  config: Pick<ClusterConfig, 'hollowNodes'>,
+  addon: readonly ApiObject[],
+  config: { readonly hollowNodes?: number | undefined },
+  signal: AbortSignal,
 ): Promise<void> {
   if (config.hollowNodes === undefined) {
     await deleteIfExists(client, resources.clusterrolebindings, hollowUser, signal);
     await deleteIfExists(client, resources.clusterroles, hollowUser, signal);
     return;
   }
-  const [role, binding] = readAddon(root, 'hollow-nodes') as readonly [ClusterRole, ClusterRoleBinding];
+  const [role, binding] = addon as readonly [ClusterRole, ClusterRoleBinding];
   const resourceNames = hollowNodeNames(config).map((name) => `system:node:${name}`);
   const rules = [
     ...(role.rules ?? []),

@@ -1,0 +1,3 @@
+export { flags } from './flags.ts';
+export type { Exchange } from './forward/exchange.ts';
+export { runDns } from './run.ts';

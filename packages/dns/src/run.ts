@@ -1,0 +1,165 @@
+// The DNS daemon, apart from its files and sockets.
+
+import { objectKey, resources } from '@wherry/api';
+import { EndpointPublisher, InformerFactory, type Platform } from '@wherry/client';
+import { Health, type Host, type Logger, parseBindAddress, pause } from '@wherry/daemon';
+import { InformerView, serviceCache, sliceCache } from './cluster/informer-view.ts';
+import { ownSlices, publishedAddresses } from './cluster/own-endpoints.ts';
+import type { Flags } from './flags.ts';
+import { type DnsConfig, readDnsConfig, serversFor } from './forward/dns-config.ts';
+import type { Exchanges } from './forward/exchange.ts';
+import { createForwardMetrics } from './forward/forward-metrics.ts';
+import { Forwarder } from './forward/forwarder.ts';
+import { type Upstream, upstreamsOf } from './forward/upstreams.ts';
+import { PeerWatch } from './peers/peer-watch.ts';
+import type { DnsServer, DnsServerOptions } from './server/dns-server.ts';
+import { Handler, type Protocol } from './server/handler.ts';
+import { createServerMetrics } from './server/server-metrics.ts';
+import type { Address } from './zone/names.ts';
+
+/** As in kubeadm's Corefile. The default of CoreDNS's kubernetes plugin is 5. */
+const TTL_SECONDS = 30;
+/** How often resolv.conf is read again, since a laptop changes networks. */
+const RESOLV_CONF_MS = 5_000;
+
+export interface DnsPlatform extends Platform {
+  /** For queries to upstream servers and peers. */
+  readonly exchanges: Exchanges;
+  listen(options: DnsServerOptions): Promise<DnsServer>;
+}
+
+export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): Promise<void> {
+  const { exchanges } = platform;
+  const { clock, random, logger, metrics, scope } = host;
+  const published = publishedAddresses(flags['publish-address'] ?? flags['bind-address']);
+  const client = platform.connect(flags.kubeconfig, { userAgent: 'wherry-dns' });
+  const informers = new InformerFactory({ client, clock, random, logger, scope });
+  const services = informers.informer(resources.services, serviceCache);
+  const slices = informers.informer(resources.endpointslices, sliceCache);
+  const view = new InformerView(services, slices, clock);
+  await serveHealth(flags, host, platform, view);
+  const label = `dns://:${flags.port}`;
+  const resolvers = followUpstreams(flags, host, platform, published);
+  const config = followConfig(informers, logger);
+  const forwarder = new Forwarder({
+    upstreams: (name) => serversFor(name, config(), resolvers()),
+    exchanges,
+    clock,
+    random,
+    logger,
+    metrics: createForwardMetrics(metrics, label),
+  });
+  const handler = new Handler({
+    view,
+    isComplete: () => view.isComplete,
+    zone: {
+      clusterDomain: flags['cluster-domain'].toLowerCase().replace(/\.$/, ''),
+      ttlSeconds: TTL_SECONDS,
+      nameServers: published,
+    },
+    forwarder,
+    clock,
+    random,
+    logger,
+    metrics: createServerMetrics(metrics, label),
+  });
+  let { port } = flags;
+  for (const address of flags['bind-address']) {
+    const handle = (request: Buffer, protocol: Protocol) => handler.handle(request, protocol);
+    const server = await platform.listen({ host: address, port, handle, clock, logger });
+    scope.onClose(() => server.close());
+    // With --port=0, the other addresses use the port that the kernel chose for the first.
+    port = server.port;
+  }
+  logger.info({ addresses: flags['bind-address'], port }, 'serving DNS');
+  const usable = published.filter(({ text }) => !/^127\.|^::1$/.test(text));
+  if (usable.length < published.length) {
+    logger.warn({ addresses: published }, 'not published: the API refuses loopback addresses as endpoints');
+  }
+  const own = ownSlices(flags['publish-name'], usable, port);
+  if (own.length === 0) return;
+  for (const wanted of own) {
+    new EndpointPublisher({ name: 'dns-endpoint', client, slices, wanted, clock, logger }).run(scope);
+  }
+  new PeerWatch({ client, slices, ownKeys: own.map(objectKey), exchange: exchanges.udp, clock, random, logger }).run(
+    scope,
+  );
+}
+
+/** Watches the ConfigMap with stub domains and upstream servers. Without it, the host's resolvers are used. */
+function followConfig(informers: InformerFactory, logger: Logger): () => DnsConfig {
+  const maps = informers.informer(resources.configmaps, {
+    namespace: 'kube-system',
+    fieldSelector: 'metadata.name=kube-dns',
+  });
+  let config = readDnsConfig(undefined);
+  maps.onChange(({ kind, object }) => {
+    config = readDnsConfig(kind === 'deleted' ? undefined : object);
+    const { problems, stubDomains } = config;
+    logger.info({ stubDomains: [...stubDomains.keys()] }, 'configuration read from ConfigMap kube-system/kube-dns');
+    if (problems.length > 0) logger.warn({ problems }, 'ConfigMap kube-system/kube-dns has invalid entries');
+  });
+  return () => config;
+}
+
+/** Reads resolv.conf now and periodically. @returns a function that gives the current resolvers */
+function followUpstreams(
+  flags: Flags,
+  { clock, logger, scope }: Host,
+  platform: Platform,
+  published: readonly Address[],
+): () => readonly Upstream[] {
+  const own = [...flags['bind-address'], ...published.map(({ text }) => text)].map((address) => ({
+    address,
+    port: flags.port,
+  }));
+  const path = flags['resolv-conf'];
+  let text: string | undefined;
+  let upstreams: readonly Upstream[] = [];
+  const read = () => {
+    const now = readResolvConf(platform, path, logger, text);
+    if (now === text) return;
+    text = now;
+    upstreams = upstreamsOf(now ?? '', own);
+    logger.info({ path, upstreams: upstreams.map(({ address }) => address) }, 'upstream resolvers');
+    if (upstreams.length === 0) logger.warn({ path }, 'no upstream resolver: names outside the cluster fail');
+  };
+  read();
+  scope.run('resolv.conf', async (signal) => {
+    while (await pause(clock, RESOLV_CONF_MS, signal)) read();
+  });
+  return () => upstreams;
+}
+
+/** Keeps the known content on an error, since the file is briefly missing while it is replaced. */
+function readResolvConf(
+  platform: Platform,
+  path: string,
+  logger: Logger,
+  known: string | undefined,
+): string | undefined {
+  try {
+    return String(platform.readFile(path));
+  } catch (error) {
+    if (known === undefined) logger.warn({ err: error, path }, 'cannot read the upstream resolvers');
+    return known;
+  }
+}
+
+/** Serves the usual health endpoints, and CoreDNS's `/health` and `/ready`. */
+async function serveHealth(flags: Flags, { metrics }: Host, platform: Platform, view: InformerView): Promise<void> {
+  const address = parseBindAddress('healthz-bind-address', flags['healthz-bind-address']);
+  const health = new Health();
+  health.addReady('kubernetes', () => (view.isComplete ? undefined : 'services and endpoints are not known yet'));
+  await platform.serveOps({
+    ...address,
+    health,
+    metrics,
+    extra: (request, response) => {
+      const isReady = request.url === '/health' || (request.url === '/ready' && view.isComplete);
+      const known = request.url === '/health' || request.url === '/ready';
+      response.writeHead(isReady ? 200 : known ? 503 : 404, { 'content-type': 'text/plain; charset=utf-8' });
+      response.end(isReady ? 'OK' : known ? 'kubernetes' : '404 page not found\n');
+    },
+  });
+}

@@ -1,0 +1,52 @@
+import type { FlagSpec, FlagValues } from '@wherry/daemon';
+
+const CHECK_PERIOD_MS = 10_000;
+
+export const proxyFlags = {
+  config: { kind: 'string', optional: true, help: 'KubeProxyConfiguration file; its fields override flags' },
+  kubeconfig: { kind: 'string', default: '', help: 'kubeconfig of the API server' },
+  'hostname-override': { kind: 'string', default: '', help: 'name of this node in the cluster' },
+  'proxy-mode': {
+    kind: 'string',
+    default: 'auto',
+    choices: ['auto', 'nftables', 'iptables', 'userspace'],
+    help: 'data plane; auto: the first of nftables, iptables and userspace that works on this machine',
+  },
+  'cluster-cidr': {
+    kind: 'list',
+    default: [],
+    help: 'pod CIDRs, one for each family; Service traffic from other sources is masqueraded',
+  },
+  'nodeport-addresses': {
+    kind: 'list',
+    default: [],
+    help: 'CIDRs of the node addresses that serve NodePorts, or "primary"; by default all addresses except loopback',
+  },
+  'healthz-bind-address': { kind: 'string', default: '0.0.0.0:10256', help: 'address of /healthz and /livez' },
+  'metrics-bind-address': {
+    kind: 'string',
+    default: '127.0.0.1:10249',
+    help: 'address of /metrics, /proxyMode and /configz',
+  },
+  'nftables-sync-period': {
+    kind: 'duration',
+    default: CHECK_PERIOD_MS,
+    help: 'how often nftables rules and the addresses of userspace mode are checked, and restored if they were flushed',
+  },
+  'iptables-sync-period': {
+    kind: 'duration',
+    default: CHECK_PERIOD_MS,
+    help: 'how often iptables rules are checked, and restored if they were flushed',
+  },
+  'network-policy': {
+    kind: 'boolean',
+    default: true,
+    help: 'enforce NetworkPolicies; needs nft, and not userspace mode',
+  },
+  cleanup: { kind: 'boolean', default: false, help: 'remove all rules and addresses of the proxy, then exit' },
+} as const satisfies FlagSpec;
+
+export type Flags = FlagValues<typeof proxyFlags>;
+
+/** The value of --nodeport-addresses that means the node's primary address of each family. */
+export const PRIMARY = 'primary';

@@ -1,0 +1,161 @@
+// What a simulated kubelet has in place of a machine: the counterpart of the kubelet's `realMachine`.
+import { type BoundPod, quote } from '@wherry/api';
+import { type ApiClient, connectionError } from '@wherry/client';
+import { formatHostPort } from '@wherry/formats';
+import {
+  connectionMessage,
+  headersTimeout,
+  hollowAdapters,
+  hollowNetworkPlugin,
+  hollowVolumes,
+  httpResponseToHttps,
+  type KubeletAdapters,
+  kubeletVersion,
+  type MachineInfo,
+  type ProbeSockets,
+  processServices,
+  realProber,
+  requestUrl,
+  setUpFailure,
+  simulateDevices,
+  volumePayload,
+  volumeUse,
+} from '@wherry/kubelet';
+import type { SimulatedHost } from '../process/process.ts';
+import type { Life } from '../time/life.ts';
+import type { SimulatedNode } from './node.ts';
+import type { Origin, Routes } from './routes.ts';
+
+export const machine: MachineInfo = {
+  cpuMillis: 4_000,
+  memoryBytes: 8 * 2 ** 30,
+  diskBytes: 100 * 2 ** 30,
+  architecture: 'amd64',
+  hasAppArmor: false,
+  systemInfo: async (containerRuntimeVersion) => ({
+    architecture: machine.architecture,
+    bootID: '',
+    containerRuntimeVersion,
+    kernelVersion: 'simulated',
+    kubeProxyVersion: '',
+    kubeletVersion,
+    machineID: '',
+    operatingSystem: 'linux',
+    osImage: 'Simulated',
+    systemUUID: '',
+  }),
+};
+
+export function machineAdapters(
+  host: SimulatedHost,
+  client: ApiClient,
+  node: SimulatedNode,
+  routes: Routes,
+): KubeletAdapters {
+  const runtime = seenBy(host.life, node.runtime);
+  const base = { ...host, client, runtime };
+  const hollow = hollowAdapters(runtime, base);
+  const sockets = socketsOf({ host, ip: node.ip, node }, routes);
+  const prober = realProber(runtime, host.clock, sockets);
+  const { files } = node;
+  return {
+    ...base,
+    machine,
+    onNode: simulateDevices(base),
+    prober: (probe, target, signal) =>
+      (runtime.hasProgram(target.containerId) ? prober : hollow.prober)(probe, target, signal),
+    networkPlugin: {
+      ...hollowNetworkPlugin,
+      setRoutes: async (_routes, { cidr }) => void Object.assign(node, { podCidr: cidr }),
+      setRules: async ([rules]) => void Object.assign(node, { hostPorts: rules?.hostPorts ?? [] }),
+    },
+    async startServices(parts) {
+      const { sources, ...services } = processServices(base, parts, {
+        fileValues: async () => () => '',
+        attachments: async (_inputs, environment) => ({ environment, mounts: [], devices: [] }),
+      });
+      const hollowServices = await hollow.startServices(parts);
+      return {
+        ...hollowServices,
+        ...services,
+        // A hook of a container without a program succeeds, as on a hollow node.
+        httpGet: (request, signal) =>
+          (runtime.hasProgramAt(request.host) ? sockets : hollowServices).httpGet(request, signal),
+        volumes: {
+          ...hollowVolumes,
+          setUp: (pod, notOlderThanMs) => checkVolumes(pod, sources, notOlderThanMs),
+          tearDown: async (podUid) =>
+            ['etcHosts', 'resolvConf'].forEach((file) => void files.delete(`${podUid}/${file}`)),
+        },
+        files: {
+          hostResolver: async () => ({ nameservers: [], searches: [], options: [] }),
+          hostHosts: async () => '127.0.0.1\tlocalhost\n',
+          prepare: async () => undefined,
+          write: async (podUid, file, text) => void files.set(`${podUid}/${file}`, text),
+          terminationMessage: async () => undefined,
+        },
+        lastAddress: {
+          path: LAST_ADDRESS,
+          read: async () => files.get(LAST_ADDRESS),
+          write: async (text) => void files.set(LAST_ADDRESS, text),
+        },
+      };
+    },
+  };
+}
+
+const LAST_ADDRESS = 'last-pod-address';
+
+/** No program reads a volume, but a pod waits for the ConfigMaps and Secrets that it mounts. */
+async function checkVolumes(pod: BoundPod, sources: Parameters<typeof volumePayload>[2], notOlderThanMs: number) {
+  const { asFiles } = volumeUse(pod);
+  const failures: ReturnType<typeof setUpFailure>[] = [];
+  for (const volume of pod.spec?.volumes ?? []) {
+    if (!asFiles.has(volume.name) || (volume.configMap ?? volume.secret) === undefined) continue;
+    await volumePayload(pod, volume, sources, notOlderThanMs).catch((cause) =>
+      failures.push(setUpFailure(volume, cause)),
+    );
+  }
+  return { ready: new Map(), failures };
+}
+
+/** The runtime is another process: its results and events reach a kubelet only while that runs. */
+function seenBy<T extends object>(life: Life, runtime: T): T {
+  const delivered = (fn: (value: unknown) => void) => (value: unknown) => life.happen(() => fn(value));
+  return new Proxy(runtime, {
+    get(target, key) {
+      const member = Reflect.get(target, key);
+      if (typeof member !== 'function') return member;
+      return (...args: readonly unknown[]) => {
+        const result = member.apply(
+          target,
+          args.map((arg) => (typeof arg === 'function' ? delivered(arg as () => void) : arg)),
+        );
+        if (!(result instanceof Promise)) return result;
+        return new Promise((resolve, reject) => void result.then(delivered(resolve), delivered(reject)));
+      };
+    },
+  });
+}
+
+function socketsOf(origin: Origin, routes: Routes): ProbeSockets {
+  const dial = async (name: string, port: number, signal: AbortSignal) =>
+    void (await routes.open(origin, name, port, signal));
+  return {
+    dial,
+    async httpGet(request, signal) {
+      const url = requestUrl(request);
+      const failure = (reason: string) => new Error(`Get ${quote(url)}: ${reason}`);
+      const response = await routes.get(origin, new URL(url), signal).catch((error: unknown) => {
+        const address = formatHostPort(request.host, request.port);
+        throw failure(signal.aborted ? headersTimeout : `dial tcp ${address}: ${connectionMessage(error)}`);
+      });
+      if (request.scheme === 'https') throw failure(httpResponseToHttps);
+      return response;
+    },
+    async checkHealth(name, port, _service, signal) {
+      await dial(name, port, signal);
+      throw connectionError('ECONNRESET', 'no sample image speaks gRPC');
+    },
+  };
+}

@@ -1,0 +1,139 @@
+import { isConditionTrue, resources } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
+import { hollowAddress } from '@wherry/kubelet';
+import type { ContainerRun } from '@wherry/lab';
+import { type ClusterSettings, numbers } from '../daemons/settings.ts';
+import type { DaemonSpec } from '../process/process.ts';
+import type { World } from '../process/world.ts';
+import { hollowNodesSpecs, kubeletSpec } from './kubelet.ts';
+import { SimulatedNode } from './node.ts';
+import type { PodResponse } from './programs.ts';
+import { type Origin, Routes } from './routes.ts';
+import type { Sandbox } from './runtime.ts';
+import { dnsSpec, proxySpec } from './traffic-daemons.ts';
+
+export interface PodRequest {
+  readonly url: string;
+  /** `namespace/name` of a running pod. By default the request comes from outside, where no name resolves. */
+  readonly from?: string;
+  /** @default 10000 */
+  readonly timeoutMs?: number;
+}
+
+const NODE_NETWORK = '10.1.0.0/16';
+const OUTSIDE_IP = '192.0.2.1';
+/** At this many runs, those that have ended are dropped from the older half. */
+const RUNS_MAX = 100_000;
+
+/** The nodes of a cluster, the daemons that serve them, and the traffic of their pods. */
+export class SimulatedNodes {
+  /** The runs of containers, in the order of their starts. Hollow nodes have none. */
+  runs: ContainerRun[] = [];
+  readonly #world: World;
+  readonly #nodes = new Map<string, SimulatedNode>();
+  readonly #routes: Routes;
+
+  constructor(world: World) {
+    this.#world = world;
+    this.#routes = new Routes(world.network, this.#nodes);
+  }
+
+  /** Makes the machines that are new in `settings`. */
+  specs(settings: ClusterSettings): readonly DaemonSpec[] {
+    const nodes = numbers(settings.nodes).map((number) => this.#nodes.get(`node-${number}`) ?? this.#add(number));
+    return [
+      ...(nodes.length === 0 ? [] : [dnsSpec(settings)]),
+      ...nodes.flatMap((node) => [kubeletSpec(settings, node, this.#routes), proxySpec(settings, node)]),
+      ...hollowNodesSpecs(settings),
+    ];
+  }
+
+  /** Names a node that is not Ready. Hollow nodes are in the health checks of their daemon. */
+  async unreadiness(client: ApiClient): Promise<string | undefined> {
+    for (const name of this.#nodes.keys()) {
+      const { status } = await client.get(resources.nodes, name);
+      if (!isConditionTrue(status?.conditions, 'Ready')) return `${name} is not Ready`;
+    }
+    return undefined;
+  }
+
+  /** Kills the node's containers and empties its kernel. Its daemons and its link are the caller's. */
+  powerOff(node: string): void {
+    this.#node(node).powerOff();
+  }
+
+  powerOn(node: string): void {
+    this.#node(node).powerOn();
+  }
+
+  /**
+   * Sends a GET on a new connection. It completes only while time passes.
+   * @throws Error with the `code` that Node.js gives: ECONNREFUSED, ENOTFOUND, or ABORT_ERR after the timeout
+   */
+  async request({ url, from, timeoutMs = 10_000 }: PodRequest): Promise<PodResponse> {
+    const life = this.#world.clock;
+    if (from === undefined) return this.#get({ host: { life, machine: 'outside' }, ip: OUTSIDE_IP }, url, timeoutMs);
+    const found = this.#find(({ spec: { pod } }) => `${pod.namespace}/${pod.name}` === from);
+    if (found === undefined) throw new Error(`Cannot send a request from pod ${from}: it runs on no simulated node`);
+    return this.#get({ ...found, host: { life, machine: found.node.name }, ip: found.sandbox.ip }, url, timeoutMs);
+  }
+
+  /** Like SIGSTOP and SIGCONT to the pod's processes. @returns whether the pod runs on one of the nodes */
+  pausePod(uid: string, isPaused: boolean): boolean {
+    const lives = [...this.#nodes.values()].flatMap(({ runtime }) => runtime.livesOf(uid));
+    for (const life of lives) life[isPaused ? 'pause' : 'resume']();
+    return lives.length > 0;
+  }
+
+  /** New connections to and from an unplugged pod time out. @returns whether the pod runs on one of the nodes */
+  unplugPod(uid: string, isUnplugged: boolean): boolean {
+    const found = this.#find(({ spec }) => spec.pod.uid === uid);
+    if (found !== undefined) found.sandbox.isUnplugged = isUnplugged;
+    return found !== undefined;
+  }
+
+  #find(isWanted: (sandbox: Sandbox) => boolean) {
+    for (const node of this.#nodes.values()) {
+      const sandbox = node.runtime.sandbox(isWanted);
+      if (sandbox !== undefined) return { node, sandbox };
+    }
+    return undefined;
+  }
+
+  async #get(origin: Origin, url: string, timeoutMs: number): Promise<PodResponse> {
+    const timeout = new AbortController();
+    const abort = () => timeout.abort(Object.assign(new Error('The operation was aborted'), { code: 'ABORT_ERR' }));
+    const timer = origin.host.life.setTimer(timeoutMs, abort);
+    try {
+      return await this.#routes.get(origin, new URL(url), timeout.signal);
+    } finally {
+      timer.cancel();
+    }
+  }
+
+  #node(name: string): SimulatedNode {
+    const node = this.#nodes.get(name);
+    if (node === undefined) throw new Error(`There is no node "${name}" with a machine of its own`);
+    return node;
+  }
+
+  #add(number: number): SimulatedNode {
+    const world = this.#world;
+    const node: SimulatedNode = new SimulatedNode({
+      world,
+      node: `node-${number}`,
+      nodeIp: hollowAddress(NODE_NETWORK, number - 1),
+      get: (sandbox, host, url, timeoutMs) => this.#get({ host, ip: sandbox.ip, node, sandbox }, url, timeoutMs),
+      onRun: (id, { pod, name }) => {
+        const identity = `${pod.namespace}/${pod.name}/${name}`;
+        const run = { id, identity, podUid: pod.uid, startedMs: world.clock.now(), endedMs: undefined };
+        if (this.runs.push(run) >= RUNS_MAX)
+          this.runs = this.runs.filter(({ endedMs }, index) => endedMs === undefined || index >= RUNS_MAX / 2);
+        world.trace.line(`${node.name}  runs ${identity}`);
+        return () => Object.assign(run, { endedMs: world.clock.now() });
+      },
+    });
+    this.#nodes.set(node.name, node);
+    return node;
+  }
+}

@@ -1,0 +1,125 @@
+// The programs of the sample images, on virtual time. The originals are in examples/echo and examples/client.
+import type { Clock } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
+
+export interface PodResponse {
+  readonly status: number;
+  readonly body: string;
+}
+
+/** What a program sees of its container. */
+export interface ProgramHost {
+  readonly clock: Clock;
+  readonly args: readonly string[];
+  readonly environment: ReadonlyMap<string, string>;
+  readonly hostname: string;
+  readonly ip: string;
+  log(line: string): void;
+  /** @returns a function that stops listening @throws Error if the port is taken */
+  listen(port: number, answer: (url: URL) => Promise<PodResponse>): () => void;
+  /** @throws Error with the `code` that Node.js gives */
+  get(url: string, timeoutMs: number): Promise<PodResponse>;
+  exit(code: number): void;
+}
+
+/** An exception ends it with exit code 1. @returns its handler of SIGTERM */
+export type Program = (host: ProgramHost) => () => void;
+
+/** By the name of the script or applet. */
+export const programs: ReadonlyMap<string, Program> = new Map([
+  ['server.mjs', echo],
+  ['client.mjs', client],
+  ['sleep', sleep],
+]);
+
+const LINGER_MS = 5_000;
+const DRAIN_MS_MAX = 15_000;
+
+function echo({ clock, environment, hostname, ip, log, listen, exit }: ProgramHost): () => void {
+  const port = Number(environment.get('PORT') ?? 8080);
+  const [version, node] = [environment.get('VERSION'), environment.get('NODE_NAME')];
+  const greeting = `Hello from ${hostname} (${ip})${node ? ` on ${node}` : ''}, version ${version}\n`;
+  const delayed = new Set<Promise<void>>();
+  let isLeaving = false;
+  const close = listen(port, async ({ pathname, searchParams }) => {
+    if (pathname === '/healthz') return isLeaving ? { status: 503, body: 'leaving\n' } : { status: 200, body: 'ok\n' };
+    const delayMs = Number(searchParams.get('delay') ?? 0);
+    if (delayMs > 0) {
+      const delay = clock.sleep(delayMs);
+      delayed.add(delay);
+      await delay;
+      delayed.delete(delay);
+    }
+    return { status: 200, body: greeting };
+  });
+  log(JSON.stringify({ msg: 'listening', port, version }));
+  return () => {
+    // Its handler runs once, and then the signal ends the process.
+    if (isLeaving) return exit(143);
+    isLeaving = true;
+    log(JSON.stringify({ msg: 'leaving', signal: 'SIGTERM' }));
+    clock.setTimer(LINGER_MS, () => {
+      close();
+      // The timer lets the last response leave first.
+      void Promise.race([Promise.all(delayed), clock.sleep(DRAIN_MS_MAX)]).then(() => clock.setTimer(0, () => exit(0)));
+    });
+  };
+}
+
+const TIMEOUT_MS = 2_000;
+const IN_FLIGHT_MAX = 100;
+const ANSWER_CHARACTERS_MAX = 1_000;
+
+function client({ clock, args, log, listen, get, exit }: ProgramHost): () => void {
+  const words = args.flatMap((arg) => /^(--\w+)=(.*)/s.exec(arg)?.slice(1) ?? arg);
+  const option = (name: string, fallback: number): number =>
+    words.includes(name) ? Number(words.splice(words.indexOf(name), 2)[1]) : fallback;
+  const [rate, seconds] = [option('--rate', 0), option('--seconds', 300)];
+  const unknown = words.find((word) => word.startsWith('-'));
+  if (unknown !== undefined) throw new Error(`Unknown option '${unknown}'`);
+  const url = URL.parse(words[0] ?? '')?.href ?? '';
+  if (!/^https?:/.test(url) || !(rate >= 0 && rate <= 1000) || !(seconds > 0 && seconds <= 3600)) {
+    log('usage: client.mjs http(s)://URL [--rate 0..1000] [--seconds 1..3600]');
+    exit(2);
+    return () => undefined;
+  }
+  let outcomes: Record<string, number> | undefined;
+  let inFlight = 0;
+  const report = (): void => {
+    log(JSON.stringify({ msg: 'requests', outcomes }));
+    outcomes = undefined;
+  };
+  const call = async (): Promise<PodResponse> => {
+    inFlight++;
+    const { status, body } = await get(url, TIMEOUT_MS).catch((error: Error & { code?: string }) => ({
+      status: error.code ?? error.name,
+      body: `${messageOf(error)}\n`,
+    }));
+    inFlight--;
+    if (outcomes === undefined) clock.setTimer(1_000 - (clock.monotonicMs() % 1_000), report);
+    outcomes = { ...outcomes, [status]: (outcomes?.[status] ?? 0) + 1 };
+    return { status: status === 200 ? 200 : 502, body: body.slice(0, ANSWER_CHARACTERS_MAX) };
+  };
+  listen(8080, async ({ pathname, search }) =>
+    pathname + search === '/healthz' ? { status: 200, body: 'ok\n' } : call(),
+  );
+  log(JSON.stringify({ msg: 'listening', port: 8080, url }));
+  const endMs = clock.monotonicMs() + seconds * 1_000;
+  const send = (): void => {
+    if (clock.monotonicMs() > endMs) return;
+    if (inFlight < IN_FLIGHT_MAX) void call();
+    clock.setTimer(1_000 / rate, send);
+  };
+  if (rate > 0) clock.setTimer(1_000 / rate, send);
+  return () => exit(0);
+}
+
+const UNIT_SECONDS = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 };
+
+/** As the first process of its container, it ignores SIGTERM. */
+function sleep({ clock, args: [time = ''], exit }: ProgramHost): () => void {
+  const [, number, unit] = /^(\d+(?:\.\d+)?)([smhd]?)$/.exec(time) ?? [];
+  if (unit !== undefined) clock.setTimer(Number(number) * UNIT_SECONDS[unit as ''] * 1_000, () => exit(0));
+  else if (!/^inf(inity)?$/i.test(time)) throw new Error(`sleep: invalid number '${time}'`);
+  return () => undefined;
+}

@@ -1,0 +1,79 @@
+// A pod's stub resolver, which works as glibc's does: /etc/hosts, then each name of the search path.
+import { parseResolvConf } from '@wherry/kubelet';
+import { decode, encode, RECURSION_DESIRED } from 'dns-packet';
+import type { Network, NetworkHost } from '../network/network.ts';
+
+export interface ResolverFiles {
+  readonly etcHosts: string;
+  readonly resolvConf: string;
+}
+
+/** What a simulated name server listens with. */
+export type DnsService = (request: Buffer) => Promise<Buffer | undefined>;
+
+const NOERROR = 0;
+const NXDOMAIN = 3;
+
+/**
+ * @param routeTo the way to a name server: a string if it refuses, undefined if packets are lost
+ * @returns the first IPv4 address @throws Error with the code ENOTFOUND or EAI_AGAIN
+ */
+export async function lookUp(
+  name: string,
+  files: ResolverFiles,
+  network: Network,
+  client: NetworkHost,
+  routeTo: (server: string) => { readonly from: NetworkHost; readonly address: string } | string | undefined,
+): Promise<string> {
+  const lines = files.etcHosts.split('\n').map((line) => line.replace(/#.*/, '').split(/\s+/));
+  const [known] = lines.find((words) => words.includes(name, 1)) ?? [];
+  if (known !== undefined) return known;
+  const { nameservers, searches, options } = parseResolvConf(files.resolvConf);
+  const option = (key: string, fallback: number): number =>
+    Number(options.findLast((text) => text.startsWith(`${key}:`))?.split(':')[1] ?? fallback);
+  const timeoutMs = option('timeout', 5) * 1_000;
+  const ask = async (candidate: string) => {
+    const query = encode({ type: 'query', flags: RECURSION_DESIRED, questions: [{ type: 'A', name: candidate }] });
+    for (let attempt = 0; attempt < Math.min(5, option('attempts', 2)); attempt++) {
+      for (const server of nameservers) {
+        const route = routeTo(server);
+        if (route === undefined) await client.life.sleep(timeoutMs);
+        if (typeof route !== 'object') continue;
+        const response = await exchange(network, route.from, route.address, query, timeoutMs);
+        const { flags = -1, answers = [] } = response === undefined ? {} : decode(response);
+        if ([NOERROR, NXDOMAIN].includes(flags & 0xf)) return answers;
+      }
+    }
+    return undefined;
+  };
+  const searched = name.endsWith('.') ? [] : searches.map((domain) => `${name}.${domain}`);
+  const isQualified = name.split('.').length > option('ndots', 1);
+  let code = 'ENOTFOUND';
+  for (const candidate of isQualified ? [name, ...searched] : [...searched, name]) {
+    const answers = await ask(candidate);
+    if (answers === undefined) code = 'EAI_AGAIN';
+    for (const answer of answers ?? []) if (answer.type === 'A') return answer.data;
+  }
+  throw Object.assign(new Error(`getaddrinfo ${code} ${name}`), { code });
+}
+
+/** One query over UDP. @returns undefined if nothing listens, or the answer does not come in time */
+export function exchange(
+  network: Network,
+  client: NetworkHost,
+  address: string,
+  query: Buffer,
+  timeoutMs: number,
+): Promise<Buffer | undefined> {
+  return new Promise((resolve) => {
+    const connection = network.connect<DnsService>(client, address);
+    const end = (response?: Buffer): void => {
+      timer.cancel();
+      connection.close('client');
+      resolve(response);
+    };
+    const timer = client.life.setTimer(timeoutMs, end);
+    connection.onClientReset = () => end();
+    connection.toServer((service) => void service(query).then((response) => connection.toClient(() => end(response))));
+  });
+}

@@ -1,0 +1,101 @@
+// The way of a connection: the rules of the node that it starts on or is addressed to, then the route to a pod.
+import { readBody } from '@wherry/client';
+import { formatHostPort, isInCidr, parseIp } from '@wherry/formats';
+import { HttpTransport } from '../network/http.ts';
+import type { Network, NetworkHost } from '../network/network.ts';
+import type { SimulatedNode } from './node.ts';
+import type { PodResponse } from './programs.ts';
+import { lookUp, type ResolverFiles } from './resolver.ts';
+import type { Sandbox } from './runtime.ts';
+import type { Packet } from './service-rules.ts';
+
+/** Who opens a connection: a pod, a node, or a machine outside the cluster. */
+export interface Origin {
+  readonly host: NetworkHost;
+  readonly ip: string;
+  readonly node?: SimulatedNode;
+  readonly sandbox?: Sandbox;
+}
+
+export interface Route {
+  /** The client, on the machine that forwards its packets. */
+  readonly from: NetworkHost;
+  readonly address: string;
+}
+
+const systemError = (code: string, address: string): Error =>
+  Object.assign(new Error(`connect ${code} ${address}`), { code });
+
+export class Routes {
+  readonly #network: Network;
+  readonly #nodes: ReadonlyMap<string, SimulatedNode>;
+
+  constructor(network: Network, nodes: ReadonlyMap<string, SimulatedNode>) {
+    this.#network = network;
+    this.#nodes = nodes;
+  }
+
+  /** A GET on a new connection. @throws Error with the `code` that Node.js gives, or the signal's reason */
+  async get(origin: Origin, url: URL, signal: AbortSignal): Promise<PodResponse> {
+    const route = await this.open(
+      origin,
+      url.hostname,
+      Number(url.port || (url.protocol === 'https:' ? 443 : 80)),
+      signal,
+    );
+    const transport = new HttpTransport(this.#network, route.from, route.address);
+    const response = await transport.request({ method: 'GET', path: url.pathname + url.search, signal });
+    return { status: response.status, body: String(await readBody(response)) };
+  }
+
+  /** Finds the way of a TCP connection. If its packets are lost, it waits for the signal. */
+  async open(origin: Origin, name: string, port: number, signal: AbortSignal): Promise<Route> {
+    const aborted = () =>
+      new Promise<never>((_, reject) => {
+        signal.throwIfAborted();
+        signal.addEventListener('abort', () => reject(signal.reason), { once: true });
+      });
+    const ask = (server: string) => this.#find(origin, { protocol: 'udp', ip: server, port: 53, sourceIp: origin.ip });
+    const found = parseIp(name)
+      ? name
+      : await Promise.race([lookUp(name, filesOf(origin), this.#network, origin.host, ask), aborted()]);
+    const ip = found.startsWith('127.') ? origin.ip : found;
+    const route = this.#find(origin, { protocol: 'tcp', ip, port, sourceIp: origin.ip });
+    if (typeof route === 'string') throw systemError(route, formatHostPort(found, port));
+    return route ?? aborted();
+  }
+
+  /** @returns the error that ICMP reports, or undefined if the packet is lost */
+  #find(origin: Origin, packet: Packet): Route | 'ECONNREFUSED' | 'EHOSTUNREACH' | undefined {
+    const nodes = [...this.#nodes.values()];
+    const entry = nodes.find(({ ip }) => ip === packet.ip) ?? origin.node;
+    const from = { life: origin.host.life, machine: entry?.name ?? origin.host.machine };
+    if (origin.sandbox?.isUnplugged || !this.#connects(origin.host.machine, from.machine)) return undefined;
+    const target = (entry && (hostPortOf(entry, packet) ?? entry.rules.translate(packet))) ?? packet;
+    if (typeof target === 'string') return target === 'drop' ? undefined : 'ECONNREFUSED';
+    const owner = nodes.find(({ ip, podCidr }) => ip === target.ip || (podCidr && isInCidr(target.ip, podCidr)));
+    if (owner !== undefined && !this.#connects(from.machine, owner.name)) return undefined;
+    if (owner !== undefined && owner.ip !== target.ip) {
+      const sandbox = owner.runtime.sandbox(({ ip }) => ip === target.ip);
+      if (sandbox === undefined) return 'EHOSTUNREACH';
+      if (sandbox.isUnplugged) return undefined;
+    }
+    const address = formatHostPort(target.ip, target.port);
+    return owner === undefined || this.#network.listens(address) ? { from, address } : 'ECONNREFUSED';
+  }
+
+  #connects(one: string, other: string): boolean {
+    return one === other || (this.#network.isReachable(one) && this.#network.isReachable(other));
+  }
+}
+
+function hostPortOf({ ip: nodeIp, hostPorts }: SimulatedNode, { protocol, ip, port }: Packet) {
+  const found = hostPorts.find((each) => each.hostPort === port && each.protocol.toLowerCase() === protocol);
+  return found && ip === nodeIp ? { ip: found.podIp, port: found.containerPort } : undefined;
+}
+
+/** Only pods have a resolver. */
+function filesOf({ node, sandbox }: Origin): ResolverFiles {
+  const read = (file: string) => node?.files.get(`${sandbox?.spec.pod.uid}/${file}`) ?? '';
+  return { etcHosts: read('etcHosts'), resolvConf: read('resolvConf') };
+}
