@@ -46,3 +46,7 @@ export { Progress } from './terminal/progress.ts';
 export { table } from './terminal/table.ts';
 export { processTerminal } from './terminal/terminal.ts';
 export { textTerminal } from './terminal/text-terminal.ts';
+export { storeCommands } from './store/command.ts';
+export { confirmRecovery, inspectDataDir, reportRecovery, reportRestore } from './store/recovery.ts';
+export type { RecoverFlags, RestoreFlags, Slot, StoreFlags, StoreSite } from './store/site.ts';
+export type { MemberHealth, Survivor } from './store/survivors.ts';

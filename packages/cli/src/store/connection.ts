@@ -1,3 +1,4 @@
+import { type StoreFlags } from '@wherry/kubectl';
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -7,14 +8,6 @@ import { flagValue } from '../state/daemon-spec.ts';
 import { Damaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
-
-export interface ConnectionFlags {
-  readonly name: string;
-  readonly endpoints?: string;
-  readonly cacert?: string;
-  readonly cert?: string;
-  readonly key?: string;
-}
 
 /** The store's endpoints, and the paths of the PEM files for connecting to it. */
 export interface StoreConnection {
@@ -28,7 +21,7 @@ export interface StoreConnection {
  * The connection to a local cluster's store, with overrides from the flags.
  * @throws Failure if there is no such cluster and the flags are incomplete
  */
-export function storeConnection(context: Context, flags: ConnectionFlags): StoreConnection {
+export function storeConnection(context: Context, flags: StoreFlags): StoreConnection {
   const layout = clusterLayout(context.home, flags.name);
   const pki = (file: string): string => join(layout.pki, 'etcd', file);
   const { cacert, cert, key } = flags;

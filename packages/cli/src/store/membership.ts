@@ -1,3 +1,4 @@
+import { type Slot } from '@wherry/kubectl';
 import { existsSync } from 'node:fs';
 import { renameDurably } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
@@ -10,14 +11,6 @@ import { requireConfig, writeConfig } from '../state/stored-config.ts';
 /** The specs of all store members that a local cluster has ports for, including removed ones. */
 export function storeSlots(layout: ClusterLayout): readonly DaemonSpec[] {
   return storeSpecs(requireConfig(layout), layout);
-}
-
-/** A member that a local cluster has ports for. */
-export interface Slot {
-  readonly name: string;
-  readonly peerUrl: string;
-  /** Whether cluster.json counts it as a member, so that `up` starts it. */
-  readonly isMember: boolean;
 }
 
 /** None for a cluster on an external etcd, whose members wherry does not manage. */

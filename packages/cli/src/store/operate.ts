@@ -1,15 +1,12 @@
+import { type StoreFlags } from '@wherry/kubectl';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { daemonProgram } from '../daemons/start.ts';
-import { type ConnectionFlags, storeConnection } from './connection.ts';
+import { storeConnection } from './connection.ts';
 
-/**
- * Runs an operation in the store's own program, which alone knows the store's protocols and file formats.
- * @param request see packages/store/src/operator/operations.ts
- * @throws Failure with the program's error message
- */
+/** See `StoreSite.operate`. */
 export async function operate<T extends object>(context: Context, request: object): Promise<T> {
   const program = await daemonProgram(context, 'store');
   const child = spawn(context.node, [program, 'operate', JSON.stringify(request)], {
@@ -31,7 +28,7 @@ export async function operate<T extends object>(context: Context, request: objec
 /** `operate` for a request to the running store that the flags select. */
 export function operateOnStore<T extends object>(
   context: Context,
-  flags: ConnectionFlags,
+  flags: StoreFlags,
   request: object,
 ): Promise<T> {
   return operate(context, { ...request, connection: storeConnection(context, flags) });

@@ -1,7 +1,7 @@
+import { confirmRecovery, inspectDataDir, reportRecovery, type MemberHealth, type RecoverFlags, type StoreSite, type Survivor } from '@wherry/kubectl';
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { renameDurably } from '@wherry/daemon';
-import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -16,37 +16,20 @@ import { finishDataSwitch, switchData } from '../state/data-switch.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
-import { type ConnectionFlags, type StoreConnection, storeConnection } from './connection.ts';
-import { storeSlots } from './membership.ts';
+import { type StoreConnection, storeConnection } from './connection.ts';
+import { storeSlots, readSlots } from './membership.ts';
 import { operate } from './operate.ts';
-import {
-  type DataDirState,
-  describeDataLoss,
-  findSurvivors,
-  hasLeader,
-  type MemberData,
-  type MemberHealth,
-  newestSurvivor,
-  type Survivor,
-  whyNotRecover,
-} from './survivors.ts';
-
-export interface RecoverFlags extends ConnectionFlags {
-  readonly dataDir?: string;
-  readonly bumpRevision: number;
-  readonly yes?: true;
-}
 
 /**
  * `wherry store recover`: shows what survived a loss of quorum and what may be lost, then forces a one-member cluster.
  */
-export async function recoverStore(context: Context, flags: RecoverFlags): Promise<void> {
-  if (flags.dataDir !== undefined) await recoverDirectory(context, flags, resolve(flags.dataDir));
-  else await recoverCluster(context, flags);
+export async function recoverStore(context: Context, site: StoreSite, flags: RecoverFlags): Promise<void> {
+  if (flags.dataDir !== undefined) await recoverDirectory(context, site, flags, resolve(flags.dataDir));
+  else await recoverCluster(context, site, flags);
 }
 
 /** For a cluster on this machine, where all data directories can be inspected and wherry manages the processes. */
-async function recoverCluster(context: Context, flags: RecoverFlags): Promise<void> {
+async function recoverCluster(context: Context, site: StoreSite, flags: RecoverFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
   await withLock(layout, context.pid, () => finishDataSwitch(layout));
   const config = requireConfig(layout);
@@ -59,10 +42,10 @@ async function recoverCluster(context: Context, flags: RecoverFlags): Promise<vo
   }
   const specs = storeSlots(layout);
   const dataDirs = await Promise.all(
-    specs.map((spec) => inspectDataDir(context, flagValue(spec, 'name'), flagValue(spec, 'data-dir'))),
+    specs.map((spec) => inspectDataDir(site, flagValue(spec, 'name'), flagValue(spec, 'data-dir'))),
   );
   const statuses = await fetchStatuses(context, storeConnection(context, flags));
-  const newest = await confirmRecovery(context, flags, dataDirs, statuses, true);
+  const newest = await confirmRecovery(site, flags, dataDirs, statuses, true);
   await withLock(layout, context.pid, async () => {
     for (const daemon of observeDaemons(layout)) {
       if (daemon.record.spec.kind === 'store' && daemon.state !== 'gone') await stopDaemon(context, daemon);
@@ -83,22 +66,14 @@ async function recoverCluster(context: Context, flags: RecoverFlags): Promise<vo
     if (alone !== undefined) await restartDaemon(context, layout, alone);
   });
   await waitForStarted(context, layout, [newest.name], true);
-  context.terminal.out(
-    `${newest.name} runs alone, and API servers continue with it. One member tolerates no failure. To add the others back:`,
-  );
-  const named = flags.name === 'default' ? '' : ` --name ${flags.name}`;
-  for (const spec of specs) {
-    if (spec.name === newest.name) continue;
-    const peerUrl = flagValue(spec, 'initial-advertise-peer-urls');
-    context.terminal.out(`  wherry store member add ${peerUrl}${named} && wherry daemon start ${spec.name}${named}`);
-  }
+  reportRecovery(site, readSlots(layout), newest.name);
 }
 
 /**
  * For one member of a hand-assembled cluster. The others are queried over the network; the operator restarts the
  * member.
  */
-async function recoverDirectory(context: Context, flags: RecoverFlags, dataDir: string): Promise<void> {
+async function recoverDirectory(context: Context, site: StoreSite, flags: RecoverFlags, dataDir: string): Promise<void> {
   const { cacert, cert, key } = flags;
   if (cacert === undefined || cert === undefined || key === undefined) {
     throw new Failure('With --data-dir give --cacert, --cert and --key too: the other members are asked first');
@@ -107,11 +82,11 @@ async function recoverDirectory(context: Context, flags: RecoverFlags, dataDir: 
     await renameDurably(draftOf(dataDir), dataDir);
     return context.terminal.out('Finished an interrupted recovery. Start its member with the flags it had');
   }
-  const own = await inspectDataDir(context, '', dataDir);
+  const own = await inspectDataDir(site, '', dataDir);
   const urls = own.held.kind === 'data' ? own.held.members.flatMap(({ clientUrls }) => clientUrls) : [];
   const endpoints = flags.endpoints?.split(',') ?? urls;
   const statuses = endpoints.length === 0 ? [] : await fetchStatuses(context, { endpoints, ca: cacert, cert, key });
-  const newest = await confirmRecovery(context, flags, [own], statuses, false);
+  const newest = await confirmRecovery(site, flags, [own], statuses, false);
   await forceNewCluster(context, newest, flags.bumpRevision, async (draft, suffix) => {
     await renameDurably(dataDir, dataDir + suffix);
     await renameDurably(draft, dataDir);
@@ -120,46 +95,6 @@ async function recoverDirectory(context: Context, flags: RecoverFlags, dataDir: 
     'Start its member with the flags it had: it is the only one now. Then, for each other: "wherry store member add ' +
       '<peer-url>", and start it with an empty --data-dir and --initial-cluster-state=existing',
   );
-}
-
-/** Prints the members' state and asks for confirmation. @throws Failure if recovery is not needed, or is declined */
-async function confirmRecovery(
-  context: Context,
-  flags: RecoverFlags,
-  dataDirs: readonly MemberData[],
-  statuses: readonly MemberHealth[],
-  complete: boolean,
-): Promise<Survivor> {
-  const { terminal } = context;
-  terminal.out(table(['MEMBER', 'DATA', 'TERM', 'INDEX', 'REVISION', 'KEYS'], dataDirs.map(tableRow)));
-  for (const each of statuses) {
-    terminal.out(`${each.endpoint}: ${each.error ?? `answers, and has ${hasLeader(each) ? 'a' : 'no'} leader`}`);
-  }
-  const why = whyNotRecover(dataDirs, statuses, complete);
-  const survivors = findSurvivors(dataDirs);
-  const newest = newestSurvivor(survivors);
-  if (why !== undefined || newest === undefined) throw new Failure(`Nothing to recover: ${why}`);
-  terminal.out(`\n${newest.name} has the newest data, up to revision ${newest.held.revision}.`);
-  terminal.out(`${describeDataLoss(newest, survivors)}.`);
-  terminal.out(
-    'The other members can never rejoin with their current data: do this only if they are permanently lost.\n',
-  );
-  if (flags.yes === true) return newest;
-  const answer = await terminal.ask(`Make ${newest.name} the only member of a new cluster? (yes/no) `);
-  if (answer?.trim().toLowerCase() === 'yes') return newest;
-  throw new Failure(answer === undefined ? 'No terminal to confirm on: add --yes' : 'Nothing was changed');
-}
-
-async function inspectDataDir(context: Context, name: string, dataDir: string): Promise<MemberData> {
-  try {
-    const found = await operate<{ empty?: true; member: string }>(context, { kind: 'inspect', dataDir });
-    if (found.empty === true) return { name: name || dataDir, dataDir, held: { kind: 'nothing' } };
-    const held = { ...(found as unknown as Extract<DataDirState, { kind: 'data' }>), kind: 'data' } as const;
-    return { name: found.member || name, dataDir, held };
-  } catch (error) {
-    if (!(error instanceof Failure)) throw error;
-    return { name: name || dataDir, dataDir, held: { kind: 'damaged', problem: error.message } };
-  }
 }
 
 async function fetchStatuses(context: Context, connection: StoreConnection): Promise<readonly MemberHealth[]> {
@@ -183,9 +118,3 @@ async function forceNewCluster(
 }
 
 const draftOf = (dataDir: string): string => `${dataDir}.recovered`;
-
-function tableRow({ name, held }: MemberData): readonly string[] {
-  if (held.kind === 'nothing') return [name, 'gone', '', '', '', ''];
-  if (held.kind === 'damaged') return [name, held.problem, '', '', '', ''];
-  return [name, 'there', ...[held.term, held.index, held.revision, held.keys].map(String)];
-}

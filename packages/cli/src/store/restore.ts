@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { Progress } from '@wherry/kubectl';
+import { Progress, type RestoreFlags, reportRestore } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -19,18 +19,6 @@ import { requireConfig } from '../state/stored-config.ts';
 import { encryptedValue, keysOfBackup, restoreBackupKeys } from './backup-keys.ts';
 import { operate } from './operate.ts';
 
-export interface RestoreFlags {
-  readonly name: string;
-  readonly dataDir?: string;
-  readonly member?: string;
-  readonly initialCluster?: string;
-  readonly initialClusterToken: string;
-  readonly bumpRevision: number;
-  readonly skipHashCheck?: true;
-  readonly keysFile?: string;
-  readonly restart?: true;
-}
-
 interface Target {
   readonly initialCluster: string;
   readonly initialClusterToken: string;
@@ -47,7 +35,7 @@ interface Restored {
 /** Creates members' data directories from a backup. Existing directories are renamed, never overwritten. */
 export async function restoreSnapshot(context: Context, file: string, flags: RestoreFlags): Promise<void> {
   if (flags.dataDir !== undefined)
-    return report(context, file, await restoreInto(context, file, flags, memberTarget(flags)));
+    return reportRestore(context.terminal, file, await restoreInto(context, file, flags, memberTarget(flags)));
   const layout = clusterLayout(context.home, flags.name);
   await withLock(layout, context.pid, () => restoreCluster(context, layout, file, flags));
 }
@@ -102,7 +90,7 @@ async function restoreCluster(
     renames: [...asides, ...names.map((to) => ({ from: `${to}.restored`, to }))],
     config: { ...config, ...(existsSync(layout.encryptionConfig) && { secretsEncryption: true }) },
   });
-  report(context, file, restored);
+  reportRestore(context.terminal, file, restored);
   if (asides.length > 0)
     terminal.out(`The store's previous data is in ${asides.map(({ to }) => join(layout.data, to)).join(', ')}`);
   if (etcd !== undefined)
@@ -112,10 +100,6 @@ async function restoreCluster(
   if (!isRunning) return terminal.out(`"${commandFor(layout, 'up')}" starts the cluster`);
   await up(context, layout, {}, progress);
   terminal.out(`Cluster "${layout.name}" is up`);
-}
-
-function report(context: Context, file: string, { revision, keys }: Restored): void {
-  context.terminal.out(`Restored ${keys} keys from ${file}, the store continues at revision ${revision}`);
 }
 
 function clusterTarget(config: ClusterConfig, layout: ClusterLayout): Target {

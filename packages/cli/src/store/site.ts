@@ -1,0 +1,54 @@
+import { resolve } from 'node:path';
+import type { StoreFlags, StoreSite } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { clusterLayout, commandFor } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
+import { saveBackupKeys } from './backup-keys.ts';
+import { storeConnection } from './connection.ts';
+import { readSlots, recordMembers, setAsideData } from './membership.ts';
+import { operate, operateOnStore } from './operate.ts';
+
+/** The store of a cluster on this machine, or the one at `--endpoints`. */
+export function storeSite(context: Context, flags: StoreFlags): StoreSite {
+  const layout = () => clusterLayout(context.home, flags.name);
+  const isOwn = flags.endpoints === undefined;
+  const site: StoreSite = {
+    terminal: context.terminal,
+    operate: (request) => operate(context, request),
+    operateOnStore: (request) => operateOnStore(context, flags, request),
+    pathOf: (file) => resolve(file),
+    commandFor: (words) => commandFor(layout(), words),
+    slots: () => (isOwn ? readSlots(layout()) : []),
+    withLock: (work) => withLock(layout(), context.pid, work),
+    recordMembers: (isMember) => recordMembers(layout(), isMember),
+    setAsideData: (name) => setAsideData(context, flags.name, name),
+    async saveKeys(backup, keysFile) {
+      if (keysFile !== undefined && (!isOwn || resolve(keysFile) === resolve(backup)))
+        throw new Failure("Cannot use --keys-file with --endpoints, or with the backup's own name");
+      return isOwn ? saveBackupKeys(layout(), keysFile) : undefined;
+    },
+    printEnvironment: () => printEnvironment(context, flags),
+    recover: async (all) => (await import('./recover.ts')).recoverStore(context, site, all),
+    restore: async (file, all) => (await import('./restore.ts')).restoreSnapshot(context, file, all),
+  };
+  return site;
+}
+
+function printEnvironment(context: Context, flags: StoreFlags): void {
+  const { endpoints, ca, cert, key } = storeConnection(context, flags);
+  const values = {
+    ETCDCTL_API: '3',
+    ETCDCTL_ENDPOINTS: endpoints.join(','),
+    ETCDCTL_CACERT: ca,
+    ETCDCTL_CERT: cert,
+    ETCDCTL_KEY: key,
+  };
+  for (const [name, value] of Object.entries(values)) context.terminal.out(`export ${name}=${quoted(value)}`);
+}
+
+/** Quotes for a POSIX shell, where only the quote itself is special inside single quotes. */
+export function quoted(text: string): string {
+  return `'${text.replaceAll("'", `'\\''`)}'`;
+}
+

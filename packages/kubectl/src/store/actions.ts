@@ -1,0 +1,223 @@
+import { Failure } from '../errors/failure.ts';
+import { table } from '../terminal/table.ts';
+import type { Slot, StoreSite } from './site.ts';
+
+interface Member {
+  readonly id: string;
+  readonly name: string;
+  readonly peerUrls: readonly string[];
+  readonly clientUrls: readonly string[];
+  readonly isLearner: boolean;
+}
+
+interface Members {
+  readonly members: readonly Member[];
+}
+
+interface MemberStatus {
+  readonly endpoint: string;
+  readonly member: string;
+  readonly version: string;
+  readonly dbSizeBytes: number;
+  readonly leader: boolean;
+  readonly isLearner: boolean;
+  readonly revision: number;
+  readonly raftTerm: number;
+  readonly raftIndex: number;
+  readonly raftAppliedIndex: number;
+  readonly errors: readonly string[];
+  /** Set if the member did not respond; the other fields are then absent. */
+  readonly error?: string;
+}
+
+export async function showStatus(site: StoreSite, output?: 'json'): Promise<void> {
+  const result = await site.operateOnStore<{ members: readonly MemberStatus[] }>({ kind: 'status' });
+  if (output === 'json') site.terminal.out(JSON.stringify(result, undefined, 2));
+  else {
+    const header = ['MEMBER', 'ENDPOINT', 'ROLE', 'REVISION', 'TERM', 'INDEX', 'APPLIED', 'SIZE', 'VERSION', 'ERRORS'];
+    site.terminal.out(table(header, result.members.map(statusRow)));
+  }
+  if (result.members.every(({ error }) => error !== undefined)) throw new Failure('No member of the store answers');
+}
+
+function statusRow(member: MemberStatus): readonly string[] {
+  const { endpoint, error } = member;
+  if (error !== undefined) return ['', endpoint, '', '', '', '', '', '', '', error];
+  const { revision, raftTerm, raftIndex, raftAppliedIndex, dbSizeBytes, version, errors } = member;
+  const role = member.leader ? 'leader' : member.isLearner ? 'learner' : 'follower';
+  const numbers = [revision, raftTerm, raftIndex, raftAppliedIndex].map(String);
+  return [member.member, endpoint, role, ...numbers, formatSize(dbSizeBytes), version, errors.join(', ')];
+}
+
+function formatSize(bytes: number): string {
+  return bytes < 2 ** 20 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 2 ** 20).toFixed(1)} MiB`;
+}
+
+export async function moveLeader(site: StoreSite, member: string): Promise<void> {
+  const { leader } = await site.operateOnStore<{ leader: string }>({ kind: 'moveLeader', member });
+  site.terminal.out(`${leader} leads the store`);
+}
+
+export async function compactStore(site: StoreSite, wanted?: number): Promise<void> {
+  const request = { kind: 'compact', revision: wanted };
+  const { revision } = await site.operateOnStore<{ revision: number }>(request);
+  site.terminal.out(`Compacted the history before revision ${revision}`);
+}
+
+interface Alarms {
+  readonly alarms: readonly { readonly member: string; readonly alarm: string }[];
+}
+
+export async function listAlarms(site: StoreSite): Promise<void> {
+  const { alarms } = await site.operateOnStore<Alarms>({ kind: 'alarmList' });
+  const rows = alarms.map(({ member, alarm }) => [member, alarm]);
+  site.terminal.out(rows.length === 0 ? 'No alarm is on' : table(['MEMBER', 'ALARM'], rows));
+}
+
+export async function disarmAlarms(site: StoreSite): Promise<void> {
+  const { alarms } = await site.operateOnStore<Alarms>({ kind: 'alarmDisarm' });
+  for (const { member, alarm } of alarms) site.terminal.out(`Lifted ${alarm} of ${member}`);
+  if (alarms.length === 0) site.terminal.out('No alarm was on');
+}
+
+export async function listMembers(site: StoreSite, output?: 'json'): Promise<void> {
+  const result = await site.operateOnStore<Members>({ kind: 'memberList' });
+  if (output === 'json') site.terminal.out(JSON.stringify(result, undefined, 2));
+  else showMembers(site, result);
+}
+
+export async function addMember(
+  site: StoreSite,
+  peerUrl: string,
+  isLearner: boolean,
+): Promise<void> {
+  const add = () =>
+    site.operateOnStore<Members & { readonly added: string }>({
+      kind: 'memberAdd',
+      peerUrls: [peerUrl],
+      isLearner,
+    });
+  const slot = site.slots().find((each) => each.peerUrl === peerUrl);
+  if (slot !== undefined) {
+    return site.withLock(async () => {
+      const before = await site.operateOnStore<Members>({ kind: 'memberList' });
+      // An interrupted run has told the store, but not cluster.json.
+      const isHalfAdded =
+        !slot.isMember && before.members.some(({ name, peerUrls }) => name === '' && peerUrls.includes(peerUrl));
+      showMembers(site, isHalfAdded ? before : await add());
+      const aside = await site.setAsideData(slot.name);
+      if (aside !== undefined) site.terminal.err(`The removed member's data is now in ${aside}`);
+      await site.recordMembers((each) => each.isMember || each.name === slot.name);
+      site.terminal.err(`Start it with: ${site.commandFor(`daemon start ${slot.name}`)}`);
+    });
+  }
+  const result = await add();
+  showMembers(site, result);
+  const known = result.members.map(({ id, name, peerUrls }) => `${id === result.added ? 'NAME' : name}=${peerUrls[0]}`);
+  site.terminal.err(
+    `Start it with: wherry daemon exec store --name=NAME --initial-advertise-peer-urls=${peerUrl} --initial-cluster-state=existing --initial-cluster=${known.join(',')} …`,
+  );
+}
+
+export async function removeMember(site: StoreSite, member: string): Promise<void> {
+  const remove = () => site.operateOnStore<Members>({ kind: 'memberRemove', member });
+  const slots = site.slots();
+  if (slots.length === 0) return showMembers(site, await remove());
+  // By URL, since an unstarted member has no name.
+  const isIn = ({ members }: Members, { peerUrl }: Slot) => members.some(({ peerUrls }) => peerUrls.includes(peerUrl));
+  await site.withLock(async () => {
+    const before = await site.operateOnStore<Members>({ kind: 'memberList' });
+    // An interrupted run has told the store, but not cluster.json.
+    const isHalfRemoved =
+      !before.members.some(({ name }) => name === member) &&
+      slots.some((slot) => slot.name === member && slot.isMember && !isIn(before, slot));
+    const after = isHalfRemoved ? before : await remove();
+    showMembers(site, after);
+    await site.recordMembers((slot) => slot.isMember && isIn(after, slot));
+  });
+}
+
+export async function updateMember(
+  site: StoreSite,
+  member: string,
+  peerUrl: string,
+): Promise<void> {
+  const request = { kind: 'memberUpdate', member, peerUrls: [peerUrl] };
+  showMembers(site, await site.operateOnStore<Members>(request));
+}
+
+export async function promoteMember(site: StoreSite, member: string): Promise<void> {
+  showMembers(site, await site.operateOnStore<Members>({ kind: 'memberPromote', member }));
+}
+
+function showMembers(site: StoreSite, { members }: Members): void {
+  const rows = members.map(({ id, name, peerUrls, clientUrls, isLearner }) => [
+    id,
+    name,
+    // As in etcdctl: an added member has no name until it starts.
+    name === '' ? 'unstarted' : 'started',
+    isLearner ? 'learner' : 'voter',
+    peerUrls.join(','),
+    clientUrls.join(','),
+  ]);
+  site.terminal.out(table(['ID', 'NAME', 'STATUS', 'ROLE', 'PEER URLS', 'CLIENT URLS'], rows));
+}
+
+interface SavedSnapshot {
+  readonly revision: number;
+  readonly sizeBytes: number;
+  readonly mayBeStale: boolean;
+}
+
+export async function saveSnapshot(
+  site: StoreSite,
+  file: string,
+  keysFile: string | undefined,
+): Promise<void> {
+  const keys = await site.saveKeys(file, keysFile);
+  const request = { kind: 'snapshotSave', file: site.pathOf(file) };
+  const saved = await site.operateOnStore<SavedSnapshot>(request);
+  site.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
+  if (saved.mayBeStale)
+    site.terminal.err(
+      'Warning: no majority of the store confirmed this revision: the backup may lack recent writes',
+    );
+  if (keys !== undefined) site.terminal.out(keys);
+}
+
+interface SnapshotStatus {
+  readonly hash: number;
+  readonly revision: number;
+  readonly totalKey: number;
+  readonly totalSize: number;
+}
+
+export async function showSnapshot(
+  site: StoreSite,
+  file: string,
+  skipHashCheck: boolean,
+  output?: 'json',
+): Promise<void> {
+  const request = { kind: 'snapshotStatus', file: site.pathOf(file), skipHashCheck };
+  const status = await site.operate<SnapshotStatus>(request);
+  if (output === 'json') return site.terminal.out(JSON.stringify(status));
+  const { hash, revision, totalKey, totalSize } = status;
+  const row = [hash.toString(16), String(revision), String(totalKey), formatSize(totalSize)];
+  site.terminal.out(table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], [row]));
+}
+
+type HashResult = { readonly endpoint: string } & (
+  | { readonly hash: number; readonly compactRevision: number; readonly revision: number }
+  | { readonly error: string }
+);
+
+export async function showHashes(site: StoreSite): Promise<void> {
+  const { members: results } = await site.operateOnStore<{ members: readonly HashResult[] }>({ kind: 'hashKv' });
+  const rows = results.map((each) =>
+    'error' in each
+      ? [each.endpoint, '', '', '', each.error]
+      : [each.endpoint, each.hash, each.compactRevision, each.revision, ''].map(String),
+  );
+  site.terminal.out(table(['ENDPOINT', 'HASH', 'COMPACTED', 'REVISION', 'ERROR'], rows));
+  if (results.every((each) => 'error' in each)) throw new Failure('No member of the store returned a hash');
+}

@@ -1,0 +1,157 @@
+import { type Command, InvalidArgumentError, type Option } from 'commander';
+import * as actions from './actions.ts';
+import type { RecoverFlags, RestoreFlags, StoreFlags, StoreSite } from './site.ts';
+
+export interface StoreCommandParts {
+  /** Makes `--name`. */
+  readonly clusterOption: () => Option;
+  readonly open: (flags: StoreFlags) => Promise<StoreSite>;
+}
+
+type Definition = (parent: Command, parts: StoreCommandParts) => void;
+
+interface OutputFlag {
+  readonly output?: 'json';
+}
+
+/** `wherry store`: the operations of etcdctl for the store, and the environment for etcdctl itself. */
+export const storeCommands: Definition = (parent, parts) => {
+  const group = parent.command('store').description("manage a cluster's store: members, leadership, backups");
+  withStoreConnection(group.command('env'), parts)
+    .description('print the environment variables for etcdctl: eval "$(wherry store env)"')
+    .action(async (flags: StoreFlags) => (await parts.open(flags)).printEnvironment());
+  withOutput(withStoreConnection(group.command('status'), parts))
+    .description("show each member's role, revision, Raft log position, size and alarms")
+    .action(async (flags: StoreFlags & OutputFlag) => actions.showStatus(await parts.open(flags), flags.output));
+  withStoreConnection(group.command('hashkv'), parts)
+    .description("show each member's hash of its key history at one revision; all must be equal")
+    .action(async (flags: StoreFlags) => actions.showHashes(await parts.open(flags)));
+  withStoreConnection(group.command('move-leader <member>'), parts)
+    .description('transfer leadership to a member, given by name or ID')
+    .action(async (member: string, flags: StoreFlags) => actions.moveLeader(await parts.open(flags), member));
+  withStoreConnection(group.command('compact [revision]'), parts)
+    .description('discard the history before a revision (default: the current one) and free its space')
+    .action(async (revision: string | undefined, flags: StoreFlags) =>
+      actions.compactStore(await parts.open(flags), revision === undefined ? undefined : parseRevisions(revision)),
+    );
+  defineAlarm(group, parts);
+  defineMember(group, parts);
+  defineSnapshot(group, parts);
+  defineRecover(group, parts);
+};
+
+const defineAlarm: Definition = (group, parts) => {
+  const alarm = group.command('alarm').description('list and disarm alarms, which block writes');
+  withStoreConnection(alarm.command('list'), parts)
+    .description('list active alarms')
+    .action(async (flags: StoreFlags) => actions.listAlarms(await parts.open(flags)));
+  withStoreConnection(alarm.command('disarm'), parts)
+    .description('disarm all alarms, after space has been freed')
+    .action(async (flags: StoreFlags) => actions.disarmAlarms(await parts.open(flags)));
+};
+
+const defineMember: Definition = (group, parts) => {
+  const member = group.command('member').description('list, add and remove members');
+  withOutput(withStoreConnection(member.command('list'), parts))
+    .description('list members')
+    .action(async (flags: StoreFlags & OutputFlag) => actions.listMembers(await parts.open(flags), flags.output));
+  withStoreConnection(member.command('add <peer-url>'), parts)
+    .description('add a member, to be started afterwards at this peer URL')
+    .option('--learner', 'add it as a learner, which does not vote until promoted')
+    .action(async (peerUrl: string, flags: StoreFlags & { readonly learner?: true }) =>
+      actions.addMember(await parts.open(flags), peerUrl, flags.learner === true),
+    );
+  withStoreConnection(member.command('remove <member>'), parts)
+    .description('remove a member, given by name or ID')
+    .action(async (name: string, flags: StoreFlags) => actions.removeMember(await parts.open(flags), name));
+  withStoreConnection(member.command('update <member> <peer-url>'), parts)
+    .description("change a member's peer URL")
+    .action(async (name: string, peerUrl: string, flags: StoreFlags) =>
+      actions.updateMember(await parts.open(flags), name, peerUrl),
+    );
+  withStoreConnection(member.command('promote <member>'), parts)
+    .description('promote a learner to a voting member')
+    .action(async (name: string, flags: StoreFlags) => actions.promoteMember(await parts.open(flags), name));
+};
+
+const defineRecover: Definition = (group, parts) => {
+  withBump(withStoreConnection(group.command('recover'), parts))
+    .description('after a permanent loss of quorum, make the most up-to-date survivor a one-member cluster')
+    .option('--data-dir <folder>', "the survivor's data directory, for a store that was not started by wherry up")
+    .option('-y, --yes', 'do not ask for confirmation')
+    .action(async (flags: RecoverFlags) => (await parts.open(flags)).recover(flags));
+};
+
+const defineSnapshot: Definition = (group, parts) => {
+  const snapshot = group.command('snapshot').description("save and restore backups, in etcd's own format");
+  withStoreConnection(snapshot.command('save <file>'), parts)
+    .description("save the store's state in a file")
+    .option(
+      '--keys-file <file>',
+      'write the keys of its encrypted Secrets there (default for a cluster inside a container: <file>.keys.json)',
+    )
+    .action(async (file: string, flags: StoreFlags & { readonly keysFile?: string }) =>
+      actions.saveSnapshot(await parts.open(flags), file, flags.keysFile),
+    );
+  withOutput(snapshot.command('status <file>'))
+    .description('show the hash, revision, key count and size of a backup')
+    .option('--skip-hash-check', 'accept a file without a checksum, such as a copy of an etcd data directory')
+    .action(async (file: string, flags: StoreFlags & OutputFlag & { readonly skipHashCheck?: true }) =>
+      actions.showSnapshot(await parts.open(flags), file, flags.skipHashCheck === true, flags.output),
+    );
+  withBump(snapshot.command('restore <file>'))
+    .description("restore a backup into a cluster on this machine, or into one member's data directory")
+    .addOption(parts.clusterOption())
+    .option('--restart', 'if the cluster runs, stop it and start it again with the restored data')
+    .option(
+      '--keys-file <file>',
+      "the keys of the backup's Secrets, if this machine has not kept them (default: <file>.keys.json)",
+    )
+    .option('--data-dir <folder>', 'restore into this data directory instead; needs --member and --initial-cluster')
+    .option('--member <member>', "with --data-dir: the member's name")
+    .option('--initial-cluster <members>', 'with --data-dir: all members, name=peer-url,…')
+    .option(
+      '--initial-cluster-token <token>',
+      'with --data-dir: distinguishes clusters with the same members',
+      'etcd-cluster',
+    )
+    .option('--skip-hash-check', 'accept a file without a checksum, such as a copy of an etcd data directory')
+    .action(async (file: string, flags: RestoreFlags) =>
+      (await parts.open(flags)).restore(file, flags),
+    );
+};
+
+/**
+ * More revisions than a store writes between a backup and its loss: a month at 385 writes a second, as etcd advises.
+ */
+const SAFE_BUMP_REVISIONS = 1_000_000_000;
+
+function parseRevisions(text: string): number {
+  if (!/^\d{1,12}$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');
+  return Number(text);
+}
+
+function withStoreConnection(command: Command, parts: StoreCommandParts): Command {
+  return command
+    .addOption(parts.clusterOption())
+    .option('--endpoints <urls>', "client URLs of the members, comma separated (default: the cluster's)")
+    .option('--cacert <file>', "the store's certificate authority (default: the cluster's)")
+    .option('--cert <file>', "client certificate (default: the cluster's)")
+    .option('--key <file>', "client key (default: the cluster's)");
+}
+
+function withBump(command: Command): Command {
+  return command.option(
+    '--bump-revision <revisions>',
+    'raise the revision by this much, so that no client sees a revision twice',
+    parseRevisions,
+    SAFE_BUMP_REVISIONS,
+  );
+}
+
+function withOutput(command: Command): Command {
+  return command.option('-o, --output <format>', 'output format: json', (format: string) => {
+    if (format !== 'json') throw new InvalidArgumentError('Allowed: json.');
+    return format;
+  });
+}

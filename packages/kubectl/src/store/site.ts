@@ -1,0 +1,68 @@
+import type { Terminal } from '../terminal/terminal.ts';
+
+/** The store that a command's flags select: one of real processes, or a simulated one. */
+export interface StoreSite {
+  readonly terminal: Terminal;
+  /**
+   * Runs an operation in the store's own program, which alone knows the store's protocols and file formats.
+   * @param request see packages/store/src/operator/operations.ts
+   * @throws Failure with the program's error message
+   */
+  operate<T extends object>(request: StoreRequest): Promise<T>;
+  /** `operate` for a request to the running store. */
+  operateOnStore<T extends object>(request: StoreRequest): Promise<T>;
+  /** A file's path as the store's program needs it. */
+  pathOf(file: string): string;
+  /** The command line of `wherry <words>` for this cluster. */
+  commandFor(words: string): string;
+  /** None if wherry does not manage the members. */
+  slots(): readonly Slot[];
+  /** Keeps other commands from changing the cluster meanwhile. */
+  withLock(work: () => Promise<void>): Promise<void>;
+  /** Records which slots are members now. */
+  recordMembers(isMember: (slot: Slot) => boolean): Promise<void>;
+  /** Takes a stopped member's data away. @returns where it is kept, if it is */
+  setAsideData(name: string): Promise<string | undefined>;
+  /** Keeps the keys that a backup's Secrets are encrypted with. @returns a line about them */
+  saveKeys(backup: string, keysFile: string | undefined): Promise<string | undefined>;
+  printEnvironment(): void;
+  recover(flags: RecoverFlags): Promise<void>;
+  restore(file: string, flags: RestoreFlags): Promise<void>;
+}
+
+export type StoreRequest = { readonly kind: string } & Readonly<Record<string, unknown>>;
+
+/** A member that a cluster has ports for. */
+export interface Slot {
+  readonly name: string;
+  readonly peerUrl: string;
+  /** Whether the cluster counts it as a member, so that `up` starts it. */
+  readonly isMember: boolean;
+}
+
+export interface StoreFlags {
+  readonly name: string;
+  readonly endpoints?: string;
+  readonly cacert?: string;
+  readonly cert?: string;
+  readonly key?: string;
+}
+
+export interface RecoverFlags extends StoreFlags {
+  readonly dataDir?: string;
+  readonly bumpRevision: number;
+  readonly yes?: true;
+}
+
+export interface RestoreFlags {
+  readonly name: string;
+  readonly dataDir?: string;
+  readonly member?: string;
+  readonly initialCluster?: string;
+  readonly initialClusterToken: string;
+  readonly bumpRevision: number;
+  readonly skipHashCheck?: true;
+  readonly keysFile?: string;
+  readonly restart?: true;
+}
+
