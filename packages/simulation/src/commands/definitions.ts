@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { daemonCommand, downCommand, statusCommand, upCommand } from './daemons.ts';
 import { faultCommand } from './fault.ts';
+import { storeCommand } from './store.ts';
 
 /** Those that need nothing but the API. */
 const kubectlCommands: Readonly<Record<string, kubectl.CommandDefinition>> = {
@@ -45,6 +46,7 @@ const ownCommands: Readonly<
   status: statusCommand,
   daemon: daemonCommand,
   fault: faultCommand,
+  store: storeCommand,
   up: upCommand,
   down: downCommand,
 };
