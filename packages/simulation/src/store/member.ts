@@ -7,10 +7,25 @@ import {
   SimulatedDisk,
   type StorePlatform,
 } from '@wherry/store/member';
-import type { SimulatedHost } from '../process/process.ts';
+import type { DaemonSpec, SimulatedHost } from '../process/process.ts';
 import type { World } from '../process/world.ts';
 import type { ClientPort } from './channel.ts';
+import type { RaftMessages } from './messages.ts';
 import { openStream, type StreamServer } from './stream.ts';
+
+/** The store requires them. Simulated connections have no TLS, so they are not read. */
+const TLS_FLAGS = ['', 'peer-'].flatMap((port) => [
+  `--${port}cert-file=etcd/server.crt`,
+  `--${port}key-file=etcd/server.key`,
+  `--${port}trusted-ca-file=etcd/ca.crt`,
+]);
+
+/** A member's name is also that of its daemon, and the path of its data directory. */
+export interface MemberPlace {
+  readonly name: string;
+  readonly clientUrl: string;
+  readonly peerUrl: string;
+}
 
 /** The machine of a store member: its disk, which outlasts the processes, and the process that runs there. */
 export class SimulatedMember {
@@ -19,11 +34,15 @@ export class SimulatedMember {
   diskMs: () => number;
   /** Called when a process has recovered and serves. */
   onStart: (running: RunningMember) => void = () => undefined;
+  /** Lets a test replace parts of each process's platform. */
+  adjust: (platform: StorePlatform) => StorePlatform = (platform) => platform;
   readonly #world: World;
+  readonly #messages: RaftMessages;
   #host: SimulatedHost | undefined;
   #running: RunningMember | undefined;
 
-  constructor(world: World) {
+  constructor(world: World, messages: RaftMessages) {
+    this.#messages = messages;
     this.#world = world;
     this.diskMs = () => 0.5 + world.random.next();
     this.disk = this.#newDisk();
@@ -34,12 +53,32 @@ export class SimulatedMember {
     return this.#host?.life.isDead === false ? this.#running : undefined;
   }
 
+  /** @param more the flags that describe the cluster */
+  spec({ name, clientUrl, peerUrl }: MemberPlace, more: readonly string[]): DaemonSpec {
+    return {
+      name,
+      kind: 'store',
+      addresses: [clientUrl, peerUrl].map((url) => new URL(url).host),
+      args: [
+        `--name=${name}`,
+        `--data-dir=${name}`,
+        `--listen-client-urls=${clientUrl}`,
+        `--advertise-client-urls=${clientUrl}`,
+        `--listen-peer-urls=${peerUrl}`,
+        `--initial-advertise-peer-urls=${peerUrl}`,
+        ...TLS_FLAGS,
+        ...more,
+      ],
+      run: (args, host) => this.#run(args, host),
+    };
+  }
+
   /** The counterpart of the store's `main.ts`. */
-  async run(args: readonly string[], host: SimulatedHost): Promise<void> {
+  async #run(args: readonly string[], host: SimulatedHost): Promise<void> {
     this.#host = host;
     this.#running = undefined;
     this.disk.kill();
-    const running = await runMember(parseFlags(flags, args), host, this.#platform(host));
+    const running = await runMember(parseFlags(flags, args), host, this.adjust(this.#platform(host)));
     host.health = running.health;
     if (host.life.isDead) return;
     this.#running = running;
@@ -65,6 +104,7 @@ export class SimulatedMember {
         connect: (address) => openStream(network, host, `${address.host}:${address.port}`),
         listen: (address, accept) => listen(address, { accept }),
       },
+      wrapPeers: (peers) => this.#messages.wrap(peers, this, host.life),
       listenForClients: (address, { serveFrames, grpc }) =>
         listen(address, { accept: serveFrames, methods: grpc.methods }),
     };

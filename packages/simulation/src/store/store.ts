@@ -4,22 +4,14 @@ import type { DaemonSpec } from '../process/process.ts';
 import type { World } from '../process/world.ts';
 import { clientUrl, storeIp } from './connector.ts';
 import { type StoreWrite, WriteFollower } from './history.ts';
-import { SimulatedMember } from './member.ts';
+import { type MemberPlace, SimulatedMember } from './member.ts';
+import { RaftMessages } from './messages.ts';
 import { SimulatedOperator } from './operator.ts';
-
-/** The store requires them. Simulated connections have no TLS, so they are not read. */
-const TLS_FLAGS = ['', 'peer-'].flatMap((port) => [
-  `--${port}cert-file=etcd/server.crt`,
-  `--${port}key-file=etcd/server.key`,
-  `--${port}trusted-ca-file=etcd/ca.crt`,
-]);
 
 export const CLUSTER_TOKEN = 'wherry-simulated';
 
-/** A member that the cluster has addresses for. Its name is also the path of its data directory. */
-export interface Slot {
-  readonly name: string;
-  readonly clientUrl: string;
+/** A member that the cluster has addresses for. */
+export interface Slot extends MemberPlace {
   peerUrl: string;
   /** False after its removal from the store. */
   isMember: boolean;
@@ -36,6 +28,7 @@ interface StoreHash {
 /** The store members of a simulated cluster. The methods that return promises complete only while time passes. */
 export class SimulatedStore {
   readonly slots: readonly Slot[];
+  readonly messages: RaftMessages;
   readonly operator: SimulatedOperator;
   /** Whether a member with an empty disk joins the others, as it must once the members have changed. */
   #joins = false;
@@ -45,9 +38,10 @@ export class SimulatedStore {
   /** @param onChange called when `specs` has another result */
   constructor(world: World, members: number, onChange: () => void) {
     this.#onChange = onChange;
+    this.messages = new RaftMessages(world);
     this.operator = new SimulatedOperator(world, async (name) => this.#slot(name).machine.disk);
     this.slots = Array.from({ length: members }, (_, index) => {
-      const [name, machine] = [`store-${index + 1}`, new SimulatedMember(world)];
+      const [name, machine] = [`store-${index + 1}`, new SimulatedMember(world, this.messages)];
       machine.onStart = (running) => {
         for (const follower of this.#followers) follower.attach(name, running);
       };
@@ -66,26 +60,12 @@ export class SimulatedStore {
   }
 
   specs(): readonly DaemonSpec[] {
-    return this.slots
-      .filter(({ isMember }) => isMember)
-      .map(({ name, clientUrl, peerUrl, machine }) => ({
-        name,
-        kind: 'store',
-        addresses: [clientUrl, peerUrl].map((url) => new URL(url).host),
-        args: [
-          `--name=${name}`,
-          `--data-dir=${name}`,
-          `--listen-client-urls=${clientUrl}`,
-          `--advertise-client-urls=${clientUrl}`,
-          `--listen-peer-urls=${peerUrl}`,
-          `--initial-advertise-peer-urls=${peerUrl}`,
-          `--initial-cluster=${this.initialCluster}`,
-          `--initial-cluster-token=${CLUSTER_TOKEN}`,
-          ...(this.#joins ? ['--initial-cluster-state=existing'] : []),
-          ...TLS_FLAGS,
-        ],
-        run: (args, host) => machine.run(args, host),
-      }));
+    const cluster = [
+      `--initial-cluster=${this.initialCluster}`,
+      `--initial-cluster-token=${CLUSTER_TOKEN}`,
+      ...(this.#joins ? ['--initial-cluster-state=existing'] : []),
+    ];
+    return this.slots.filter(({ isMember }) => isMember).map((slot) => slot.machine.spec(slot, cluster));
   }
 
   /** Whether the member believes so. A paused or cut-off one may be wrong. */

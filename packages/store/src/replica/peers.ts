@@ -2,7 +2,7 @@ import type { Message, MessageOf, NodeId } from '../raft/types.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 /**
- * The transport between members, implemented by `peer/peer-hub.ts` and by the simulated network. Messages may be lost,
+ * The transport between members, implemented by `peer/peer-hub.ts`. Messages may be lost,
  * duplicated or delayed; Raft retries as needed.
  */
 export interface Peers {

@@ -1,0 +1,69 @@
+import type { Message, PeerEvents, Peers } from '@wherry/store/member';
+import type { World } from '../process/world.ts';
+import type { Life } from '../time/life.ts';
+
+/** What TCP never does to a message, and Raft must tolerate anyway. All but `delayMsMax` are chances. */
+export interface MessageFaults {
+  readonly loss: number;
+  readonly duplication: number;
+  /** Of several entries only the first ones arrive, as if the sender's limits were lower. */
+  readonly truncation: number;
+  /** The message is delayed by up to `delayMsMax`, so that later ones overtake it. */
+  readonly reordering: number;
+  readonly delayMsMax: number;
+}
+
+/** The single Raft messages of a store. It wraps the real transport of each member. */
+export class RaftMessages {
+  faults: MessageFaults = { loss: 0, duplication: 0, truncation: 0, reordering: 0, delayMsMax: 0 };
+  /** Sees each message that a member tries to send; false drops it. */
+  onSend: (message: Message) => boolean = () => true;
+  readonly #world: World;
+  /** The latest process of each member. A delayed message may reach a later process than it was sent to. */
+  readonly #receivers = new Map<object, { readonly life: Life; readonly events: PeerEvents }>();
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  /** @param member the same object for all processes of a member */
+  wrap(peers: Peers, member: object, life: Life): Peers {
+    const passes = (message: Message): boolean =>
+      !life.isDead && this.onSend(message) && !this.#happens(this.faults.loss);
+    return {
+      setMembers: (cluster) => peers.setMembers(cluster),
+      send: (message) => !passes(message) || peers.send(this.#truncated(message)),
+      sendSnapshot: async (message, chunks) => passes(message) && peers.sendSnapshot(message, chunks),
+      start: (events) => {
+        if (!life.isDead) this.#receivers.set(member, { life, events });
+        const message = (arrived: Message): void => {
+          // A duplicated proposal would be applied twice.
+          if (arrived.kind !== 'propose' && this.#happens(this.faults.duplication)) this.#delay(member, arrived);
+          if (this.#happens(this.faults.reordering)) this.#delay(member, arrived);
+          else events.message(arrived);
+        };
+        peers.start({ ...events, message });
+      },
+    };
+  }
+
+  #delay(member: object, message: Message): void {
+    const { timeline, random } = this.#world;
+    timeline.after(random.next() * this.faults.delayMsMax, () => {
+      const receiver = this.#receivers.get(member);
+      receiver?.life.happen(() => receiver.events.message(message));
+    });
+  }
+
+  #truncated(message: Message): Message {
+    if (message.kind !== 'appendEntries' || message.entries.length < 2 || !this.#happens(this.faults.truncation))
+      return message;
+    const entries = message.entries.slice(0, 1 + this.#world.random.integer(message.entries.length - 1));
+    const commit = Math.min(message.commit, message.prevIndex + entries.length) as typeof message.commit;
+    return { ...message, entries, commit };
+  }
+
+  #happens(chance: number): boolean {
+    return chance > 0 && this.#world.random.next() < chance;
+  }
+}
