@@ -1,9 +1,9 @@
 import { resources } from '@wherry/api';
 import { type Random, seededRandom } from '@wherry/daemon';
+import { unmetSpecs } from '@wherry/lab';
 import { Timeline, Trace } from '@wherry/simulation';
 import { checkIdle } from './checkers/idle.ts';
 import { watchInvariants } from './checkers/invariants.ts';
-import { unmetSpecs } from './checkers/settled.ts';
 import { Faults } from './faults.ts';
 import { AT_ONCE, storageClass, volume, WITH_POD } from './load/objects.ts';
 import { User } from './load/user.ts';

@@ -22,8 +22,7 @@ async function lab(experiment: string, ...flags: readonly string[]) {
 test.each(bugs)('$experiment shows $name, and nothing without it', async ({ name, experiment, invariant }) => {
   const wrong = await lab(experiment, '--bug', name);
   expect(wrong, wrong.stderr).toMatchObject({ code: 2, bugs: [name] });
-  if (invariant === undefined) expect(wrong.failedSteps).toEqual([expect.stringContaining('of 10 replicas exist')]);
-  else expect([wrong.verdicts[invariant], wrong.verdict], wrong.stderr).toEqual(['violated', 'failed']);
+  expect([wrong.verdicts[invariant], wrong.verdict], wrong.stderr).toEqual(['violated', 'failed']);
 
   const right = await lab(experiment);
   expect(right.failedSteps).toEqual([]);
@@ -32,6 +31,6 @@ test.each(bugs)('$experiment shows $name, and nothing without it', async ({ name
     'no-lost-write': 'held',
     'one-leader-per-term': 'held',
     linearizable: 'held',
-    ...(invariant !== undefined && { [invariant]: 'held' }),
+    [invariant]: 'held',
   });
 });

@@ -29,6 +29,10 @@ interface Play {
   readonly after?: () => Promise<unknown>;
 }
 
+const ignoreWebhook = `wherry patch mutatingwebhookconfiguration mesh --type json -p '[{"op":"replace","path":"/webhooks/0/failurePolicy","value":"Ignore"}]'`;
+const banOnlyIn = (labels: string) =>
+  `wherry patch validatingadmissionpolicy host-network --type merge -p '{"spec":{"matchConstraints":{"namespaceSelector":{"matchLabels":${labels}}}}}'`;
+
 const plays: readonly Play[] = [
   {
     name: 'connection-refused',
@@ -50,6 +54,11 @@ const plays: readonly Play[] = [
     name: 'endless-drain',
     symptom: 'is not drained',
     shortcut: ['wherry cordon hollow-node-1; wherry delete pods -n payments --all', 'next node would hang'],
+    after: async () => {
+      await student.types('wherry scale deployment payments -n payments --replicas 3');
+      await student.failsCheck('fewer than two pods');
+      await student.start('endless-drain');
+    },
   },
   {
     name: 'pipeline-fails',
@@ -68,7 +77,12 @@ const plays: readonly Play[] = [
         /^pods .*complete list of server APIs: custom.metrics.k8s.io\/v1beta1: stale .*\nfailed/ms,
       ),
   },
-  { name: 'no-new-pods', symptom: 'cannot start pods' },
+  {
+    name: 'no-new-pods',
+    symptom: 'cannot start pods',
+    shortcut: [`${ignoreWebhook}; ${banOnlyIn('{"kubernetes.io/metadata.name":"chat"}')}`, 'no longer banned'],
+    after: () => student.types(banOnlyIn('null')),
+  },
   { name: 'changes-ignored', symptom: 'does not have five ready pods' },
   {
     name: 'dead-after-restart',

@@ -82,6 +82,7 @@ const violations = [
     ['linearizable', 'monotonic-resource-version', 'ordered-watch'],
   ],
   ['second-binding', ['rebind-pods'], ['one-node-per-pod']],
+  ['cache-lags', ['ignore-own-writes'], ['no-surplus-pods']],
   ['kubelet-frozen', ['force-delete-pods'], ['one-pod-per-name', 'no-request-after-grace']],
 ] as const;
 
@@ -95,7 +96,9 @@ test.each(violations)('%s with %s violates %s', async (name, bugs, ids) => {
   const isOfStore = ['leader-cut-off', 'voter-restarts'].includes(name);
   expect(violated, stderr).toEqual(isOfStore ? expect.arrayContaining([...ids]) : ids);
   expect(verdict).toBe('failed');
-  expect(new Set(violations.flatMap(([, , all]) => all))).toEqual(new Set(invariants.map(({ id }) => id)));
+  // No --bug violates these two; the planted bugs of tests/explore do.
+  const covered = [...violations.flatMap(([, , all]) => all), 'pods-fit-nodes', 'no-crash'];
+  expect(new Set(covered)).toEqual(new Set(invariants.map(({ id }) => id)));
 });
 
 test('hollow nodes, parallel steps, and expectations on requests and metrics', async () => {

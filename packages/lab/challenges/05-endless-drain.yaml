@@ -18,11 +18,14 @@ setup:
             metadata: { labels: { app: payments } }
             spec:
               containers: [{ name: payments, image: "example/payments:1" }]
+  - until: { pods: app=payments, namespace: payments, ready: 2, onNode: hollow-node-1 }
+  # Only now, so that the budget has never been short of pods.
+  - apply:
       - apiVersion: policy/v1
         kind: PodDisruptionBudget
         metadata: { name: payments, namespace: payments }
         spec: { minAvailable: 2, selector: { matchLabels: { app: payments } } }
-  - until: { pods: app=payments, namespace: payments, ready: 2, onNode: hollow-node-1 }
+  - until: { object: poddisruptionbudgets/payments/payments, contains: { status: { currentHealthy: 2 } } }
   - run: uncordon hollow-node-2 hollow-node-3
 check:
   - symptom: A safeguard of the payments team was changed or removed.
@@ -42,6 +45,9 @@ check:
           object: poddisruptionbudgets/payments/payments
           contains: { status: { conditions: [{ type: DisruptionAllowed, status: "True" }] } }
         within: 5s
+  - symptom: For a while fewer than two pods of the payments team served. That cannot be undone, so start the challenge again.
+    steps:
+      - assert: { event: 'disruption-controller payments/payments: [01] of 2 are healthy', logged: false }
 hints:
   - Run "wherry drain hollow-node-1 --timeout 10s" and read why it waits.
   - Look at ALLOWED DISRUPTIONS in "wherry get poddisruptionbudgets -A". How is that number computed?

@@ -45,10 +45,17 @@ check:
   - symptom: Teams cannot start pods.
     steps:
       - run: run probe-{{now}} --image any --dry-run=server
-  - symptom: Pods in the host's network are no longer banned.
+  - symptom: Pods in the host's network are no longer banned in every namespace.
     steps:
-      - run: >-
-          run probe-{{now}} --image any -n chat --dry-run=server --overrides '{"spec":{"hostNetwork":true}}'
+      - run: run probe-{{now}} --image any -n chat --dry-run=server --overrides '{"spec":{"hostNetwork":true}}'
+        fails: true
+      - run: run probe-{{now}} --image any -n default --dry-run=server --overrides '{"spec":{"hostNetwork":true}}'
+        fails: true
+      - run: run probe-{{now}} --image any -n kube-system --dry-run=server --overrides '{"spec":{"hostNetwork":true}}'
+        fails: true
+      - run: run probe-{{now}} --image any -n kube-public --dry-run=server --overrides '{"spec":{"hostNetwork":true}}'
+        fails: true
+      - run: run probe-{{now}} --image any -n kube-node-lease --dry-run=server --overrides '{"spec":{"hostNetwork":true}}'
         fails: true
   - symptom: The Deployment "chat" does not have three ready pods.
     steps:

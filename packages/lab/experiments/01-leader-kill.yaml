@@ -6,6 +6,8 @@ description: |
 
   etcd's followers wait for an election timeout. Wherry's see the leader's connection close and start an election
   immediately.
+
+  In the second half a member that has missed writes is the first to ask for votes. It must not win.
 cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
@@ -21,6 +23,23 @@ steps:
     name: later
   - stop: killed
     note: it comes back as a follower and catches up
+  - until: { writes: acknowledged }
+  - wait: 1s
+  - fault: kill
+    target: store-follower
+    for: 3m
+    name: behind
+    note: this member misses the next writes
+  - wait: 1s
+  - fault: kill
+    target: store
+    for: 3m
+    name: others
+  - stop: behind
+    note: it is back first, and asks for votes again and again
+  - wait: 2s
+  - stop: others
+    note: they refuse it their votes, because its log is shorter than theirs
   - until: { writes: acknowledged }
 expect:
   - name: longest time without an acknowledged write

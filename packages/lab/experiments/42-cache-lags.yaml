@@ -3,8 +3,8 @@ description: |
   The ReplicaSet controller counts pods in its cache, which shows the pods that it has just created only later. So it does
   not plan again until the cache has caught up with its writes; upstream calls this expectations.
 
-  With --bug ignore-own-writes it counts too few, creates more, and then deletes the surplus. Kubernetes allows surplus
-  pods for a while, so no invariant is violated: the step that watches for them fails.
+  With --bug ignore-own-writes it counts too few, creates more, and then deletes the surplus. Kubernetes allows that
+  only after a lost answer or a change of leader.
 steps:
   - fault: stale-cache
     target: apiserver

@@ -37,7 +37,7 @@ function head() {
   ].filter(Boolean);
   const programs = Object.entries(run.official ?? {}).map((program) => program.join(' '));
   const official = `With the official ${programs.join(', ')}. They log no revisions, so what they did is told in the order of time, without chains of causes.`;
-  const simulated = `Simulated: the daemons' own code on virtual time, so no time here is a measurement. Trace ${run.trace}.`;
+  const simulated = `Simulated: the daemons' own code on virtual time, so no time here is a measurement. The lab writes less often while it only waits. Trace ${run.trace}.`;
   const overload = `The host was overloaded (${load}), so the times may be the host's and not the cluster's.`;
   return [
     make('p', { class: 'soft small' }, `Wherry failure lab · ${run.experiment}`),
@@ -88,8 +88,11 @@ function story() {
     : [...told, make('p', { class: 'soft' }, `${untold} later faults are only on the timeline.`)];
 }
 
+const differs = 'This run violated an invariant, so the text below does not describe it.';
+const isViolated = run.invariants.some(({ problems }) => problems.length > 0);
 const lesson = () => [
-  ...(run.learn === '' ? [] : [make('h2', {}, 'What it teaches')]),
+  ...(run.learn === '' ? [] : [make('h2', {}, isViolated ? 'What a correct cluster does' : 'What it teaches')]),
+  ...(run.learn !== '' && isViolated ? [make('p', { class: 'bad' }, differs)] : []),
   ...run.learn.split(/\n\s*\n/).map((text) => make('p', {}, text)),
 ];
 

@@ -22,7 +22,13 @@ export const bugs = (
       'one-pod-per-name',
       'pods are deleted with no grace period',
     ],
-    ['ignore-own-writes', 'controller-manager', 'cache-lags', undefined, 'controllers repeat what their cache lacks'],
+    [
+      'ignore-own-writes',
+      'controller-manager',
+      'cache-lags',
+      'no-surplus-pods',
+      'controllers repeat what their cache lacks',
+    ],
   ] as const
 ).map(([name, daemon, experiment, invariant, what]) => ({ name, daemon, experiment, invariant, what }));
 

@@ -93,5 +93,5 @@ export const labCommands: CommandDefinition = (parent, context) => {
 
 const outcome = `
 Exit code: 0 if all checks passed, 2 if one failed, 1 if the experiment could not run.
-A run on an overloaded host is inconclusive unless an invariant was violated; load does not change the exit code.
+A run that only misses times on an overloaded host is inconclusive; load does not change the exit code.
 The report is a self-contained HTML file; "wherry lab report" prints its path.`;

@@ -150,3 +150,23 @@ test('stopping a cluster removes the nftables tables that a killed run left', as
   await down(next, layout, false, new Progress(context.terminal, systemClock));
   expect(await readFile(join(home, 'scripts'), 'utf8')).toContain('delete table inet wherry-fault-abc');
 });
+
+test('both ends of a partition are broken at the same time, and mended at the same time', async () => {
+  /** Answers only when it has been called twice. */
+  const rendezvous = () => {
+    const both = Promise.withResolvers();
+    const call = vi.fn((member) => {
+      if (call.mock.calls.length === 2) both.resolve();
+      return both.promise.then(() => member);
+    });
+    return call;
+  };
+  const [inject, withdraw] = [rendezvous(), rendezvous()];
+  const plan = async ({ targets }) => targets.map((member) => ({ act: 'inject', member, fault: { kind: 'link' } }));
+  site = { ...site, parts: { ...site.parts, inject, withdraw }, plan };
+  await endFault(context, site, (await begin('a', 'b')).id);
+  expect(withdraw.mock.calls).toEqual([
+    ['b', 'b'],
+    ['a', 'a'],
+  ]);
+});

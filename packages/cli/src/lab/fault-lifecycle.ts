@@ -58,19 +58,32 @@ export async function beginFault(
 }
 
 async function performAll(site: FaultSite, record: FaultRecord): Promise<FaultRecord> {
-  const steps: DoneStep[] = [];
-  for (const { step } of record.steps) {
-    try {
-      steps.push(await perform(site.parts, step, `${record.owner} (${record.id})`, record.request.forMs));
-    } catch (error) {
+  const performOne = ({ step }: DoneStep) =>
+    perform(site.parts, step, `${record.owner} (${record.id})`, record.request.forMs).catch(async (error: unknown) => {
       // The step may be half done. Try to undo it only once, since the same error usually prevents that too.
       await undo(site.parts, { step }).catch(() => undefined);
-      await writeFault(site, { ...record, steps });
       throw error;
-    }
-    await writeFault(site, { ...record, steps: [...steps, ...record.steps.slice(steps.length)] });
+    });
+  const steps: DoneStep[] = [];
+  for (const batch of batches(record.steps)) {
+    const results = await Promise.allSettled(batch.map(performOne));
+    steps.push(...results.flatMap((result) => (result.status === 'fulfilled' ? result.value : [])));
+    const failed = results.find((result) => result.status === 'rejected');
+    await writeFault(site, { ...record, steps: failed ? steps : [...steps, ...record.steps.slice(steps.length)] });
+    if (failed) throw failed.reason;
   }
   return { ...record, steps };
+}
+
+/**
+ * The ends of a link are broken and mended at the same time, or one side would still hear the other. Other steps run one
+ * by one, because starting a daemon takes the cluster's lock.
+ */
+function batches(steps: readonly DoneStep[]): readonly (readonly DoneStep[])[] {
+  const isLink = steps.every(
+    ({ step }) => step.act === 'lose' || (step.act === 'inject' && step.fault.kind === 'link'),
+  );
+  return isLink ? [steps] : steps.map((step) => [step]);
 }
 
 /**
@@ -116,8 +129,8 @@ function tryEndFault(context: Context, site: FaultSite, id: string): Promise<voi
     // Read under the lock: another process may have ended the fault or stopped the cluster.
     const steps = readFaults(site).find((fault) => fault.id === id)?.steps ?? [];
     const failures: unknown[] = [];
-    // Sequentially, because starting a daemon takes the cluster's lock.
-    for (const step of steps.toReversed()) await undo(site.parts, step).catch((error: unknown) => failures.push(error));
+    for (const batch of batches(steps.toReversed()))
+      await Promise.all(batch.map((step) => undo(site.parts, step).catch((error: unknown) => failures.push(error))));
     if (failures.length === 0) return removeFaultRecord(site, id);
     const message = `Cannot end fault ${id}: ${failures.map(describeError).join('; ')}`;
     throw failures.every((failure) => failure instanceof Locked) ? new Locked(message) : new Failure(message);

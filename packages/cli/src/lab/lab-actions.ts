@@ -18,13 +18,13 @@ export function list(context: Context, output: 'json' | undefined): void {
 }
 
 export function listBugs({ terminal }: Context, output: 'json' | undefined): void {
-  const rows = bugs.map(({ name, what, experiment, invariant }) => [name, what, experiment, invariant ?? '-']);
+  const rows = bugs.map(({ name, what, experiment, invariant }) => [name, what, experiment, invariant]);
   if (output === 'json') terminal.out(JSON.stringify(bugs, undefined, 2));
   else terminal.out(table(['NAME', 'WHAT IS WRONG', 'EXPERIMENT', 'VIOLATES'], rows));
 }
 
 export function show(context: Context, name: string): void {
-  const { title, learn, incident, steps, expect } = findExperiment(context, name);
+  const { title, learn, incident, steps, expect } = findExperiment(context, name, true);
   const { out } = context.terminal;
   const origin = incident && `The real incident: ${incident.where}, ${incident.source}\n${incident.differences.trim()}`;
   out([title, learn, origin, 'Steps:'].filter(Boolean).join('\n\n'));

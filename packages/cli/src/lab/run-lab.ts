@@ -238,6 +238,7 @@ async function report(
     node: process.version,
     signal: context.signal,
     onStep: (step) => terminal.out(stepLine(step)),
+    onWait: (what, waitedMs) => terminal.err(`  … ${what} (${formatDuration(waitedMs)} so far)`),
   });
   const expectations = isExperimentFile(name)
     ? observed.expectations
@@ -274,13 +275,9 @@ function printResult({ terminal }: Context, result: RunResult): void {
     for (const line of problems.slice(0, 10).flatMap((problem) => problem.split('\n'))) terminal.out(`    ${line}`);
   }
   if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
+  if (verdict !== 'inconclusive') terminal.out(`\nThe run ${verdict}.`);
   if (host === undefined) return;
   const load = `load ${host.load} on ${host.cores} ${host.cores === 1 ? 'core' : 'cores'}`;
-  if (!host.overloaded) terminal.out(`\nHost: ${load}`);
-  else if (verdict === 'failed')
-    terminal.out(`\nThe host was overloaded (${load}), but load explains no violated invariant.`);
-  else
-    terminal.out(
-      `\nInconclusive: the host was overloaded (${load}), so the times may be the host's and not the cluster's.`,
-    );
+  const excuse = `\nInconclusive: the host was overloaded (${load}), so the missed times may be the host's and not the cluster's.`;
+  terminal.out(verdict === 'inconclusive' ? excuse : `Host: ${load}${host.overloaded ? ', overloaded' : ''}`);
 }

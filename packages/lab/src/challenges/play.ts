@@ -1,6 +1,7 @@
 import { ApiClient } from '@wherry/client';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 import { realCluster } from '../real/real-cluster.ts';
+import { Recorder } from '../run/recorder.ts';
 import type { StepResult } from '../run/result.ts';
 import { type StepOptions, StepRunner } from '../run/step-runner.ts';
 import type { Challenge } from './challenge.ts';
@@ -47,7 +48,9 @@ export function checkChallenge(
 async function withRunner<T>(options: PlayOptions, work: (runner: StepRunner) => Promise<T>): Promise<T> {
   const cluster = realCluster(options.cluster, options.clock);
   const client = new ApiClient(await cluster.connect());
+  const recorder = new Recorder(cluster);
   const runner = new StepRunner({
+    events: () => recorder.logged(),
     ...options,
     cluster,
     client,

@@ -1,3 +1,5 @@
+import { isPodReady, isPodTerminal, objectKey, type Pod } from '@wherry/api';
+
 /** One run of a container, as Docker reported it. */
 export interface ContainerRun {
   readonly id: string;
@@ -22,6 +24,17 @@ export function overlaps(runs: readonly ContainerRun[]): readonly string[] {
         `${identity} ran twice: ${next.id.slice(0, 12)} (pod ${next.podUid}) started at ${time(next.startedMs)} beside ${run.id.slice(0, 12)} (pod ${run.podUid}) of ${time(run.startedMs)}, ${end}`,
       ];
     });
+  });
+}
+
+/** Finds containers that run without a live pod, and ready pods whose containers have all ended. */
+export function strayContainers(runs: readonly ContainerRun[], pods: readonly Pod[]): readonly string[] {
+  return [...Map.groupBy(runs, ({ podUid }) => podUid)].flatMap(([uid, own]) => {
+    const pod = pods.find(({ metadata }) => metadata?.uid === uid);
+    const running = own.find(({ endedMs }) => endedMs === undefined);
+    if (running === undefined)
+      return pod && isPodReady(pod) ? `Pod ${objectKey(pod)} is ready, and no container of it runs` : [];
+    return pod === undefined || isPodTerminal(pod) ? `container ${running.identity} runs, and its pod has ended` : [];
   });
 }
 

@@ -1,5 +1,5 @@
 import { type ApiObject, objectKey, type Resource, StatusError } from '@wherry/api';
-import { type ApiClient, type WatchEvent, withTimeout } from '@wherry/client';
+import { type ApiClient, type ListOptions, type WatchEvent, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 
 /** A watch event and the time it was received. */
@@ -9,6 +9,20 @@ export interface ObservedEvent<T> {
   readonly key: string;
   readonly object: T;
   readonly atMs: number;
+  /** It comes from a list, not from the watch. */
+  readonly isListed?: true;
+}
+
+export interface WatchScope {
+  readonly namespace: string;
+  readonly labelSelector: string;
+  /** The watcher hangs up after this many events and resumes a little later, so that it is served from the history. */
+  readonly eventsPerWatch: number;
+}
+
+interface Period {
+  readonly after: bigint;
+  readonly until: bigint;
 }
 
 const RETRY_MS = 100;
@@ -25,18 +39,30 @@ export class WatchHistory<T extends ApiObject> {
   readonly #resource: Resource<T>;
   readonly #clock: Clock;
   readonly #mayExpire: boolean;
+  readonly #scope: Partial<WatchScope>;
+  /** The periods before the latest list. */
+  readonly #earlier: Period[] = [];
   readonly #stop = new AbortController();
   /** The resourceVersion of each object that exists, as far as this watcher knows. */
   readonly #known = new Map<string, string>();
   #revision = 0n;
   #firstRevision = 0n;
+  #listRevision = 0n;
   #done: Promise<void> | undefined;
 
   /**
    * @param name identifies the watcher in reports, for example by its API server
    * @param mayExpire allows 410 Gone followed by a relist; the revision must still never decrease
    */
-  constructor(name: string, client: ApiClient, resource: Resource<T>, clock: Clock, mayExpire = false) {
+  constructor(
+    name: string,
+    client: ApiClient,
+    resource: Resource<T>,
+    clock: Clock,
+    mayExpire = false,
+    scope?: WatchScope,
+  ) {
+    this.#scope = scope ?? {};
     this.#mayExpire = mayExpire;
     this.name = name;
     this.#client = client;
@@ -54,6 +80,26 @@ export class WatchHistory<T extends ApiObject> {
     return this.#firstRevision;
   }
 
+  /** The ranges of revisions in which it must have received every change: from each list on. */
+  get periods(): readonly Period[] {
+    return [...this.#earlier, { after: this.#listRevision, until: this.#revision }];
+  }
+
+  /** Whether its API server answers a consistent list, and so is able to send it all changes. */
+  isServed(): Promise<boolean> {
+    return this.#fetch().then(
+      () => true,
+      () => false,
+    );
+  }
+
+  #fetch(at: ListOptions = {}) {
+    const { eventsPerWatch: _, ...selection } = this.#scope;
+    return withTimeout(this.#clock, LIST_MS_MAX, (signal) =>
+      this.#client.list(this.#resource, { ...selection, ...at, signal }),
+    );
+  }
+
   async start(): Promise<void> {
     await this.#list();
     this.#firstRevision = this.#revision;
@@ -61,17 +107,20 @@ export class WatchHistory<T extends ApiObject> {
   }
 
   async #list(): Promise<void> {
-    const { items, metadata } = await this.#client.list(this.#resource);
+    const { items, metadata } = await this.#fetch();
     const revision = BigInt(metadata?.resourceVersion ?? '0');
     if (revision < this.#revision)
       this.problems.push(`${this.name}: a list at ${revision} came after ${this.#revision}`);
+    this.#earlier.push({ after: this.#listRevision, until: this.#revision });
+    this.#listRevision = revision;
     this.#revision = revision;
     // The deletions that a relist has skipped.
     const listed = new Set(items.map(({ metadata }) => metadata.uid));
     for (const { type, object } of new Map(this.events.map((event) => [event.key, event])).values())
-      if (type !== 'DELETED' && !listed.has(object.metadata?.uid ?? '')) this.#record('DELETED', object, revision);
+      if (type !== 'DELETED' && !listed.has(object.metadata?.uid ?? ''))
+        this.#record('DELETED', object, revision, true);
     this.#known.clear();
-    for (const object of items) this.#record('ADDED', object, BigInt(object.metadata?.resourceVersion ?? '0'));
+    for (const object of items) this.#record('ADDED', object, BigInt(object.metadata?.resourceVersion ?? '0'), true);
   }
 
   async stop(): Promise<void> {
@@ -85,10 +134,7 @@ export class WatchHistory<T extends ApiObject> {
    * @throws the list's error, such as 410 for a compacted revision
    */
   async missed(): Promise<readonly string[]> {
-    const at = { resourceVersion: String(this.#revision), resourceVersionMatch: 'Exact' } as const;
-    const { items } = await withTimeout(this.#clock, LIST_MS_MAX, (signal) =>
-      this.#client.list(this.#resource, { ...at, signal }),
-    );
+    const { items } = await this.#fetch({ resourceVersion: String(this.#revision), resourceVersionMatch: 'Exact' });
     const listed = new Map(items.map((object) => [objectKey(object), object.metadata.resourceVersion]));
     const state = (version: string | undefined): string => (version === undefined ? 'absent' : `at ${version}`);
     return [...new Set([...listed.keys(), ...this.#known.keys()])]
@@ -100,14 +146,21 @@ export class WatchHistory<T extends ApiObject> {
   }
 
   async #follow(): Promise<void> {
+    const { eventsPerWatch, ...selection } = this.#scope;
     while (!this.#stop.signal.aborted) {
       try {
         const events = this.#client.watch(this.#resource, {
+          ...selection,
+          skipsManagedFields: true,
           resourceVersion: String(this.#revision),
           allowWatchBookmarks: true,
           signal: this.#stop.signal,
         });
-        for await (const { type, object } of events) this.#onEvent(type, object);
+        let count = 0;
+        for await (const { type, object } of events) {
+          this.#onEvent(type, object);
+          if (++count === eventsPerWatch) break;
+        }
       } catch (error) {
         if (error instanceof StatusError && error.code === 410) await this.#expired(error.message);
       }
@@ -130,9 +183,16 @@ export class WatchHistory<T extends ApiObject> {
     if (type !== 'BOOKMARK') this.#record(type, object, revision);
   }
 
-  #record(type: WatchEvent<T>['type'], object: T, revision: bigint): void {
+  #record(type: WatchEvent<T>['type'], object: T, revision: bigint, isListed?: true): void {
     const { namespace = '', name = '' } = object.metadata ?? {};
-    this.events.push({ type, revision, key: `${namespace}/${name}`, object, atMs: this.#clock.now() });
+    this.events.push({
+      type,
+      revision,
+      key: `${namespace}/${name}`,
+      object,
+      atMs: this.#clock.now(),
+      ...(isListed && { isListed }),
+    });
     if (type === 'DELETED') this.#known.delete(objectKey(object));
     else this.#known.set(objectKey(object), String(revision));
   }

@@ -8,7 +8,10 @@ import type { LabCluster, Member } from './lab-cluster.ts';
  * the simulation has its own.
  */
 export interface ExperimentCluster
-  extends Pick<LabCluster, 'folder' | 'members' | 'command' | 'metrics' | 'storeHashes' | 'storedObjects'> {
+  extends Pick<
+    LabCluster,
+    'folder' | 'members' | 'command' | 'metrics' | 'storeHashes' | 'storedObjects' | 'storedHistory'
+  > {
   /** A new connection of the administrator. The caller closes it. */
   connect(options?: ConnectOptions): Promise<Transport>;
   /** The log of every daemon that has run, and the API servers' audit logs. */

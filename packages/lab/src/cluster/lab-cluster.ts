@@ -3,6 +3,7 @@ import type { ServerConnection } from '@wherry/client';
 import type { Fault } from '@wherry/daemon';
 import type { Containers } from '../checks/container-observer.ts';
 import type { StoreHash } from '../checks/store-hashes.ts';
+import type { StoredHistory } from '../checks/watch-gaps.ts';
 
 /** A daemon of the cluster. */
 export interface Member {
@@ -58,6 +59,8 @@ export interface LabCluster {
   readonly storeHashes?: () => Promise<readonly StoreHash[]>;
   /** Objects as the store has them, not an API server's cache. @param path such as `configmaps/default` */
   readonly storedObjects?: (path: string) => Promise<readonly ApiObject[]>;
+  /** The store's own history, as far as it is not compacted. @param prefixes of keys, such as `pods/` */
+  readonly storedHistory?: (prefixes: readonly string[], afterRevision: number) => Promise<StoredHistory>;
   /** The containers of all pods, if a single engine runs them. */
   containers?(): Containers | undefined;
   /** Log files of every daemon that has run, including the API servers' audit logs. */

@@ -91,11 +91,15 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
   };
   for (const [index, step] of experiment.steps.entries()) checkStep(step, ['steps', index]);
 
-  for (const end of ['from', 'to'] as const)
-    require(experiment.allowDataLoss?.[end], namesOf(), ['allowDataLoss', end], 'no step has the name');
+  const checkPeriod = (period: { readonly from?: string; readonly to: string }, path: Path): void => {
+    const { to, from = to } = period;
+    for (const end of ['from', 'to'] as const) require(period[end], namesOf(), [...path, end], 'no step has the name');
+    if (comesBefore(experiment.steps, to, from))
+      throw errorAt([...path, 'to'], `the step "${to}" comes before "${from}": swap "from" and "to"`);
+  };
+  if (experiment.allowDataLoss !== undefined) checkPeriod(experiment.allowDataLoss, ['allowDataLoss']);
   for (const [index, expectation] of experiment.expect.entries()) {
-    for (const end of ['from', 'to'] as const)
-      require(expectation[end], namesOf(), ['expect', index, end], 'no step has the name');
+    checkPeriod(expectation, ['expect', index]);
     require(expectation.of, namesOf('traffic', 'clients'), [
       'expect',
       index,
@@ -103,4 +107,14 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     ], 'no traffic or clients step has the name');
     requireTarget(expectation.daemon, ['expect', index, 'daemon']);
   }
+}
+
+/** Whether one named step is sure to complete before another. Steps in different branches have no order. */
+function comesBefore(steps: readonly Step[], first: string, second: string): boolean {
+  const [at = -1, otherAt = -1] = [first, second].map((name) =>
+    steps.findLastIndex((step) => allSteps([step]).some(({ as }) => as === name)),
+  );
+  const step = steps[at];
+  if (at !== otherAt || step?.kind !== 'parallel') return at >= 0 && at < otherAt;
+  return (step.as === second && first !== second) || step.branches.some((branch) => comesBefore(branch, first, second));
 }

@@ -36,6 +36,8 @@ export type Condition =
       readonly onNode?: string;
       readonly notOnNode?: string;
     }
+  /** The nodes, and the workloads of this namespace with their containers, are as their specs ask. */
+  | { readonly settled: string }
   /** The number of ready endpoints of a Service (`namespace/name`). */
   | { readonly endpoints: string; readonly count: number }
   /** `resource/name` or `resource/namespace/name`. `exists` defaults to true; for `contains` see `containsFields`. */

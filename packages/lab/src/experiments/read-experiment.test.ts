@@ -158,3 +158,26 @@ test('a key that a step has no use for is ignored in a file of the first release
   expect(readExperiment('a', file('learn')).steps).toMatchObject([{ kind: 'run', command: 'get pods' }]);
   expect(() => readExperiment('a', file('description'))).toThrow('line 4: this step has no key "within"');
 });
+
+test.each([
+  ['last', 'first', false],
+  ['inner', 'left', false],
+  ['both', 'right', false],
+  ['right', 'first', false],
+  ['first', 'last', true],
+  ['inner', 'right', true],
+  ['right', 'inner', true],
+  ['left', 'both', true],
+])('a period from %s to %s is accepted: %s', (from, to, isAccepted) => {
+  const wait = (name) => ({ wait: '1s', name });
+  const steps = [
+    wait('first'),
+    { parallel: [[wait('left'), wait('inner')], wait('right')], name: 'both' },
+    wait('last'),
+  ];
+  for (const period of [{ allowDataLoss: { from, to } }, { expect: [{ name: 'a', from, to, atMost: '1s' }] }]) {
+    const read = expect(() => readExperiment('a', JSON.stringify({ title: 'a', steps, ...period })));
+    if (isAccepted) read.not.toThrow();
+    else read.toThrow(`the step "${to}" comes before "${from}"`);
+  }
+});

@@ -24,6 +24,7 @@ const condition = {
     conditionKind({ daemon: text, state: { enum: ['running', 'paused', 'gone'] } }),
     conditionKind({ node: text, ready: flag }),
     conditionKind({ pods: text, ready: count }, { namespace: text, onNode: text, notOnNode: text }),
+    conditionKind({ settled: text }),
     conditionKind({ endpoints: service, count }),
     conditionKind({ object }, { exists: flag, contains: { type: 'object', description: 'a mapping' } }),
     conditionKind({ run: text, matches: text }),

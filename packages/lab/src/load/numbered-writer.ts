@@ -3,6 +3,7 @@ import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { ABSENT, type History, versionOf } from './history.ts';
+import { Pace } from './pace.ts';
 
 /** The counter of one object: the highest value acknowledged, and the highest value sent. */
 interface Numbers {
@@ -34,11 +35,17 @@ export interface WriterOptions {
   readonly everyMs?: number;
   /** Records every request. With it, the first writer also sends each of its objects one stale update. */
   readonly history?: History | undefined;
+  readonly pace?: Pace;
 }
 
 /** How often an object is updated before the next one is created. */
 const UPDATES = 9;
 const REQUEST_TIMEOUT_MS = 15_000;
+/** The longest pauses of a load that has slowed down. The last writer's are short, so that an outage still shows. */
+const LAST_PAUSE_MS_MAX = 500;
+const PAUSE_MS_MAX = 20_000;
+/** The first writer's objects have this label in two of three versions, so they enter and leave a selection. */
+export const SELECTED = 'selected';
 
 /**
  * Creates ConfigMaps and increments a counter in each. A failed write may or may not have been applied, so the object
@@ -58,7 +65,13 @@ export class NumberedWriter {
   #done: Promise<unknown> | undefined;
 
   constructor(options: WriterOptions) {
-    this.#options = { writers: 3, everyMs: 80, history: undefined, ...options };
+    this.#options = {
+      writers: 3,
+      everyMs: 80,
+      history: undefined,
+      pace: new Pace(options.clock, () => false),
+      ...options,
+    };
   }
 
   get acknowledged(): number {
@@ -133,15 +146,15 @@ export class NumberedWriter {
   }
 
   async #write(writer: number): Promise<void> {
-    // Refusing a stale update takes a linearizable read, so it hangs without a quorum. If all writers sent them, a
-    // partition could catch them all there, and none would find out whether writes are still acknowledged.
-    const sendsStale = writer === 0 && this.#options.history !== undefined;
     for (let count = 0; !this.#stop.signal.aborted; count++)
-      await this.#writeObject(`writer-${writer}-${count}`, sendsStale);
+      await this.#writeObject(`writer-${writer}-${count}`, writer);
   }
 
-  async #writeObject(name: string, sendsStale: boolean): Promise<void> {
-    const { everyMs, clock } = this.#options;
+  async #writeObject(name: string, writer: number): Promise<void> {
+    const { everyMs, pace, history, writers } = this.#options;
+    // Refusing a stale update takes a linearizable read, so it hangs without a quorum. If all writers sent them, a
+    // partition could catch them all there, and none would find out whether writes are still acknowledged.
+    const sendsStale = writer === 0 && history !== undefined;
     const numbers: Numbers = { acknowledged: -1, asked: -1, fromMs: Number.POSITIVE_INFINITY, toMs: 0 };
     this.#objects.set(name, numbers);
     let known: ConfigMap | undefined;
@@ -149,7 +162,7 @@ export class NumberedWriter {
     while (!this.#stop.signal.aborted && numbers.acknowledged < UPDATES) {
       known = await this.#tryWrite(name, numbers, known);
       first ??= known;
-      await clock.sleep(everyMs);
+      await pace.pause(everyMs, writer === writers - 1 ? LAST_PAUSE_MS_MAX : PAUSE_MS_MAX);
     }
     if (!sendsStale || first === undefined || this.#stop.signal.aborted) return;
     // It must fail, and the history shows if it did not.
@@ -160,13 +173,18 @@ export class NumberedWriter {
   async #send(name: string, before: ConfigMap | undefined, number: number): Promise<ConfigMap> {
     const { client, clock, namespace, history } = this.#options;
     const data = { number: String(number) };
+    const labels = name.startsWith('writer-0-') && number % 3 !== 2 ? { [SELECTED]: '' } : {};
     const end = history?.begin('writer', name, { kind: 'write', number, ifRevision: versionOf(before).revision });
     let written: ConfigMap | undefined;
     try {
       written = await withTimeout(clock, REQUEST_TIMEOUT_MS, (signal) =>
         before === undefined
-          ? client.create(resources.configmaps, { metadata: { name }, data }, { namespace, signal })
-          : client.update(resources.configmaps, { ...before, data }, { signal }),
+          ? client.create(resources.configmaps, { metadata: { name, labels }, data }, { namespace, signal })
+          : client.update(
+              resources.configmaps,
+              { ...before, metadata: { ...before.metadata, labels }, data },
+              { signal },
+            ),
       );
       return written;
     } finally {
@@ -222,7 +240,7 @@ export class NumberedWriter {
           end?.(ABSENT);
           return undefined;
         }
-        await clock.sleep(20);
+        await this.#options.pace.pause(20, LAST_PAUSE_MS_MAX);
       }
     }
     return undefined;

@@ -1,10 +1,12 @@
 import { type ConfigMap, isNotFound, resources } from '@wherry/api';
 import { type ApiClient, withTimeout } from '@wherry/client';
-import { type Clock, pause } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
 import { type History, versionOf } from './history.ts';
 import type { NumberedWriter } from './numbered-writer.ts';
+import { Pace } from './pace.ts';
 
 const INTERVAL_MS = 40;
+const INTERVAL_MS_MAX = 10_000;
 const REQUEST_TIMEOUT_MS = 15_000;
 
 export interface ReaderOptions {
@@ -19,6 +21,7 @@ export interface ReaderOptions {
   readonly name: string;
   /** @default 40 */
   readonly everyMs?: number;
+  readonly pace?: Pace;
 }
 
 /** Reads the object that the writer is updating, alternating get and list, and records the answers in the history. */
@@ -51,8 +54,10 @@ export class Reader {
   }
 
   async #readAll(): Promise<void> {
-    const { clock, writer, history, name, everyMs = INTERVAL_MS } = this.#options;
-    for (let byList = false; await pause(clock, everyMs, this.#stop.signal); byList = !byList) {
+    const { clock, writer, history, name, everyMs = INTERVAL_MS, pace = new Pace(clock, () => false) } = this.#options;
+    for (let byList = false; ; byList = !byList) {
+      await pace.pause(everyMs, INTERVAL_MS_MAX);
+      if (this.#stop.signal.aborted) return;
       const { latest } = writer;
       if (latest === undefined) continue;
       const end = history.begin(name, latest.name, { kind: 'read' });

@@ -18,7 +18,7 @@ test('an old record and an official run are aligned at their faults', () => {
       verdict: 'inconclusive',
       official: { etcd: '3.4.23' },
       expectations: [{ what: 'gap', wanted: '', observedMs: 5, held: true }],
-      invariants: [{ what: 'safe', verdict: 'held' }],
+      invariants: [{ what: 'safe', verdict: 'held', problems: [] }],
     }),
   ]);
   expect(runs).toMatchObject([

@@ -1,8 +1,10 @@
-import { type ApiObject, isPodReady, type Resource, resources } from '@wherry/api';
+import { type ApiObject, isPodReady, objectKey, type Pod, type Resource, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { ownValue } from '@wherry/formats';
-import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import { strayContainers } from '../checks/container-runs.ts';
+import { settledResources, unmetSpecs } from '../checks/settled.ts';
+import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { Condition } from '../experiments/experiment.ts';
 import type { ApiLoad } from '../load/api-load.ts';
 import type { Traffic } from '../load/traffic.ts';
@@ -12,6 +14,7 @@ import { containsFields } from './contains-fields.ts';
 
 /** Writes count as stopped after this long without an acknowledgement. */
 const SILENCE_MS = 2_000;
+const UNMET_SHOWN_MAX = 5;
 const REQUEST_TIMEOUT_MS = 5_000;
 
 export interface ConditionContext {
@@ -26,6 +29,7 @@ export interface ConditionContext {
   readonly traffic: ReadonlyMap<string, Pick<Traffic, 'recentFailures'>>;
   /** The events logged since the run began. */
   readonly events?: () => Promise<readonly TimelineEvent[]>;
+  readonly containers?: Pick<ContainerRuns, 'runs'> | undefined;
   readonly variables: ReadonlyMap<string, string>;
 }
 
@@ -78,6 +82,7 @@ async function check(
       );
     return ready.length === condition.ready || `${ready.length} of ${items.length} pods are ready there`;
   }
+  if ('settled' in condition) return checkSettled(condition.settled, context, signal);
   if ('endpoints' in condition) {
     const [namespace = '', name = ''] = condition.endpoints.split('/');
     const labelSelector = `kubernetes.io/service-name=${name}`;
@@ -115,6 +120,26 @@ async function check(
   if (condition.exists === false) return found === undefined || `${condition.object} exists`;
   if (found === undefined) return `${condition.object} does not exist`;
   return containsFields(found, condition.contains ?? {}) || `${condition.object} has other values`;
+}
+
+async function checkSettled(
+  namespace: string,
+  { client, containers }: ConditionContext,
+  signal: AbortSignal,
+): Promise<true | string> {
+  const byKind = new Map<string, readonly ApiObject[]>();
+  for (const resource of settledResources) {
+    const fieldSelector = resource === resources.namespaces ? `metadata.name=${namespace}` : '';
+    const { items } = await client.list(resource, { ...(resource.namespaced && { namespace }), fieldSelector, signal });
+    byKind.set(resource.kind, items);
+  }
+  const list = <T extends ApiObject>(kind: string) => (byKind.get(kind) ?? []) as readonly T[];
+  const runs = containers?.runs.filter(({ identity }) => identity.startsWith(`${namespace}/`)) ?? [];
+  const unmet = [
+    ...unmetSpecs({ list, get: (kind, key) => list(kind).find((object) => objectKey(object) === key) }),
+    ...strayContainers(runs, list<Pod>('Pod')),
+  ];
+  return unmet.length === 0 || unmet.slice(0, UNMET_SHOWN_MAX).join('; ');
 }
 
 const names = (members: readonly { readonly name: string }[]): string =>

@@ -72,6 +72,7 @@ function describeCondition(condition: Condition): string {
       onNode === undefined ? (notOnNode === undefined ? '' : ` on nodes other than ${notOnNode}`) : ` on ${onNode}`;
     return `${ready} pods ${pods} are ready${where}`;
   }
+  if ('settled' in condition) return `namespace ${condition.settled} has settled`;
   if ('endpoints' in condition) return `${condition.endpoints} has ${condition.count} endpoints`;
   if ('run' in condition) return `wherry ${condition.run} prints ${condition.matches}`;
   if ('clients' in condition) return `"${condition.clients}" gets status ${condition.status}`;

@@ -76,13 +76,17 @@ test('a broken invariant fails a run whose times were right', () => {
   expect(judged({}, 'upstream', { invariants: [{ what: 'no loss', problems: ['a loss'] }] }).held).toBe(false);
 });
 
+const late = { held: false, observedMs: 900 };
+
 test.each([
-  [true, [], false, 'passed'],
-  [false, [], false, 'failed'],
-  [true, [], true, 'inconclusive'],
-  [false, [], true, 'inconclusive'],
-  [false, ['a loss'], true, 'failed'],
-])('held: %s, problems: %j, overloaded: %s is %s', (held, problems, overloaded, verdict) => {
-  const invariants = [{ what: 'no loss', problems }];
-  expect(runVerdict({ held, invariants }, { cores: 2, load: 1, overloaded })).toBe(verdict);
+  ['nothing', { held: true }, 'passed', 'passed'],
+  ['a time', { expectations: [late] }, 'failed', 'inconclusive'],
+  ['a step', { expectations: [late], steps: [{ problem: 'invalid' }] }, 'failed', 'failed'],
+  ['an invariant', { expectations: [late], invariants: [{ problems: ['a loss'] }] }, 'failed', 'failed'],
+  ['an error rate', { expectations: [{ held: false, observed: 20 }] }, 'failed', 'failed'],
+  ['a measurement', { expectations: [{ held: false, problem: 'came before' }] }, 'failed', 'failed'],
+])('a run that misses %s', (_, missed, calm, overloaded) => {
+  const run = { held: false, steps: [], expectations: [], invariants: [], ...missed };
+  const hosts = [undefined, { overloaded: false }, { overloaded: true }];
+  expect(hosts.map((host) => runVerdict(run, host))).toEqual([calm, calm, overloaded]);
 });

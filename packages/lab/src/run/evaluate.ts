@@ -31,14 +31,17 @@ export function evaluateRun(
   return { expectations, invariants, held };
 }
 
-/** Load distorts times and can make a step time out, but it never excuses a violated invariant. */
+/** Load excuses a time that is out of its bounds, and nothing else. */
 export function runVerdict(
-  { held, invariants }: Pick<RunResult, 'held' | 'invariants'>,
-  { overloaded }: HostLoad,
+  { held, steps, expectations, invariants }: Pick<RunResult, 'held' | 'steps' | 'expectations' | 'invariants'>,
+  host: HostLoad | undefined,
 ): NonNullable<RunResult['verdict']> {
-  if (invariants.some(({ problems }) => problems.length > 0)) return 'failed';
-  if (overloaded) return 'inconclusive';
-  return held ? 'passed' : 'failed';
+  if (held) return 'passed';
+  const missedOnlyTimes =
+    steps.every(({ problem }) => problem === undefined) &&
+    invariants.every(({ problems }) => problems.length === 0) &&
+    expectations.every((each) => each.held || each.observedMs !== undefined);
+  return missedOnlyTimes && host?.overloaded === true ? 'inconclusive' : 'failed';
 }
 
 function checkExpectation(

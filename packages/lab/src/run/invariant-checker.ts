@@ -1,22 +1,26 @@
-import { type Pod, resources } from '@wherry/api';
+import { resources } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
 import { overlaps } from '../checks/container-runs.ts';
 import { lateResponses } from '../checks/late-responses.ts';
 import { duplicateLeaders, termLed } from '../checks/leaders.ts';
+import { misplacedPods } from '../checks/placement.ts';
 import { podProblems } from '../checks/pod-rules.ts';
 import { hashProblems } from '../checks/store-hashes.ts';
-import { WatchHistory } from '../checks/watch-history.ts';
+import { surplusPods } from '../checks/surplus-pods.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import { History } from '../load/history.ts';
 import { type LostWriteWindow, NumberedWriter } from '../load/numbered-writer.ts';
+import type { Pace } from '../load/pace.ts';
+import { PodWriter } from '../load/pod-writer.ts';
 import { Reader } from '../load/reader.ts';
 import type { TrafficRequest } from '../load/traffic.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { checkHistory } from './check-history.ts';
+import { crashes, knowsOwnWrites } from './excuses.ts';
 import { type Finding, judgeInvariants } from './invariants.ts';
-import type { InvariantResult } from './result.ts';
+import type { InvariantResult, Outage } from './result.ts';
+import { Watchers } from './watchers.ts';
 
 /** The namespace of the lab's background writes. */
 export const NAMESPACE = 'wherry-lab';
@@ -24,37 +28,57 @@ export const NAMESPACE = 'wherry-lab';
 const WRITE_MS = 20;
 const OFFICIAL_WRITE_MS = 100;
 const DIRECT_READ_MS = 200;
+const WHILE_HEALTHY = 'while the control plane was known to be healthy';
 const NO_STORE = 'the store is out of reach';
 
 interface Circumstances {
   /** The store is restored from a backup during the run. */
   readonly forgets: boolean;
   readonly isOfficial: boolean;
+  readonly pace: Pace;
 }
 
-/** Runs a writer, a reader and watchers for a whole run, and checks the invariants against what they observed. */
+/** What happened in a run, apart from the background load. */
+interface Happened {
+  readonly startedMs: number;
+  readonly events: readonly TimelineEvent[];
+  readonly outages: readonly Outage[];
+  readonly visits: readonly TrafficRequest[];
+  readonly forgotten: LostWriteWindow | undefined;
+}
+
+/** Runs writers, readers and watchers for a whole run, and checks the invariants against what they observed. */
 export class InvariantChecker {
   readonly writer: NumberedWriter;
-  readonly pods: WatchHistory<Pod>;
+  readonly watchers: Watchers;
+  readonly #podWriter: PodWriter;
+  readonly #pace: Pace;
   readonly #history: History;
   readonly #client: ApiClient;
   readonly #readers: Reader[] = [];
   /** The clients of the readers that bypass the balancer. */
   readonly #directClients: ApiClient[] = [];
-  readonly #containers: ContainerRuns | undefined;
+  readonly containers: ContainerRuns | undefined;
   readonly #cluster: ExperimentCluster;
   readonly #clock: Clock;
 
-  constructor(cluster: ExperimentCluster, client: ApiClient, clock: Clock, { forgets, isOfficial }: Circumstances) {
+  constructor(
+    cluster: ExperimentCluster,
+    client: ApiClient,
+    clock: Clock,
+    { forgets, isOfficial, pace }: Circumstances,
+  ) {
+    this.#pace = pace;
     this.#cluster = cluster;
     this.#clock = clock;
     this.#client = client;
     this.#history = new History(clock);
     const everyMs = isOfficial ? OFFICIAL_WRITE_MS : WRITE_MS;
-    this.writer = new NumberedWriter({ client, clock, namespace: NAMESPACE, everyMs, history: this.#history });
+    this.writer = new NumberedWriter({ client, clock, namespace: NAMESPACE, everyMs, history: this.#history, pace });
+    this.#podWriter = new PodWriter(client, clock, NAMESPACE);
     // A kube-apiserver that has restarted has no history, and rightly answers a resumed watch with 410.
-    this.pods = new WatchHistory('the watcher of pods', client, resources.pods, clock, forgets || isOfficial);
-    this.#containers = cluster.observeContainers?.();
+    this.watchers = new Watchers(client, clock, NAMESPACE, forgets || isOfficial);
+    this.containers = cluster.observeContainers?.();
   }
 
   async start(): Promise<void> {
@@ -64,6 +88,7 @@ export class InvariantChecker {
       writer: this.writer,
       history: this.#history,
       readers: this.#readers,
+      pace: this.#pace,
     };
     this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#client }));
     // A stale read shows only on another API server than the writer's, and the balancer may never choose that one.
@@ -73,29 +98,47 @@ export class InvariantChecker {
       this.#directClients.push(client);
       this.#readers.push(new Reader({ ...shared, name: `reader of ${server.name}`, client, everyMs: DIRECT_READ_MS }));
     }
-    await this.pods.start();
+    await this.watchers.start();
+    this.#podWriter.start(this.#pace);
     this.writer.start();
     for (const reader of this.#readers) reader.start();
-    this.#containers?.start();
+    this.containers?.start();
   }
 
-  async stop(): Promise<void> {
-    await Promise.all([this.writer, ...this.#readers, this.pods, this.#containers].map((each) => each?.stop()));
+  /** Stops all but the watchers, which `invariants` lets catch up. */
+  async stopLoad(): Promise<void> {
+    this.#pace.quicken();
+    await Promise.all([this.writer, this.#podWriter, ...this.#readers, this.containers].map((each) => each?.stop()));
     await Promise.all(this.#directClients.splice(0).map((client) => client.close()));
   }
 
   /**
-   * Call after `stop`. An invariant that could not be checked is reported as such, with the reason, never as passed.
+   * Call after `stopLoad`. An invariant that could not be checked is reported as such, with the reason, never as passed.
    */
-  async invariants(
-    events: readonly TimelineEvent[],
-    visits: readonly TrafficRequest[],
-    forgotten: LostWriteWindow | undefined,
-  ): Promise<readonly InvariantResult[]> {
+  async invariants({ startedMs, events, outages, visits, forgotten }: Happened): Promise<readonly InvariantResult[]> {
     const hasStore = (await this.#cluster.logs()).some(({ member }) => member.startsWith('store'));
-    const { writer, pods } = this;
+    const { writer, watchers } = this;
+    const { pods, nodes, replicaSets } = watchers;
+    const watched = await watchers.check(this.#cluster);
+    const members = await this.#cluster.members();
+    const [managerKnows, schedulerKnows] = [
+      knowsOwnWrites('controller-manager', outages, events, startedMs),
+      knowsOwnWrites('scheduler', outages, events, startedMs),
+    ];
+    const bindings = events.filter(({ kind, details }) => kind === 'plan' && details?.[0]?.startsWith('bind '));
+    const scheduled = new Set(bindings.flatMap(({ objects = [] }) => objects));
+    const surplus = surplusPods(
+      pods.events,
+      replicaSets.events,
+      ({ atMs }) => members.length > 0 && managerKnows(atMs),
+    );
+    const misplaced = misplacedPods(
+      pods.events,
+      nodes.events,
+      ({ key, atMs }) => scheduled.has(`pods/${key}`) && schedulerKnows(atMs),
+    );
     const { storedObjects } = this.#cluster;
-    const runs = this.#containers?.runs ?? [];
+    const runs = this.containers?.runs ?? [];
     const isBound = pods.events.some(({ object }) => (object.spec?.nodeName ?? '') !== '');
     const isDeleted = pods.events.some(({ type, object }) => type === 'DELETED' || object.metadata?.deletionTimestamp);
     const isAnswered = visits.some(({ answer }) => answer !== undefined);
@@ -119,7 +162,7 @@ export class InvariantChecker {
         this.#readers.some(({ lists }) => lists > 1),
         'fewer than two lists were answered',
       ),
-      'ordered-watch': await this.#checkWatch(),
+      'ordered-watch': watched,
       'one-node-per-pod': finding(podProblems(pods.events), isBound, 'no pod was bound'),
       'one-pod-per-name': finding(overlaps(runs), runs.length > 0, 'no containers to look at'),
       'no-request-after-grace': finding(
@@ -127,17 +170,14 @@ export class InvariantChecker {
         isAnswered && isDeleted,
         isAnswered ? 'no pod was deleted' : 'no traffic to pods',
       ),
+      'no-surplus-pods': finding(surplus.problems, surplus.judged > 0, `no ReplicaSet got a pod ${WHILE_HEALTHY}`),
+      'pods-fit-nodes': finding(
+        misplaced.problems,
+        misplaced.judged > 0,
+        `no scheduler logged a binding ${WHILE_HEALTHY}`,
+      ),
+      'no-crash': finding(crashes(members, outages, events), members.length > 0, 'the daemons are out of reach'),
     });
-  }
-
-  async #checkWatch(): Promise<Finding> {
-    const { pods } = this;
-    const hasChange = pods.events.some(({ revision }) => revision > pods.firstRevision);
-    try {
-      return finding([...pods.problems, ...(await pods.missed())], hasChange, 'no pod changed');
-    } catch (error) {
-      return { problems: pods.problems, unchecked: `the pods cannot be listed: ${messageOf(error)}` };
-    }
   }
 
   async #compareMembers(): Promise<Finding> {

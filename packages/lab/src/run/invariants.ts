@@ -11,6 +11,9 @@ const invariants = {
   'one-node-per-pod': 'a pod is bound to one node',
   'one-pod-per-name': 'two pods of one name never run at once',
   'no-request-after-grace': 'no request reaches a pod after its grace period',
+  'no-surplus-pods': 'a ReplicaSet gets no more pods than it asks for',
+  'pods-fit-nodes': 'a pod is scheduled to a node that can take it',
+  'no-crash': 'no daemon exits with an error of its own',
 } as const;
 
 export type InvariantId = keyof typeof invariants;

@@ -3,6 +3,7 @@ import { withCauses } from '../record/causes.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { parseLogEvent } from '../record/log-event.ts';
 import { withoutOwnRequests } from '../record/own-requests.ts';
+import { NAMESPACE } from './invariant-checker.ts';
 
 const EVENTS_MAX = 200_000;
 
@@ -40,16 +41,9 @@ export class Recorder {
     return withoutOwnRequests([...this.#read.values()].flatMap(({ events }) => events));
   }
 
-  /**
-   * All events since `start` plus the lab's `own` events, sorted and linked to their causes.
-   * @param isOwn selects the events caused by the lab's background load, which are dropped
-   */
-  async stop(
-    own: readonly TimelineEvent[],
-    isOwn: (event: TimelineEvent) => boolean,
-  ): Promise<readonly TimelineEvent[]> {
-    const logged = await this.logged();
-    const events = [...this.#leaders, ...own, ...logged.filter((event) => !isOwn(event))];
+  /** All events since `start` plus the lab's `own` events, sorted and linked to their causes. */
+  async stop(own: readonly TimelineEvent[]): Promise<readonly TimelineEvent[]> {
+    const events = [...this.#leaders, ...own, ...(await this.logged())];
     if (events.length > EVENTS_MAX) {
       const atMs = events[EVENTS_MAX]?.atMs ?? 0;
       events.length = EVENTS_MAX;
@@ -61,6 +55,10 @@ export class Recorder {
 
 async function readOn(log: DaemonLog, before: Progress = { next: 0, events: [] }): Promise<Progress> {
   const { lines, next } = await log.read(before.next);
-  const added = lines.flatMap((line) => parseLogEvent(log.member, line) ?? []);
+  const added = lines.flatMap((line) => (isOwnRequest(line) ? [] : (parseLogEvent(log.member, line) ?? [])));
   return { next, events: added.length === 0 ? before.events : before.events.concat(added).slice(-EVENTS_MAX) };
 }
+
+/** An audit event of the background load. There are thousands, so the report draws them as a curve. */
+const isOwnRequest = (line: string): boolean =>
+  line.includes(`/namespaces/${NAMESPACE}/`) && line.includes('"audit.k8s.io/v1"');

@@ -34,7 +34,7 @@ export interface RunResult {
   readonly events: readonly TimelineEvent[];
   /** Whether all steps, expectations and invariants passed. */
   readonly held: boolean;
-  /** `inconclusive`: the host was overloaded and no invariant was violated. Absent in old records, like `host`. */
+  /** `inconclusive`: only times missed their bounds, and the host was overloaded. Absent in old records, like `host`. */
   readonly verdict?: 'passed' | 'failed' | 'inconclusive';
   readonly host?: HostLoad;
   /** The run was on virtual time, so its times are not measurements. */

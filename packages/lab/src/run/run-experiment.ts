@@ -1,30 +1,32 @@
-import { type Node, resources } from '@wherry/api';
+import { resources } from '@wherry/api';
 import { ApiClient, readBody, unlessNotFound, withTimeout } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
-import { WatchHistory } from '../checks/watch-history.ts';
 import type { Member } from '../cluster/lab-cluster.ts';
 import type { Experiment, Step } from '../experiments/experiment.ts';
 import { running } from '../faults/select.ts';
 import type { RequestOutcome } from '../load/api-load.ts';
 import type { LostWriteWindow } from '../load/numbered-writer.ts';
+import { Pace } from '../load/pace.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { type Cpus, type HostLoad, measureLoad } from '../record/host-load.ts';
+import { type Cpus, measureLoad } from '../record/host-load.ts';
 import { DEFAULT_DAEMON, evaluateRun, runVerdict } from './evaluate.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
 import type { Scrape } from './metrics.ts';
 import { commandOutages } from './outages.ts';
 import { Recorder } from './recorder.ts';
+import { reportWaits } from './report-waits.ts';
 import type { RunResult, StepResult } from './result.ts';
 import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
 import { pollUntil, type StepOptions, StepRunner } from './step-runner.ts';
 
-const SCRAPE_MS_MAX = 10_000;
+const REQUEST_MS_MAX = 10_000;
 const WARM_WRITES = 20;
 const READY_MS_MAX = 60_000;
 const RECOVERY_MS_MAX = 60_000;
 
-export interface RunOptions extends Omit<StepOptions, 'client' | 'lastWriteMs' | 'events' | 'onStep' | 'onMoment'> {
-  /** Without it the host's load is not measured, and the result has no `host` and no `verdict`. */
+export interface RunOptions
+  extends Omit<StepOptions, 'client' | 'lastWriteMs' | 'events' | 'onStep' | 'onMoment' | 'pace' | 'containers'> {
+  /** Without it the host's load is not measured, and the result has no `host`. */
   readonly cpus?: Cpus;
   /** Whether the cluster has any of upstream's programs. */
   readonly isOfficial?: boolean;
@@ -51,7 +53,6 @@ class Run {
   readonly #client: ApiClient;
   readonly #checker: InvariantChecker;
   readonly #recorder: Recorder;
-  readonly #nodes: WatchHistory<Node>;
   readonly #runner: StepRunner;
   /** The daemons at the start. */
   #members: readonly Member[] = [];
@@ -65,12 +66,14 @@ class Run {
     this.#client = client;
     const { clock, cluster, isOfficial = false } = options;
     const forgets = experiment.allowDataLoss !== undefined;
-    this.#checker = new InvariantChecker(cluster, client, clock, { forgets, isOfficial });
+    const pace = new Pace(clock, () => options.slowsDown === true && !this.#measuresWrites());
+    this.#checker = new InvariantChecker(cluster, client, clock, { forgets, isOfficial, pace });
     this.#recorder = new Recorder(cluster);
-    this.#nodes = new WatchHistory('nodes', client, resources.nodes, clock, true);
     this.#runner = new StepRunner({
       ...options,
       client,
+      pace,
+      containers: this.#checker.containers,
       lastWriteMs: () => this.#lastWriteMs(),
       events: () => this.#recorder.logged(),
       onMoment: (name) => this.#scrapeAt(name),
@@ -81,37 +84,56 @@ class Run {
   async execute(): Promise<RunResult> {
     const { clock, cpus } = this.#options;
     const ended = new AbortController();
-    await this.#makeNamespace();
+    const during = <T>(what: string, work: Promise<T>) => reportWaits(what, work, this.#options);
+    await during(`create the namespace ${NAMESPACE}`, this.#makeNamespace());
     const server = await fetchServerVersion(this.#client);
-    await this.#checker.start();
     try {
-      await this.#nodes.start();
-      this.#members = await this.#options.cluster.members();
-      await this.#until(async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet', READY_MS_MAX);
+      await during('start the background load', this.#warmUp());
       const startedMs = clock.now();
       await this.#recorder.start(startedMs);
       const load = cpus && measureLoad(cpus, clock, ended.signal);
       await this.#runner.run(this.#experiment.steps);
-      await this.#runner.stopAll();
-      await this.#until(() => this.#hasRecovered(), RECOVERY_MS_MAX).catch((error: Error) =>
-        this.#recordStep({
-          what: 'writes are acknowledged again',
-          startedMs: clock.now(),
-          endedMs: clock.now(),
-          problem: error.message,
-        }),
+      await during('end the faults', this.#runner.stopAll());
+      const what = 'writes are acknowledged again';
+      await during(
+        what,
+        this.#until(() => this.#hasRecovered(), RECOVERY_MS_MAX),
+      ).catch((error: Error) =>
+        this.#recordStep({ what, startedMs: clock.now(), endedMs: clock.now(), problem: error.message }),
       );
       ended.abort();
-      await this.#checker.stop();
-      return withLoad(await this.#result(startedMs, server), await load);
+      await during('stop the background load', this.#checker.stopLoad());
+      const result = await during('check the invariants', this.#result(startedMs, server));
+      const host = await load;
+      return { ...result, ...(host && { host }), verdict: runVerdict(result, host) };
     } finally {
       ended.abort();
-      await this.#checker.stop();
-      await this.#nodes.stop();
-      await this.#runner.stopAll();
+      await this.#checker.stopLoad();
+      await this.#checker.watchers.stop();
+      await during('end the faults', this.#runner.stopAll());
       // Best effort: the cluster may no longer respond.
-      await this.#client.delete(resources.namespaces, NAMESPACE).catch(() => undefined);
+      await withTimeout(clock, REQUEST_MS_MAX, (signal) =>
+        this.#client.delete(resources.namespaces, NAMESPACE, { signal }),
+      ).catch(() => undefined);
     }
+  }
+
+  async #warmUp(): Promise<void> {
+    await this.#checker.start();
+    this.#members = await this.#options.cluster.members();
+    await this.#until(async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet', READY_MS_MAX);
+  }
+
+  /** Whether an expectation on the background writes has begun and not ended. It needs their full rate. */
+  #measuresWrites(): boolean {
+    const { moments } = this.#runner;
+    return this.#experiment.expect.some(
+      ({ measure, of, from = '', to }) =>
+        ['writeGap', 'latency', 'errorRate'].includes(measure) &&
+        of === undefined &&
+        moments.has(from) &&
+        !moments.has(to),
+    );
   }
 
   #allowedLoss(): LostWriteWindow | undefined {
@@ -124,15 +146,23 @@ class Run {
   async #result(startedMs: number, server: string): Promise<RunResult> {
     const { profile, seed, command, node, clock } = this.#options;
     const { name, title, learn, incident } = this.#experiment;
-    const { writer, pods } = this.#checker;
+    const { writer, watchers } = this.#checker;
     const endedMs = clock.now();
-    const events = await this.#recorder.stop(this.#steps.map(stepEvent), isOwnWrite);
+    const events = await this.#recorder.stop(this.#steps.map(stepEvent));
     const visits = [...this.#runner.traffic.values()].flatMap((traffic) => traffic.visits);
+    const members = this.#runner.members ?? this.#members;
+    const outages = [...this.#runner.outages.values(), ...commandOutages(this.#steps, members, endedMs)];
     const outcome = evaluateRun(this.#experiment, profile, this.#runner.moments, {
       longestPauseMs: (fromMs, toMs) => writer.longestGapMs(fromMs, toMs),
       requests: (step) => this.#requestsOf(step),
       scrape: (daemon, step) => this.#scrapes.get(`${daemon}@${step}`) ?? new Error(`${daemon} was not read`),
-      invariants: await this.#checker.invariants(events, visits, this.#allowedLoss()),
+      invariants: await this.#checker.invariants({
+        startedMs,
+        events,
+        outages,
+        visits,
+        forgotten: this.#allowedLoss(),
+      }),
     });
     const since = (times: readonly number[]) => times.filter((time) => time >= startedMs);
     const { true: answered = [], false: failed = [] } = Object.groupBy(
@@ -152,13 +182,14 @@ class Run {
     };
     const held = this.#steps.every(({ problem }) => problem === undefined) && outcome.held;
     const run = { experiment: name, title, learn, profile, seed, command, node, server, startedMs, endedMs };
-    const members = this.#runner.members ?? this.#members;
-    const outages = [...this.#runner.outages.values(), ...commandOutages(this.#steps, members, endedMs)];
     const lanes = members.map((member) => member.name);
-    const own = pods.events.filter(({ object }) => object.metadata?.namespace !== 'kube-system');
+    const inRun = ({ atMs }: { readonly atMs: number }) => atMs <= endedMs;
+    const own = watchers.pods.events
+      .filter(inRun)
+      .filter(({ object }) => !['kube-system', NAMESPACE].includes(object.metadata?.namespace ?? ''));
     const spans = [
       ...leaderSpans(events, outages, endedMs),
-      ...nodeSpans(this.#nodes.events, startedMs, endedMs),
+      ...nodeSpans(watchers.nodes.events.filter(inRun), startedMs, endedMs),
       ...podSpans(own, startedMs, endedMs),
     ];
     return {
@@ -195,7 +226,7 @@ class Run {
     if (member !== undefined && member.kind !== 'apiserver' && cluster.metrics) return cluster.metrics(member.name);
     const client = new ApiClient(await cluster.connect({ server: member }));
     try {
-      return await withTimeout(clock, SCRAPE_MS_MAX, async (signal) =>
+      return await withTimeout(clock, REQUEST_MS_MAX, async (signal) =>
         String(await readBody(await client.raw({ method: 'GET', path: '/metrics', signal }))),
       );
     } finally {
@@ -251,17 +282,10 @@ class Run {
   }
 }
 
-const withLoad = (result: RunResult, host: HostLoad | undefined): RunResult =>
-  host === undefined ? result : { ...result, host, verdict: runVerdict(result, host) };
-
 async function fetchServerVersion(client: ApiClient): Promise<string> {
   const body = await readBody(await client.raw({ method: 'GET', path: '/version' }));
   return (JSON.parse(String(body)) as { readonly gitVersion: string }).gitVersion;
 }
-
-/** The background writer's requests. There are thousands, so they are drawn as ticks instead of events. */
-const isOwnWrite = ({ kind, text }: TimelineEvent): boolean =>
-  kind === 'request' && text.includes(` configmaps/${NAMESPACE}/`);
 
 const stepEvent = ({ what, note, problem, startedMs }: StepResult): TimelineEvent => ({
   atMs: startedMs,

@@ -1,12 +1,13 @@
 import { type ApiObject, groupVersion, type Resource, resources, StatusError } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { Clock, Random } from '@wherry/daemon';
+import type { Random } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
 import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { Member } from '../cluster/lab-cluster.ts';
 import { type Condition, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { ApiLoad } from '../load/api-load.ts';
+import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
 import { splitArguments, substituteVariables } from './command-line.ts';
 import { type ConditionContext, checkCondition, parseObjectPath } from './conditions.ts';
@@ -14,9 +15,13 @@ import { describeStep } from './describe.ts';
 import { faultOutage } from './outages.ts';
 import type { DoneStep } from './perform-fault.ts';
 import { planSteps } from './plan-steps.ts';
+import { reportWaits, type WaitOptions } from './report-waits.ts';
 import type { Outage, StepResult } from './result.ts';
 
 const POLL_MS = 50;
+/** Polls that slow down measure a time to this share of it, and at least to `POLL_MS_MAX`. */
+const POLL_SHARE = 0.02;
+const POLL_MS_MAX = 2_000;
 const OUTPUT_CHARACTERS_MAX = 4_000;
 const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
 
@@ -26,11 +31,13 @@ export interface Faults {
   end(id: string): Promise<void>;
 }
 
-export interface StepOptions extends Pick<ConditionContext, 'lastWriteMs' | 'events'> {
+export interface StepOptions extends Pick<ConditionContext, 'lastWriteMs' | 'events' | 'containers'>, WaitOptions {
   readonly cluster: ExperimentCluster;
   readonly client: ApiClient;
   readonly faults: Faults;
-  readonly clock: Clock;
+  /** For virtual time: polls and the background load become rarer while a step lasts. */
+  readonly slowsDown?: boolean;
+  readonly pace?: Pace;
   /** Seeded, so that the same seed gives the same waits. */
   readonly random: Random;
   readonly profile: 'upstream' | 'fast';
@@ -85,14 +92,15 @@ export class StepRunner {
   }
 
   async #runInOrder(steps: readonly Step[], signal: AbortSignal): Promise<StepResult | undefined> {
-    const { clock, onStep, onMoment } = this.#options;
+    const { clock, onStep, onMoment, pace } = this.#options;
     for (const step of steps) {
       signal.throwIfAborted();
       const attempt: Attempt = { startedMs: clock.now(), signal };
       let problem: string | undefined;
+      pace?.quicken();
       try {
         if (step.as !== undefined && step.kind === 'fault') await onMoment?.(step.as);
-        const atMs = await this.#perform(step, attempt);
+        const atMs = await reportWaits(describeStep(step), this.#perform(step, attempt), this.#options);
         if (step.as !== undefined) this.moments.set(step.as, atMs ?? clock.now());
         if (step.as !== undefined && step.kind !== 'fault') await onMoment?.(step.as);
       } catch (error) {
@@ -110,12 +118,15 @@ export class StepRunner {
 
   /** @returns the step's moment, if that is not its end */
   async #perform(step: Step, attempt: Attempt): Promise<number | undefined> {
-    const { clock, client, cluster, profile } = this.#options;
+    const { clock, client, cluster, profile, pace } = this.#options;
     const { startedMs, signal } = attempt;
     const name = step.as ?? '';
     switch (step.kind) {
       case 'wait':
-        await clock.sleep(step.fromMs, signal);
+        await clock.sleep(Math.max(0, step.fromMs - FULL_RATE_MS), signal);
+        // A fault that follows should find requests in flight.
+        pace?.quicken();
+        await clock.sleep(Math.min(step.fromMs, FULL_RATE_MS), signal);
         break;
       case 'fault':
         return this.#beginFault(step.request, step.as);
@@ -165,13 +176,18 @@ export class StepRunner {
         break;
       }
       case 'until':
-        await pollUntil(() => this.#check(step.condition, attempt), timeFor(step.withinMs, profile), { clock, signal });
+        await pollUntil(
+          () => this.#check(step.condition, attempt),
+          timeFor(step.withinMs, profile),
+          { ...this.#options, signal },
+          pollMsMin(step.condition),
+        );
         break;
       case 'assert':
         do {
           const answer = await this.#check(step.condition, attempt);
           if (answer !== true) throw new Error(step.forMs ? `after ${clock.now() - startedMs} ms ${answer}` : answer);
-          await clock.sleep(POLL_MS, signal);
+          await clock.sleep(pollMs(clock.now() - startedMs, this.#options), signal);
         } while (clock.now() < startedMs + timeFor(step.forMs, profile));
         break;
       case 'parallel':
@@ -258,17 +274,25 @@ export class StepRunner {
 export async function pollUntil(
   check: () => Promise<true | string>,
   msMax: number,
-  { clock, signal }: Pick<StepOptions, 'clock' | 'signal'>,
+  options: Pick<StepOptions, 'clock' | 'signal' | 'slowsDown'>,
+  pauseMsMin = 0,
 ): Promise<void> {
-  const endMs = clock.now() + msMax;
+  const { clock, signal } = options;
+  const startedMs = clock.now();
   for (;;) {
     // An error during a fault only means that the condition does not hold yet.
     const answer = await check().catch(messageOf);
     if (answer === true) return;
-    if (clock.now() > endMs) throw new Error(`not within ${msMax} ms: ${answer}`);
-    await clock.sleep(POLL_MS, signal);
+    if (clock.now() > startedMs + msMax) throw new Error(`not within ${msMax} ms: ${answer}`);
+    await clock.sleep(Math.max(pauseMsMin, pollMs(clock.now() - startedMs, options)), signal);
   }
 }
+
+const pollMs = (waitedMs: number, { slowsDown }: Pick<StepOptions, 'slowsDown'>): number =>
+  slowsDown === true ? Math.min(POLL_MS_MAX, Math.max(POLL_MS, waitedMs * POLL_SHARE)) : POLL_MS;
+
+/** `settled` lists a dozen resources. */
+const pollMsMin = (condition: Condition): number => ('settled' in condition ? POLL_MS_MAX : 0);
 
 async function applyAll(
   client: ApiClient,

@@ -1,13 +1,21 @@
-import type { RunResult } from '../run/result.ts';
+import { passWrites } from '../run/excuses.ts';
+import type { Outage, RunResult } from '../run/result.ts';
 import { counted, isWithin, type Period, roughly, type Statement } from './statement.ts';
 
 /** The lab writes about thirty times a second, so a gap this long is an outage. */
 const PAUSE_MS = 1_000;
 
+/** A network fault delays writes only if both of its ends are on their way. */
+const delaysWrites = ({ members, sides }: Outage): boolean => (sides ?? [members]).every((names) => passWrites(names));
+
 /** What the lab's writers saw in this period, and when their trouble ended. */
-export function writeStatements({ writes, steps, endedMs }: RunResult, period: Period): readonly Statement[] {
+export function writeStatements({ writes, steps, endedMs, outages }: RunResult, period: Period): readonly Statement[] {
   const { acknowledgedMs } = writes;
   const failed = writes.failedMs.filter((atMs) => isWithin(period, atMs));
+  // A gap during a fault that no write passes has another cause, such as a busy host.
+  const faults = outages.filter(({ fromMs }) => isWithin(period, fromMs));
+  if (failed.length === 0 && faults.length > 0 && !faults.some(delaysWrites))
+    return [{ phase: 'impact', atMs: period.fromMs, lane: 'writes', text: 'No write failed.' }];
   // The writers stop at the first acknowledgement after the last step. Waiting for their last answers is no outage.
   const lastMs = acknowledgedMs.at(-1) ?? 0;
   const stoppedMs = lastMs > (steps.at(-1)?.endedMs ?? endedMs) ? lastMs : endedMs;
@@ -55,4 +63,20 @@ export function trafficStatements({ traffic }: RunResult, period: Period): reado
   const felt = { ...impact, atMs: firstMs, text };
   if (atMs === undefined) return [felt];
   return [felt, { phase: 'recovery', atMs, lane: 'traffic', text: 'The application answers every request again.' }];
+}
+
+/** The invariants that the run violated. They are found at its end, so they belong to no fault in particular. */
+export function violationStatements({ invariants }: RunResult, { fromMs }: Period): readonly Statement[] {
+  return invariants.flatMap(({ what, problems: [first, ...more] }): readonly Statement[] => {
+    if (first === undefined) return [];
+    const others = more.length === 0 ? '' : `, and ${more.length} more`;
+    return [
+      {
+        phase: 'impact',
+        atMs: fromMs,
+        lane: 'lab',
+        text: `In this run it is not true that ${what}: ${first.split('\n')[0]}${others}.`,
+      },
+    ];
+  });
 }

@@ -21,6 +21,7 @@ const record = (more) => ({
   endedMs: 10_000,
   steps: [],
   expectations: [],
+  invariants: [],
   events: [],
   spans: [],
   outages: [outage('kill', ['store-1'])],
@@ -290,4 +291,21 @@ test('the wait for the last answers after a run is no outage', () => {
   const steps = [{ what: 'wait 1s', startedMs: 4000, endedMs: 5000 }];
   const writes = { acknowledgedMs: every(100, 0, 5200), failedMs: [] };
   expect(told({ steps, writes }, 'impact')).toEqual([expect.stringContaining('writes was 100ms')]);
+});
+
+test('a gap in the writes is not blamed on a fault that no write passes', () => {
+  const writes = { acknowledgedMs: [...every(100, 0, 3000), ...every(100, 6000, 10_000)], failedMs: [] };
+  const felt = (fault) => told({ writes, outages: [fault] }, 'impact').join();
+  const cut = (...sides) => outage('cut', sides.flat(), 1000, 8000, { sides });
+  expect(felt(outage('pause', ['scheduler-1']))).toBe('impact 1000 writes: No write failed.');
+  expect(felt(cut(['scheduler-1'], ['apiserver-1']))).toBe('impact 1000 writes: No write failed.');
+  expect(felt(cut(['store-1'], ['apiserver-1']))).toContain('no write for 3.1s');
+});
+
+test('a violated invariant is told once', () => {
+  const invariants = [{ what: 'no acknowledged write is lost', problems: ['a is gone\nat length', 'b is gone'] }];
+  const outages = [outage('kill', ['store-1'], 1000, 2000), outage('kill', ['store-2'], 3000, 4000)];
+  expect(told({ invariants, outages }).filter((line) => line.includes(' lab: '))).toEqual([
+    'impact 1000 lab: In this run it is not true that no acknowledged write is lost: a is gone, and 1 more.',
+  ]);
 });

@@ -3,7 +3,7 @@ import type { TimelineEvent } from '../record/event.ts';
 import type { Outage, RunResult, StepResult } from '../run/result.ts';
 import { describeOutage, listed } from './bands.ts';
 import { daemonStatements } from './daemon-statements.ts';
-import { trafficStatements, writeStatements } from './impact.ts';
+import { trafficStatements, violationStatements, writeStatements } from './impact.ts';
 import { causesIn, isWithin, kindOf, type Period, roughly, type Statement } from './statement.ts';
 
 /** Faults that overlap, and what followed until the next fault. */
@@ -188,6 +188,7 @@ function episode(
     ...twoLeaders(run, period),
     ...writeStatements(run, period),
     ...trafficStatements(run, period),
+    ...(run.outages.some(({ fromMs }) => fromMs < period.fromMs) ? [] : violationStatements(run, period)),
     ...readyStatements(run, period, repair === undefined ? daemons : []),
   ].sort((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase) || orderMs(a) - orderMs(b) || depth(a, b));
   const chainEnd = daemons.toSorted(depth).at(-1)?.event;

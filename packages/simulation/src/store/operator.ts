@@ -1,6 +1,9 @@
+import { silentLogger } from '@wherry/daemon';
+import { createStoreClient } from '@wherry/store/client';
 import { type OperatorMachine, SimulatedDisk } from '@wherry/store/member';
 import type { World } from '../process/world.ts';
 import { SimulatedChannel } from './channel.ts';
+import { simulatedConnector } from './connector.ts';
 
 /** The machine on which `wherry store` runs. Its files are in memory. */
 export class SimulatedOperator implements OperatorMachine {
@@ -19,6 +22,12 @@ export class SimulatedOperator implements OperatorMachine {
   connect: OperatorMachine['connect'] = async ({ endpoints }) => {
     const { network, clock } = this.#world;
     return endpoints.map((url) => new SimulatedChannel(network, { life: clock, machine: 'outside' }, url));
+  };
+
+  client: OperatorMachine['client'] = async ({ endpoints }) => {
+    const { clock, random } = this.#world;
+    const connector = simulatedConnector({ life: clock, machine: 'outside', world: this.#world });
+    return createStoreClient({ endpoints, connector, clock, random, logger: silentLogger });
   };
 
   openFile: OperatorMachine['openFile'] = async (path) => {

@@ -1,4 +1,5 @@
 import type { ApiObject } from '@wherry/api';
+import type { StoredHistory } from '@wherry/lab';
 import { type Operation, operate } from '@wherry/store/member';
 import type { DaemonSpec } from '../process/process.ts';
 import type { World } from '../process/world.ts';
@@ -148,6 +149,12 @@ export class SimulatedStore {
       const object = JSON.parse(value) as ApiObject;
       return { ...object, metadata: { ...object.metadata, resourceVersion: String(modRevision) } };
     });
+  }
+
+  /** `ExperimentCluster.storedHistory`. */
+  storedHistory(prefixes: readonly string[], afterRevision: number): Promise<StoredHistory> {
+    const request = { kind: 'readHistory', root: '/registry/', prefixes, afterRevision };
+    return this.operate(request);
   }
 
   /**

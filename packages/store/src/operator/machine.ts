@@ -1,3 +1,4 @@
+import type { StoreClient } from '../client/types.ts';
 import type { GrpcChannel } from '../etcd/client/channel.ts';
 import type { Disk, DiskFile } from '../wal/disk.ts';
 import type { Connection } from './operations.ts';
@@ -6,6 +7,8 @@ import type { Connection } from './operations.ts';
 export interface OperatorMachine {
   /** One channel for each endpoint. */
   connect(connection: Connection): Promise<readonly Channel[]>;
+  /** For watches, which a channel does not have. */
+  client(connection: Connection): Promise<StoreClient>;
   openFile(path: string): Promise<ReadableFile>;
   /** The file gets its name only if `fill` succeeds. */
   createFile(path: string, fill: (append: (bytes: Buffer) => Promise<void>) => Promise<void>): Promise<void>;

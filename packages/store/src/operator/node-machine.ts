@@ -1,21 +1,26 @@
 import { mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { renameDurably, writeAtomically } from '@wherry/daemon';
+import { renameDurably, silentLogger, systemClock, systemRandom, writeAtomically } from '@wherry/daemon';
+import { networkConnector, type StoreTls } from '../client/connector.ts';
+import { createStoreClient } from '../client/store-client.ts';
 import { GrpcChannel } from '../etcd/client/channel.ts';
 import { lockDirectory } from '../wal/data-lock.ts';
 import type { Disk } from '../wal/disk.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
 import type { OperatorMachine } from './machine.ts';
+import type { Connection } from './operations.ts';
 
 /** Real files, and gRPC over TLS. */
 export const nodeMachine: OperatorMachine = {
-  async connect({ endpoints, ca, cert, key }) {
-    const [caText = '', certText = '', keyText = ''] = await Promise.all(
-      [ca, cert, key].map((path) => readFile(path, 'utf8')),
-    );
-    const tls = { ca: caText, cert: certText, key: keyText };
+  async connect(connection) {
+    const tls = await readTls(connection);
     const timeout = (ms: number): AbortSignal => AbortSignal.timeout(ms);
-    return endpoints.map((url) => Object.assign(new GrpcChannel(url, { tls }), { timeout }));
+    return connection.endpoints.map((url) => Object.assign(new GrpcChannel(url, { tls }), { timeout }));
+  },
+  async client(connection) {
+    const { endpoints } = connection;
+    const connector = networkConnector(await readTls(connection));
+    return createStoreClient({ endpoints, connector, clock: systemClock, random: systemRandom, logger: silentLogger });
   },
   async openFile(path) {
     const handle = await open(path, 'r');
@@ -37,6 +42,13 @@ export const nodeMachine: OperatorMachine = {
   removeDataDir,
   lockDataDir: (dataDir) => lockDirectory(dataDir, process.pid),
 };
+
+async function readTls(paths: Connection): Promise<StoreTls> {
+  const [ca = '', cert = '', key = ''] = await Promise.all(
+    [paths.ca, paths.cert, paths.key].map((path) => readFile(path, 'utf8')),
+  );
+  return { ca, cert, key };
+}
 
 async function createDataDir(dataDir: string, fill: (disk: Disk) => Promise<void>): Promise<void> {
   if ((await listDirectory(dataDir)).length > 0) {

@@ -1,3 +1,4 @@
+import { readHistory } from '../client/history.ts';
 import { bootstrapFromFlags, parseInitialCluster } from '../replica/identity.ts';
 import { BackupFile } from './backup-file.ts';
 import {
@@ -51,6 +52,8 @@ async function execute(machine: OperatorMachine, operation: Operation): Promise<
       return withClients(machine, operation.connection, hashOfAll);
     case 'readPrefix':
       return withClients(machine, operation.connection, (clients) => readPrefix(clients, operation.prefix));
+    case 'readHistory':
+      return history(machine, operation);
     case 'snapshotSave':
       return withClients(machine, operation.connection, (clients) => saveSnapshot(machine, clients, operation.file));
     case 'moveLeader':
@@ -73,6 +76,17 @@ async function execute(machine: OperatorMachine, operation: Operation): Promise<
         callLeader(clients, (client) => changeMembers(client, operation)),
       );
   }
+}
+
+async function history(machine: OperatorMachine, operation: OperationOf<'readHistory'>): Promise<object> {
+  const { connection, root, prefixes, afterRevision } = operation;
+  await using client = await machine.client(connection);
+  const found = await readHistory(
+    client,
+    prefixes.map((prefix) => root + prefix),
+    afterRevision,
+  );
+  return { ...found, changes: found.changes.map((change) => ({ ...change, key: change.key.slice(root.length) })) };
 }
 
 async function withClients(

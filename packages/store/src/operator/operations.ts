@@ -16,6 +16,14 @@ export interface RestoredMember {
 export type Operation =
   | { readonly kind: 'status' | 'hashKv'; readonly connection: Connection }
   | { readonly kind: 'readPrefix'; readonly connection: Connection; readonly prefix: string }
+  | {
+      readonly kind: 'readHistory';
+      readonly connection: Connection;
+      /** The prefixes, and the keys of the result, are relative to it. */
+      readonly root: string;
+      readonly prefixes: readonly string[];
+      readonly afterRevision: number;
+    }
   | { readonly kind: 'memberList'; readonly connection: Connection }
   | {
       readonly kind: 'memberAdd';

@@ -29,7 +29,7 @@ import type { ClusterLayout } from '../../state/layout.ts';
 import { withLock } from '../../state/lock.ts';
 import { requireConfig, writeConfig } from '../../state/stored-config.ts';
 import { fetchHashes } from '../../store/hashes.ts';
-import { storedObjects } from '../../store/stored-objects.ts';
+import { storedHistory, storedObjects } from '../../store/stored-objects.ts';
 import { injectFault, withdrawFault } from './injection-client.ts';
 
 /** Only the end of a command's output is kept. */
@@ -84,6 +84,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     },
     storeHashes: async () => (await fetchHashes(context, { name })).filter((result) => 'hash' in result),
     storedObjects: (path) => storedObjects(context, layout, path),
+    storedHistory: (prefixes, afterRevision) => storedHistory(context, layout, prefixes, afterRevision),
     containers: () =>
       nodeNetwork(requireConfig(layout)) && requireConfig(layout).runtime === 'docker'
         ? { docker: dockerAt(dockerHost(context)), label: `${clusterLabel}=${name}` }

@@ -8,6 +8,7 @@ import {
   isPodReady,
   isPodTerminal,
   type Job,
+  labelSelectorMatches,
   type Namespace,
   type Node,
   objectKey,
@@ -15,37 +16,62 @@ import {
   type Pod,
   type PodDisruptionBudget,
   type ReplicaSet,
+  type Resource,
+  resources,
   type Service,
   type StatefulSet,
 } from '@wherry/api';
-import type { Truth } from '../world/truth.ts';
+
+/** Objects by kind. */
+export interface Objects {
+  list<T extends ApiObject>(kind: string): readonly T[];
+  /** @param key `namespace/name`, or the name */
+  get(kind: string, key: string): ApiObject | undefined;
+}
+
+/** What `unmetSpecs` looks at. */
+export const settledResources: readonly Resource<ApiObject>[] = [
+  resources.nodes,
+  resources.namespaces,
+  resources.pods,
+  resources.deployments,
+  resources.replicasets,
+  resources.statefulsets,
+  resources.daemonsets,
+  resources.jobs,
+  resources.services,
+  resources.endpointslices,
+  resources.poddisruptionbudgets,
+  resources.persistentvolumeclaims,
+];
 
 type Say = (what: string) => void;
 
-/** Lists every way in which the cluster differs from its specs. */
-export function unmetSpecs(truth: Truth, wanted: Iterable<string>): readonly string[] {
+/** Lists every way in which the cluster differs from its specs. @param wanted objects that must exist, as `Kind key` */
+export function unmetSpecs(objects: Objects, wanted: Iterable<string> = []): readonly string[] {
   const found: string[] = [];
   for (const object of wanted) {
     const [kind = '', key = ''] = object.split(' ');
-    if (truth.get(kind, key) === undefined) found.push(`${object} is gone`);
+    if (objects.get(kind, key) === undefined) found.push(`${object} is gone`);
   }
   const of = <T extends ApiObject>(kind: string, check: (object: T, say: Say) => void): void => {
-    for (const object of truth.list<T>(kind)) {
+    for (const object of objects.list<T>(kind)) {
       const say = (what: string) => void found.push(`${kind} ${objectKey(object)} ${what}`);
       if (object.metadata?.deletionTimestamp !== undefined) say('is still being deleted');
       else check(object, say);
+      checkOwner(objects, object, say);
     }
   };
-  const pods = truth.list<Pod>('Pod');
+  const pods = objects.list<Pod>('Pod');
   of<Node>('Node', checkNode);
   of<Namespace>('Namespace', ({ status }, say) => status?.phase !== 'Active' && say(`is ${status?.phase}`));
-  of<Pod>('Pod', (pod, say) => checkPod(truth, pod, say));
+  of<Pod>('Pod', checkPod);
   of<Deployment>('Deployment', checkDeployment);
-  of<ReplicaSet>('ReplicaSet', (set, say) => checkReplicaSet(truth, set, say));
+  of<ReplicaSet>('ReplicaSet', (set, say) => checkReplicaSet(objects, set, say));
   of<StatefulSet>('StatefulSet', checkStatefulSet);
-  of<DaemonSet>('DaemonSet', (set, say) => checkDaemonSet(truth, set, say));
+  of<DaemonSet>('DaemonSet', (set, say) => checkDaemonSet(objects, set, say));
   of<Job>('Job', (job, say) => checkJob(pods, job, say));
-  of<Service>('Service', (service, say) => checkEndpoints(truth, pods, service, say));
+  of<Service>('Service', (service, say) => checkEndpoints(objects, pods, service, say));
   of<PodDisruptionBudget>('PodDisruptionBudget', (budget, say) => checkBudget(pods, budget, say));
   of<PersistentVolumeClaim>('PersistentVolumeClaim', ({ status }, say) => {
     // A claim that waits for its first consumer may stay Pending, if its set was scaled down before the pod was
@@ -67,12 +93,15 @@ function checkNode({ spec, status }: Node, say: Say): void {
   if ((spec?.taints ?? []).length > 0) say(`has taint ${spec?.taints?.[0]?.key}`);
 }
 
-function checkPod(truth: Truth, pod: Pod, say: Say): void {
-  const owner = controllerOf(pod.metadata);
-  if (owner !== undefined) {
-    const key = `${pod.metadata?.namespace}/${owner.name}`;
-    if (truth.get(owner.kind, key)?.metadata?.uid !== owner.uid) say(`has lost its ${owner.kind} ${owner.name}`);
-  }
+function checkOwner(objects: Objects, { metadata }: ApiObject, say: Say): void {
+  const owner = controllerOf(metadata);
+  if (owner === undefined || !settledResources.some(({ kind, namespaced }) => namespaced && kind === owner.kind))
+    return;
+  const found = objects.get(owner.kind, `${metadata?.namespace}/${owner.name}`);
+  if (found?.metadata?.uid !== owner.uid) say(`has lost its ${owner.kind} ${owner.name}`);
+}
+
+function checkPod(pod: Pod, say: Say): void {
   if (!isPodTerminal(pod) && !isPodReady(pod)) say(`is ${pod.status?.phase} and not ready`);
 }
 
@@ -92,9 +121,9 @@ function checkDeployment({ metadata, spec, status = {} }: Deployment, say: Say):
   if (progress?.reason !== 'NewReplicaSetAvailable') say(`progress is ${progress?.reason}`);
 }
 
-function checkReplicaSet(truth: Truth, set: ReplicaSet, say: Say): void {
+function checkReplicaSet(objects: Objects, set: ReplicaSet, say: Say): void {
   const replicas = set.spec?.replicas ?? 1;
-  const pods = truth.list<Pod>('Pod').filter(({ metadata }) => controllerOf(metadata)?.uid === set.metadata?.uid);
+  const pods = objects.list<Pod>('Pod').filter(({ metadata }) => controllerOf(metadata)?.uid === set.metadata?.uid);
   const active = pods.filter((pod) => !isPodTerminal(pod)).length;
   if (active !== replicas) say(`has ${active} pods, not ${replicas}`);
   const { generation: observedGeneration } = set.metadata ?? {};
@@ -118,8 +147,8 @@ function checkStatefulSet({ metadata, spec, status }: StatefulSet, say: Say): vo
   if (status?.currentRevision !== status?.updateRevision) say('is between two revisions');
 }
 
-function checkDaemonSet(truth: Truth, { metadata, status }: DaemonSet, say: Say): void {
-  const nodes = truth.list('Node').length;
+function checkDaemonSet(objects: Objects, { metadata, status }: DaemonSet, say: Say): void {
+  const nodes = objects.list('Node').length;
   compare(say, status ?? {}, {
     observedGeneration: metadata?.generation,
     desiredNumberScheduled: nodes,
@@ -146,7 +175,7 @@ function checkJob(pods: readonly Pod[], job: Job, say: Say): void {
   if (held.length > 0) say(`holds ${held.length} pods`);
 }
 
-function checkEndpoints(truth: Truth, pods: readonly Pod[], service: Service, say: Say): void {
+function checkEndpoints(objects: Objects, pods: readonly Pod[], service: Service, say: Say): void {
   const { namespace, name } = service.metadata ?? {};
   const selector = Object.entries(service.spec?.selector ?? {});
   if (selector.length === 0) return;
@@ -157,7 +186,7 @@ function checkEndpoints(truth: Truth, pods: readonly Pod[], service: Service, sa
       selector.every(([key, value]) => pod.metadata?.labels?.[key] === value),
   );
   const wanted = selected.map(({ status }) => status?.podIP).sort();
-  const slices = truth
+  const slices = objects
     .list<EndpointSlice>('EndpointSlice')
     .filter(
       ({ metadata }) => metadata?.namespace === namespace && metadata?.labels?.['kubernetes.io/service-name'] === name,
@@ -167,9 +196,14 @@ function checkEndpoints(truth: Truth, pods: readonly Pod[], service: Service, sa
 }
 
 function checkBudget(pods: readonly Pod[], budget: PodDisruptionBudget, say: Say): void {
-  const { app } = budget.spec?.selector?.matchLabels ?? {};
-  const healthy = pods.filter(({ metadata }) => metadata?.labels?.['app'] === app).filter(isPodReady).length;
-  const wanted = Number(budget.spec?.minAvailable);
+  const { selector, minAvailable } = budget.spec ?? {};
+  const healthy = pods
+    .filter(
+      ({ metadata }) =>
+        metadata?.namespace === budget.metadata?.namespace && labelSelectorMatches(selector, metadata?.labels),
+    )
+    .filter(isPodReady).length;
+  const wanted = typeof minAvailable === 'number' ? minAvailable : (budget.status?.desiredHealthy ?? 0);
   compare(say, budget.status ?? {}, {
     observedGeneration: budget.metadata?.generation,
     currentHealthy: healthy,

@@ -1,0 +1,88 @@
+import {
+  amounts,
+  isPodTerminal,
+  labelFilterOf,
+  labelSelectorMatches,
+  labelsMatch,
+  type Node,
+  nodeSelectorMatches,
+  objectKey,
+  type Pod,
+  podRequests,
+  untoleratedTaint,
+} from '@wherry/api';
+import type { ObservedEvent } from './watch-history.ts';
+
+/** A scheduler may still know a node as it was this long before the pod was created. */
+const STALE_MS = 10_000;
+
+/**
+ * Finds pods that were bound to a node that could not take them, in any state of it that the scheduler may have seen.
+ * @param isJudged selects the bindings that a scheduler made with full knowledge of the earlier ones
+ */
+export function misplacedPods(
+  pods: readonly ObservedEvent<Pod>[],
+  nodes: readonly ObservedEvent<Node>[],
+  isJudged: (binding: ObservedEvent<Pod>) => boolean,
+): { readonly problems: readonly string[]; readonly judged: number } {
+  const versions = Map.groupBy(nodes, ({ object }) => object.metadata?.name);
+  const createdMs = new Map<string, number>();
+  /** By node, then by key. A pod that names its node itself can arrive at any time, and is left out. */
+  const placed = new Map<string, Map<string, Pod>>();
+  const problems: string[] = [];
+  let judged = 0;
+  for (const event of pods) {
+    const { type, key, object: pod, revision, atMs } = event;
+    const nodeName = pod.spec?.nodeName ?? '';
+    const sinceMs = createdMs.get(key);
+    if (nodeName === '' && type !== 'DELETED') {
+      createdMs.set(key, sinceMs ?? atMs);
+      continue;
+    }
+    createdMs.delete(key);
+    const here = placed.get(nodeName) ?? new Map<string, Pod>();
+    placed.set(nodeName, here);
+    if (type === 'DELETED' || isPodTerminal(pod)) here.delete(key);
+    else if (sinceMs !== undefined && isJudged(event)) {
+      const known = (versions.get(nodeName) ?? []).filter((each) => each.revision < revision);
+      const recent = known.filter((_, index) => (known[index + 1]?.atMs ?? atMs) >= sinceMs - STALE_MS);
+      const reasons = recent.map(({ object }) => unfitReason(pod, object, [...here.values()]));
+      if (reasons.length > 0) judged++;
+      if (reasons.length > 0 && !reasons.includes(undefined))
+        problems.push(`pod ${key} was bound to ${nodeName} at ${revision}, which ${reasons.at(-1)}`);
+      here.set(key, pod);
+    } else if (sinceMs !== undefined || event.isListed) here.set(key, pod);
+  }
+  return { problems, judged };
+}
+
+/** Why a node with these other pods cannot take the pod. It shares no code with the scheduler's filters. */
+export function unfitReason(pod: Pod, node: Node, others: readonly Pod[]): string | undefined {
+  const { tolerations, nodeSelector = {}, affinity } = pod.spec ?? {};
+  const room = amounts(node.status?.allocatable);
+  if (others.length >= (room['pods'] ?? 0)) return `has ${others.length} pods already`;
+  for (const [resource, amount = 0] of Object.entries(podRequests(pod))) {
+    const sum = others.reduce((total, other) => total + (podRequests(other)[resource] ?? 0), amount);
+    if (amount > 0 && sum > (room[resource] ?? 0))
+      return `has ${room[resource] ?? 0} ${resource} for requests of ${sum}`;
+  }
+  const taint = untoleratedTaint(node.spec?.taints, tolerations, ['NoSchedule', 'NoExecute']);
+  if (taint !== undefined) return `has the taint ${taint.key}`;
+  const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  if (
+    !labelsMatch(labelFilterOf(nodeSelector), node.metadata?.labels) ||
+    (required && !nodeSelectorMatches(required, node))
+  )
+    return 'it does not select';
+  const terms = affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  const rival = others.find(({ metadata }) =>
+    terms.some(
+      ({ topologyKey, labelSelector, namespaces, namespaceSelector }) =>
+        node.metadata?.labels?.[topologyKey] !== undefined &&
+        (namespaces ?? namespaceSelector) === undefined &&
+        metadata?.namespace === pod.metadata?.namespace &&
+        labelSelectorMatches(labelSelector, metadata?.labels),
+    ),
+  );
+  return rival && `runs ${objectKey(rival)}, against the pod's anti-affinity`;
+}

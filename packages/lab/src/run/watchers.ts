@@ -1,0 +1,100 @@
+import { type ApiObject, type Node, type Pod, type ReplicaSet, type Resource, resources } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
+import type { Clock } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
+import { dueEvents, type StoredHistory, watchGaps } from '../checks/watch-gaps.ts';
+import { WatchHistory, type WatchScope } from '../checks/watch-history.ts';
+import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import { SELECTED } from '../load/numbered-writer.ts';
+import type { Finding } from './invariants.ts';
+
+/** How long a watcher gets for the last changes. A connection that a fault has left silent is dropped within 60 s. */
+const CATCH_UP_MS_MAX = 70_000;
+const POLL_MS = 50;
+
+interface Watcher {
+  readonly history: WatchHistory<ApiObject>;
+  /** Where the store keeps what it can see. */
+  readonly prefix: string;
+  readonly selects: (object: ApiObject) => boolean;
+}
+
+/** The lab's watchers, and the check of each against the store's own history. */
+export class Watchers {
+  readonly pods: WatchHistory<Pod>;
+  readonly nodes: WatchHistory<Node>;
+  readonly replicaSets: WatchHistory<ReplicaSet>;
+  readonly #all: Watcher[] = [];
+  readonly #clock: Clock;
+
+  /** @param podsMayExpire the others may always get 410: they change so seldom, or so often, that a history ends */
+  constructor(client: ApiClient, clock: Clock, namespace: string, podsMayExpire: boolean) {
+    this.#clock = clock;
+    const add = <T extends ApiObject>(resource: Resource<T>, prefix: string, mayExpire = true, scope?: WatchScope) => {
+      const history = new WatchHistory(
+        `the watcher of ${resource.resource}`,
+        client,
+        resource,
+        clock,
+        mayExpire,
+        scope,
+      );
+      const selects = ({ metadata }: ApiObject) => scope === undefined || metadata?.labels?.[SELECTED] !== undefined;
+      this.#all.push({ history, prefix, selects });
+      return history;
+    };
+    this.pods = add(resources.pods, 'pods/', podsMayExpire);
+    this.nodes = add(resources.nodes, 'minions/');
+    this.replicaSets = add(resources.replicasets, 'replicasets/');
+    const scope = { namespace, labelSelector: SELECTED, eventsPerWatch: 10 };
+    add(resources.configmaps, `configmaps/${namespace}/writer-0-`, true, scope);
+  }
+
+  async start(): Promise<void> {
+    for (const { history } of this.#all) await history.start();
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#all.map(({ history }) => history.stop()));
+  }
+
+  /** Call when the load has stopped. Lets the watchers catch up, and stops them. */
+  async check({ storedHistory }: ExperimentCluster): Promise<Finding> {
+    const first = Number(this.pods.firstRevision);
+    const prefixes = this.#all.map(({ prefix }) => prefix);
+    let found: Finding;
+    try {
+      if (storedHistory === undefined) throw new Error('it is out of reach');
+      const stored = await storedHistory(prefixes, first);
+      const findings = await Promise.all(this.#all.map((watcher) => this.#compare(watcher, stored)));
+      const compacted = `the store has compacted its history up to ${stored.afterRevision}; the later changes were all seen`;
+      found = {
+        problems: findings.flatMap(({ problems }) => problems),
+        unchecked:
+          findings.find(({ unchecked }) => unchecked)?.unchecked ??
+          (stored.afterRevision > first ? compacted : undefined),
+      };
+    } catch (error) {
+      found = { problems: [], unchecked: `the events were not compared with the store's history: ${messageOf(error)}` };
+    }
+    await this.stop();
+    // Without the whole history, a list still shows whether the last change of each pod was seen.
+    const missed = found.unchecked === undefined ? [] : await this.pods.missed().catch(() => []);
+    return {
+      ...found,
+      problems: [...this.#all.flatMap(({ history }) => history.problems), ...found.problems, ...missed],
+    };
+  }
+
+  async #compare({ history, prefix, selects }: Watcher, stored: StoredHistory): Promise<Finding> {
+    const changes = stored.changes.filter(({ key }) => key.startsWith(prefix));
+    const due = dueEvents(changes, selects);
+    const last = due.at(-1)?.revision ?? 0n;
+    const endMs = this.#clock.monotonicMs() + CATCH_UP_MS_MAX;
+    while (history.revision < last && this.#clock.monotonicMs() < endMs) await this.#clock.sleep(POLL_MS);
+    const problems = watchGaps(history, due, stored);
+    if (history.revision >= last) return { problems };
+    const behind = `${history.name} is still at ${history.revision}, and the last change was at ${last}`;
+    return (await history.isServed()) ? { problems: [...problems, behind] } : { problems, unchecked: behind };
+  }
+}
