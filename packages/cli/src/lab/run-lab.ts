@@ -217,8 +217,10 @@ interface RunTarget {
 function execute(context: Context, experiment: Experiment, run: RunRequest, target: RunTarget): Promise<void> {
   const { cluster, faults, profile, official } = target;
   const parts = { cluster, faults, profile, clock: context.clock, cpus: hostCpus(), random: seededRandom(run.seed) };
+  const onWait = (what: string, waitedMs: number) =>
+    context.terminal.err(`  … ${what} (${formatDuration(waitedMs)} so far)`);
   return report(context, experiment, run, target, (common) =>
-    runExperiment(experiment, { ...common, ...parts, isOfficial: official !== undefined }),
+    runExperiment(experiment, { ...common, ...parts, onWait, isOfficial: official !== undefined }),
   );
 }
 
@@ -238,7 +240,6 @@ async function report(
     node: process.version,
     signal: context.signal,
     onStep: (step) => terminal.out(stepLine(step)),
-    onWait: (what, waitedMs) => terminal.err(`  … ${what} (${formatDuration(waitedMs)} so far)`),
   });
   const expectations = isExperimentFile(name)
     ? observed.expectations

@@ -24,9 +24,10 @@ import { Watchers } from './watchers.ts';
 
 /** The namespace of the lab's background writes. */
 export const NAMESPACE = 'wherry-lab';
-/** Each writer's pause between its writes. At the usual rate, upstream's programs overload two cores. */
+/** Each writer's pause between its writes. The usual rate overloads upstream's programs, and slows a simulation. */
 const WRITE_MS = 20;
-const OFFICIAL_WRITE_MS = 100;
+const LIGHT_WRITE_MS = 100;
+const LIGHT_READ_MS = 200;
 const DIRECT_READ_MS = 200;
 const WHILE_HEALTHY = 'while the control plane was known to be healthy';
 const NO_STORE = 'the store is out of reach';
@@ -35,6 +36,7 @@ interface Circumstances {
   /** The store is restored from a backup during the run. */
   readonly forgets: boolean;
   readonly isOfficial: boolean;
+  readonly slowsDown: boolean;
   readonly pace: Pace;
 }
 
@@ -53,6 +55,7 @@ export class InvariantChecker {
   readonly watchers: Watchers;
   readonly #podWriter: PodWriter;
   readonly #pace: Pace;
+  readonly #slowsDown: boolean;
   readonly #history: History;
   readonly #client: ApiClient;
   readonly #readers: Reader[] = [];
@@ -66,14 +69,15 @@ export class InvariantChecker {
     cluster: ExperimentCluster,
     client: ApiClient,
     clock: Clock,
-    { forgets, isOfficial, pace }: Circumstances,
+    { forgets, isOfficial, slowsDown, pace }: Circumstances,
   ) {
     this.#pace = pace;
     this.#cluster = cluster;
     this.#clock = clock;
     this.#client = client;
     this.#history = new History(clock);
-    const everyMs = isOfficial ? OFFICIAL_WRITE_MS : WRITE_MS;
+    this.#slowsDown = slowsDown;
+    const everyMs = isOfficial || slowsDown ? LIGHT_WRITE_MS : WRITE_MS;
     this.writer = new NumberedWriter({ client, clock, namespace: NAMESPACE, everyMs, history: this.#history, pace });
     this.#podWriter = new PodWriter(client, clock, NAMESPACE);
     // A kube-apiserver that has restarted has no history, and rightly answers a resumed watch with 410.
@@ -89,6 +93,7 @@ export class InvariantChecker {
       history: this.#history,
       readers: this.#readers,
       pace: this.#pace,
+      ...(this.#slowsDown && { everyMs: LIGHT_READ_MS }),
     };
     this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#client }));
     // A stale read shows only on another API server than the writer's, and the balancer may never choose that one.

@@ -64,10 +64,10 @@ class Run {
     this.#experiment = experiment;
     this.#options = options;
     this.#client = client;
-    const { clock, cluster, isOfficial = false } = options;
+    const { clock, cluster, isOfficial = false, slowsDown = false } = options;
     const forgets = experiment.allowDataLoss !== undefined;
-    const pace = new Pace(clock, () => options.slowsDown === true && !this.#measuresWrites());
-    this.#checker = new InvariantChecker(cluster, client, clock, { forgets, isOfficial, pace });
+    const pace = new Pace(clock, () => slowsDown && !this.#measuresWrites());
+    this.#checker = new InvariantChecker(cluster, client, clock, { forgets, isOfficial, slowsDown, pace });
     this.#recorder = new Recorder(cluster);
     this.#runner = new StepRunner({
       ...options,

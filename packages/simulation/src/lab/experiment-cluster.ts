@@ -17,6 +17,7 @@ export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal
     },
     storeHashes: () => store.hashes(),
     storedObjects: (path) => store.storedObjects(path),
+    storedHistory: (prefixes, afterRevision) => store.storedHistory(prefixes, afterRevision),
     logs: async () =>
       [...cluster.processes.values()].map(({ name, log }) => ({
         member: name,

@@ -22,8 +22,9 @@ export async function simulate(experiment: Experiment, options: SimulateOptions)
     cluster: experimentCluster(cluster, signal),
     faults: cluster.faults,
     clock,
+    slowsDown: true,
     random: seededRandom(seed),
   };
   const result = await cluster.run(playExperiment(experiment, { ...options, ...parts }));
-  return { ...result, simulated: true, trace: trace.hash, verdict: result.held ? 'passed' : 'failed' };
+  return { ...result, simulated: true, trace: trace.hash };
 }
