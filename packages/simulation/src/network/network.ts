@@ -23,6 +23,12 @@ export interface Connection<Server> {
   onServerReset: () => void;
 }
 
+/**
+ * Connections have no handshake here. If a client gives up after this long and nothing has arrived, a real handshake
+ * would not have completed, so what it sent is dropped.
+ */
+const HANDSHAKE_MS = 1_000;
+
 interface Listener {
   readonly host: NetworkHost;
   readonly server: unknown;
@@ -38,6 +44,7 @@ interface Lane {
   lastArrivalMs: number;
   /** Sent, and not yet received. */
   readonly inFlight: (() => void)[];
+  hasDelivered: boolean;
   /** Whether the receiving side has closed, or knows that the other has. */
   isOver: boolean;
 }
@@ -115,7 +122,13 @@ export class Network {
       });
       if (other.isOver || other.to?.life.isDead !== false) forget();
     };
-    const closeClient = (): void => close(back, out, () => connection.onServerReset());
+    const openedMs = this.#timeline.nowMs;
+    const closeClient = (): void => {
+      // The delay queues are in the client's process, and die with it.
+      if (client.life.isDead) dropQueue(out);
+      if (!out.hasDelivered && this.#timeline.nowMs > openedMs + HANDSHAKE_MS) end(out);
+      close(back, out, () => connection.onServerReset());
+    };
     const closeServer = (): void => close(out, back, () => connection.onClientReset(code));
     const code = server === undefined ? 'ECONNREFUSED' : 'ECONNRESET';
     const connection: Connection<Server> = {
@@ -142,7 +155,7 @@ export class Network {
   #send(ends: Ends, lane: Lane, receive: () => void): void {
     if (lane.isOver) return;
     const faults = ends.client.linkFaults;
-    if (faults !== undefined && !faults.isEmpty)
+    if (faults !== undefined && !faults.isEmpty && !ends.client.life.isDead)
       lane.queue ??= new DelayQueue(faults, ends.address, lane.direction, this.#clock, this.#random);
     if (lane.queue === undefined) this.#transmit(ends, lane, receive);
     else lane.queue.pass(0, () => this.#transmit(ends, lane, receive));
@@ -152,6 +165,7 @@ export class Network {
     const { nowMs } = this.#timeline;
     const deliver = (): void => {
       const oldest = lane.inFlight.shift();
+      lane.hasDelivered = true;
       if (!lane.isOver) oldest?.();
     };
     const arrive = (): void => {
@@ -174,10 +188,15 @@ interface Ends {
 }
 
 function newLane(direction: Direction, to: NetworkHost | undefined): Lane {
-  return { direction, to, queue: undefined, lastArrivalMs: 0, inFlight: [], isOver: false };
+  return { direction, to, queue: undefined, lastArrivalMs: 0, inFlight: [], hasDelivered: false, isOver: false };
 }
 
 function end(lane: Lane): void {
   lane.isOver = true;
+  dropQueue(lane);
+}
+
+function dropQueue(lane: Lane): void {
   lane.queue?.close();
+  lane.queue = undefined;
 }

@@ -89,8 +89,8 @@ export class SimulatedProcess {
     this.host = undefined;
     this.#note('dies');
     host.life.end();
-    host.linkFaults.clearAll();
     this.#world.network.ended(host.life);
+    host.linkFaults.clearAll();
     for (const listener of [...this.onEnd]) listener(host);
   }
 

@@ -10,3 +10,20 @@ it('lets time pass for a delay that is only a rounding error', async () => {
   await timeline.advance(1);
   expect(firedMs.map((ms) => ms > startMs)).toEqual([false, true]);
 });
+
+it('stands still unless somebody waits, and while it is held', async () => {
+  const timeline = new Timeline(setImmediate);
+  const fired = new Promise((resolve) => timeline.after(5, resolve));
+  timeline.after(6, () => undefined);
+  const turns = async () => {
+    for (let turn = 0; turn < 5; turn++) await new Promise(setImmediate);
+    return timeline.nowMs;
+  };
+  expect(await turns()).toBe(0);
+  const release = timeline.hold();
+  const running = timeline.run(fired);
+  expect(await turns()).toBe(0);
+  release();
+  await running;
+  expect(await turns()).toBe(5);
+});
