@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { succeed } from '../harness/run.ts';
+import { newUser, usersNode } from './user.ts';
+
+const cronJob = `apiVersion: batch/v1
+kind: CronJob
+metadata: { name: report }
+spec:
+  schedule: '*/2 * * * *'
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{ name: report, image: report }]
+`;
+
+const script = `import assert from 'node:assert/strict';
+import { BatchV1Api, CoreV1Api, KubeConfig, Watch } from '@kubernetes/client-node';
+import { startCluster } from 'wherry';
+
+await assert.rejects(startCluster({ seed: 1 }), { name: 'TypeError', message: "seed needs clock: 'virtual'" });
+const options = { clock: 'virtual', seed: 7, hollowNodes: 1, manifests: 'cronjob.yaml' };
+const [cluster, twin] = await Promise.all([startCluster(options), startCluster(options)]);
+for (const each of [cluster, twin]) await each.advance('5m');
+const pods = (each) => each.wherry('get', 'pods', '-o', 'json');
+assert.equal(await pods(cluster), await pods(twin));
+assert.match((await cluster.now()).toISOString(), /^2025-01-01T00:05/);
+
+const config = new KubeConfig();
+config.loadFromFile(cluster.kubeconfig);
+const { items } = await config.makeApiClient(BatchV1Api).listNamespacedJob({ namespace: 'default' });
+assert.equal(items.length, 2);
+
+// A write from outside reaches a watch from outside without advance().
+let onSecret;
+const seen = new Promise((resolve) => (onSecret = resolve));
+const watch = await new Watch(config).watch('/api/v1/namespaces/default/secrets', {}, (_, secret) => onSecret(secret.metadata.name), () => {});
+const core = config.makeApiClient(CoreV1Api);
+await core.createNamespacedSecret({ namespace: 'default', body: { metadata: { name: 'outside' } } });
+assert.equal(await seen, 'outside');
+watch.abort();
+
+const fault = await cluster.fault('kill', 'apiserver');
+await assert.rejects(core.listNamespace());
+await fault.clear();
+await core.listNamespace();
+
+await assert.rejects(cluster.advance('soon'), /Cannot advance by "soon"/);
+const interrupted = assert.rejects(twin.advance('1000h'), /The cluster was stopped/);
+await Promise.all([cluster.stop(), twin.stop(), interrupted]);
+`;
+
+test('a cluster on a virtual clock serves a real client, repeats itself, and leaves nothing', async () => {
+  const user = newUser();
+  user.link('@kubernetes/client-node');
+  user.write('cronjob.yaml', cronJob);
+  await succeed(usersNode, [user.write('script.mjs', script)], user);
+  expect(user.leftovers()).toEqual([]);
+});
