@@ -69,6 +69,12 @@ describe('boundaries', () => {
     expect(offences(production, ({ text }) => codeOnly(text).match(/\bclass\b.* extends String\b/g) ?? [])).toEqual([]);
   });
 
+  it("keeps the simulation out of the CLI's bundle", () => {
+    const ofCli = production.filter(({ path }) => packageOf(path) === 'cli');
+    const asValue = /^import (?!type )[^;]*'@wherry\/simulation|import\('@wherry\/simulation/gm;
+    expect(offences(ofCli, ({ text }) => text.match(asValue) ?? [])).toEqual([]);
+  });
+
   it('lets only the API server import the store, and the simulation, which runs both', () => {
     const users = sources.filter(({ imports }) =>
       imports.some(({ specifier }) => specifier.startsWith('@wherry/store')),

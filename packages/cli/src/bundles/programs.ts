@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { type DaemonKind, daemonKinds, type ProgramKind } from '../state/daemon-spec.ts';
 import { type Bundle, ensureBundle } from './bundles.ts';
 
-/** `console-page` runs in a browser, and has a `main.css` too. */
-export type ProgramName = ProgramKind | 'cli' | 'console-page';
+/** `console-page` runs in a browser, and has a `main.css` too. The CLI loads `simulation` into its own process. */
+export type ProgramName = ProgramKind | 'cli' | 'console-page' | 'simulation';
 
-export const programNames: readonly ProgramName[] = ['cli', 'console-page', ...daemonKinds];
+export const programNames: readonly ProgramName[] = ['cli', 'console-page', 'simulation', ...daemonKinds];
 
 /** Relative to the root of a release. It holds one folder with a `main.mjs` per program. */
 export const programsFolder = 'lib/programs';
@@ -25,6 +25,7 @@ export async function programFile(root: string, name: ProgramName): Promise<stri
 
 export function programBundle(checkout: string, name: ProgramName): Promise<Bundle> {
   if (name === 'console-page') return ensureBundle(checkout, name, 'packages/console/page/main.tsx');
+  if (name === 'simulation') return ensureBundle(checkout, name, 'packages/simulation/src/lab/index.ts');
   const folder = name === 'hollow-nodes' ? 'kubelet/src/hollow' : `${name}/src`;
   return ensureBundle(checkout, name, `packages/${folder}/main.ts`);
 }

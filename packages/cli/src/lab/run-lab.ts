@@ -1,3 +1,4 @@
+import { loadSimulation } from '../bundles/simulation.ts';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -122,7 +123,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
 }
 
 async function runSimulated(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
-  const { simulate } = await import('@wherry/simulation/lab');
+  const { simulate } = await loadSimulation(context.root);
   const { profile, bug: bugs = [] } = run.flags;
   const where = ['--simulate', `--profile ${profile}`, ...bugs.map((bug) => `--bug ${bug}`)].join(' ');
   const nextTurn = (fn: () => void) => context.clock.setTimer(0, fn);

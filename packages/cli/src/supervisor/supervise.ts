@@ -1,9 +1,12 @@
+import { loadSimulation } from '../bundles/simulation.ts';
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { describeError } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { CHANNEL_FD, type NumberedRequest, parseLine, REMOVAL_ID, type Reply } from '../library/protocol.ts';
-import { SupervisedCluster } from './supervised-cluster.ts';
+import { CHANNEL_FD, type NumberedRequest, parseLine, REMOVAL_ID, type Reply, type StartRequest } from '../library/protocol.ts';
+import type { SupervisedCluster } from './supervised-cluster.ts';
+
+type Served = Pick<SupervisedCluster, 'serve' | 'remove'>;
 
 /**
  * `wherry supervise`: serves the requests of one `startCluster()` until the library closes the socket or this process
@@ -15,15 +18,11 @@ export async function supervise(context: Context, name: string): Promise<void> {
   const end = (): void => ending.abort(new Error('The cluster was stopped'));
   const ended = new Promise((resolve) => ending.signal.addEventListener('abort', resolve));
   const own = { ...context, signal: ending.signal };
-  let cluster: Pick<SupervisedCluster, 'serve' | 'remove'> = new SupervisedCluster(own, name);
+  let cluster: Served | undefined;
+  // The first request starts the cluster.
   const serve = async (request: NumberedRequest): Promise<string> => {
-    if (request.kind === 'start' && request.simulation !== undefined)
-      cluster = new (await import('./virtual-cluster.ts')).VirtualCluster(
-        own,
-        name,
-        request.simulation,
-        request.upArgs,
-      );
+    if (request.kind === 'start') cluster = await clusterFor(own, name, request);
+    if (cluster === undefined) throw new Error('The cluster was not started');
     return cluster.serve(request);
   };
   const respond = async (id: number, work: () => Promise<string>): Promise<void> => {
@@ -52,7 +51,13 @@ export async function supervise(context: Context, name: string): Promise<void> {
   if (context.signal.aborted) end();
   await ended;
   await Promise.all(inFlight);
-  await respond(REMOVAL_ID, () => cluster.remove().then(() => ''));
+  await respond(REMOVAL_ID, async () => (await cluster?.remove()) ?? '');
   // Closed by this process's exit, so that stop() returns after it.
   channel.unref();
+}
+
+async function clusterFor(context: Context, name: string, { simulation, upArgs }: StartRequest): Promise<Served> {
+  if (simulation === undefined) return new (await import('./supervised-cluster.ts')).SupervisedCluster(context, name);
+  const { VirtualCluster } = await import('./virtual-cluster.ts');
+  return new VirtualCluster(context, await loadSimulation(context.root), name, simulation, upArgs);
 }

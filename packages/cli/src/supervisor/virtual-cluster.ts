@@ -3,17 +3,16 @@ import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import { SimulatedCluster, untilNoProblem } from '@wherry/simulation';
-import { changeSettings, runCommand, type UpFlags, upOptions } from '@wherry/simulation/lab';
-import { Command } from 'commander';
+import type { SimulatedCluster } from '@wherry/simulation';
+import type { Simulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
 import { type ManifestSource, type Request, type SimulationSettings, simulationFolder } from '../library/protocol.ts';
-import { applyManifests, loadManifests } from './manifests.ts';
 import { type Gateway, openGateway } from './simulation-gateway.ts';
 
 /** A simulated cluster in this process, for `startCluster({ clock: 'virtual' })`. */
 export class VirtualCluster {
   readonly #context: Context;
+  readonly #simulation: Simulation;
   readonly #name: string;
   readonly #cluster: SimulatedCluster;
   #gateway: Gateway | undefined;
@@ -21,15 +20,17 @@ export class VirtualCluster {
   /** @throws Error for settings or arguments that a simulated cluster does not have */
   constructor(
     context: Context,
+    simulation: Simulation,
     name: string,
     { seed, profile, counts }: SimulationSettings,
     upArgs: readonly string[],
   ) {
     this.#context = context;
+    this.#simulation = simulation;
     this.#name = name;
     const nextTurn = (fn: () => void) => context.clock.setTimer(0, fn);
-    const settings = changeSettings({ args: {}, bugs: [] }, parseUpArgs(upArgs));
-    this.#cluster = new SimulatedCluster({ ...counts, ...settings, seed, profile, nextTurn });
+    const settings = simulation.parseUpArgs(upArgs);
+    this.#cluster = new simulation.SimulatedCluster({ ...counts, ...settings, seed, profile, nextTurn });
     const { timeline } = this.#cluster.world;
     // Fails whatever is waiting, such as a long `advance`.
     context.signal.addEventListener('abort', () => timeline.fail(context.signal.reason));
@@ -55,7 +56,7 @@ export class VirtualCluster {
       case 'run': {
         // For relative paths of files.
         process.chdir(request.cwd);
-        const { code, stdout, stderr } = await cluster.run(runCommand(cluster, request.args, this.#context.signal));
+        const { code, stdout, stderr } = await cluster.run(this.#simulation.runCommand(cluster, request.args, this.#context.signal));
         if (code === 0) return stdout;
         throw new Failure(`"wherry ${request.args[0] ?? ''}" failed (exit code ${code}):\n${stderr.trimEnd()}`);
       }
@@ -78,21 +79,17 @@ export class VirtualCluster {
   }
 
   async #apply(sources: readonly ManifestSource[]): Promise<void> {
+    if (sources.length === 0) return;
+    const { applyManifests, loadManifests } = await import('./manifests.ts');
     const manifests = await loadManifests(sources);
     const cluster = this.#cluster;
     const { clock } = cluster.world;
     const context = { ...this.#context, clock, simulated: { server: '', connect: () => cluster.transport() } };
     await cluster.run(
       applyManifests(context, manifests, (what, isDone) =>
-        untilNoProblem(clock, async () => ((await isDone(context.signal)) ? undefined : `waiting for ${what}`)),
+        this.#simulation.untilNoProblem(clock, async () => ((await isDone(context.signal)) ? undefined : `waiting for ${what}`)),
       ),
     );
   }
 }
 
-function parseUpArgs(upArgs: readonly string[]): UpFlags {
-  const refuse = (text: string): never => {
-    throw new Failure(`upArgs of a simulated cluster can have only --bug and the daemons' --…-arg: ${text.trim()}`);
-  };
-  return upOptions(new Command()).configureOutput({ writeErr: refuse }).parse(upArgs, { from: 'user' }).opts();
-}

@@ -1,3 +1,4 @@
+import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport } from '@wherry/client';
 import type { Member } from '@wherry/lab';
 import { bugs, replaceFlags } from '@wherry/presets';
@@ -97,6 +98,9 @@ export class SimulatedCluster {
     await ensureAddons(this.client, this.settings);
     for (const process of all) process.start();
     await this.untilReady(all);
+    // Pods are refused until the controller-manager has created it.
+    const account = () => this.client.get(resources.serviceaccounts, 'default', { namespace: 'default' });
+    await untilNoProblem(this.world.clock, () => account().then(() => undefined));
     await untilNoProblem(this.world.clock, () => this.nodes.unreadiness(this.client));
   }
 

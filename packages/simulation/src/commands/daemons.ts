@@ -8,7 +8,7 @@ import {
   type ExtraFlags,
   extraFlagOptions,
 } from '@wherry/presets';
-import { type Command, Option } from 'commander';
+import { Command, Option } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { unreadiness } from '../cluster/readiness.ts';
 import type { ClusterSettings } from '../daemons/settings.ts';
@@ -85,14 +85,14 @@ export function daemonCommand(parent: Command, { terminal }: Context, cluster: S
 }
 
 /** The flags of `wherry up` that a simulated cluster has. */
-export type UpFlags = ExtraFlagChanges & { readonly bug?: readonly string[] };
+type UpFlags = ExtraFlagChanges & { readonly bug?: readonly string[] };
 
-export function upOptions(command: Command): Command {
+function upOptions(command: Command): Command {
   for (const { option } of extraFlagOptions) command.option(`--${option} <flag=value>`, '', collectArray);
   return command.option('--bug <name>', '', collectArray);
 }
 
-export function changeSettings<T extends Pick<ClusterSettings, 'args' | 'bugs'>>(settings: T, flags: UpFlags): T {
+function changeSettings<T extends Pick<ClusterSettings, 'args' | 'bugs'>>(settings: T, flags: UpFlags): T {
   const recorded: ExtraFlags = mapValues(settings.args, (args) =>
     Object.fromEntries(args.map((arg) => (/^--([^=]*)=?(.*)$/s.exec(arg) ?? []).slice(1))),
   );
@@ -103,6 +103,15 @@ export function changeSettings<T extends Pick<ClusterSettings, 'args' | 'bugs'>>
 
 const mapValues = <A, B>(record: Readonly<Record<string, A>>, change: (value: A) => B): Record<string, B> =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
+
+/** @throws Failure for flags of `wherry up` that a simulated cluster does not have */
+export function parseUpArgs(args: readonly string[]): Pick<ClusterSettings, 'args' | 'bugs'> {
+  const refuse = (text: string): never => {
+    throw new Failure(`A simulated cluster takes only --bug and the daemons' --…-arg of "wherry up": ${text.trim()}`);
+  };
+  const parsed = upOptions(new Command()).configureOutput({ writeErr: refuse }).parse(args, { from: 'user' });
+  return changeSettings({ args: {}, bugs: [] }, parsed.opts());
+}
 
 export function upCommand(parent: Command, _context: Context, cluster: SimulatedCluster): void {
   upOptions(parent.command('up')).action((flags: UpFlags) =>

@@ -1,5 +1,7 @@
 // Experiments and commands on a simulated cluster. Unlike the main entry point, this brings kubectl's commands.
-export { changeSettings, type UpFlags, upOptions } from '../commands/daemons.ts';
+export { SimulatedCluster } from '../cluster/cluster.ts';
+export { untilNoProblem } from '../cluster/readiness.ts';
+export { parseUpArgs } from '../commands/daemons.ts';
 export { runCommand } from '../commands/run-command.ts';
 export { whyNotSimulated } from './needs-real.ts';
 export { simulate } from './simulate.ts';

@@ -41,7 +41,10 @@ if (file !== undefined && !process.argv.some((word) => word === '--help' || word
   for (const ms of SAVE_AFTER_MS) setTimeout(saveCache, ms, file).unref();
   process.on('exit', (code) => code === 0 && saveCache(file));
 }
-await load('program.js');
+// A script cannot use `import()`, so it gets this module's (../simulation.ts).
+Reflect.set(globalThis, Symbol.for('wherry.import'), (url: string) => import(url));
+/** The exports of the program's entry. */
+export default await load('program.js');
 
 function load(name: string): unknown {
   const known = loaded.get(name);
