@@ -24,7 +24,8 @@ steps:
         spec: { containers: [{ name: web, image: "wherry/echo:1", livenessProbe: { tcpSocket: { port: 1 }, periodSeconds: 1 } }] }
       - apiVersion: v1
         kind: Pod
-        metadata: { name: lab-greedy }
+        # A simulated node runs no script, and goes by the annotation.
+        metadata: { name: lab-greedy, annotations: { hollow.wherry.io/usage-memory: 500M } }
         spec:
           containers:
             - name: web

@@ -1,3 +1,4 @@
+import { diskDirectories } from './disk-directories.ts';
 import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -63,6 +64,7 @@ async function start(get: () => Promise<object>) {
     scope,
     name: provisioner,
     folder,
+    directories: diskDirectories,
     nodes: [],
   }).start();
   return { folder, claims, volumes, classes, written };

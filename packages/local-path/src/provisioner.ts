@@ -1,5 +1,3 @@
-import { chmod, mkdir, rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import {
   claimClass,
   ignoreErrors,
@@ -19,6 +17,13 @@ import { messageOf } from '@wherry/formats';
 import { planVolume } from './plan/deletion.ts';
 import { type Claim, directoryName, FINALIZER, newVolume, planClaim, volumeName } from './plan/provisioning.ts';
 
+/** The volumes' data. Both calls are idempotent. */
+export interface Directories {
+  /** @returns the directory's path */
+  make(folder: string, name: string): Promise<string>;
+  remove(path: string): Promise<void>;
+}
+
 export interface ProvisionerOptions {
   readonly client: ApiClient;
   readonly claims: Informer<Claim>;
@@ -31,6 +36,7 @@ export interface ProvisionerOptions {
   /** The provisioner name in StorageClasses. */
   readonly name: string;
   readonly folder: string;
+  readonly directories: Directories;
   /** The nodes that share this process's file system; empty for all. */
   readonly nodes: readonly string[];
 }
@@ -105,7 +111,7 @@ export class Provisioner {
   }
 
   async #provision(claim: Claim, storageClass: StorageClass, nodeName: string, signal: AbortSignal) {
-    const { client, events, logger, folder, name } = this.#options;
+    const { client, events, logger, folder, name, directories } = this.#options;
     const key = objectKey(claim);
     const regarding = aboutClaim(claim);
     events.event(regarding, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
@@ -118,10 +124,7 @@ export class Provisioner {
       await client.patch(resources.persistentvolumeclaims, claim.metadata.name, patch, { namespace, signal });
       return;
     }
-    const path = join(folder, directoryName(claim));
-    await mkdir(path, { recursive: true });
-    // mkdir applies the umask, and pods may run as any user.
-    await chmod(path, 0o777);
+    const path = await directories.make(folder, directoryName(claim));
     const volume = newVolume(claim, storageClass, node, path, name);
     try {
       await client.create(resources.persistentvolumes, volume, { signal });
@@ -156,7 +159,7 @@ export class Provisioner {
     const plan = planOf(volume);
     if (plan.kind === 'none') return;
     if (plan.kind === 'delete') {
-      await rm(plan.path, { recursive: true, force: true });
+      await this.#options.directories.remove(plan.path);
       logger.info({ volume: key, path: plan.path }, 'removed the data of a volume');
       await client.delete(resources.persistentvolumes, key, { signal });
       volume = await client.get(resources.persistentvolumes, key, { signal });

@@ -11,4 +11,4 @@ export {
 } from './extra-flags.ts';
 export { faultOptions } from './fault-options.ts';
 export { applets, samples } from './samples.ts';
-export { type Profile, timings } from './timings.ts';
+export { type Profile, scrapeFlags, timings } from './timings.ts';

@@ -49,3 +49,17 @@ export const timings: Readonly<Record<Profile, Timings>> = {
     verticalPodAutoscaler: ['--recommender-interval=2s', '--updater-interval=2s'],
   },
 };
+
+/**
+ * Up to this many nodes are scraped every 15 s. Larger clusters use upstream's 60 s, since each scrape is a TLS
+ * handshake.
+ */
+const FAST_SCRAPE_NODES_MAX = 100;
+/** A scrape costs 7 ms of CPU, mostly for its TLS handshake, so this many take an eighth of a core. */
+const SCRAPES_PER_MINUTE_MAX = 1_000;
+
+/** How often the metrics-server of a cluster of this size scrapes. */
+export function scrapeFlags(nodes: number, profile: Profile): readonly string[] {
+  if (nodes <= FAST_SCRAPE_NODES_MAX) return timings[profile].metricsServer;
+  return [`--metric-resolution=${60 * Math.ceil(nodes / SCRAPES_PER_MINUTE_MAX)}s`];
+}

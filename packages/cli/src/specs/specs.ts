@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { formatHostPort } from '@wherry/formats';
-import { bugs, timings } from '@wherry/presets';
+import { bugs, timings, scrapeFlags } from '@wherry/presets';
 import {
   type ClusterConfig,
   clusterCidrFlag,
@@ -142,14 +142,6 @@ function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[
   }));
 }
 
-/**
- * Up to this many nodes are scraped every 15 s. Larger clusters use upstream's 60 s, since each scrape is a TLS
- * handshake.
- */
-const FAST_SCRAPE_NODES_MAX = 100;
-/** A scrape costs 7 ms of CPU, mostly for its TLS handshake, so this many take an eighth of a core. */
-const SCRAPES_PER_MINUTE_MAX = 1_000;
-
 /** Runs only if the cluster has nodes. */
 function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
   const address = nodeNetwork(config)?.gateway ?? publicAddress(config, host);
@@ -169,9 +161,7 @@ function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostI
         `--secure-port=${port}`,
         `--tls-cert-file=${file('metrics-server.crt')}`,
         `--tls-private-key-file=${file('metrics-server.key')}`,
-        ...(nodes > FAST_SCRAPE_NODES_MAX
-          ? [`--metric-resolution=${60 * Math.ceil(nodes / SCRAPES_PER_MINUTE_MAX)}s`]
-          : timings[config.profile].metricsServer),
+        ...scrapeFlags(nodes, config.profile),
       ],
       files: [kubeconfig, file('metrics-server.crt')],
       addresses: [`${address}:${port}`],

@@ -1,3 +1,4 @@
+import { nodePortUrl } from '../load/node-port-url.ts';
 import { stat } from 'node:fs/promises';
 import { undiciTransport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
@@ -9,7 +10,7 @@ import type { Experiment } from '../experiments/experiment.ts';
 import { readLines } from '../record/read-logs.ts';
 import type { RunResult } from '../run/result.ts';
 import { playExperiment, type RunOptions } from '../run/run-experiment.ts';
-import { httpVisit, nodePortUrl } from './node-port.ts';
+import { httpVisit } from './node-port.ts';
 import { reloadingTransport } from './reloading-client.ts';
 
 /** `playExperiment` on a cluster of real processes. */

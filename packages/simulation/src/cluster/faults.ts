@@ -9,6 +9,8 @@ import {
   planFault,
   targetedPod,
   undo,
+  checkRequest,
+  type PodStep,
 } from '@wherry/lab';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { SimulatedCluster } from './cluster.ts';
@@ -23,7 +25,7 @@ export interface ActiveFault {
 /** The lab's faults in a simulated cluster. All steps of a fault take effect in one moment. */
 export class SimulatedFaults implements Faults {
   readonly active = new Map<string, ActiveFault>();
-  readonly target: Required<Omit<FaultTarget, 'killEngine' | 'startEngine' | 'nft' | 'breakPod' | 'restorePod'>>;
+  readonly target: Required<Omit<FaultTarget, 'killEngine' | 'startEngine' | 'nft'>>;
   readonly #cluster: SimulatedCluster;
 
   constructor(cluster: SimulatedCluster) {
@@ -37,7 +39,7 @@ export class SimulatedFaults implements Faults {
     const reason = whyNotSimulatedFault(request);
     if (reason !== undefined) throw new Error(`This fault needs a real cluster: ${reason}`);
     const id = randomSuffix(random);
-    const plan = planFault(request, await this.#cluster.members(), '', id);
+    const plan = this.#planOnPod(request, id) ?? planFault(request, await this.#cluster.members(), '', id);
     trace.line(`fault ${id}: ${JSON.stringify(request)}`);
     const steps: DoneStep[] = [];
     const expiry = clock.setTimer(
@@ -54,6 +56,21 @@ export class SimulatedFaults implements Faults {
     return { id, steps };
   }
 
+  #planOnPod(request: FaultRequest, id: string): readonly PodStep[] | undefined {
+    const target = targetedPod(request);
+    if (target === undefined) return undefined;
+    checkRequest(request);
+    const [pod = ''] = request.targets;
+    const refusal = (reason: string) => new Error(`Cannot make the fault "${request.kind}" on ${pod}: ${reason}`);
+    const uid = this.#cluster.nodes.uidOf(`${target.namespace}/${target.name}`);
+    if (uid === undefined) throw refusal('it must be running, on a node that is not hollow');
+    // Ending one of two such faults would end both.
+    for (const [other, { request: same }] of this.active)
+      if (same.kind === request.kind && same.targets[0] === pod) throw refusal(`it has that fault already (${other})`);
+    const loss = { fault: id, device: 'eth0' };
+    return [request.kind === 'pause' ? { act: 'pausePod', pod, uid } : { act: 'unplugPod', pod, uid, loss }];
+  }
+
   /** Does nothing if the fault has ended. */
   async end(id: string): Promise<void> {
     const fault = this.active.get(id);
@@ -65,9 +82,7 @@ export class SimulatedFaults implements Faults {
 
 export function whyNotSimulatedFault(request: FaultRequest): string | undefined {
   if (killsEngine(request) || request.targets.includes('docker')) return 'a simulated node has no Docker engine';
-  return targetedPod(request) === undefined
-    ? undefined
-    : 'a simulated pod has no processes to freeze, slow or disconnect';
+  return request.kind === 'slow-cpu' ? 'computing takes no virtual time' : undefined;
 }
 
 /** Which kind of daemon has each fault. All have `link` and `clock`. */
@@ -86,6 +101,8 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
     if (process.state === 'gone' && process.spec.node === undefined) network.setReachable(process.machine, true);
     process.start();
   };
+  const setPod = ({ act, uid }: PodStep, isBroken: boolean): void =>
+    act === 'pausePod' ? cluster.nodes.pausePod(uid, isBroken) : cluster.nodes.unplugPod(uid, isBroken);
   return {
     kill: async (member) => cluster.process(member).kill(),
     start: async (member) => start(cluster.process(member)),
@@ -109,6 +126,8 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
       cluster.nodes.powerOn(node);
       for (const process of on(node)) start(process);
     },
+    breakPod: async (step) => setPod(step, true),
+    restorePod: async (step) => setPod(step, false),
     async inject(member, fault, owner, forMs) {
       const { host, spec } = cluster.process(member);
       if ((ownFaults[fault.kind] ?? spec.kind) !== spec.kind)

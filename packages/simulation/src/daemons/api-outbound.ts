@@ -20,11 +20,11 @@ function connections(host: SimulatedHost, identity: Identity | undefined): Conne
   return {
     async send({ host: ip, port, method, path, headers, body, signal }) {
       const transport = new HttpTransport(host.world.network, host, formatHostPort(ip, port), identity);
-      const joined = Object.entries(headers).map(([name, values]) => [name.toLowerCase(), [values].flat().join(', ')]);
+      const lowered = Object.entries(headers).map(([name, values]) => [name.toLowerCase(), values]);
       const response = await transport.request({
         method: method as ApiRequest['method'],
         path,
-        headers: Object.fromEntries(joined.filter(([, value]) => value !== '')),
+        headers: Object.fromEntries(lowered.filter(([, values = '']) => String(values) !== '')),
         body: typeof body === 'object' ? await readAtMost(body, BODY_BYTES_MAX, 'the body is too long') : (body ?? ''),
         signal,
       });

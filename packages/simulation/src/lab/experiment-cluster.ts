@@ -1,10 +1,10 @@
-import type { ExperimentCluster } from '@wherry/lab';
+import { type ExperimentCluster, nodePortUrl } from '@wherry/lab';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { runCommand } from '../commands/run-command.ts';
 
 /** A simulated cluster as experiments see it. */
 export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal): ExperimentCluster {
-  const { store } = cluster;
+  const { store, nodes } = cluster;
   return {
     folder: '/simulated',
     members: () => cluster.members(),
@@ -25,7 +25,16 @@ export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal
         end: async () => log.count,
         read: async (from) => ({ lines: log.lines(from), next: log.count }),
       })),
-    reach: () => Promise.reject(new Error('The simulated nodes carry no traffic')),
+    async reach(service, client) {
+      const url = await nodePortUrl(client, service);
+      return (signal) =>
+        nodes.request({ url, signal }).then(
+          ({ status, body }) => (status === 200 ? body : undefined),
+          () => undefined,
+        );
+    },
+    observeContainers: () =>
+      cluster.settings.nodes === 0 ? undefined : { start() {}, async stop() {}, runs: nodes.runs },
     certificate: () => Promise.reject(new Error('A simulated cluster has no TLS')),
   };
 }

@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import { type ApiClient, readDocuments } from '@wherry/client';
-import { ensureHollowRbac, ensureObjects } from '@wherry/presets/addons';
+import { ensureHollowRbac, ensureObjects, ensureMetricsApi } from '@wherry/presets/addons';
 import type { ClusterSettings } from '../daemons/settings.ts';
 import { text } from './addons.build-time.ts';
 
@@ -11,5 +11,6 @@ export async function ensureAddons(client: ApiClient, settings: ClusterSettings)
   const { signal } = new AbortController();
   const objects = ['dns', 'network', 'local-path', 'metrics-server'].flatMap(objectsOf);
   await ensureObjects(client, objects, { signal, isNewCluster: true });
+  if (settings.nodes + settings.hollowNodes > 0) await ensureMetricsApi(client, { authority: '' }, signal);
   if (settings.hollowNodes > 0) await ensureHollowRbac(client, objectsOf('hollow-nodes'), settings, signal);
 }

@@ -1,4 +1,4 @@
-import { isConditionTrue, resources } from '@wherry/api';
+import { isConditionTrue, resources, milliValue } from '@wherry/api';
 import { readBody } from '@wherry/client';
 import { beforeAll, expect, it } from 'vitest';
 import { SimulatedCluster } from '../cluster/cluster.ts';
@@ -142,14 +142,28 @@ it('passes requests through wherry/client, which fails while the pod behind it i
   await run('back', 'node-2');
   await expose('back');
   const ip = await run('front', 'node-1', { image: 'wherry/client:1', args: ['http://back'] });
-  const { uid } = (await podOf('back')).metadata;
-  for (const fault of ['pausePod', 'unplugPod']) {
-    cluster.nodes[fault](uid, true);
-    expect(await get(`http://${ip}:8080`), fault).toBe('502 The operation was aborted\n');
-    cluster.nodes[fault](uid, false);
-    expect(await get(`http://${ip}:8080`), fault).toMatch('200 Hello from back');
+  for (const kind of ['pause', 'unplug']) {
+    await cluster.faults.begin({ kind, targets: ['pods/default/back'], forMs: 2_500 });
+    expect(await get(`http://${ip}:8080`), kind).toMatch('502 The operation was aborted');
+    await cluster.advance(1_000);
+    expect(await get(`http://${ip}:8080`), kind).toMatch('200 Hello from back');
   }
-  expect(await logOf('front')).toMatch('{"msg":"requests","outcomes":{"200":1,"ABORT_ERR":1}}');
+  expect(await logOf('front')).toMatch(/{"msg":"requests","outcomes":{.*"ABORT_ERR":1}}/);
+});
+
+it('binds a claim, and serves the usage of pods through the API server', async () => {
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  await create(resources.persistentvolumeclaims, { metadata: { name: 'data' }, spec: claim });
+  const spec = {
+    nodeSelector: { type: 'hollow' },
+    volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }],
+  };
+  await run('busy', undefined, {}, spec, { annotations: { 'hollow.wherry.io/usage-cpu': '300m' } });
+  await cluster.advance(31_000);
+  const bound = await cluster.run(cluster.client.get(resources.persistentvolumeclaims, 'data', { namespace }));
+  expect(bound.status.phase).toBe('Bound');
+  const { containers } = JSON.parse(await textOf('/apis/metrics.k8s.io/v1beta1/namespaces/default/pods/busy'));
+  expect(milliValue(containers[0].usage.cpu)).toBe(300);
 });
 
 it('keeps containers while their kubelet is dead or paused, and loses them with the power', async () => {

@@ -1,3 +1,4 @@
+import { localPathSpec, metricsServerSpec } from './addon-daemons.ts';
 import { isConditionTrue, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { hollowAddress } from '@wherry/kubelet';
@@ -16,19 +17,25 @@ export interface PodRequest {
   readonly url: string;
   /** `namespace/name` of a running pod. By default the request comes from outside, where no name resolves. */
   readonly from?: string;
-  /** @default 10000 */
-  readonly timeoutMs?: number;
+  /** By default the request is given up after ten seconds. */
+  readonly signal?: AbortSignal;
 }
 
 const NODE_NETWORK = '10.1.0.0/16';
 const OUTSIDE_IP = '192.0.2.1';
-/** At this many runs, those that have ended are dropped from the older half. */
+const TIMEOUT_MS = 10_000;
+/** At this many runs, the older half is dropped. */
 const RUNS_MAX = 100_000;
+
+const isNamed =
+  (name: string) =>
+  ({ spec: { pod } }: Sandbox) =>
+    `${pod.namespace}/${pod.name}` === name;
 
 /** The nodes of a cluster, the daemons that serve them, and the traffic of their pods. */
 export class SimulatedNodes {
   /** The runs of containers, in the order of their starts. Hollow nodes have none. */
-  runs: ContainerRun[] = [];
+  readonly runs: ContainerRun[] = [];
   readonly #world: World;
   readonly #nodes = new Map<string, SimulatedNode>();
   readonly #routes: Routes;
@@ -43,6 +50,7 @@ export class SimulatedNodes {
     const nodes = numbers(settings.nodes).map((number) => this.#nodes.get(`node-${number}`) ?? this.#add(number));
     return [
       ...(nodes.length === 0 ? [] : [dnsSpec(settings)]),
+      ...(nodes.length + settings.hollowNodes === 0 ? [] : [metricsServerSpec(settings), localPathSpec(settings)]),
       ...nodes.flatMap((node) => [kubeletSpec(settings, node, this.#routes), proxySpec(settings, node)]),
       ...hollowNodesSpecs(settings),
     ];
@@ -70,26 +78,34 @@ export class SimulatedNodes {
    * Sends a GET on a new connection. It completes only while time passes.
    * @throws Error with the `code` that Node.js gives: ECONNREFUSED, ENOTFOUND, or ABORT_ERR after the timeout
    */
-  async request({ url, from, timeoutMs = 10_000 }: PodRequest): Promise<PodResponse> {
-    const life = this.#world.clock;
-    if (from === undefined) return this.#get({ host: { life, machine: 'outside' }, ip: OUTSIDE_IP }, url, timeoutMs);
-    const found = this.#find(({ spec: { pod } }) => `${pod.namespace}/${pod.name}` === from);
-    if (found === undefined) throw new Error(`Cannot send a request from pod ${from}: it runs on no simulated node`);
-    return this.#get({ ...found, host: { life, machine: found.node.name }, ip: found.sandbox.ip }, url, timeoutMs);
+  async request({ url, from, signal }: PodRequest): Promise<PodResponse> {
+    const origin = this.#originOf(from);
+    return signal === undefined ? this.#get(origin, url, TIMEOUT_MS) : this.#routes.get(origin, new URL(url), signal);
   }
 
-  /** Like SIGSTOP and SIGCONT to the pod's processes. @returns whether the pod runs on one of the nodes */
-  pausePod(uid: string, isPaused: boolean): boolean {
+  /** @param pod `namespace/name` @returns undefined if it runs on none of the nodes */
+  uidOf(pod: string): string | undefined {
+    return this.#find(isNamed(pod))?.sandbox.spec.pod.uid;
+  }
+
+  /** Like SIGSTOP and SIGCONT to the pod's processes. */
+  pausePod(uid: string, isPaused: boolean): void {
     const lives = [...this.#nodes.values()].flatMap(({ runtime }) => runtime.livesOf(uid));
     for (const life of lives) life[isPaused ? 'pause' : 'resume']();
-    return lives.length > 0;
   }
 
-  /** New connections to and from an unplugged pod time out. @returns whether the pod runs on one of the nodes */
-  unplugPod(uid: string, isUnplugged: boolean): boolean {
+  /** New connections to and from an unplugged pod time out. */
+  unplugPod(uid: string, isUnplugged: boolean): void {
     const found = this.#find(({ spec }) => spec.pod.uid === uid);
     if (found !== undefined) found.sandbox.isUnplugged = isUnplugged;
-    return found !== undefined;
+  }
+
+  #originOf(pod: string | undefined): Origin {
+    const life = this.#world.clock;
+    if (pod === undefined) return { host: { life, machine: 'outside' }, ip: OUTSIDE_IP };
+    const found = this.#find(isNamed(pod));
+    if (found === undefined) throw new Error(`Cannot send a request from pod ${pod}: it runs on no simulated node`);
+    return { ...found, host: { life, machine: found.node.name }, ip: found.sandbox.ip };
   }
 
   #find(isWanted: (sandbox: Sandbox) => boolean) {
@@ -127,8 +143,7 @@ export class SimulatedNodes {
       onRun: (id, { pod, name }) => {
         const identity = `${pod.namespace}/${pod.name}/${name}`;
         const run = { id, identity, podUid: pod.uid, startedMs: world.clock.now(), endedMs: undefined };
-        if (this.runs.push(run) >= RUNS_MAX)
-          this.runs = this.runs.filter(({ endedMs }, index) => endedMs === undefined || index >= RUNS_MAX / 2);
+        if (this.runs.push(run) >= RUNS_MAX) this.runs.splice(0, RUNS_MAX / 2);
         world.trace.line(`${node.name}  runs ${identity}`);
         return () => Object.assign(run, { endedMs: world.clock.now() });
       },

@@ -1,0 +1,14 @@
+import { chmod, mkdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Directories } from './provisioner.ts';
+
+export const diskDirectories: Directories = {
+  async make(folder, name) {
+    const path = join(folder, name);
+    await mkdir(path, { recursive: true });
+    // mkdir applies the umask, and pods may run as any user.
+    await chmod(path, 0o777);
+    return path;
+  },
+  remove: (path) => rm(path, { recursive: true, force: true }),
+};

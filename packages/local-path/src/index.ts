@@ -1,0 +1,1 @@
+export { flags, runLocalPath } from './run.ts';

@@ -1,0 +1,3 @@
+export { respond } from './api/routes.ts';
+export { flags } from './flags.ts';
+export { runMetricsServer } from './run.ts';
