@@ -52,6 +52,11 @@ const system: readonly Queue[] = [
 const full: Queue = [
   unit,
   ...simulations,
+  {
+    name: 'scenarios',
+    ...among('control-plane', ['scenarios/dual-stack', 'scenarios/servers', 'scenarios/workloads']),
+  },
+  { name: 'replay', ...among('control-plane', ['replay']) },
   identityOracle,
   { name: 'x509-oracle', ...among('identity-oracle', ['go']) },
   { name: 'integration', needsKubectl: true },

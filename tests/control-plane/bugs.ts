@@ -1,14 +1,14 @@
+import { registerHooks } from 'node:module';
 import { ApiClient, LeaderElector, OwnWrites, WorkQueue } from '@wherry/client';
 import { PodControl } from '../../packages/controller-manager/src/clients/pod-control.ts';
 import { Cluster } from '../../packages/scheduler/src/cluster/cluster.ts';
 import { VolumeReserver } from '../../packages/scheduler/src/scheduling/volume-reserver.ts';
-import { onlyCuts, type Profile } from './profile.ts';
-import { runSeed } from './run-seed.ts';
+import type { Profile } from './profile.ts';
 
-/** A plausible bug. `plant` injects it and returns a function that removes it. */
+/** A plausible bug. `plant` injects it into this thread, before the simulation is imported. */
 interface Bug {
   readonly name: string;
-  readonly plant: () => () => void;
+  readonly plant: () => void;
   /** Restricts the runs to those that can trigger it. */
   readonly profile?: Partial<Profile>;
 }
@@ -18,17 +18,28 @@ function wrong<T extends object, K extends keyof T>(
   prototype: T,
   name: K,
   make: (right: T[K]) => T[K] & ThisType<T>,
-): () => () => void {
+): () => void {
   return () => {
-    const right = prototype[name];
-    prototype[name] = make(right);
-    return () => {
-      prototype[name] = right;
-    };
+    prototype[name] = make(prototype[name]);
   };
 }
 
-const bugs: readonly Bug[] = [
+/** Changes the text of the node lifecycle controller as it is loaded, because its methods are private. */
+function reverted(edits: Readonly<Record<string, string>>): () => void {
+  const load = (url, context, nextLoad) => {
+    const loaded = nextLoad(url, context);
+    if (!url.endsWith('/node-lifecycle/controller.ts')) return loaded;
+    let source = String(loaded.source);
+    for (const [fixed, before] of Object.entries(edits)) {
+      if (!source.includes(fixed)) throw new Error(`Cannot plant the bug: ${url} no longer has "${fixed}"`);
+      source = source.replace(fixed, before);
+    }
+    return { ...loaded, source };
+  };
+  return () => void registerHooks({ load });
+}
+
+export const bugs: readonly Bug[] = [
   {
     name: 'plans are made before the caches show what was written',
     plant: wrong(OwnWrites.prototype, 'settled', () => () => true),
@@ -51,7 +62,7 @@ const bugs: readonly Bug[] = [
           right.call(this, scope, lead, () => undefined);
         },
     ),
-    profile: { faults: onlyCuts, faultEveryMs: 5_000 },
+    profile: { faults: { cutOff: 1 }, faultEveryMs: 5_000 },
   },
   {
     name: 'pods are bound before they have their volumes',
@@ -95,34 +106,20 @@ const bugs: readonly Bug[] = [
         },
     ),
   },
+  {
+    name: "an outage of the API counts against the nodes' grace period",
+    plant: reverted({
+      'await this.#discountOutage(signal);': '',
+      'monotonicMs: this.#monitoredMs,': 'monotonicMs,',
+    }),
+    profile: { faults: { apiOutage: 1, touch: 3 }, leaderLeaseSeconds: 45 },
+  },
+  {
+    name: 'a silent node is tainted under the zone states of the pass before',
+    plant: reverted({
+      "({ metadata }) => !unready.has(metadata?.name ?? '')": "({ status }) => isConditionTrue(status?.conditions, 'Ready')",
+      'if (!this.#unready.has(node.metadata.name)) return taints;': '',
+    }),
+    profile: { faults: { cutOffAllNodes: 1, touch: 3 } },
+  },
 ];
-
-/** A bug must be detected within this many runs. */
-const RUNS_MAX = 12;
-
-export interface Hunt {
-  readonly name: string;
-  /** Runs until it was detected. */
-  readonly runs: number;
-  /** The checkers' message; undefined if the bug went undetected. */
-  readonly failure: string | undefined;
-}
-
-/**
- * Injects a bug and runs seeds until it is detected.
- * @throws RangeError if `index` is out of range
- */
-export async function hunt(index: number): Promise<Hunt> {
-  const bug = bugs[index];
-  if (bug === undefined) throw new RangeError(`There are ${bugs.length} mistakes, not ${index + 1}`);
-  const { name, profile = {} } = bug;
-  const undo = bug.plant();
-  try {
-    for (let runs = 1; ; runs++) {
-      const { failure } = await runSeed(runs, { profile });
-      if (failure !== undefined || runs === RUNS_MAX) return { name, runs, failure };
-    }
-  } finally {
-    undo();
-  }
-}

@@ -1,13 +1,12 @@
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
 import { expect, it } from 'vitest';
-import type { Hunt } from './bugs.ts';
-import { resultsOf, testSeeds } from './seeds.ts';
-
-/** The number of bugs in `bugs.ts`. */
-const BUG_COUNT = 8;
+import { bugs } from './bugs.ts';
+import { testSeeds } from './seeds.ts';
 
 testSeeds(16);
 
-it('the checkers find every injected bug', async () => {
-  const hunts = await resultsOf<Hunt>(Array.from({ length: BUG_COUNT }, (_, mistake) => ({ mistake })));
-  expect(hunts.filter(({ failure }) => failure === undefined)).toEqual([]);
+it.each(bugs)('the checkers find that $name', async ({ name }) => {
+  const [{ failure }] = await once(new Worker(new URL('./hunt.ts', import.meta.url), { workerData: name }), 'message');
+  expect(failure).toBeTypeOf('string');
 });

@@ -1,25 +1,27 @@
 import { type ApiObject, type Pod, type Resource, resources } from '@wherry/api';
-import type { Random } from '@wherry/daemon';
-import type { Timeline, Trace } from '@wherry/simulation';
-import { HollowRuntime } from '../../packages/kubelet/src/hollow/runtime/hollow-runtime.ts';
+import type { SimulatedCluster, SimulatedProcess } from '@wherry/simulation';
 import type { User } from './load/user.ts';
-import type { Cluster } from './world/cluster.ts';
-import type { SimulatedProcess } from './world/process.ts';
+import type { Requests } from './requests.ts';
+import type { Truth } from './truth.ts';
 
 export type FaultKind = keyof Faults['kinds'];
 
 export interface FaultParts {
-  readonly timeline: Timeline;
-  readonly random: Random;
-  readonly trace: Trace;
-  readonly cluster: Cluster;
+  readonly cluster: SimulatedCluster;
+  readonly truth: Truth;
+  readonly requests: Requests;
   readonly user: User;
-  readonly weights: Readonly<Record<FaultKind, number>>;
+  readonly weights: Readonly<Partial<Record<FaultKind, number>>>;
 }
 
-/** Longer than a leader election lease. */
+/** A dead process is started again within this time, as by systemd or `wherry daemon start`. */
+const DOWN_MS_MAX = 8_000;
+/** Longer than a leader's lease. */
 const CUT_MS_MAX = 25_000;
 const NODE_DOWN_MS_MAX = 60_000;
+/** Longer than the nodes' grace period. */
+const OUTAGE_MS_MIN = 18_000;
+const OUTAGE_MS_MAX = 30_000;
 /** Resources that get concurrent writes, which cause conflicts for controllers. */
 const TOUCHED: Readonly<Record<string, Resource>> = {
   Deployment: resources.deployments,
@@ -39,70 +41,125 @@ const TOUCHED: Readonly<Record<string, Resource>> = {
 export class Faults {
   count = 0;
   readonly #parts: FaultParts;
-  readonly #sum: number;
-  readonly #cut = new Set<string>();
+  /** How to end each active fault, by what it affects. That is spared by other faults meanwhile. */
+  readonly #active = new Map<string, () => void>();
+  /** Machines that die after this many more writes. */
+  readonly #writesLeft = new Map<string, number>();
 
   constructor(parts: FaultParts) {
     this.#parts = parts;
-    this.#sum = Object.values(parts.weights).reduce((sum, weight) => sum + weight, 0);
+    parts.requests.onWrite = (machine) => {
+      const left = this.#writesLeft.get(machine);
+      if (left === undefined) return;
+      this.#writesLeft.set(machine, left - 1);
+      if (left === 1) this.#kill(parts.cluster.process(machine));
+    };
   }
 
   readonly kinds = {
-    killControllers: () => this.#pick(this.#parts.cluster.controllerManagers).kill(),
-    killControllersInWrite: () => this.#killInWrite(this.#parts.cluster.controllerManagers),
-    stopControllers: () => this.#pick(this.#parts.cluster.controllerManagers).stop(),
-    killScheduler: () => this.#pick(this.#parts.cluster.schedulers).kill(),
-    killSchedulerInWrite: () => this.#killInWrite(this.#parts.cluster.schedulers),
-    killApiServer: () => this.#pick(this.#parts.cluster.apiServers).kill(),
-    cutOff: () => this.#cutOff(),
+    killControllers: () => this.#kill(this.#pick('controller-manager')),
+    killControllersInWrite: () => this.#killInWrite('controller-manager'),
+    stopControllers: () => this.#stop(this.#pick('controller-manager')),
+    killScheduler: () => this.#kill(this.#pick('scheduler')),
+    killSchedulerInWrite: () => this.#killInWrite('scheduler'),
+    killApiServer: () => this.#kill(this.#pick('apiserver')),
+    killStore: () => this.#kill(this.#pick('store')),
+    cutOff: () => this.#refuse(this.#pick('controller-manager', 'scheduler').machine),
+    pause: () => this.#pause(this.#pick('controller-manager', 'scheduler', 'apiserver', 'store')),
+    apiOutage: () => this.#outage(),
     touch: () => this.#touch(),
-    killNode: () => this.#pick(this.#parts.cluster.nodes).kill(NODE_DOWN_MS_MAX),
+    killKubelet: () => this.#kill(this.#pick('kubelet')),
+    pauseKubelet: () => this.#pause(this.#pick('kubelet')),
+    killNode: () => this.#killNode(this.#pick('kubelet').machine),
+    cutOffAllNodes: () => this.#cutOffAllNodes(),
     crash: () => this.#crash(),
     deletePod: () => this.#deletePod(),
   };
 
   inject(): void {
-    const { random, weights, trace } = this.#parts;
-    let dice = random.next() * this.#sum;
-    for (const [kind, weight] of Object.entries(weights) as [FaultKind, number][]) {
+    const { random, trace } = this.#parts.cluster.world;
+    const weights = Object.entries(this.#parts.weights) as [FaultKind, number][];
+    let dice = random.next() * weights.reduce((sum, [, weight]) => sum + weight, 0);
+    for (const [kind, weight] of weights) {
       dice -= weight;
       if (dice >= 0) continue;
       this.count++;
-      trace.note([8], () => `      ${kind}`);
+      trace.line(`fault: ${kind}`);
       this.kinds[kind]();
       return;
     }
   }
 
-  /** Stops injecting faults and ends the active ones. */
+  /** Ends the active faults. */
   end(): void {
-    const { cluster } = this.#parts;
-    for (const name of this.#cut) cluster.network.heal(name);
-    cluster.network.killAfterWrite.clear();
-    for (const process of cluster.processes) process.start();
+    this.#writesLeft.clear();
+    for (const end of [...this.#active.values()]) end();
+  }
+
+  #during(target: string, ms: number, begin: () => void, undo: () => void): void {
+    if (this.#active.has(target)) return;
+    const end = (): void => {
+      timer.cancel();
+      this.#active.delete(target);
+      undo();
+    };
+    const timer = this.#parts.cluster.world.timeline.after(ms, end);
+    this.#active.set(target, end);
+    begin();
+  }
+
+  #kill(process: SimulatedProcess, ms = this.#between(0, DOWN_MS_MAX)): void {
+    this.#during(process.machine, ms, () => process.kill(), () => process.start());
+  }
+
+  #stop(process: SimulatedProcess): void {
+    const restart = (): void => {
+      process.kill();
+      process.start();
+    };
+    this.#during(process.machine, this.#between(0, DOWN_MS_MAX), () => void process.stop(), restart);
+  }
+
+  #pause(process: SimulatedProcess, ms = this.#between(0, CUT_MS_MAX)): void {
+    this.#during(process.machine, ms, () => process.pause(), () => process.resume());
+  }
+
+  #refuse(machine: string, ms = this.#between(0, CUT_MS_MAX)): void {
+    const { refused } = this.#parts.requests;
+    this.#during(machine, ms, () => refused.add(machine), () => refused.delete(machine));
   }
 
   /** Kills an instance after one of its next writes has taken effect, before it gets the response. */
-  #killInWrite(instances: readonly SimulatedProcess[]): void {
-    const { cluster, random } = this.#parts;
-    for (const process of instances) {
-      cluster.network.killAfterWrite.set(process.name, { writes: 1 + random.integer(6), kill: () => process.kill() });
+  #killInWrite(kind: string): void {
+    for (const { name } of this.#all(kind)) this.#writesLeft.set(name, Math.ceil(this.#between(0, 6)));
+  }
+
+  /** All API servers or all store members die, or stop responding. */
+  #outage(): void {
+    const { random } = this.#parts.cluster.world;
+    const ms = this.#between(OUTAGE_MS_MIN, OUTAGE_MS_MAX);
+    const isKill = random.next() < 0.5;
+    for (const process of this.#all(random.next() < 0.5 ? 'apiserver' : 'store')) {
+      if (isKill) this.#kill(process, ms);
+      else this.#pause(process, ms);
     }
   }
 
-  #cutOff(): void {
-    const { cluster, timeline, random } = this.#parts;
-    const { controllerManagers, schedulers } = cluster;
-    const { name } = this.#pick([...controllerManagers, ...schedulers]);
-    cluster.network.cutOff(name);
-    this.#cut.add(name);
-    timeline.after(random.next() * CUT_MS_MAX, () => cluster.network.heal(name));
+  #killNode(node: string): void {
+    const { target } = this.#parts.cluster.faults;
+    this.#during(node, this.#between(0, NODE_DOWN_MS_MAX), () => target.killNode(node), () => target.startNode(node));
+  }
+
+  #cutOffAllNodes(): void {
+    const ms = this.#between(OUTAGE_MS_MIN, OUTAGE_MS_MAX);
+    for (const { machine } of this.#all('kubelet')) this.#refuse(machine, ms);
   }
 
   #touch(): void {
-    const { cluster, random, user } = this.#parts;
+    const { truth, user } = this.#parts;
+    const { random } = user;
     for (const [kind, resource] of Object.entries(TOUCHED)) {
-      const objects = cluster.truth.list<ApiObject>(kind);
+      const objects = truth.list<ApiObject>(kind);
       const { name = '', namespace = '' } = objects[random.integer(objects.length)]?.metadata ?? {};
       if (name === '') continue;
       const patch = { metadata: { annotations: { touched: String(this.count) } } };
@@ -111,23 +168,32 @@ export class Faults {
   }
 
   #crash(): void {
-    const { cluster, random } = this.#parts;
-    void cluster.running().then((pods) => {
-      const pod = pods[random.integer(pods.length)];
+    const { truth, user } = this.#parts;
+    void truth.pods().then((pods) => {
+      const pod = pods[user.random.integer(pods.length)];
       const victim = pod?.containers.find(({ phase }) => phase === 'running');
-      if (victim !== undefined && pod?.runtime instanceof HollowRuntime) pod.runtime.exit(victim.id, 1);
+      if (victim !== undefined) pod?.runtime.exit(victim.id, 1);
     });
   }
 
   #deletePod(): void {
-    const { cluster, random, user } = this.#parts;
-    const pods = cluster.truth.list<Pod>('Pod');
+    const { truth, user } = this.#parts;
+    const { random } = user;
+    const pods = truth.list<Pod>('Pod');
     const { name = '', namespace = '' } = pods[random.integer(pods.length)]?.metadata ?? {};
     if (name !== '')
       void user.tryTo(`delete pod ${name}`, (client) => client.delete(resources.pods, name, { namespace }));
   }
 
-  #pick(processes: readonly SimulatedProcess[]): SimulatedProcess {
-    return processes[this.#parts.random.integer(processes.length)] as SimulatedProcess;
+  #all(...kinds: readonly string[]): readonly SimulatedProcess[] {
+    return [...this.#parts.cluster.processes.values()].filter(({ spec }) => kinds.includes(spec.kind));
+  }
+
+  #pick(...kinds: readonly string[]): SimulatedProcess {
+    return this.#parts.user.pick(this.#all(...kinds));
+  }
+
+  #between(leastMs: number, mostMs: number): number {
+    return leastMs + this.#parts.user.random.next() * (mostMs - leastMs);
   }
 }

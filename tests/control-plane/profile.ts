@@ -1,51 +1,33 @@
 import type { Random } from '@wherry/daemon';
+import type { ClusterOptions } from '@wherry/simulation';
 import type { FaultKind } from './faults.ts';
 import { GUARDED, type WorkloadName, workloads } from './load/workloads.ts';
-import type { NetworkConditions } from './world/network.ts';
-import type { StoreConditions } from './world/slow-store.ts';
+import type { RequestConditions } from './requests.ts';
 
 /** The parameters of a run, drawn from its seed. */
 export interface Profile {
   /** Duration of faults and load. */
   readonly seconds: number;
-  readonly apiServers: number;
+  /** Whether the run goes on until the cluster has converged and is idle. */
+  readonly settles: boolean;
+  readonly stores: number;
+  readonly apiservers: number;
   readonly nodes: number;
+  /** Upstream's 15, or enough for a leader to outlast an outage that is longer than the nodes' grace period. */
+  readonly leaderLeaseSeconds: number;
   /** The run has one workload of each of these kinds. */
   readonly load: readonly WorkloadName[];
   readonly changeEveryMs: number;
   readonly faultEveryMs: number;
-  readonly faults: Readonly<Record<FaultKind, number>>;
-  readonly network: NetworkConditions;
-  readonly store: StoreConditions;
+  readonly faults: Readonly<Partial<Record<FaultKind, number>>>;
+  readonly requests: RequestConditions;
+  /** Of each message, also those to the store. */
+  readonly latencyMsMax: number;
+  /** How far the watch cache of the first API server is behind the store, until that server restarts. */
+  readonly cacheLagMs: number;
 }
 
-const fine: NetworkConditions = {
-  delayMsMax: 5,
-  lostBefore: 0,
-  lostAfter: 0,
-  watchMs: 600_000,
-  watchLagMsMax: 5,
-  expired: 0,
-};
-export const fineNetwork = (): NetworkConditions => ({ ...fine });
-export const fineStore = (): StoreConditions => ({ delayMsMax: 2, unknown: 0, watchLagMsMax: 0 });
-
 const LOAD = 4;
-
-const noFaults: Profile['faults'] = {
-  killControllers: 0,
-  killControllersInWrite: 0,
-  stopControllers: 0,
-  killScheduler: 0,
-  killSchedulerInWrite: 0,
-  killApiServer: 0,
-  cutOff: 0,
-  touch: 0,
-  killNode: 0,
-  crash: 0,
-  deletePod: 0,
-};
-export const onlyCuts: Profile['faults'] = { ...noFaults, cutOff: 1 };
 
 export function drawProfile(random: Random): Profile {
   const one = <T>(...values: readonly T[]): T => values[random.integer(values.length)] as T;
@@ -55,8 +37,11 @@ export function drawProfile(random: Random): Profile {
   const spares = load.includes(GUARDED) || random.next() < 0.3;
   return {
     seconds: 40 + random.integer(60),
-    apiServers: one(1, 2),
+    settles: true,
+    stores: 1,
+    apiservers: one(1, 2),
     nodes: one(3, 4),
+    leaderLeaseSeconds: one(15, 15, 15, 45),
     load,
     changeEveryMs: one(2_000, 5_000, 15_000),
     faultEveryMs: one(1_500, 4_000, 12_000),
@@ -66,21 +51,48 @@ export function drawProfile(random: Random): Profile {
       stopControllers: 2,
       killScheduler: 2,
       killSchedulerInWrite: 2,
-      killApiServer: 3,
+      killApiServer: 2,
+      killStore: 1,
       cutOff: 3,
+      pause: 1.5,
+      apiOutage: 0.5,
       touch: 6,
-      killNode: spares ? 0 : 3,
-      crash: spares ? 0 : 8,
-      deletePod: spares ? 0 : 3,
+      killKubelet: 1,
+      ...(!spares && { pauseKubelet: 1, killNode: 3, cutOffAllNodes: 0.5, crash: 8, deletePod: 3 }),
     },
-    network: {
+    requests: {
       delayMsMax: one(5, 50, 500),
       lostBefore: one(0, 0.01, 0.05),
       lostAfter: one(0, 0.02, 0.1),
-      watchMs: one(5_000, 30_000, 600_000),
+      watchMsMax: one(10_000, 60_000, 1_200_000),
       watchLagMsMax: one(5, 100, 2_000),
       expired: one(0, 0.2),
     },
-    store: { delayMsMax: one(2, 20, 200), unknown: one(0, 0.02), watchLagMsMax: one(0, 50, 500) },
+    latencyMsMax: one(0.2, 5, 30),
+    cacheLagMs: one(0, 25, 250),
   };
+}
+
+/** With upstream's grace period of 50 s and toleration of 300 s, each run would be ten times as long. */
+export function settingsOf({ stores, apiservers, nodes, leaderLeaseSeconds }: Profile): Partial<ClusterOptions> {
+  const election = [
+    `--leader-elect-lease-duration=${leaderLeaseSeconds}s`,
+    `--leader-elect-renew-deadline=${leaderLeaseSeconds - 5}s`,
+  ];
+  const args = {
+    apiserver: [
+      '--default-not-ready-toleration-seconds=20',
+      '--default-unreachable-toleration-seconds=20',
+      '--etcd-compaction-interval=30s',
+      '--service-node-port-range=30000-30031',
+    ],
+    'controller-manager': [
+      '--node-monitor-period=2s',
+      '--node-monitor-grace-period=16s',
+      '--node-eviction-rate=1',
+      ...election,
+    ],
+    kubelet: ['--node-lease-duration-seconds=16', '--max-pods=12'],
+  };
+  return { stores, apiservers, nodes, schedulers: 2, controllerManagers: 2, args };
 }

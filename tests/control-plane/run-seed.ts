@@ -10,7 +10,7 @@ export async function runSeed(seed: number, options: SimulationOptions = {}): Pr
   } catch (error) {
     failure = error instanceof Error ? error.message : String(error);
   }
-  const { timeline, cluster, faults, trace } = simulation;
-  const { requests } = cluster.network;
-  return { seed, simulatedMs: timeline.nowMs, requests, faults: faults.count, hash: trace.hash, failure };
+  const { cluster, faults, requests } = simulation;
+  const { timeline, trace } = cluster.world;
+  return { seed, simulatedMs: timeline.nowMs, requests: requests.count, faults: faults.count, hash: trace.hash, failure };
 }

@@ -1,18 +1,21 @@
 import { resources } from '@wherry/api';
-import { type Random, seededRandom } from '@wherry/daemon';
+import { ApiClient } from '@wherry/client';
+import { seededRandom } from '@wherry/daemon';
 import { unmetSpecs } from '@wherry/lab';
-import { Timeline, Trace } from '@wherry/simulation';
+import { SimulatedCluster } from '@wherry/simulation';
+import { leaks } from './checkers/allocations.ts';
 import { checkIdle } from './checkers/idle.ts';
 import { watchInvariants } from './checkers/invariants.ts';
+import { orphans } from './checkers/orphans.ts';
+import { checkPlans } from './checkers/plans.ts';
 import { Faults } from './faults.ts';
 import { AT_ONCE, storageClass, volume, WITH_POD } from './load/objects.ts';
 import { User } from './load/user.ts';
 import { type Workload, workloads } from './load/workloads.ts';
-import { drawProfile, fineNetwork, fineStore, type Profile } from './profile.ts';
-import { Cluster } from './world/cluster.ts';
+import { drawProfile, type Profile, settingsOf } from './profile.ts';
+import { Requests } from './requests.ts';
+import { Truth } from './truth.ts';
 
-/** Time for the cluster to start before the first fault. */
-const START_MS = 6_000;
 /** The cluster must converge within this time after the last fault. */
 const SETTLE_MS_MAX = 400_000;
 const LOOK_MS = 5_000;
@@ -24,61 +27,61 @@ export interface SimulationOptions {
   readonly print?: (line: string) => void;
 }
 
-/** The real control plane code on a simulated clock and network. The seed determines the whole run. */
+/** A simulated cluster under random load and faults. The seed determines the whole run. */
 export class ControlPlaneSimulation {
   readonly profile: Profile;
-  readonly timeline = new Timeline(setImmediate);
-  readonly trace: Trace;
-  readonly random: Random;
-  readonly cluster: Cluster;
+  readonly cluster: SimulatedCluster;
+  readonly requests: Requests;
   readonly faults: Faults;
+  readonly #truth: Truth;
   readonly #user: User;
   #isLoaded = true;
 
-  constructor(seed: number, options: SimulationOptions = {}) {
-    const { timeline } = this;
-    this.trace = new Trace(timeline, options.print);
-    this.random = seededRandom(seed);
-    const { trace, random } = this;
-    this.profile = { ...drawProfile(random), ...options.profile };
-    const { apiServers, nodes } = this.profile;
-    const conditions = { network: fineNetwork(), store: fineStore() };
-    this.cluster = new Cluster({ timeline, random, trace, apiServers, nodes, ...conditions });
-    const { cluster } = this;
-    this.#user = new User({ client: cluster.users, random, timeline, trace });
-    this.faults = new Faults({ timeline, random, trace, cluster, user: this.#user, weights: this.profile.faults });
-    watchInvariants(cluster, timeline, this.profile.faults.deletePod > 0);
+  constructor(seed: number, { profile, print }: SimulationOptions = {}) {
+    this.profile = { ...drawProfile(seededRandom(seed)), ...profile };
+    this.cluster = new SimulatedCluster({ ...settingsOf(this.profile), seed, nextTurn: setImmediate, print });
+    this.requests = new Requests(this.cluster.world);
+    this.#truth = new Truth(this.cluster);
+    const { cluster, requests } = this;
+    const { timeline, random, trace } = cluster.world;
+    this.#user = new User({ client: new ApiClient(cluster.transport()), random, timeline, trace });
+    const parts = { cluster, requests, truth: this.#truth };
+    this.faults = new Faults({ ...parts, user: this.#user, weights: this.profile.faults });
+    watchInvariants({ ...parts, deletesPods: this.profile.faults.deletePod !== undefined });
   }
 
   /** Runs under faults, ends them, and checks that the cluster converges to its specs and then stays idle. */
   async run(): Promise<void> {
-    const { profile, random, timeline, cluster } = this;
-    cluster.start();
-    await timeline.advance(START_MS);
+    const { profile, cluster, requests } = this;
+    const { timeline, random, trace, network } = cluster.world;
+    await cluster.run(cluster.up());
     const load = this.#load();
-    Object.assign(cluster.network.conditions, profile.network);
-    Object.assign(cluster.storeConditions, profile.store);
+    const { latencyMs } = network;
+    network.latencyMs = () => random.next() * profile.latencyMsMax;
+    requests.worsen(profile.requests);
+    const lag = { kind: 'cache', lagMs: profile.cacheLagMs } as const;
+    cluster.process('apiserver-1').host?.linkFaults.add(lag, 'the profile', profile.seconds * 1000);
     const endMs = timeline.nowMs + profile.seconds * 1000;
     while (timeline.nowMs < endMs) {
-      await timeline.advance(-Math.log(1 - random.next()) * profile.faultEveryMs);
+      await cluster.advance(this.#user.around(profile.faultEveryMs));
       this.faults.inject();
     }
     this.#isLoaded = false;
     this.faults.end();
-    Object.assign(cluster.network.conditions, fineNetwork());
-    Object.assign(cluster.storeConditions, fineStore());
-    this.trace.note([9], () => '      no more faults');
-    await this.#settle(load);
-    await checkIdle(cluster, timeline);
+    network.latencyMs = latencyMs;
+    requests.conditions = undefined;
+    trace.line('no more faults');
+    if (profile.settles) await this.#settle(load);
+    checkPlans(cluster, this.#truth);
   }
 
   /** Runs the simulated users, each with its own workload. */
   async #load(): Promise<void> {
-    const { profile, random } = this;
+    const { profile } = this;
     const user = this.#user;
     await Promise.all([AT_ONCE, WITH_POD].map((name) => user.create(resources.storageclasses, storageClass(name))));
     const volumes = Array.from({ length: VOLUMES }, (_, i) => {
-      const node = `node-${String.fromCharCode(97 + (i % profile.nodes))}-1`;
+      const node = `node-${1 + (i % profile.nodes)}`;
       return i % 2 === 0 ? volume(`at-once-${i}`, AT_ONCE) : volume(`with-pod-${i}`, WITH_POD, node);
     });
     volumes.push(volume('alone', AT_ONCE, undefined, 'ReadWriteOncePod'));
@@ -86,7 +89,7 @@ export class ControlPlaneSimulation {
     const run = async ({ start, change, end }: Workload): Promise<void> => {
       await start();
       for (;;) {
-        await user.wait(-Math.log(1 - random.next()) * profile.changeEveryMs);
+        await user.wait(user.around(profile.changeEveryMs));
         if (!this.#isLoaded) break;
         await change();
       }
@@ -96,17 +99,25 @@ export class ControlPlaneSimulation {
   }
 
   async #settle(load: Promise<void>): Promise<void> {
-    const { timeline, cluster } = this;
+    const truth = this.#truth;
     let isLoadOver = false;
     void load.then(() => {
       isLoadOver = true;
     });
-    const endMs = timeline.nowMs + SETTLE_MS_MAX;
-    for (;;) {
-      await timeline.advance(LOOK_MS);
-      const left = isLoadOver ? unmetSpecs(cluster.truth, this.#user.wanted) : ['users are not done'];
+    await this.#until(async () =>
+      isLoadOver ? [...unmetSpecs(truth, this.#user.wanted), ...(await orphans(truth))] : ['users are not done'],
+    );
+    await checkIdle(truth, this.cluster.world.timeline);
+    await this.#until(async () => leaks(this.cluster, truth));
+  }
+
+  async #until(problems: () => Promise<readonly string[]>): Promise<void> {
+    const { cluster } = this;
+    for (let waitedMs = 0; ; waitedMs += LOOK_MS) {
+      await cluster.advance(LOOK_MS);
+      const left = await problems();
       if (left.length === 0) return;
-      if (timeline.nowMs >= endMs) throw new Error(`Not settled: ${left.slice(0, 5).join('; ')}`);
+      if (waitedMs >= SETTLE_MS_MAX) throw new Error(`Not settled: ${left.slice(0, 5).join('; ')}`);
     }
   }
 }

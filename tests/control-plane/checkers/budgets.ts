@@ -6,7 +6,7 @@ import { MEMORY_MS } from './recent.ts';
 /**
  * Evictions leave as many healthy pods as the PodDisruptionBudget requires, unless another cause has just removed some.
  */
-export function checkBudgets({ truth, timeline }: Scene): Check {
+export function checkBudgets({ truth, steadyMs }: Scene): Check {
   let disturbedMs = Number.NEGATIVE_INFINITY;
   return ({ kind, now, before }) => {
     if (kind !== 'Pod' || before === undefined || before.metadata?.labels?.['app'] !== GUARDED) return;
@@ -14,8 +14,8 @@ export function checkBudgets({ truth, timeline }: Scene): Check {
     const [is, was] = [now as Pod | undefined, before as Pod];
     if (isEnding(was) || !isPodReady(was) || (is !== undefined && isPodReady(is) && !isEnding(is))) return;
     const why = getCondition(is?.status?.conditions, 'DisruptionTarget')?.reason;
-    if (why !== 'EvictionByEvictionAPI') disturbedMs = timeline.nowMs;
-    if (timeline.nowMs < disturbedMs + MEMORY_MS) return;
+    if (why !== 'EvictionByEvictionAPI') disturbedMs = steadyMs();
+    if (steadyMs() < disturbedMs + MEMORY_MS) return;
     const budget = truth.get<PodDisruptionBudget>('PodDisruptionBudget', `default/${GUARDED}`);
     const pods = truth.list<Pod>('Pod').filter(({ metadata }) => metadata?.labels?.['app'] === GUARDED);
     const healthy = pods.filter((pod) => !isEnding(pod) && isPodReady(pod)).length;

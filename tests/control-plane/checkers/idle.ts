@@ -1,11 +1,10 @@
 import type { Timeline } from '@wherry/simulation';
-import type { Cluster } from '../world/cluster.ts';
-import type { Written } from '../world/truth.ts';
+import type { Truth, Written } from '../truth.ts';
 
 const QUIET_MS = 60_000;
 
 /** An idle cluster writes nothing but heartbeats. */
-export async function checkIdle({ truth }: Cluster, timeline: Timeline): Promise<void> {
+export async function checkIdle(truth: Truth, timeline: Timeline): Promise<void> {
   const writes: string[] = [];
   const stop = truth.onWrite((written) => {
     if (!isSignOfLife(written)) writes.push(`${written.kind} ${written.key}`);
@@ -18,15 +17,15 @@ export async function checkIdle({ truth }: Cluster, timeline: Timeline): Promise
 function isSignOfLife({ kind, key, now, before }: Written): boolean {
   // API servers' own leases are Endpoints without a name.
   if (kind === 'Lease' || kind === 'Event' || (kind === 'Endpoints' && key === '')) return true;
-  // Every minute the API server deletes IPAddresses left by failed Service creations.
-  if (kind === 'IPAddress' && now === undefined) return true;
+  // Every minute the API server frees the addresses and ports that failed Service creations have left.
+  if ((kind === 'IPAddress' && now === undefined) || kind === 'RangeAllocation') return true;
   if (kind !== 'Node') return false;
-  // A node reports its unchanged status every five minutes.
+  // A node reports its unchanged status every five minutes, and reads its images once a minute.
   return withoutTimes(now) === withoutTimes(before);
 }
 
 function withoutTimes(object: unknown): string {
   return JSON.stringify(object, (key, value: unknown) =>
-    key === 'lastHeartbeatTime' || key === 'resourceVersion' || key === 'managedFields' ? undefined : value,
+    ['lastHeartbeatTime', 'resourceVersion', 'managedFields', 'images'].includes(key) ? undefined : value,
   );
 }

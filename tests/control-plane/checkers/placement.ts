@@ -12,10 +12,10 @@ import type { Check, Scene } from './invariants.ts';
 /** A pod is bound once, to a node where it fits, and no claim is used by more pods than its access mode allows. */
 export function checkPlacement({ truth }: Scene): Check {
   return ({ kind, now, before }) => {
-    if (kind !== 'Pod' || now === undefined) return;
+    if (kind !== 'Pod' || now === undefined || before === undefined) return;
     const pod = now as Pod;
     const nodeName = pod.spec?.nodeName;
-    const had = (before as Pod | undefined)?.spec?.nodeName;
+    const had = (before as Pod).spec?.nodeName;
     if (had !== undefined && had !== nodeName)
       throw new Error(`Pod ${objectKey(pod)} moved from ${had} to ${nodeName}`);
     if (nodeName === undefined || had === nodeName) return;

@@ -1,5 +1,3 @@
-import type { Timeline } from '@wherry/simulation';
-
 /**
  * The longest that a controller's cache can be stale: a broken watch has reconnected and caught up by then. A
  * controller may still act on any spec from this period.
@@ -8,15 +6,15 @@ export const MEMORY_MS = 20_000;
 
 /** Keeps each value until `MEMORY_MS` after it was replaced, when no controller can act on it any more. */
 export class Recent {
-  readonly #timeline: Timeline;
+  readonly #nowMs: () => number;
   readonly #known = new Map<string, { readonly value: number; untilMs: number }[]>();
 
-  constructor(timeline: Timeline) {
-    this.#timeline = timeline;
+  constructor(nowMs: () => number) {
+    this.#nowMs = nowMs;
   }
 
   set(key: string, value: number): void {
-    const { nowMs } = this.#timeline;
+    const nowMs = this.#nowMs();
     const values = (this.#known.get(key) ?? []).filter(({ untilMs }) => untilMs > nowMs);
     const last = values.at(-1);
     if (last?.untilMs === Number.POSITIVE_INFINITY) last.untilMs = nowMs + MEMORY_MS;
@@ -25,7 +23,7 @@ export class Recent {
 
   /** The highest value that a stale cache may still hold. */
   most(key: string): number {
-    const values = (this.#known.get(key) ?? []).filter(({ untilMs }) => untilMs > this.#timeline.nowMs);
+    const values = (this.#known.get(key) ?? []).filter(({ untilMs }) => untilMs > this.#nowMs());
     return Math.max(0, ...values.map(({ value }) => value));
   }
 }

@@ -14,8 +14,8 @@ import { Recent } from './recent.ts';
 
 /** No workload ever has more pods than its spec allows, whatever events the controllers missed. */
 export function checkReplicas(scene: Scene): Check {
-  const { truth, timeline } = scene;
-  const wanted = new Recent(timeline);
+  const { truth } = scene;
+  const wanted = new Recent(scene.steadyMs);
   const ownedBy = (uid: string) => truth.list<Pod>('Pod').filter(({ metadata }) => controllerOf(metadata)?.uid === uid);
 
   const created = (pod: Pod): void => {

@@ -46,6 +46,12 @@ export class User {
     return least + this.random.integer(most - least + 1);
   }
 
+  /** A random interval with this mean: mostly shorter, and at most three times as long. */
+  around(meanMs: number): number {
+    const share = this.random.next();
+    return 3 * share * share * meanMs;
+  }
+
   wait(ms: number): Promise<void> {
     return new Promise((resolve) => void this.#parts.timeline.after(ms, resolve));
   }

@@ -177,6 +177,32 @@ const team: Make = (user, _, name) => {
   };
 };
 
+/** Services that take and release addresses and node ports, and pods that do so with a host port. */
+const ports: Make = (user, namespace, name) => {
+  const pods = () => {
+    const containers = [{ name: 'c', image: name, ports: [{ containerPort: 80, hostPort: user.between(81, 83) }] }];
+    return { ...template(name, 1), spec: { containers } };
+  };
+  const make = (index: number) => {
+    const { metadata = {}, spec } = service(namespace, `${name}-${index}`);
+    return user.create(resources.services, { metadata, spec: { ...spec, type: user.pick(['ClusterIP', 'NodePort']) } });
+  };
+  return {
+    start: async () => {
+      await Promise.all([1, 2, 3].map(make));
+      await user.create(resources.deployments, deployment(namespace, name, 2, pods(), { maxSurge: 0, maxUnavailable: 1 }));
+    },
+    change: async () => {
+      if (user.random.next() < 0.3) return user.patch(resources.deployments, namespace, name, { spec: { template: pods() } });
+      const index = user.between(1, 3);
+      const spec = { type: user.pick(['ClusterIP', 'NodePort']) };
+      if (user.random.next() < 0.5) return user.patch(resources.services, namespace, `${name}-${index}`, { spec });
+      await user.delete(resources.services, namespace, `${name}-${index}`);
+      await make(index);
+    },
+  };
+};
+
 export const workloads = {
   web: rollingDeployment,
   db: database,
@@ -186,6 +212,7 @@ export const workloads = {
   cron: everyMinute,
   [GUARDED]: guarded,
   team,
+  ports,
 } satisfies Record<string, Make>;
 
 export type WorkloadName = keyof typeof workloads;

@@ -45,6 +45,10 @@ export class SimulatedNodes {
     this.#routes = new Routes(world.network, this.#nodes);
   }
 
+  get machines(): readonly SimulatedNode[] {
+    return [...this.#nodes.values()];
+  }
+
   /** Makes the machines that are new in `settings`. */
   specs(settings: ClusterSettings): readonly DaemonSpec[] {
     const nodes = numbers(settings.nodes).map((number) => this.#nodes.get(`node-${number}`) ?? this.#add(number));

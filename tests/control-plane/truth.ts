@@ -1,7 +1,5 @@
 import { type ApiObject, objectKey } from '@wherry/api';
-import type { StoreClient } from '@wherry/store/client';
-
-const REGISTRY = '/registry/';
+import type { SimulatedCluster } from '@wherry/simulation';
 
 /** One write, in the order of the store. */
 export interface Written {
@@ -20,28 +18,28 @@ export interface Written {
 export class Truth {
   readonly #kinds = new Map<string, Map<string, ApiObject>>();
   readonly #byStoreKey = new Map<string, ApiObject>();
+  readonly #byRevision = new Map<number, ApiObject>();
+  readonly #cluster: SimulatedCluster;
   readonly #listeners = new Set<(written: Written) => void>();
+
+  constructor(cluster: SimulatedCluster) {
+    this.#cluster = cluster;
+    cluster.store.followWrites(({ key, value, revision }) => {
+      const now = value && objectIn(value, revision);
+      const before = this.#byStoreKey.get(key);
+      const known = now ?? before;
+      if (known?.kind === undefined) return;
+      this.#keep(key, known.kind, now, before);
+      this.#byRevision.set(revision, known);
+      const written = { kind: known.kind, key: objectKey(known), revision, now, before };
+      for (const listener of this.#listeners) listener(written);
+    });
+  }
 
   /** @returns a function that unsubscribes */
   onWrite(listener: (written: Written) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
-  }
-
-  /** Watches the store until it closes. */
-  async follow(store: StoreClient): Promise<void> {
-    for await (const { events } of store.watch({ key: REGISTRY, rangeEnd: '/registry0', startRevision: 1 })) {
-      for (const { kind, kv } of events) {
-        const key = kv.key.toString();
-        const object = kind === 'put' ? objectIn(kv.value, kv.modRevision) : undefined;
-        const before = this.#byStoreKey.get(key);
-        const known = object ?? before;
-        if (known?.kind === undefined) continue;
-        this.#keep(key, known.kind, object, before);
-        const written = { kind: known.kind, key: objectKey(known), revision: kv.modRevision, now: object, before };
-        for (const listener of this.#listeners) listener(written);
-      }
-    }
   }
 
   #keep(storeKey: string, kind: string, now: ApiObject | undefined, before: ApiObject | undefined): void {
@@ -64,13 +62,26 @@ export class Truth {
     return this.#kinds.get(kind)?.get(key) as T | undefined;
   }
 
+  /** The object that a revision has written or deleted. */
+  writtenAt(revision: number): ApiObject | undefined {
+    return this.#byRevision.get(revision);
+  }
+
+  /** The pods that the nodes' runtimes have, regardless of their state in the API. Hollow nodes are left out. */
+  async pods() {
+    const found = this.#cluster.nodes.machines.map(async ({ runtime }) =>
+      (await runtime.list()).map((pod) => ({ ...pod, runtime })),
+    );
+    return (await Promise.all(found)).flat();
+  }
+
   /** Everything of all kinds. */
   all(): Iterable<ApiObject> {
     return this.#byStoreKey.values();
   }
 }
 
-/** The store also holds address and port allocations, which are not API objects. */
+/** The store also holds values that are not API objects. */
 function objectIn(value: Buffer, revision: number): ApiObject | undefined {
   if (value[0] !== 0x7b) return undefined;
   const object = JSON.parse(value.toString()) as ApiObject;

@@ -1,0 +1,61 @@
+import { type ApiObject, isPodActive, type Node, objectKey, type Pod, type Service } from '@wherry/api';
+import type { SimulatedCluster } from '@wherry/simulation';
+import type { Truth } from '../truth.ts';
+import type { Check, Scene } from './invariants.ts';
+
+const clusterIpsOf = ({ spec }: Service) => (spec?.clusterIPs ?? []).filter((ip) => ip !== 'None');
+const nodePortsOf = ({ spec }: Service) =>
+  [...new Set([spec?.healthCheckNodePort, ...(spec?.ports ?? []).map(({ nodePort }) => nodePort)])]
+    .filter((port) => port !== undefined)
+    .map((port) => `port ${port}`);
+
+/** What the objects of each kind hold exclusively. */
+const holdings: Readonly<Record<string, (object: never) => readonly string[]>> = {
+  Service: (service: Service) => [...clusterIpsOf(service), ...nodePortsOf(service)],
+  Node: ({ spec }: Node) => spec?.podCIDRs ?? [],
+};
+
+/** No cluster IP, node port or pod CIDR has two holders. */
+export function checkAllocations({ truth }: Scene): Check {
+  return ({ kind, key, now }) => {
+    const heldBy = holdings[kind] as ((object: ApiObject) => readonly string[]) | undefined;
+    if (heldBy === undefined || now === undefined) return;
+    for (const other of truth.list(kind)) {
+      const shared = other === now ? undefined : heldBy(other).find((held) => heldBy(now).includes(held));
+      if (shared !== undefined) throw new Error(`${kind} ${key} has ${shared}, and so has ${objectKey(other)}`);
+    }
+  };
+}
+
+/** Lists the addresses and ports that are allocated to nothing, or in use without being allocated. */
+export function leaks({ nodes }: SimulatedCluster, truth: Truth): readonly string[] {
+  const services = truth.list<Service>('Service');
+  const used = new Set([...services.flatMap(clusterIpsOf), ...services.flatMap(nodePortsOf)]);
+  const allocated = new Set([...truth.list('IPAddress').map(objectKey), ...allocatedPorts(truth)]);
+  const pods = truth.list<Pod>('Pod').filter((pod) => isPodActive(pod) && pod.status?.podIP !== undefined);
+  const wanted = new Set(
+    pods.flatMap(({ spec, status }) =>
+      (spec?.containers[0]?.ports ?? []).map(({ hostPort }) => `${spec?.nodeName}:${hostPort} to ${status?.podIP}`),
+    ),
+  );
+  const forwarded = new Set(
+    nodes.machines.flatMap(({ name, hostPorts }) => hostPorts.map(({ hostPort, podIp }) => `${name}:${hostPort} to ${podIp}`)),
+  );
+  return [
+    ...[...forwarded.difference(wanted)].map((rule) => `no pod has the host port ${rule}`),
+    ...[...wanted.difference(forwarded)].map((rule) => `the host port ${rule} is not forwarded`),
+    ...[...allocated.difference(used)].map((held) => `${held} is allocated to no Service`),
+    ...[...used.difference(allocated)].map((held) => `${held} is in use, but not allocated`),
+    ...[...Map.groupBy(pods, ({ status }) => status?.podIP)].flatMap(([ip, users]) =>
+      users.length > 1 ? [`${users.map(objectKey).join(' and ')} have ${ip}`] : [],
+    ),
+  ];
+}
+
+function allocatedPorts(truth: Truth): readonly string[] {
+  const [{ range = '0-0', data = '' } = {}] = truth.list<ApiObject & { range: string; data: string }>('RangeAllocation');
+  const from = Number.parseInt(range, 10);
+  return [...Buffer.from(data, 'base64')].flatMap((byte, at) =>
+    [0, 1, 2, 3, 4, 5, 6, 7].flatMap((bit) => ((byte >> bit) & 1 ? [`port ${from + 8 * at + bit}`] : [])),
+  );
+}
