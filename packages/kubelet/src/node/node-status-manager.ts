@@ -3,6 +3,7 @@
 // Upstream: pkg/kubelet/kubelet_node_status.go.
 
 import {
+  compareQuantities,
   isAlreadyExists,
   isNotFound,
   type Node,
@@ -205,9 +206,9 @@ export class NodeStatusManager {
       ) &&
       jsonEqual(known?.status?.images ?? [], next.images) &&
       jsonEqual(known?.status?.volumesInUse ?? [], next.volumesInUse ?? []) &&
-      (['capacity', 'allocatable', 'addresses', 'nodeInfo', 'features'] as const).every((key) =>
-        jsonEqual(known?.status?.[key], next[key]),
-      );
+      sameAmounts(known?.status?.capacity, next.capacity) &&
+      sameAmounts(known?.status?.allocatable, next.allocatable) &&
+      (['addresses', 'nodeInfo', 'features'] as const).every((key) => jsonEqual(known?.status?.[key], next[key]));
     if (unchanged && !due) return;
     // A strategic merge would merge addresses by type, and a node may have two of one type.
     const addresses = [...(next.addresses ?? []), { $patch: 'replace' }];
@@ -236,4 +237,13 @@ export class NodeStatusManager {
   #recordEvent(reason: string, message: string): void {
     this.#options.events.event(nodeReference(this.#options.description.name), 'Normal', reason, message);
   }
+}
+
+/** The API server stores quantities in their canonical form: `8Gi` for `8388608Ki`. */
+function sameAmounts(stored: NodeStatus['capacity'] = {}, own: NodeStatus['capacity'] = {}): boolean {
+  const isStored = ([name, amount]: [string, string | number]): boolean => {
+    const other = stored[name];
+    return other === amount || (other !== undefined && compareQuantities(other, amount) === 0);
+  };
+  return Object.keys(stored).length === Object.keys(own).length && Object.entries(own).every(isStored);
 }

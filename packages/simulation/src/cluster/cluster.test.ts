@@ -31,4 +31,14 @@ it('gives a Deployment its pods, the same way each time', async () => {
   expect(first.pods).toHaveLength(3);
   expect(first.audited.filter(({ verb }) => verb === 'create')).toHaveLength(3);
   expect(await deploy(1)).toEqual(first);
-}, 30_000);
+});
+
+it('an idle node writes no status between two reports', async () => {
+  const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, nodes: 1 });
+  const versionAfter = async (ms) => {
+    await cluster.advance(ms);
+    return (await cluster.run(cluster.client.get(resources.nodes, 'node-1'))).metadata.resourceVersion;
+  };
+  await cluster.run(cluster.up());
+  expect(await versionAfter(15_000)).toBe(await versionAfter(25_000));
+});
