@@ -1,7 +1,7 @@
 // Upstream: pkg/controller/history/controller_history.go.
 
 import type { ControllerRevision, PodTemplateSpec } from '@wherry/api';
-import { byNumericValue, nextInt64, parseApiTime, withSortedKeys } from '@wherry/formats';
+import { byBytes, byNumericValue, nextInt64, parseApiTime, withSortedKeys } from '@wherry/formats';
 import { controllerReference, type Owner } from '../pods/ownership.ts';
 import { canonicalJson, hashedName, safeHash } from '../pods/template-hash.ts';
 
@@ -36,7 +36,7 @@ export interface CurrentRevision {
 export function byRevisionNumber(left: ControllerRevision, right: ControllerRevision): number {
   if (left.revision !== right.revision) return byNumericValue(left.revision, right.revision);
   const created = (revision: ControllerRevision) => parseApiTime(revision.metadata?.creationTimestamp) ?? 0;
-  return created(left) - created(right) || (left.metadata?.name ?? '').localeCompare(right.metadata?.name ?? '');
+  return created(left) - created(right) || byBytes(left.metadata?.name ?? '', right.metadata?.name ?? '');
 }
 
 /**

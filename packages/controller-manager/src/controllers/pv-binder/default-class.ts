@@ -1,4 +1,5 @@
 import type { StorageClass, Stored } from '@wherry/api';
+import { byBytes } from '@wherry/formats';
 
 const annotations = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class'];
 
@@ -8,6 +9,6 @@ export function newestDefaultClass(classes: readonly Stored<StorageClass>[]): st
   const name = ({ metadata }: Stored<StorageClass>): string => metadata.name;
   const [first] = classes
     .filter(({ metadata }) => annotations.some((key) => metadata.annotations?.[key] === 'true'))
-    .sort((a, b) => created(b).localeCompare(created(a)) || name(a).localeCompare(name(b)));
+    .sort((a, b) => byBytes(created(b), created(a)) || byBytes(name(a), name(b)));
   return first === undefined ? undefined : name(first);
 }
