@@ -113,7 +113,9 @@ export class LeaderElector {
 
   async #update(lease: Lease, signal: AbortSignal): Promise<void> {
     const { client } = this.#options;
-    this.#observe(await this.#request(signal, (signal) => client.update(resources.leases, lease, { signal })));
+    // managedFields make up most of a lease, and the API server keeps them when an update omits them.
+    const send = (signal: AbortSignal) => client.update(resources.leases, lease, { signal, skipsManagedFields: true });
+    this.#observe(await this.#request(signal, send));
   }
 
   async #readAndUpdate(signal: AbortSignal): Promise<boolean> {

@@ -49,15 +49,20 @@ export function seededRandom(seed: number): Random {
   return {
     next,
     integer: (maxExclusive) => Math.floor(next() * maxExclusive),
-    uuid: () => formatUuid(bytes(16)),
+    uuid: () => randomUuid(next),
     bytes,
   };
 }
 
-function formatUuid(bytes: Uint8Array): string {
-  const fixed = Uint8Array.from(bytes);
-  fixed[6] = ((fixed[6] ?? 0) & 0x0f) | 0x40;
-  fixed[8] = ((fixed[8] ?? 0) & 0x3f) | 0x80;
-  const hex = Array.from(fixed, (byte) => byte.toString(16).padStart(2, '0')).join('');
-  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
+const HEX_BYTES = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+
+function randomUuid(next: () => number): string {
+  let text = '';
+  for (let at = 0; at < 16; at++) {
+    const byte = Math.floor(next() * 256);
+    if (at === 4 || at === 6 || at === 8 || at === 10) text += '-';
+    // The version and the variant.
+    text += HEX_BYTES[at === 6 ? (byte & 0x0f) | 0x40 : at === 8 ? (byte & 0x3f) | 0x80 : byte];
+  }
+  return text;
 }
