@@ -1,4 +1,4 @@
-export { type Clock, pause, sleepOn, type Timer } from './clock/clock.ts';
+export { type Clock, type Loaded, pause, sleepOn, type Timer } from './clock/clock.ts';
 export { TokenBucket } from './clock/token-bucket.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
 export * from './deprecated.ts';

@@ -6,9 +6,8 @@ import {
   type Platform,
   SeriesRecorder,
 } from '@wherry/client';
-import { Health, type Host, type OpsServerOptions } from '@wherry/daemon';
+import { Health, type Host, type Loaded, type OpsServerOptions } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
-import type { Loaded } from './cluster/devices.ts';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';

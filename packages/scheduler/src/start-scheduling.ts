@@ -1,8 +1,8 @@
 import { resources, type Stored, withEffectiveResources } from '@wherry/api';
 import type { ApiClient, InformerFactory, SeriesRecorder } from '@wherry/client';
-import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { Clock, Loaded, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { Cluster } from './cluster/cluster.ts';
-import { Devices, type Loaded } from './cluster/devices.ts';
+import { Devices } from './cluster/devices.ts';
 import { projectNode, projectPod, projectService, projectWorkload } from './cluster/projections.ts';
 import { Storage } from './cluster/storage.ts';
 import { BY_NAMESPACE, workloadSelector } from './cluster/workload-selectors.ts';

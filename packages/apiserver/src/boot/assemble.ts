@@ -174,7 +174,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const version = versionInfo(platform.name, platform.nodeVersion);
   registerServerMetrics(metrics, { kinds, reader, version });
   const routes = new Routes({
-    describe: platform.describe,
+    loaded: platform.loaded,
     kinds,
     flowControl,
     health: options.health,

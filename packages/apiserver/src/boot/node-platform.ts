@@ -17,7 +17,7 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
     nodeVersion: process.version,
     defer: (fn) => void setImmediate(fn),
     checkSignature,
-    describe: async (document) => (await import('../discovery/field-descriptions.ts')).withDescriptions(document),
+    loaded: (module) => module,
     compression: zstd,
     compress,
     outbound: nodeOutbound,

@@ -1,10 +1,9 @@
-import type { Clock } from '@wherry/daemon';
+import type { Clock, Loaded } from '@wherry/daemon';
 import type { CheckSignature } from '@wherry/formats';
 import type { StoreConnector, StoreTls } from '@wherry/store/client';
 import type { AuditLog, AuditLogOptions } from '../audit/audit-log.ts';
 import type { TokenKeys } from '../auth/service-account-tokens.ts';
 import type { Compression } from '../cache/packed-events.ts';
-import type { Describe } from '../discovery/open-api.ts';
 import type { HandlerOptions } from '../handler/handler.ts';
 import type { Outbound } from '../proxying/outbound.ts';
 import type { TunnelOptions } from '../proxying/pod-tunnel.ts';
@@ -18,7 +17,7 @@ export interface CorePlatform {
   /** Calls `fn` after the I/O that is pending. */
   defer(fn: () => void): void;
   readonly checkSignature: CheckSignature;
-  readonly describe: Describe;
+  readonly loaded: Loaded;
   /** Of old watch events and of responses. Both are optional, since they only save memory and bandwidth. */
   readonly compression?: Compression;
   readonly compress?: HandlerOptions['compress'];

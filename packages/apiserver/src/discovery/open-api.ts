@@ -8,6 +8,7 @@ import {
   openApiV3Document,
   openApiV3Index,
 } from '@wherry/api';
+import type { Loaded } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 import { negotiate } from '../codecs/negotiate.ts';
 import { bytesResponse } from '../codecs/respond.ts';
@@ -22,22 +23,19 @@ const protobufAccepted = [PROTOBUF_TYPE, 'application/com.github.proto-openapi.s
 
 type Paths = ReturnType<typeof openApiV3Index>['paths'];
 
-/** Adds upstream's descriptions of types and fields to a built-in OpenAPI v3 document. */
-export type Describe = (document: Readonly<Record<string, unknown>>) => Promise<unknown>;
-
 /** Builds each document on first request and caches it until its kinds change. */
 export class OpenApi {
   readonly #kinds: KindTable;
   readonly #remotePaths: () => Paths;
-  readonly #describe: Describe;
+  readonly #loaded: Loaded;
   readonly #builtIn = new Map<string, Document>();
   readonly #version2 = new OpenApiV2();
   #custom = new Map<string, Document>();
   #customPaths: Paths | undefined;
   #builtInPaths: Paths | undefined;
 
-  constructor(kinds: KindTable, remotePaths: () => Paths, describe: Describe) {
-    this.#describe = describe;
+  constructor(kinds: KindTable, remotePaths: () => Paths, loaded: Loaded) {
+    this.#loaded = loaded;
     this.#kinds = kinds;
     this.#remotePaths = remotePaths;
     kinds.onChange(() => {
@@ -88,8 +86,8 @@ export class OpenApi {
     if (known !== undefined) return known;
     const builtIn = openApiV3Document(path);
     if (builtIn !== undefined) {
-      const described = await this.#describe(builtIn);
-      return getOrInsert(this.#builtIn, path, () => document(described));
+      const { withDescriptions } = await this.#loaded(import('./field-descriptions.ts'));
+      return getOrInsert(this.#builtIn, path, () => document(withDescriptions(builtIn)));
     }
     const kinds = this.#kinds.custom().filter((kind) => pathOf(kind) === path);
     if (kinds.length === 0) return undefined;

@@ -1,12 +1,12 @@
 import { groupVersion } from '@wherry/api';
-import type { Health, Metrics } from '@wherry/daemon';
+import type { Health, Loaded, Metrics } from '@wherry/daemon';
 import type { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import { isPretty, mediaTypes, negotiate, plainJson, ranges } from '../codecs/negotiate.ts';
 import { encodeObject } from '../codecs/protobuf/encode.ts';
 import { bytesResponse, jsonBytesResponse, textResponse, valueResponse } from '../codecs/respond.ts';
 import { buildDiscovery, type Discovery, type Document } from '../discovery/discovery.ts';
-import { type Describe, OpenApi } from '../discovery/open-api.ts';
+import { OpenApi } from '../discovery/open-api.ts';
 import type { VersionInfo } from '../discovery/version.ts';
 import type { FlowControl } from '../flowcontrol/flow-control.ts';
 import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
@@ -16,7 +16,7 @@ import type { KindTable } from '../resources/served-kind.ts';
 
 export interface RouteOptions {
   readonly kinds: KindTable;
-  readonly describe: Describe;
+  readonly loaded: Loaded;
   readonly health: Health;
   readonly metrics: Metrics;
   readonly tokens: ServiceAccountTokens;
@@ -39,7 +39,7 @@ export class Routes {
 
   constructor(options: RouteOptions) {
     this.#options = options;
-    this.#openApi = new OpenApi(options.kinds, () => options.mergedDiscovery.openApiPaths(), options.describe);
+    this.#openApi = new OpenApi(options.kinds, () => options.mergedDiscovery.openApiPaths(), options.loaded);
     options.kinds.onChange(() => {
       this.#local = undefined;
     });

@@ -18,6 +18,9 @@ export interface Clock {
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
 }
 
+/** Waits for an `import()`. A simulation stops its time meanwhile. */
+export type Loaded = <T>(module: Promise<T>) => Promise<T>;
+
 /** Implements `sleep` on top of `setTimer`. */
 export function sleepOn(clock: Pick<Clock, 'setTimer'>, ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {

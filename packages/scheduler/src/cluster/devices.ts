@@ -8,12 +8,9 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { Informer, InformerFactory } from '@wherry/client';
-import type { Scope } from '@wherry/daemon';
+import type { Loaded, Scope } from '@wherry/daemon';
 import { type Claim, type DeviceView, exclusiveDeviceIds, poolIdOf, type Select } from '../devices/device-view.ts';
 import type { ClusterEvent } from '../framework/plugin.ts';
-
-/** Waits for an `import()`. The simulation stops its time meanwhile. */
-export type Loaded = <T>(module: Promise<T>) => Promise<T>;
 
 const BY_DEVICE = 'device';
 const BY_NODE = 'node';

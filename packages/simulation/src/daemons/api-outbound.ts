@@ -21,12 +21,16 @@ function connections(host: SimulatedHost, identity: Identity | undefined): Conne
     async send({ host: ip, port, method, path, headers, body, signal }) {
       const transport = new HttpTransport(host.world.network, host, formatHostPort(ip, port), identity);
       const lowered = Object.entries(headers).map(([name, values]) => [name.toLowerCase(), values]);
-      const response = await transport.request({
+      const request = {
         method: method as ApiRequest['method'],
         path,
         headers: Object.fromEntries(lowered.filter(([, values = '']) => String(values) !== '')),
         body: typeof body === 'object' ? await readAtMost(body, BODY_BYTES_MAX, 'the body is too long') : (body ?? ''),
         signal,
+      };
+      const response = await transport.request(request).catch((error) => {
+        // As Node's, the error of a refused connection has the address, which a webhook's message shows.
+        throw error?.code === 'ECONNREFUSED' ? Object.assign(error, { address: ip, port }) : error;
       });
       const pairs = Object.entries(response.headers).flatMap(([name, values = []]) =>
         [values].flat().map((value) => [name, value]),

@@ -4,6 +4,9 @@ import { type ApiRequest, WholeBody } from '@wherry/client';
 import { ChunkQueue } from '../network/chunk-queue.ts';
 import type { HttpService, Identity } from '../network/http.ts';
 
+/** One reason for all streams, because a stack trace for each is costly. */
+const streamEnded = new Error('the stream has ended');
+
 /** The API server's transport in the simulation. */
 export function apiService(handle: Handle): HttpService {
   return async (request, caller) => {
@@ -35,7 +38,7 @@ function pushed(response: StreamResponse, closed: AbortSignal): ChunkQueue {
   const over = new AbortController();
   const end = (): void => {
     queue.end();
-    over.abort(closed.reason);
+    over.abort(streamEnded);
   };
   let onDrain = (): void => undefined;
   const write = (chunk: Uint8Array): boolean => {

@@ -1,7 +1,7 @@
 import { type ApiserverPlatform, flags, startApiserver } from '@wherry/apiserver';
 import { parseFlags } from '@wherry/daemon';
 import { auditPolicy, timings } from '@wherry/presets';
-import { readFile } from '../process/platform.ts';
+import { loaded, readFile } from '../process/platform.ts';
 import type { DaemonSpec, SimulatedHost } from '../process/process.ts';
 import { simulatedConnector, storeEndpoints } from '../store/connector.ts';
 import { simulatedOutbound } from './api-outbound.ts';
@@ -70,8 +70,7 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
     nodeVersion: 'simulated',
     defer: (fn) => void host.life.setTimer(0, fn),
     checkSignature,
-    // The descriptions are read from files.
-    describe: async (document) => document,
+    loaded: (module) => loaded(host, module),
     outbound: () => simulatedOutbound(host),
     readFile: async (path) => Buffer.from(readFile(host, path)),
     storeConnector: () => simulatedConnector(host),

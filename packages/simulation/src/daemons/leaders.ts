@@ -1,9 +1,11 @@
+import { type Platform, WholeBody } from '@wherry/client';
 import { flags as managerFlags, runControllerManager } from '@wherry/controller-manager';
 import { parseFlags } from '@wherry/daemon';
 import { timings } from '@wherry/presets';
 import { runScheduler, flags as schedulerFlags } from '@wherry/scheduler';
+import type { HttpService } from '../network/http.ts';
 import { loaded, simulatedPlatform } from '../process/platform.ts';
-import type { DaemonSpec } from '../process/process.ts';
+import type { DaemonSpec, SimulatedHost } from '../process/process.ts';
 import { checkSignature } from './check-signature.ts';
 import { signerOf, tokenKeys } from './keys.ts';
 import { apiAddress, CLUSTER_CIDR, type ClusterSettings, numbers, SERVICE_CIDR } from './settings.ts';
@@ -18,6 +20,7 @@ export function schedulerSpecs(settings: ClusterSettings): readonly DaemonSpec[]
     run: (args, host) =>
       runScheduler(parseFlags(schedulerFlags, args), host, {
         ...simulatedPlatform(host, apiAddress(settings), identity),
+        serveOps: healthServer(host, `10.0.2.${number}`),
         loaded: (module) => loaded(host, module),
         async connectExtenders(configured) {
           if (configured.length > 0) throw new Error('A simulated scheduler cannot call extenders');
@@ -50,8 +53,21 @@ export function controllerManagerSpecs(settings: ClusterSettings): readonly Daem
     run: (args, host) =>
       runControllerManager(parseFlags(managerFlags, args), host, {
         ...simulatedPlatform(host, apiAddress(settings), identity),
+        serveOps: healthServer(host, `10.0.3.${number}`),
         cryptography: { checkSignature, signerOf, tokenSigner: (key) => tokenKeys(key).sign },
         runHostCommand: (program) => Promise.reject(new Error(`A simulated daemon cannot run ${program}`)),
       }),
   }));
+}
+
+/** The API server asks it for `kubectl get componentstatuses`. */
+function healthServer(host: SimulatedHost, ip: string): Platform['serveOps'] {
+  return async ({ health, port }) => {
+    host.health = health;
+    const service: HttpService = async ({ path }) => {
+      const { status = 404, body = '' } = (await health.answer(path, false)) ?? {};
+      return { status, headers: {}, body: new WholeBody(Buffer.from(body)) };
+    };
+    host.world.network.listen(host, `${ip}:${port}`, service);
+  };
 }
