@@ -59,6 +59,7 @@ const full: Queue = [
   { name: 'replay', ...among('control-plane', ['replay']) },
   identityOracle,
   { name: 'x509-oracle', ...among('identity-oracle', ['go']) },
+  { name: 'browser', packages: ['chromium'] },
   { name: 'integration', needsKubectl: true },
   { name: 'hollow', ...among('integration', ['hollow']), needsKubectl: true },
   { name: 'robustness' },

@@ -56,7 +56,9 @@ describe.each(Object.keys(boundaries.packages))('folders of %s', (name) => {
   it('keep test support in src/testing, which only tests import', () => {
     const imported = new Set(imports.map(({ to }) => to));
     const misplaced = all.filter(({ path }) => isTestSupport(path) && childOf(top, path) !== 'testing');
-    const onlyForTests = sources.filter(({ path }) => !imported.has(path) && !/(\/main|\/index|\/launch|\.d)\.ts$/.test(path));
+    const onlyForTests = sources.filter(
+      ({ path }) => !imported.has(path) && !/(\/main|\/index|\/launch|\.d)\.ts$/.test(path),
+    );
     expect([...misplaced, ...onlyForTests].map(({ path }) => path)).toEqual([]);
     expect([...imported].filter(isTestSupport)).toEqual([]);
   });
