@@ -60,7 +60,8 @@ export class Progress {
   /** The follower rejected the AppendEntries after `prevIndex`. @returns false if the rejection is stale */
   reject(prevIndex: LogIndex, agreeAt: LogIndex): boolean {
     if (this.state === 'installSnapshot') return false;
-    const stale = this.state === 'replicate' ? prevIndex <= this.match : prevIndex !== this.next - 1;
+    // Up to `match` no probe can go further back. If the logs differ there after all, repeating it at once would never end.
+    const stale = prevIndex <= this.match || (this.state === 'probe' && prevIndex !== this.next - 1);
     if (stale) return false;
     const retry = this.state === 'replicate' ? this.match + 1 : Math.min(prevIndex, agreeAt + 1);
     this.becomeProbe();
