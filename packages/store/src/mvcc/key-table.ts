@@ -104,6 +104,11 @@ export class KeyTable {
     );
   }
 
+  /** Whether `defragment` has anything to move. */
+  get isFragmented(): boolean {
+    return this.#names.hasSparse;
+  }
+
   /** Moves the name out of a sparse slab. */
   defragment(row: KeyRow): void {
     const slab = this.#rows.word(row, keyColumns.slab);

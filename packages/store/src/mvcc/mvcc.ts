@@ -185,10 +185,11 @@ export class Mvcc {
   /**
    * Moves keys and values out of sparse slabs so that those can be freed. Visits about `versionsMax` versions, resuming
    * where the last call stopped.
-   * @returns true when it has reached the last key
+   * @returns true when it has reached the last key, or no slab is sparse
    */
   defragment(versionsMax: number): boolean {
     const { keys, versions } = this;
+    if (!keys.isFragmented && !versions.values.hasSparse) return true;
     let seen = 0;
     let movedBytes = 0;
     let next: ByteString = '';

@@ -73,6 +73,10 @@ export class Slabs {
     return slab !== this.#current && slab.liveBytes < slab.capacityBytes * SPARSE_FRACTION;
   }
 
+  get hasSparse(): boolean {
+    return this.#slabs.some((slab) => slab !== undefined && this.isSparse(slab.number));
+  }
+
   /** Removes the files. Nothing may be read afterwards. */
   discard(): void {
     for (const slab of this.#slabs) slab?.drop();
