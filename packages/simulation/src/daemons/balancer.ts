@@ -15,7 +15,7 @@ export function balancerSpecs(settings: ClusterSettings): readonly DaemonSpec[] 
   return [{ name: 'balancer', kind: 'balancer', addresses: [address], args, run }];
 }
 
-/** The balancer's own pool and health checks. Each request is a connection of its own here. */
+/** The balancer's own pool and health checks. A client stays with its backend until that fails, as its connection would. */
 async function run(args: readonly string[], host: SimulatedHost): Promise<void> {
   const values = parseFlags(flags, args);
   const config = readConfig(values);
@@ -23,10 +23,14 @@ async function run(args: readonly string[], host: SimulatedHost): Promise<void> 
   const transports = new Map(config.backends.map(({ text }) => [text, new HttpTransport(network, host, text)]));
   const transportOf = (address: string) => transports.get(address) as HttpTransport;
   const { pool, suspect } = startCheckedPool(config, values, host, ({ text }) => checker(transportOf(text)));
-  const forward: HttpService = async (request, caller) => {
+  const assigned = new WeakMap<object, Backend>();
+  const forward: HttpService = async (request, caller, client) => {
     const tried = new Set<Backend>();
-    for (let backend = pool.choose(tried); backend !== undefined; backend = pool.choose(tried)) {
+    const former = assigned.get(client);
+    const first = former === undefined || former.health.state === 'down' ? pool.choose(tried) : former;
+    for (let backend = first; backend !== undefined; backend = pool.choose(tried)) {
       const chosen = backend;
+      assigned.set(client, chosen);
       const ended = new AbortController();
       const stream = { backendDied: (end: boolean) => void (end && ended.abort(new Error('the backend is down'))) };
       const leave = (): void => pool.leave(chosen, stream);
@@ -40,6 +44,7 @@ async function run(args: readonly string[], host: SimulatedHost): Promise<void> 
       } catch (error) {
         leave();
         if (!ended.signal.aborted) suspect(chosen);
+        if (request.signal?.aborted !== true) assigned.delete(client);
         // A request that may have arrived is never sent again.
         if (codeOf(error) !== 'ECONNREFUSED') throw error;
         tried.add(chosen);

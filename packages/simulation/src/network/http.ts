@@ -17,8 +17,11 @@ export interface Identity {
   readonly groups: readonly string[];
 }
 
-/** A simulated HTTP server. The request's signal aborts when the client is gone. A rejection resets the connection. */
-export type HttpService = (request: ApiRequest, caller: Identity | undefined) => Promise<ApiResponse>;
+/**
+ * A simulated HTTP server. The request's signal aborts when the client is gone. A rejection resets the connection.
+ * @param client the same for all requests that would share a real connection
+ */
+export type HttpService = (request: ApiRequest, caller: Identity | undefined, client: object) => Promise<ApiResponse>;
 
 /** Sends a process's requests to the `HttpService` at an address, with the timeouts of the real transport. */
 export class HttpTransport implements Transport {
@@ -73,7 +76,10 @@ export class HttpTransport implements Transport {
         resolve({ ...response, body });
         return body;
       };
-      connection.toServer((service) => void serve(service, request, caller, connection, { whole, streamed }));
+      connection.toServer((service) => {
+        const answer = (gone: AbortSignal) => service({ ...request, signal: gone }, caller, this);
+        void serve(answer, connection, { whole, streamed });
+      });
     });
   }
 
@@ -113,16 +119,14 @@ interface Receiver {
 
 /** The server's side of one exchange. */
 async function serve(
-  service: HttpService,
-  request: ApiRequest,
-  caller: Identity | undefined,
+  answer: (gone: AbortSignal) => Promise<ApiResponse>,
   connection: Connection<HttpService>,
   receiver: Receiver,
 ): Promise<void> {
   const gone = new AbortController();
   connection.onServerReset = () => gone.abort(clientGone);
   try {
-    const response = await service({ ...request, signal: gone.signal }, caller);
+    const response = await answer(gone.signal);
     if (response.body instanceof WholeBody) return connection.toClient(() => receiver.whole(response));
     let body: ChunkQueue;
     connection.toClient(() => {
