@@ -14,6 +14,7 @@ export * from './deprecated.ts';
 export { allSteps, type Experiment } from './experiments/experiment.ts';
 export { readExperiment } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
+export { explore, shrink, type Trial } from './explore/explore.ts';
 export { experimentSchema } from './experiments/schema.ts';
 export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
 export { beginLoss, endLoss } from './faults/packet-loss.ts';

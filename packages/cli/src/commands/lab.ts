@@ -1,3 +1,4 @@
+import { type ExploreFlags } from '../lab/explore.ts';
 import { collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
@@ -18,7 +19,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async (flags: { readonly output?: 'json' }) => (await actions()).list(context, flags.output));
   const [official, officialDir] = officialOptions();
-  const bugOption = new Option('--bug <name>', 'switch on one of "wherry lab bugs"; may be repeated');
+  const bugOption = () => new Option('--bug <name>', 'switch on one of "wherry lab bugs"; may be repeated').argParser(collectArray);
   group
     .command('bugs')
     .description('list the bugs that --bug switches on, and the experiments that show them')
@@ -50,7 +51,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
         'use any Kubernetes cluster; only for experiments that need nothing but the API',
       ).conflicts('cluster'),
     )
-    .addOption(bugOption.argParser(collectArray).conflicts(['cluster', 'kubeconfig']))
+    .addOption(bugOption().conflicts(['cluster', 'kubeconfig']))
     .addOption(official.conflicts(['cluster', 'kubeconfig']))
     .addOption(officialDir)
     .option('-y, --yes', 'install missing programs without asking')
@@ -61,6 +62,15 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(new Option('--own-cluster').hideHelp())
     .addHelpText('after', outcome)
     .action(async (name: string, flags: RunFlags) => (await import('../lab/run-lab.ts')).runLab(context, name, flags));
+  group
+    .command('explore')
+    .description('play random faults on simulated clusters until an invariant breaks, and save them as an experiment')
+    .addOption(bugOption())
+    .option('--seed <number>', 'seed of all trials, to repeat an earlier search')
+    .option('--for <duration>', 'start no trial after this time', '1m')
+    .addOption(new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']))
+    .addHelpText('after', '\nExit code: 2 if it found a violation, 0 if not, 1 if it could not run.')
+    .action(async (flags: ExploreFlags) => (await import('../lab/explore.ts')).exploreLab(context, flags));
   challengeCommands(group, context);
   clusterCommand(group, 'watch', 'stream the decisions and actions of all daemons of a cluster')
     .option('--all', 'show every log record')

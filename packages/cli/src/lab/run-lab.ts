@@ -32,7 +32,7 @@ import { beginFault, endFault } from './fault-lifecycle.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
 import { hostCpus } from './host-cpus.ts';
 import { upstreamText, withMeasured } from './measured.ts';
-import { saveRun } from './runs.ts';
+import { saveRun, CHECK_FAILED, chooseSeed } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
 import { ownSite } from './sites/local-cluster.ts';
 import { checkOfficialExperiment } from './sites/official-faults.ts';
@@ -51,15 +51,10 @@ export interface RunFlags extends OfficialFlags {
   readonly ownCluster?: true;
 }
 
-/** The exit code when a check fails. */
-const CHECK_FAILED = 2;
-const SEEDS = 1_000_000;
-
 /** `wherry lab run`: creates a cluster for the run, unless one is named. */
 export async function runLab(context: Context, name: string, flags: RunFlags): Promise<void> {
   const experiment = findExperiment(context, name, flags.cluster === undefined && flags.kubeconfig === undefined);
-  const seed = flags.seed === undefined ? context.random.integer(SEEDS) : Number(flags.seed);
-  if (!Number.isSafeInteger(seed) || seed < 0) throw new Failure(`--seed is "${flags.seed}", must be a whole number`);
+  const seed = chooseSeed(context, flags.seed);
   const run = { name, seed, flags };
   if (flags.simulate) await runSimulated(context, experiment, run);
   else if (flags.kubeconfig === undefined) await runHere(context, experiment, run);

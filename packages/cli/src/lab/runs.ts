@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, basename } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { type PageAssets, type RunResult, renderReport } from '@wherry/lab';
@@ -15,21 +15,35 @@ export interface SavedRun {
   readonly result: RunResult;
 }
 
+/** The exit code when a check fails. */
+export const CHECK_FAILED = 2;
+const SEEDS = 1_000_000;
+
+/** The value of `--seed`, or a random one. @throws Failure if it is no whole number */
+export function chooseSeed({ random }: Context, given: string | undefined): number {
+  const seed = given === undefined ? random.integer(SEEDS) : Number(given);
+  if (!Number.isSafeInteger(seed) || seed < 0) throw new Failure(`--seed is "${given}", must be a whole number`);
+  return seed;
+}
+
+export function runFolder(context: Context, result: RunResult): string {
+  // Every simulation begins at the same virtual time.
+  const atMs = result.simulated ? context.clock.now() : result.startedMs;
+  const stamp = new Date(atMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
+  return join(runsFolder(context), `${result.experiment}-${result.simulated ? `seed-${result.seed}-` : ''}${stamp}`);
+}
+
 /** Saves a run as JSON and as an HTML report. @returns its name and the report's path */
 export async function saveRun(
   context: Context,
   result: RunResult,
+  folder = runFolder(context, result),
 ): Promise<{ readonly run: string; readonly page: string }> {
-  // Every simulation begins at the same virtual time.
-  const atMs = result.simulated ? context.clock.now() : result.startedMs;
-  const stamp = new Date(atMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
-  const run = `${result.experiment}-${result.simulated ? `seed-${result.seed}-` : ''}${stamp}`;
-  const folder = join(runsFolder(context), run);
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const page = join(folder, 'report.html');
   await writeAtomically(join(folder, 'run.json'), JSON.stringify(result), 0o600);
   await writeAtomically(page, renderReport(result, pageAssets(context, 'report.js')), 0o600);
-  return { run, page };
+  return { run: basename(folder), page };
 }
 
 /** @param script the page's own script, loaded after timeline.js */
