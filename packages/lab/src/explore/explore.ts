@@ -8,7 +8,9 @@ import { type Line, REQUIRED, Script } from './script.ts';
 import { agent, database, service, web } from './workloads.ts';
 
 const FAULT_SCENES_PER_TRIAL = 3;
-const SHRINK_RUNS_MAX = 20;
+const SHRINK_RUNS_MAX = 15;
+/** The scene that creates the first workloads. */
+const SETUP = 0;
 const SEEDS = 1_000_000;
 
 interface ExploreOptions {
@@ -49,26 +51,28 @@ export async function explore(options: ExploreOptions): Promise<{ readonly trial
   }
 }
 
-/** Removes scenes, and then ever smaller groups of steps, as long as the first violation stays. */
+/** Keeps one scene if that is enough, and then removes kinds of steps and single ones, as long as the first violation stays. */
 export async function shrink(found: Trial, options: Pick<ExploreOptions, 'play'>): Promise<Trial> {
-  const wanted = found.violations[0]?.invariant;
+  const isWanted = ({ invariant }: Violation): boolean => invariant === found.violations[0]?.invariant;
   let best = found;
   let runs = 0;
-  for (const part of ['scene', 'unit'] as const) {
-    const parts = () => [...new Set(best.lines.map((line) => line[part]))];
-    for (let size = parts().length; size > 1; ) {
-      size = Math.ceil(size / 2);
-      for (const all = parts(); all.length > 0 && runs < SHRINK_RUNS_MAX; ) {
-        const removed = all.splice(-size);
-        const lines = best.lines.filter((line) => !removed.includes(line[part]));
-        if (lines.length === 0) continue;
-        runs++;
-        const trial = await attempt(lines, found.result.seed, options);
-        if (trial.violations.some(({ invariant }) => invariant === wanted)) best = trial;
-      }
-    }
-  }
-  return { ...best, violations: best.violations.toSorted((a, b) => Number(b.invariant === wanted) - Number(a.invariant === wanted)) };
+  const tryWithout = async (isRemoved: (line: Line) => boolean): Promise<boolean> => {
+    const lines = best.lines.filter((line) => !isRemoved(line));
+    if (lines.length === 0 || lines.length === best.lines.length || ++runs > SHRINK_RUNS_MAX) return false;
+    const trial = await attempt(lines, found.result.seed, options);
+    if (trial.violations.some(isWanted)) best = trial;
+    return best === trial;
+  };
+  const scenes = [...new Set(found.lines.map(({ scene }) => scene))].filter((scene) => scene !== SETUP);
+  for (const kept of scenes) if (await tryWithout(({ scene }) => scene !== kept && scene !== SETUP)) break;
+  if (best === found) for (const removed of scenes) await tryWithout(({ scene }) => scene === removed);
+  await tryWithout(({ scene }) => scene === SETUP);
+  await tryWithout(({ step }) => step.note === REQUIRED);
+  const removable = best.lines.filter(({ step }) => step.stop === undefined);
+  // Waits come last, because the other steps seldom work without them.
+  const { true: waits = [], false: others = [] } = Object.groupBy(removable, ({ step }) => `${step.wait !== undefined}`);
+  for (const removed of new Set([...others, ...waits.reverse()].map(({ unit }) => unit))) await tryWithout(({ unit }) => unit === removed);
+  return { ...best, violations: best.violations.toSorted((a, b) => Number(isWanted(b)) - Number(isWanted(a))) };
 }
 
 /** Every scene has its turn before any has the next. */
