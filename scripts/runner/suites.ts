@@ -69,6 +69,7 @@ const full: Queue = [
   { name: 'library', ...among('package', ['library']) },
   { name: 'controller-changes', ...among('controller-oracle', ['changes']) },
   { name: 'lab-faults', ...among('lab', ['faults']) },
+  { name: 'explore' },
   { name: 'challenges', ...among('lab', ['challenges']) },
   {
     name: 'api-servers',

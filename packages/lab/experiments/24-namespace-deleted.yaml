@@ -34,6 +34,7 @@ steps:
     name: emptied
   - assert: { object: namespaces/lab-doomed, exists: true }
     for: 2s
+  - run: get namespace lab-doomed -o yaml
     note: its conditions say what remains
   - run: >-
       patch configmap kept -n lab-doomed --type merge -p '{"metadata":{"finalizers":null}}'

@@ -16,6 +16,8 @@ export interface StoredChange {
 export interface StoredHistory {
   readonly afterRevision: number;
   readonly untilRevision: number;
+  /** There are later changes. */
+  readonly isTruncated?: true;
   readonly changes: readonly StoredChange[];
 }
 

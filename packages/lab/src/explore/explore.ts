@@ -24,7 +24,7 @@ interface ExploreOptions {
 }
 
 interface Violation {
-  /** The ID of an invariant, or `converges` if the cluster did not recover from the faults. */
+  /** The ID of an invariant, or `converges` if the cluster did not get to a state that its objects ask for. */
   readonly invariant: string;
   readonly problem: string;
 }
@@ -86,7 +86,7 @@ function dealer(random: Random, scenes: readonly Scene[]): () => Scene {
 
 function generate(random: Random, scenes: readonly Scene[]): readonly Line[] {
   const script = new Script(random);
-  for (const objects of [[web(3), service()], [database(3)], [agent()]]) script.add({ apply: objects });
+  for (const objects of [[web(3), service('web')], [database(3)], [agent()]]) script.add({ apply: objects });
   script.wait(2_000, 3_000);
   for (const scene of scenes) {
     script.scene++;

@@ -1,8 +1,8 @@
 // A scene is a shape of failure whose targets, kinds and times are random. Faults at uniformly random times would
 // almost never meet the few milliseconds in which, say, a vote can be forgotten.
 import { shuffled } from '@wherry/daemon';
-import type { FaultFields, Script } from './script.ts';
-import { apart, change, database, large, pinned, web } from './workloads.ts';
+import { type FaultFields, type Script, REQUIRED } from './script.ts';
+import { apart, change, database, large, pinned, web, troubledPods } from './workloads.ts';
 
 export type Scene = (script: Script) => void;
 
@@ -159,14 +159,26 @@ function fullNodes(script: Script): void {
   hold(script, 12_000, 15_000, first);
 }
 
-function changes(script: Script): void {
-  for (let count = 0; count < 4; count++) {
-    change(script);
-    script.wait(0, 4_000);
-  }
+/** Containers that fail their probes, exit, or ignore SIGTERM, while users change other things. */
+function troubledContainers(script: Script): void {
+  const note = REQUIRED;
+  const has = (pod: string, status: object) => ({ until: { object: `pods/${pod}`, contains: { status } }, note });
+  const restarted = { containerStatuses: [{ lastState: { terminated: {} } }] };
+  change(script);
+  script.addAll(
+    { apply: troubledPods() },
+    has('done', { phase: 'Succeeded', containerStatuses: [{ restartCount: 0 }] }),
+    has('exits', restarted),
+    has('dead', restarted),
+    has('unready', { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }] }),
+    { assert: { endpoints: 'default/unready', count: 0 }, note },
+    { run: 'delete pods -l troubled --wait=false' },
+    { assert: { object: 'pods/deaf' }, for: '6s', note },
+  );
+  change(script);
 }
 
 /** These come first in a trial: after a fault of the control plane, surplus pods and overfull nodes are allowed. */
-export const workloadScenes: readonly Scene[] = [laggingCaches, fullNodes, changes];
+export const workloadScenes: readonly Scene[] = [laggingCaches, fullNodes, troubledContainers];
 
 export const faultScenes: readonly Scene[] = [minority, blackout, staleCandidate, brokenElection, failover, silentNode, interruptedWork, anyFaults, anyFaults];

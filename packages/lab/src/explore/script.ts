@@ -41,6 +41,12 @@ export class Script {
     return () => void (undo && this.lines.push({ step: undo, scene, unit }));
   }
 
+  /** Steps that depend on each other. */
+  addAll(...steps: readonly RawStep[]): void {
+    const [scene, unit] = [this.scene, this.lines.length];
+    this.lines.push(...steps.map((step) => ({ step, scene, unit })));
+  }
+
   /** @returns a function that ends the fault */
   fault(fields: FaultFields): () => void {
     const name = `${fields.fault}-${this.lines.length}`;

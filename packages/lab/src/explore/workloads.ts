@@ -30,8 +30,8 @@ export function database(replicas: number, version = 1): ApiObject {
 export const agent = (): ApiObject =>
   workload('DaemonSet', 'agent', {}, { terminationGracePeriodSeconds: 2, initContainers: [{ ...sleeper('1'), name: 'init' }], containers: [sleeper('inf')] });
 
-export const service = (): ApiObject =>
-  ({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec: { selector: { app: 'web' }, ports: [{ port: 8080 }] } }) as ApiObject;
+export const service = (name: string): ApiObject =>
+  ({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { selector: { app: name }, ports: [{ port: 8080 }] } }) as ApiObject;
 
 function job(name: string): ApiObject {
   const template = { spec: { restartPolicy: 'Never', containers: [sleeper('2')] } };
@@ -50,6 +50,20 @@ export const pinned = (node: string): ApiObject => placed('pinned', 2, { nodeSel
 export function apart(replicas: number): ApiObject {
   const term = { topologyKey: HOSTNAME, labelSelector: { matchLabels: { app: 'apart' } } };
   return placed('apart', replicas, { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } });
+}
+
+/** Pods whose containers fail or end, each named after its trouble, and a Service for the one that is never ready. */
+export function troubledPods(): readonly ApiObject[] {
+  const failing = { httpGet: { port: 81 }, periodSeconds: 1 };
+  const specs: Record<string, PodSpec> = {
+    unready: { containers: [{ ...echo(), readinessProbe: failing }] },
+    dead: { terminationGracePeriodSeconds: 1, containers: [{ ...echo(), livenessProbe: failing }] },
+    exits: { containers: [sleeper('1')] },
+    done: { restartPolicy: 'Never', containers: [sleeper('1')] },
+    deaf: { terminationGracePeriodSeconds: 8, containers: [sleeper('inf')] },
+  };
+  const pods = Object.entries(specs).map(([name, spec]) => ({ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { app: name, troubled: 'yes' } }, spec }));
+  return [...pods, service('unready')];
 }
 
 /** One thing that a user does. It needs no earlier step, so that shrinking may remove any. */

@@ -67,12 +67,13 @@ export class Watchers {
       if (storedHistory === undefined) throw new Error('it is out of reach');
       const stored = await storedHistory(prefixes, first);
       const findings = await Promise.all(this.#all.map((watcher) => this.#compare(watcher, stored)));
-      const compacted = `the store has compacted its history up to ${stored.afterRevision}; the later changes were all seen`;
+      const isPart = stored.afterRevision > first || stored.isTruncated;
+      const part = `the store's history is at hand only for the revisions ${stored.afterRevision + 1} to ${stored.untilRevision}`;
       found = {
         problems: findings.flatMap(({ problems }) => problems),
         unchecked:
           findings.find(({ unchecked }) => unchecked)?.unchecked ??
-          (stored.afterRevision > first ? compacted : undefined),
+          (isPart ? part : undefined),
       };
     } catch (error) {
       found = { problems: [], unchecked: `the events were not compared with the store's history: ${messageOf(error)}` };

@@ -8,6 +8,8 @@ const CHANGES_MAX = 100_000;
 interface History {
   readonly afterRevision: number;
   readonly untilRevision: number;
+  /** There are later changes. */
+  readonly isTruncated?: true;
   readonly changes: readonly {
     readonly key: string;
     readonly revision: number;
@@ -36,8 +38,8 @@ export async function readHistory(
         const value = kind === 'put' ? kv.value.toString() : undefined;
         changes.push({ key, revision: kv.modRevision, value, before: prevKv?.value.toString() });
       }
-      if (reached >= current || changes.length >= CHANGES_MAX)
-        return { afterRevision, untilRevision: reached, changes };
+      if (reached >= current) return { afterRevision, untilRevision: reached, changes };
+      if (changes.length >= CHANGES_MAX) return { afterRevision, untilRevision: reached, changes, isTruncated: true };
     }
     throw new Error('Cannot read the history: the client was closed');
   } catch (error) {

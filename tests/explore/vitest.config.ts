@@ -1,0 +1,6 @@
+import { suiteConfig } from '../harness/suite-config.ts';
+
+export default suiteConfig({
+  include: ['tests/explore/**/*.test.ts'],
+  testTimeout: 900_000,
+});
