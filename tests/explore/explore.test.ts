@@ -11,7 +11,11 @@ import { play } from './play.ts';
 
 const timeoutMs = 800_000;
 const search = (trialsMax, ...names) =>
-  explore({ seed: 1, play: (experiment, seed) => play(experiment, seed, names), isOver: (trials) => trials === trialsMax });
+  explore({
+    seed: 1,
+    play: (experiment, seed) => play(experiment, seed, names),
+    isOver: (trials) => trials === trialsMax,
+  });
 
 test('nothing is found without a bug', async () => {
   const { found } = await search(12);
@@ -23,7 +27,11 @@ test.each(bugs)('--bug $name is found', async ({ name }) => {
 });
 
 test.each(plantedBugs.map((bug, index) => ({ ...bug, index })))('it shows that $name', async ({ index }) => {
-  const { code, stdout, stderr } = await run(process.execPath, [join(import.meta.dirname, 'search.ts'), String(index)], { timeoutMs });
+  const { code, stdout, stderr } = await run(
+    process.execPath,
+    [join(import.meta.dirname, 'search.ts'), String(index)],
+    { timeoutMs },
+  );
   expect(code, stderr).toBe(0);
   expect(JSON.parse(stdout).found).not.toEqual([]);
 });
@@ -32,7 +40,11 @@ test('the printed command replays the shrunk failure, event for event', async ()
   const home = mkdtempSync(join(tmpdir(), 'explore-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
   const json = async (command) => {
-    const { code, stdout, stderr } = await run('sh', ['-c', `./${command} -o json`], { cwd: repository, environment: { WHERRY_HOME: home }, timeoutMs });
+    const { code, stdout, stderr } = await run('sh', ['-c', `./${command} -o json`], {
+      cwd: repository,
+      environment: { WHERRY_HOME: home },
+      timeoutMs,
+    });
     expect(code, stderr).toBe(2);
     return JSON.parse(stdout);
   };

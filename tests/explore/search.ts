@@ -20,7 +20,12 @@ const { play } = await import('./play.ts');
 
 if (experiment === undefined) {
   const { found, trials } = await explore({ seed: 1, play, isOver: (trials) => trials === TRIALS_MAX });
-  console.log(JSON.stringify({ trials, found: found?.violations.map(({ invariant, problem }) => `${invariant}: ${problem}`) ?? [] }));
+  console.log(
+    JSON.stringify({
+      trials,
+      found: found?.violations.map(({ invariant, problem }) => `${invariant}: ${problem}`) ?? [],
+    }),
+  );
 } else {
   const text = readFileSync(new URL(`../../packages/lab/experiments/${experiment}.yaml`, import.meta.url), 'utf8');
   const { invariants, steps } = await play(readExperiment(experiment, text), 1);

@@ -1,7 +1,7 @@
-import { type ExploreFlags } from '../lab/explore.ts';
 import { collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
+import type { ExploreFlags } from '../lab/explore.ts';
 import type { RunFlags } from '../lab/run-lab.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
 import { challengeCommands } from './challenge.ts';
@@ -19,7 +19,8 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async (flags: { readonly output?: 'json' }) => (await actions()).list(context, flags.output));
   const [official, officialDir] = officialOptions();
-  const bugOption = () => new Option('--bug <name>', 'switch on one of "wherry lab bugs"; may be repeated').argParser(collectArray);
+  const bugOption = () =>
+    new Option('--bug <name>', 'switch on one of "wherry lab bugs"; may be repeated').argParser(collectArray);
   group
     .command('bugs')
     .description('list the bugs that --bug switches on, and the experiments that show them')
@@ -68,7 +69,9 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(bugOption())
     .option('--seed <number>', 'seed of all trials, to repeat an earlier search')
     .option('--for <duration>', 'start no trial after this time', '1m')
-    .addOption(new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']))
+    .addOption(
+      new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']),
+    )
     .addHelpText('after', '\nExit code: 2 if it found a violation, 0 if not, 1 if it could not run.')
     .action(async (flags: ExploreFlags) => (await import('../lab/explore.ts')).exploreLab(context, flags));
   challengeCommands(group, context);

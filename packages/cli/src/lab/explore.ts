@@ -4,8 +4,8 @@ import { formatDuration, parseDuration } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Experiment, explore, shrink, type Trial } from '@wherry/lab';
 import { changeBugs } from '@wherry/presets';
-import { simulate } from '@wherry/simulation/lab';
 import { shellWord } from '../bundles/invocation.ts';
+import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
 import { CHECK_FAILED, chooseSeed, runFolder, saveRun } from './runs.ts';
 
@@ -20,11 +20,21 @@ export interface ExploreFlags {
 export async function exploreLab(context: Context, flags: ExploreFlags): Promise<void> {
   const { clock, terminal, signal } = context;
   const forMs = parseDuration(flags.for);
-  if (forMs === undefined || forMs <= 0) throw new Failure(`--for is "${flags.for}", must be a duration such as 30s or 5m`);
+  if (forMs === undefined || forMs <= 0)
+    throw new Failure(`--for is "${flags.for}", must be a duration such as 30s or 5m`);
   const [seed, bugs] = [chooseSeed(context, flags.seed), changeBugs([], flags.bug)];
   const say = flags.output === undefined ? terminal.out : terminal.err;
+  const { simulate } = await loadSimulation(context.root);
   const nextTurn = (fn: () => void) => clock.setTimer(0, fn);
-  const common = { bugs, nextTurn, signal, profile: 'upstream', command: '', node: process.version, onStep() {} } as const;
+  const common = {
+    bugs,
+    nextTurn,
+    signal,
+    profile: 'upstream',
+    command: '',
+    node: process.version,
+    onStep() {},
+  } as const;
   const play = (experiment: Experiment, seed: number) => simulate(experiment, { ...common, seed });
 
   say(`Exploring with seed ${seed} for ${flags.for}`);
@@ -42,7 +52,10 @@ export async function exploreLab(context: Context, flags: ExploreFlags): Promise
   const { text, lines, result, violations } = await shrink(found, { play });
   const folder = runFolder(context, result);
   const file = join(folder, `${result.experiment}.yaml`);
-  const command = [`wherry lab run ${shellWord(file)} --simulate --seed ${result.seed}`, ...bugs.map((bug) => `--bug ${bug}`)].join(' ');
+  const command = [
+    `wherry lab run ${shellWord(file)} --simulate --seed ${result.seed}`,
+    ...bugs.map((bug) => `--bug ${bug}`),
+  ].join(' ');
   const { run, page } = await saveRun(context, { ...result, command, bugs }, folder);
   await writeAtomically(file, text, 0o600);
   say(`From ${found.lines.length} steps to ${lines.length}:`);

@@ -1,4 +1,3 @@
-import { loadSimulation } from '../bundles/simulation.ts';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -18,6 +17,7 @@ import {
   runExperiment,
   type StepResult,
 } from '@wherry/lab';
+import { loadSimulation } from '../bundles/simulation.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
@@ -32,7 +32,7 @@ import { beginFault, endFault } from './fault-lifecycle.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
 import { hostCpus } from './host-cpus.ts';
 import { upstreamText, withMeasured } from './measured.ts';
-import { saveRun, CHECK_FAILED, chooseSeed } from './runs.ts';
+import { CHECK_FAILED, chooseSeed, saveRun } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
 import { ownSite } from './sites/local-cluster.ts';
 import { checkOfficialExperiment } from './sites/official-faults.ts';

@@ -3,7 +3,9 @@ import { explore, shrink } from './explore.ts';
 
 /** A cluster that loses a write if its store is killed while its disk is slow. */
 async function play({ steps }, seed) {
-  const faults = steps.flatMap(({ request }) => (request?.targets[0].split(',')[0] === 'store' ? request.kind : [])).join();
+  const faults = steps
+    .flatMap(({ request }) => (request?.targets[0].split(',')[0] === 'store' ? request.kind : []))
+    .join();
   const problems = /slow-disk,(kill|power-loss)/.test(faults) ? ['lost'] : [];
   return { seed, steps: [], invariants: [{ id: 'no-lost-write', problems }] };
 }

@@ -70,8 +70,12 @@ export async function shrink(found: Trial, options: Pick<ExploreOptions, 'play'>
   await tryWithout(({ step }) => step.note === REQUIRED);
   const removable = best.lines.filter(({ step }) => step.stop === undefined);
   // Waits come last, because the other steps seldom work without them.
-  const { true: waits = [], false: others = [] } = Object.groupBy(removable, ({ step }) => `${step.wait !== undefined}`);
-  for (const removed of new Set([...others, ...waits.reverse()].map(({ unit }) => unit))) await tryWithout(({ unit }) => unit === removed);
+  const { true: waits = [], false: others = [] } = Object.groupBy(
+    removable,
+    ({ step }) => `${step.wait !== undefined}`,
+  );
+  for (const removed of new Set([...others, ...waits.reverse()].map(({ unit }) => unit)))
+    await tryWithout(({ unit }) => unit === removed);
   return { ...best, violations: best.violations.toSorted((a, b) => Number(isWanted(b)) - Number(isWanted(a))) };
 }
 
@@ -105,7 +109,9 @@ async function attempt(lines: readonly Line[], seed: number, { play }: Pick<Expl
   const text = dump(content, { flowLevel: 3, noRefs: true, lineWidth: -1 });
   const result = await play(readExperiment(`explore-${seed}`, text, true), seed);
   const violations = [
-    ...result.invariants.flatMap(({ id = '', problems: [problem] }) => (problem === undefined ? [] : { invariant: id, problem })),
+    ...result.invariants.flatMap(({ id = '', problems: [problem] }) =>
+      problem === undefined ? [] : { invariant: id, problem },
+    ),
     ...result.steps.flatMap(({ what, note, problem }) =>
       problem !== undefined && note === REQUIRED ? { invariant: 'converges', problem: `${what}: ${problem}` } : [],
     ),

@@ -1,8 +1,8 @@
 // A scene is a shape of failure whose targets, kinds and times are random. Faults at uniformly random times would
 // almost never meet the few milliseconds in which, say, a vote can be forgotten.
 import { shuffled } from '@wherry/daemon';
-import { type FaultFields, type Script, REQUIRED } from './script.ts';
-import { apart, change, database, large, pinned, web, troubledPods } from './workloads.ts';
+import { type FaultFields, REQUIRED, type Script } from './script.ts';
+import { apart, change, database, large, pinned, troubledPods, web } from './workloads.ts';
 
 export type Scene = (script: Script) => void;
 
@@ -31,7 +31,11 @@ function daemonFault(script: Script, target: string): FaultFields {
   );
 }
 
-const slowDisk = (script: Script, target: string): FaultFields => ({ fault: 'slow-disk', target, delay: `${script.between(50, 400)}ms` });
+const slowDisk = (script: Script, target: string): FaultFields => ({
+  fault: 'slow-disk',
+  target,
+  delay: `${script.between(50, 400)}ms`,
+});
 
 /** Holds the faults for a while, and ends them in any order. */
 function hold(script: Script, leastMs: number, mostMs: number, ...ends: readonly (() => void)[]): void {
@@ -44,14 +48,26 @@ function minority(script: Script): void {
   const [near = ''] = apiservers(script);
   const beside = script.fault({ fault: 'partition', target: [near, 'store-followers'] });
   const oneWay = script.pick({}, {}, { oneWay: true });
-  hold(script, 5_000, 25_000, beside, script.fault({ fault: 'partition', target: ['store-leader', 'store-followers'], ...oneWay }));
+  hold(
+    script,
+    5_000,
+    25_000,
+    beside,
+    script.fault({ fault: 'partition', target: ['store-leader', 'store-followers'], ...oneWay }),
+  );
 }
 
 /** All members die with writes on their way to the disk. */
 function blackout(script: Script): void {
   const slow = script.fault(slowDisk(script, 'store'));
   script.wait(500, 2_000);
-  hold(script, 10, 2_000, slow, script.fault({ fault: script.pick('kill', 'power-loss'), target: script.pick('store', 'store,apiserver') }));
+  hold(
+    script,
+    10,
+    2_000,
+    slow,
+    script.fault({ fault: script.pick('kill', 'power-loss'), target: script.pick('store', 'store,apiserver') }),
+  );
 }
 
 /** A member that has missed writes is the first to ask for votes. */
@@ -68,7 +84,11 @@ function staleCandidate(script: Script): void {
 /** Slow messages stretch an election, and its voter and winner die before they have heard from each other. */
 function brokenElection(script: Script): void {
   const slow = script.fault({ fault: 'clock', target: 'store', rate: 0.02 });
-  const delayed = script.fault({ fault: 'delay', target: ['store-follower', 'store-followers'], delay: `${script.between(500, 3_000)}ms` });
+  const delayed = script.fault({
+    fault: 'delay',
+    target: ['store-follower', 'store-followers'],
+    delay: `${script.between(500, 3_000)}ms`,
+  });
   const cut = script.fault({ fault: 'partition', target: ['store-leader', 'store-followers'] });
   script.wait(500, 1_500);
   const quiet = script.fault({ fault: 'pause', target: 'apiserver' });
@@ -121,7 +141,10 @@ function anyFaults(script: Script): void {
   const [server = ''] = apiservers(script);
   // No daemon is hit twice, because a fault on one that does not run would end the trial.
   const faults = [
-    script.pick(daemonFault(script, one), slowDisk(script, one), { fault: script.pick('torn-write', 'failing-disk'), target: one }),
+    script.pick(daemonFault(script, one), slowDisk(script, one), {
+      fault: script.pick('torn-write', 'failing-disk'),
+      target: one,
+    }),
     script.pick(daemonFault(script, two), linkFault(script, two, three)),
     script.pick(daemonFault(script, server), linkFault(script, server, script.pick(three, 'balancer'))),
     { fault: 'kill-node', target: anyNode(script) },
@@ -150,7 +173,12 @@ function laggingCaches(script: Script): void {
 function fullNodes(script: Script): void {
   const [node, other] = shuffled(script.random, ['node-1', 'node-2', 'node-3']);
   const taint = { run: `taint node ${node} reserved:NoSchedule` };
-  const open = script.add(...script.pick<[object, object]>([taint, { run: `${taint.run}-` }], [{ run: `cordon ${node}` }, { run: `uncordon ${node}` }]));
+  const open = script.add(
+    ...script.pick<[object, object]>(
+      [taint, { run: `${taint.run}-` }],
+      [{ run: `cordon ${node}` }, { run: `uncordon ${node}` }],
+    ),
+  );
   script.wait(11_000, 12_000);
   const first = script.add({ apply: [large('first', 3), large('second', 2)] }, { apply: [large('first', 1)] });
   const fewer = script.add({ apply: [apart(4)] }, { apply: [apart(3)] });
@@ -181,4 +209,14 @@ function troubledContainers(script: Script): void {
 /** These come first in a trial: after a fault of the control plane, surplus pods and overfull nodes are allowed. */
 export const workloadScenes: readonly Scene[] = [laggingCaches, fullNodes, troubledContainers];
 
-export const faultScenes: readonly Scene[] = [minority, blackout, staleCandidate, brokenElection, failover, silentNode, interruptedWork, anyFaults, anyFaults];
+export const faultScenes: readonly Scene[] = [
+  minority,
+  blackout,
+  staleCandidate,
+  brokenElection,
+  failover,
+  silentNode,
+  interruptedWork,
+  anyFaults,
+  anyFaults,
+];

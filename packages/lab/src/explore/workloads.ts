@@ -9,17 +9,29 @@ const echo = (version = 1) => ({ name: 'app', image: `wherry/echo:${version}` })
 /** It ignores SIGTERM, so the kubelet has to kill it. */
 const sleeper = (time: string) => ({ name: 'sleep', image: 'wherry/echo:1', command: ['sleep', time] });
 /** Evicted soon after their node is NotReady, instead of five minutes later. */
-const tolerations = [{ key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 }];
+const tolerations = [
+  { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 },
+];
 
 function workload(kind: string, name: string, spec: object, pod: object): ApiObject {
   const labels = { app: name };
   const template = { metadata: { labels }, spec: pod };
-  return { apiVersion: 'apps/v1', kind, metadata: { name }, spec: { ...spec, selector: { matchLabels: labels }, template } } as ApiObject;
+  return {
+    apiVersion: 'apps/v1',
+    kind,
+    metadata: { name },
+    spec: { ...spec, selector: { matchLabels: labels }, template },
+  } as ApiObject;
 }
 
 export function web(replicas: number, version = 1): ApiObject {
   const readinessProbe = { httpGet: { path: '/healthz', port: 8080 } };
-  return workload('Deployment', 'web', { replicas }, { tolerations, containers: [{ ...echo(version), readinessProbe }] });
+  return workload(
+    'Deployment',
+    'web',
+    { replicas },
+    { tolerations, containers: [{ ...echo(version), readinessProbe }] },
+  );
 }
 
 export function database(replicas: number, version = 1): ApiObject {
@@ -28,14 +40,33 @@ export function database(replicas: number, version = 1): ApiObject {
 }
 
 export const agent = (): ApiObject =>
-  workload('DaemonSet', 'agent', {}, { terminationGracePeriodSeconds: 2, initContainers: [{ ...sleeper('1'), name: 'init' }], containers: [sleeper('inf')] });
+  workload(
+    'DaemonSet',
+    'agent',
+    {},
+    {
+      terminationGracePeriodSeconds: 2,
+      initContainers: [{ ...sleeper('1'), name: 'init' }],
+      containers: [sleeper('inf')],
+    },
+  );
 
 export const service = (name: string): ApiObject =>
-  ({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { selector: { app: name }, ports: [{ port: 8080 }] } }) as ApiObject;
+  ({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name },
+    spec: { selector: { app: name }, ports: [{ port: 8080 }] },
+  }) as ApiObject;
 
 function job(name: string): ApiObject {
   const template = { spec: { restartPolicy: 'Never', containers: [sleeper('2')] } };
-  return { apiVersion: 'batch/v1', kind: 'Job', metadata: { name }, spec: { completions: 3, parallelism: 2, template } } as ApiObject;
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name },
+    spec: { completions: 3, parallelism: 2, template },
+  } as ApiObject;
 }
 
 const placed = (name: string, replicas: number, more: Partial<PodSpec>): ApiObject =>
@@ -49,7 +80,9 @@ export const pinned = (node: string): ApiObject => placed('pinned', 2, { nodeSel
 
 export function apart(replicas: number): ApiObject {
   const term = { topologyKey: HOSTNAME, labelSelector: { matchLabels: { app: 'apart' } } };
-  return placed('apart', replicas, { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } });
+  return placed('apart', replicas, {
+    affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } },
+  });
 }
 
 /** Pods whose containers fail or end, each named after its trouble, and a Service for the one that is never ready. */
@@ -62,7 +95,12 @@ export function troubledPods(): readonly ApiObject[] {
     done: { restartPolicy: 'Never', containers: [sleeper('1')] },
     deaf: { terminationGracePeriodSeconds: 8, containers: [sleeper('inf')] },
   };
-  const pods = Object.entries(specs).map(([name, spec]) => ({ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { app: name, troubled: 'yes' } }, spec }));
+  const pods = Object.entries(specs).map(([name, spec]) => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels: { app: name, troubled: 'yes' } },
+    spec,
+  }));
   return [...pods, service('unready')];
 }
 
@@ -77,7 +115,9 @@ export function change(script: Script): void {
       { apply: [database(replicas + 1, version)] },
       { apply: [job(`job-${script.lines.length}`)] },
       { run: `delete pods -l app=${script.pick('web', 'db', 'agent')} --wait=false` },
-      { run: `delete ${script.pick('deployment web', 'statefulset db')} --cascade=${cascade} --ignore-not-found --wait=false` },
+      {
+        run: `delete ${script.pick('deployment web', 'statefulset db')} --cascade=${cascade} --ignore-not-found --wait=false`,
+      },
     ),
   );
 }

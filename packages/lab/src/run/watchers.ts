@@ -71,9 +71,7 @@ export class Watchers {
       const part = `the store's history is at hand only for the revisions ${stored.afterRevision + 1} to ${stored.untilRevision}`;
       found = {
         problems: findings.flatMap(({ problems }) => problems),
-        unchecked:
-          findings.find(({ unchecked }) => unchecked)?.unchecked ??
-          (isPart ? part : undefined),
+        unchecked: findings.find(({ unchecked }) => unchecked)?.unchecked ?? (isPart ? part : undefined),
       };
     } catch (error) {
       found = { problems: [], unchecked: `the events were not compared with the store's history: ${messageOf(error)}` };
