@@ -10,6 +10,7 @@ export const RECORD_BYTES_MAX = 64 << 20;
 /** The unit that a disk writes atomically. */
 const SECTOR_BYTES = 512;
 const EMPTY_SECTOR = Buffer.alloc(SECTOR_BYTES);
+const EMPTY_BLOCK = Buffer.alloc(16 << 10);
 
 /** One WAL record. Layout: u32 payload length, u32 CRC32C of the rest, u32 batch number, u8 type, payload. */
 export type WalRecord =
@@ -137,7 +138,11 @@ export function laterBatchExists(bytes: Buffer, offset: number, before: BatchMar
   const torn = before.number + Number(before.last);
   // Each batch takes at least one header, which bounds how far ahead a real batch number can be.
   const aheadMax = bytes.length / HEADER_BYTES;
-  for (let at = offset + 1; at + HEADER_BYTES <= bytes.length; at++) {
+  // Most of a preallocated segment is zeros, in which no record starts.
+  let end = bytes.length;
+  while (end - EMPTY_BLOCK.length > offset && bytes.subarray(end - EMPTY_BLOCK.length, end).equals(EMPTY_BLOCK))
+    end -= EMPTY_BLOCK.length;
+  for (let at = offset + 1; at < end && at + HEADER_BYTES <= bytes.length; at++) {
     // Cheap checks before the checksum: a known type, a plausible length and a plausible batch number.
     const type = (bytes[at + 12] ?? 0) & ~LAST_OF_BATCH;
     if (type === 0 || type > TYPE_MAX || bytes.readUInt32BE(at) > RECORD_BYTES_MAX) continue;
