@@ -14,7 +14,7 @@ import { type DaemonSpec, type SimulatedHost, SimulatedProcess } from '../proces
 import { createWorld, type World, type WorldOptions } from '../process/world.ts';
 import { SimulatedStore } from '../store/store.ts';
 import { SimulatedFaults } from './faults.ts';
-import { untilNoProblem, untilReady } from './readiness.ts';
+import { checkAlarm, StoreAlarm, untilNoProblem, untilReady } from './readiness.ts';
 
 export type ClusterOptions = WorldOptions & Partial<ClusterSettings>;
 
@@ -95,6 +95,7 @@ export class SimulatedCluster {
       const response = await this.client.raw({ method: 'GET', path: '/readyz' });
       return response.status === 200 ? undefined : `the API server is not ready: ${await readBody(response)}`;
     });
+    await checkAlarm(all.filter(({ spec }) => spec.kind === 'store'));
     await ensureAddons(this.client, this.settings);
     for (const process of all) process.start();
     await this.untilReady(all);
@@ -125,7 +126,7 @@ export class SimulatedCluster {
       await this.up();
     };
     await apply(checkSettings(settings)).catch(async (error: unknown) => {
-      await apply(before);
+      if (!(error instanceof StoreAlarm)) await apply(before);
       throw error;
     });
   }

@@ -4,6 +4,18 @@ import type { SimulatedProcess } from '../process/process.ts';
 
 const READY_MS_MAX = 120_000;
 const POLL_MS = 100;
+const ALARM = 'NOSPACE alarm';
+
+/** The alarm is part of the store's data: neither waiting nor other flags end it. */
+export class StoreAlarm extends Error {}
+
+/** @throws StoreAlarm if one of the daemons reports it */
+export async function checkAlarm(processes: readonly SimulatedProcess[]): Promise<void> {
+  for (const process of processes) {
+    const problem = await unreadiness(process);
+    if (problem?.includes(ALARM) === true) throw new StoreAlarm(problem);
+  }
+}
 
 /** Why a daemon is not ready; undefined if it is. */
 export async function unreadiness({ name, host, log, state }: SimulatedProcess): Promise<string | undefined> {
@@ -19,7 +31,10 @@ export async function unreadiness({ name, host, log, state }: SimulatedProcess):
 export async function untilReady(clock: Clock, process: SimulatedProcess): Promise<void> {
   // A process runs its first code in the next moment.
   await clock.sleep(0);
-  await untilNoProblem(clock, async () => (process.host === undefined ? undefined : unreadiness(process)));
+  await untilNoProblem(clock, async () => {
+    const problem = process.host === undefined ? undefined : await unreadiness(process);
+    return problem?.includes(ALARM) === true ? undefined : problem;
+  });
   if (process.host === undefined) throw new Error(await unreadiness(process));
 }
 

@@ -1,4 +1,4 @@
-import { parseFlags } from '@wherry/daemon';
+import { Health, parseFlags } from '@wherry/daemon';
 import {
   type Address,
   flags,
@@ -78,6 +78,8 @@ export class SimulatedMember {
     this.#host = host;
     this.#running = undefined;
     this.disk.kill();
+    host.health = new Health();
+    host.health.addReady('recovery', () => 'the member does not serve yet');
     const running = await runMember(parseFlags(flags, args), host, this.adjust(this.#platform(host)));
     host.health = running.health;
     if (host.life.isDead) return;
