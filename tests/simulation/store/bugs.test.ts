@@ -4,6 +4,8 @@ import { runSeed } from './run-seed.ts';
 
 /** A bug must be detected within this many runs. */
 const RUNS_MAX = 100;
+/** Many short runs find a bug sooner than a few long ones. */
+const SECONDS = 8;
 
 let undo: (() => void) | undefined;
 afterEach(() => {
@@ -15,7 +17,9 @@ afterEach(() => {
 async function firstFailure({ profile = {}, scenario, firstSeed = 1 }: Bug): Promise<string | undefined> {
   for (let seed = firstSeed; seed < firstSeed + RUNS_MAX; seed++) {
     const failure =
-      scenario === undefined ? (await runSeed(seed, { profile })).failure : await failureOf(scenario, seed);
+      scenario === undefined
+        ? (await runSeed(seed, { profile: { seconds: SECONDS, ...profile } })).failure
+        : await failureOf(scenario, seed);
     if (failure !== undefined) return `seed ${seed}: ${failure}`;
   }
   return undefined;

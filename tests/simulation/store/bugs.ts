@@ -35,6 +35,7 @@ export interface Bug {
   readonly scenario?: Scenario;
 }
 
+const ZEROS = Buffer.alloc(16 << 20);
 const NONE = 0 as LogIndex;
 const leased = { requests: { ...requestWeights, grant: 3, keepAlive: 8, revoke: 0 } } as const;
 /** Replaces a method of a class with one derived from the original. */
@@ -106,7 +107,7 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: 'votes go to candidates whose log is behind',
-    firstSeed: 13,
+    firstSeed: 15,
     plant: wrong(RaftLog.prototype, 'isUpToDate', () => () => true),
   },
   {
@@ -115,6 +116,7 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: 'a watch goes on at the wrong revision after a snapshot',
+    firstSeed: 13,
     plant: wrong(
       WatchHub.prototype,
       'moveTo',
@@ -161,6 +163,7 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: 'a snapshot claims one entry more than it holds',
+    firstSeed: 7,
     plant: wrong(
       SnapshotTransfers.prototype,
       'take',
@@ -186,7 +189,7 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: 'messages of a former term are taken for new',
-    firstSeed: 63,
+    profile: { faults: only({ transfer: 4, storm: 2, badNetwork: 3, pause: 2, heal: 1 }), faultEveryMs: 300 },
     plant: wrong(
       Raft.prototype,
       'step',
@@ -199,6 +202,7 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: 'history forgets the first change that a watch behind it needs',
+    firstSeed: 13,
     plant: wrong(
       History.prototype,
       'positionOf',
@@ -210,7 +214,6 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: 'a conflicting entry stays',
-    firstSeed: 29,
     plant: wrong(
       RaftLog.prototype,
       'merge',
@@ -255,7 +258,7 @@ export const bugs: readonly Bug[] = [
           (right) =>
             function (this: SimulatedFile, bytes, position) {
               // A torn write is repaired by zeroing the rest of the file.
-              const isRepair = position > 0 && bytes.length > 4096 && bytes.every((byte) => byte === 0);
+              const isRepair = position > 0 && bytes.length > 4096 && bytes.equals(ZEROS.subarray(0, bytes.length));
               if (!isRepair) right.call(this, bytes, position);
             },
         )(),
@@ -364,7 +367,7 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: 'a sync that failed is tried again',
-    firstSeed: 17,
+    firstSeed: 8,
     profile: { faults: only({ failedSync: 5, powerLoss: 3, powerLossOfAll: 3 }), faultEveryMs: 200 },
     plant: wrong(
       SimulatedDisk.prototype,

@@ -264,14 +264,13 @@ export class Clients {
   /** @param lease the lease that the request names, which must exist until its TTL has passed */
   #answer<T extends object>(
     operation: Operation,
-    { life, replica }: Running,
+    { life, name }: Running,
     lease: number,
     answered: (response: T) => Answer,
   ): (outcome: T | Refusal) => void {
     const { trace, timeline, leases } = this.#parts;
-    const name = `m${replica.options.memberId}`;
     trace.note([3, operation.startedMs], () => `${name}  < ${operation.what}`);
-    return (outcome) => {
+    const record = (outcome: T | Refusal): void => {
       // A dead process sends no response.
       if (life.isDead) return;
       if (!operation.isOpen) throw new Error(`${operation.what} was answered twice`);
@@ -285,6 +284,14 @@ export class Clients {
       }
       Object.assign(operation, answered(outcome), { endedMs: timeline.nowMs, answer: outcome });
       trace.note([5, operation.revision], () => `${name}  > ${operation.what}: ${operation.revision}`);
+    };
+    // A forwarded request is answered in a promise that nobody awaits.
+    return (outcome) => {
+      try {
+        record(outcome);
+      } catch (error) {
+        timeline.fail(error);
+      }
     };
   }
 

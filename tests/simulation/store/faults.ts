@@ -5,7 +5,7 @@ import type { NodeId } from '../../../packages/store/src/raft/types.ts';
 import type { Clients } from './clients.ts';
 import type { Cluster } from './world/cluster.ts';
 import type { Member } from './world/member.ts';
-import type { SimulatedNetwork } from './world/network.ts';
+import type { Conditions } from './world/network.ts';
 
 /** A dead member is restarted within this time. */
 const DOWN_MS_MAX = 3000;
@@ -17,7 +17,7 @@ export interface FaultParts {
   readonly timeline: Timeline;
   readonly random: Random;
   readonly trace: Trace;
-  readonly network: SimulatedNetwork;
+  readonly network: Conditions;
   readonly cluster: Cluster;
   readonly clients: Clients;
   readonly weights: Readonly<Record<FaultKind, number>>;

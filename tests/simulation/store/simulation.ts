@@ -1,5 +1,6 @@
-import { type Random, seededRandom } from '@wherry/daemon';
-import { Timeline, Trace } from '@wherry/simulation';
+import type { Random } from '@wherry/daemon';
+import type { Timeline, Trace } from '@wherry/simulation';
+import { createWorld } from '../../../packages/simulation/src/process/world.ts';
 import { hashKv } from '../../../packages/store/src/etcd/bolt/kv-hash.ts';
 import { range } from '../../../packages/store/src/mvcc/range.ts';
 import { isRefusal } from '../../../packages/store/src/mvcc/refusal.ts';
@@ -16,7 +17,7 @@ import { Faults } from './faults.ts';
 import { drawProfile, type Profile } from './profile.ts';
 import { Cluster } from './world/cluster.ts';
 import type { Member, Running } from './world/member.ts';
-import { SimulatedNetwork } from './world/network.ts';
+import { Conditions } from './world/network.ts';
 
 /** Interval at which the checkers inspect the members. */
 const LOOK_MS = 50;
@@ -33,10 +34,10 @@ export interface SimulationOptions {
 /** The real store code on a simulated network, disk and clock. The seed determines the whole run. */
 export class StoreSimulation {
   readonly profile: Profile;
-  readonly timeline = new Timeline(setImmediate);
+  readonly timeline: Timeline;
   readonly trace: Trace;
   readonly random: Random;
-  readonly network: SimulatedNetwork;
+  readonly network: Conditions;
   readonly history = new History();
   readonly clients: Clients;
   readonly cluster: Cluster;
@@ -48,13 +49,15 @@ export class StoreSimulation {
   readonly #streams = new Map<Member, WatchStream>();
 
   constructor(seed: number, options: SimulationOptions = {}) {
-    const { timeline, history } = this;
-    this.trace = new Trace(timeline, options.print);
-    this.random = seededRandom(seed);
-    const { trace, random } = this;
+    const world = createWorld({ seed, nextTurn: setImmediate, print: options.print });
+    const { timeline, trace, random } = world;
+    const { history } = this;
+    this.timeline = timeline;
+    this.trace = trace;
+    this.random = random;
     const profile = { ...drawProfile(random), ...options.profile };
     this.profile = profile;
-    this.network = new SimulatedNetwork(timeline, random);
+    this.network = new Conditions(world);
     this.network.faults = profile.network;
     this.network.onSend = (message) => this.#sent(message);
     this.raft = new RaftChecker((entry) => this.#committed(entry));
@@ -62,17 +65,20 @@ export class StoreSimulation {
     const parts = { timeline, random, trace };
     const { keys, valueBytes, requests } = profile;
     this.clients = new Clients({ ...parts, history, leases: this.#leases, keys, valueBytes, mix: requests });
-    const founders = Array.from({ length: profile.founders }, (_, i) => (i + 1) as NodeId);
     const { snapshotCount, keptEntries, clockDrift, preVote, checkQuorum } = profile;
-    const world = {
-      ...parts,
+    const memberParts = {
+      world,
       network: this.network,
-      founders,
-      options: { snapshotCount, keptEntries, preVote, checkQuorum, quotaBytes: 2 ** 30 },
+      flags: [
+        `--snapshot-count=${snapshotCount}`,
+        `--snapshot-catchup-entries=${keptEntries}`,
+        `--pre-vote=${preVote}`,
+        `--check-quorum=${checkQuorum}`,
+      ],
       diskMs: () => this.#diskMs(),
       clockRate: () => Math.min(CLOCK_RATE_MAX, 1 + (2 * random.next() - 1) * clockDrift),
     };
-    this.cluster = new Cluster(world, (member) => this.#oversee(member));
+    this.cluster = new Cluster(profile.founders, memberParts, (member) => this.#oversee(member));
     const { network, clients, cluster } = this;
     this.faults = new Faults({ ...parts, network, cluster, clients, weights: profile.faults });
   }
@@ -151,7 +157,11 @@ export class StoreSimulation {
   #sent(message: Message): boolean {
     this.raft.sent(message);
     const { kind, from, to, term } = message;
-    this.trace.note([7, from, to, term, kind.length], () => `      ${from} → ${to}  ${kind} of term ${term}`);
+    const nameOf = (id: NodeId) => this.cluster.member(id)?.name;
+    this.trace.note(
+      [7, from, to, term, kind.length],
+      () => `      ${nameOf(from)} → ${nameOf(to)}  ${kind} of term ${term}`,
+    );
     if (kind === 'appendEntries' || kind === 'heartbeat') this.#leases.leads(from, term);
     if (kind === 'appendEntries') for (const entry of message.entries) if (entry.term === term) this.#made(from, entry);
     return this.filter(message);

@@ -1,9 +1,10 @@
+import type { World } from '../../../../packages/simulation/src/process/world.ts';
 import { isRefusal } from '../../../../packages/store/src/mvcc/refusal.ts';
 import type { NodeId } from '../../../../packages/store/src/raft/types.ts';
+import { bootstrapFromFlags } from '../../../../packages/store/src/replica/identity.ts';
 import { CorruptFile } from '../../../../packages/store/src/wal/disk.ts';
-import { Member, type Running, type World } from './member.ts';
+import { Member, type MemberParts, peerUrlOf, type Running } from './member.ts';
 
-/** How long a new member tries to find a peer that knows it. */
 /** A membership change may commit long after its request has timed out. */
 const JOIN_MS_MAX = 60_000;
 const JOIN_RETRY_MS = 100;
@@ -13,16 +14,30 @@ const REPLACE_RETRY_MS = 250;
 export class Cluster {
   readonly members: Member[] = [];
   readonly #world: World;
+  readonly #parts: MemberParts;
   readonly #onMember: (member: Member) => void;
   /** Members with a corrupt disk that have not been replaced yet. */
   readonly #lost = new Set<Member>();
   #lastNumber: number;
 
-  constructor(world: World, onMember: (member: Member) => void) {
+  constructor(founders: number, parts: MemberParts, onMember: (member: Member) => void) {
+    const { world } = parts;
     this.#world = world;
+    this.#parts = parts;
     this.#onMember = onMember;
-    this.#lastNumber = world.founders.length;
-    for (const id of world.founders) this.#enlist(id, `m${id}`);
+    this.#lastNumber = founders;
+    // `#fatal` may throw to end the run, so it must not be called from within the member's code.
+    world.onCrash = (daemon, error) =>
+      world.timeline.after(0, () => this.#fatal(this.members.find(({ name }) => name === daemon) as Member, error));
+    const names = Array.from({ length: founders }, (_, index) => `m${index + 1}`);
+    const initialCluster = names.map((name) => ({ name, peerUrl: peerUrlOf(name) }));
+    for (const name of names) {
+      const { identity } = bootstrapFromFlags(
+        { name, dataDir: name, initialCluster, initialClusterToken: undefined },
+        undefined,
+      );
+      this.#enlist(identity.memberId as NodeId, name, [initialClusterFlag(names)]);
+    }
   }
 
   get running(): readonly Running[] {
@@ -47,21 +62,21 @@ export class Cluster {
   /** Adds one under a new name through any member. */
   async add(by: Running, isLearner: boolean): Promise<void> {
     const name = `m${++this.#lastNumber}`;
-    const peerUrl = `https://${name}:2380`;
+    const peerUrl = peerUrlOf(name);
     this.#join(name, peerUrl, this.#world.timeline.nowMs + JOIN_MS_MAX);
-    const outcome = await by.operations.memberAdd([peerUrl], isLearner);
+    const outcome = await by.cluster.memberAdd([peerUrl], isLearner);
     const how = isRefusal(outcome) ? outcome.refused : 'done';
     this.#world.trace.note([10, how.length], () => `${name}  added${isLearner ? ' as learner' : ''}: ${how}`);
   }
 
   async remove(by: Running, id: NodeId): Promise<void> {
-    const outcome = await by.operations.memberRemove(id);
+    const outcome = await by.cluster.memberRemove(id);
     const how = isRefusal(outcome) ? outcome.refused : 'done';
     this.#world.trace.note([11, how.length], () => `${this.member(id)?.name}  removed: ${how}`);
   }
 
   async promote(by: Running, id: NodeId): Promise<void> {
-    const outcome = await by.operations.memberPromote(id);
+    const outcome = await by.cluster.memberPromote(id);
     const how = isRefusal(outcome) ? outcome.refused : 'done';
     this.#world.trace.note([12, how.length], () => `${this.member(id)?.name}  promoted: ${how}`);
   }
@@ -70,25 +85,26 @@ export class Cluster {
   liftAlarms(): void {
     const { leader } = this;
     if (leader?.replica.cluster.hasAlarm('NOSPACE') !== true) return;
-    void leader.operations.alarm({ action: 'deactivate', memberId: 0, alarm: 'NOSPACE' });
+    void leader.cluster.alarm({ action: 'deactivate', memberId: 0, alarm: 'NOSPACE' });
   }
 
-  /** Asks the existing members for the new member's identity, as a joining member does. */
+  /** Starts the new member as soon as any member knows of it. */
   #join(name: string, peerUrl: string, untilMs: number): void {
     for (const { replica } of this.running) {
       const known = replica.cluster.members.find(({ peerUrls }) => peerUrls.includes(peerUrl));
       if (known === undefined) continue;
-      if (this.member(known.id) === undefined) this.#enlist(known.id, name).start();
+      const names = [...this.members.map((member) => member.name), name];
+      const flags = [initialClusterFlag(names), '--initial-cluster-state=existing'];
+      if (this.member(known.id) === undefined) this.#enlist(known.id, name, flags).start();
       return;
     }
     if (this.#world.timeline.nowMs > untilMs) return;
     this.#world.timeline.after(JOIN_RETRY_MS, () => this.#join(name, peerUrl, untilMs));
   }
 
-  #enlist(id: NodeId, name: string): Member {
-    const member = new Member(id, name, this.#world);
+  #enlist(id: NodeId, name: string, flags: readonly string[]): Member {
+    const member = new Member(id, name, flags, this.#parts);
     this.members.push(member);
-    member.onFatal = (error) => this.#fatal(member, error);
     this.#onMember(member);
     return member;
   }
@@ -100,6 +116,9 @@ export class Cluster {
       member.isGone = true;
       this.#replace(member);
     } else if (error instanceof Error && /permanently removed/.test(error.message)) member.isGone = true;
+    // The peer that it asked has not applied its addition yet, or has applied its removal.
+    else if (error instanceof Error && /^Cannot join/.test(error.message))
+      member.isGone ||= this.leader?.replica.cluster.isRemoved(member.id) === true;
     else if (!isDiskFault(error)) throw error;
   }
 
@@ -134,6 +153,9 @@ export class Cluster {
     return isSettled && configuration.voters.length >= 3;
   }
 }
+
+const initialClusterFlag = (names: readonly string[]): string =>
+  `--initial-cluster=${names.map((name) => `${name}=${peerUrlOf(name)}`)}`;
 
 function isDiskFault(error: unknown): boolean {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;

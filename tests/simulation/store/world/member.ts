@@ -1,43 +1,42 @@
-import type { Random } from '@wherry/daemon';
-import type { Timeline, Trace } from '@wherry/simulation';
-import { Life } from '@wherry/simulation';
+import { SimulatedProcess } from '../../../../packages/simulation/src/process/process.ts';
+import type { World } from '../../../../packages/simulation/src/process/world.ts';
+import { SimulatedMember } from '../../../../packages/simulation/src/store/member.ts';
+import type { Life } from '../../../../packages/simulation/src/time/life.ts';
+import {
+  type ByteStream,
+  type RunningMember,
+  SimulatedDisk,
+  type StorePlatform,
+} from '../../../../packages/store/src/member.ts';
 import type { NodeId } from '../../../../packages/store/src/raft/types.ts';
-import { type ReplicaOptions, replicaDefaults } from '../../../../packages/store/src/replica/options.ts';
-import { publishAttributes } from '../../../../packages/store/src/replica/publish.ts';
-import type { Replica } from '../../../../packages/store/src/replica/replica.ts';
-import { handleLeaseRequest, LeaseForwarding } from '../../../../packages/store/src/service/lease-forwarding.ts';
-import { MemberOperations } from '../../../../packages/store/src/service/member-operations.ts';
-import { Requests } from '../../../../packages/store/src/service/requests.ts';
-import { SimulatedDisk } from '../../../../packages/store/src/simulated/simulated-disk.ts';
-import { startReplica } from '../../../../packages/store/src/testing/start-replica.ts';
-import type { SimulatedNetwork } from './network.ts';
+import { SimulatedSlabFiles } from '../../../../packages/store/src/testing/simulated-slab-files.ts';
+import type { Conditions } from './network.ts';
 
-export interface World {
-  readonly timeline: Timeline;
-  readonly network: SimulatedNetwork;
-  readonly random: Random;
-  readonly trace: Trace;
-  readonly founders: readonly NodeId[];
-  readonly options: Pick<ReplicaOptions, 'snapshotCount' | 'keptEntries' | 'preVote' | 'checkQuorum' | 'quotaBytes'>;
+export interface MemberParts {
+  readonly world: World;
+  readonly network: Conditions;
+  /** Flags of all members. */
+  readonly flags: readonly string[];
   /** Draws the latency of a durable write. */
   readonly diskMs: () => number;
   readonly clockRate: () => number;
 }
 
-/** The components of a running member, wired as in `server/store-server.ts`. */
-export interface Running {
+export interface Running extends RunningMember {
+  readonly name: string;
   readonly life: Life;
-  readonly replica: Replica;
-  readonly requests: Requests;
-  readonly operations: MemberOperations;
 }
 
-/** A member across restarts, with its disk. */
+export const peerUrlOf = (name: string): string => `https://${name}:2380`;
+
+/** A member of the simulation, with the faults that only these tests inject. */
 export class Member {
   readonly id: NodeId;
-  readonly disk: SimulatedDisk;
   readonly name: string;
-  life: Life | undefined;
+  /** Where its peers connect. */
+  readonly address: string;
+  readonly disk: SimulatedDisk;
+  readonly process: SimulatedProcess;
   /** Undefined while it is dead, or starting. */
   running: Running | undefined;
   /** Whether durable data was corrupted, which the member must detect. */
@@ -46,71 +45,68 @@ export class Member {
   isGone = false;
   onStart: (running: Running) => void = () => undefined;
   onEnd: () => void = () => undefined;
-  /** Called when the process exits by itself. */
-  onFatal: (error: unknown) => void = () => undefined;
   /** Counts down disk operations, to kill the process in the middle of one. */
   #trap: { left: number; readonly fire: () => void } | undefined;
-  readonly #world: World;
+  /** The connections that its process has open, and their addresses. */
+  readonly #streams = new Map<ByteStream, string>();
+  readonly #parts: MemberParts;
 
-  constructor(id: NodeId, name: string, world: World) {
+  /** @param flags those that describe the cluster */
+  constructor(id: NodeId, name: string, flags: readonly string[], parts: MemberParts) {
+    const { world, network } = parts;
     this.id = id;
     this.name = name;
-    this.#world = world;
-    this.disk = new SimulatedDisk({
-      random: () => world.random.next(),
-      delay: () => this.#delay(),
-      onOperation: () => this.#operation(),
+    this.address = `${name}:2380`;
+    this.#parts = parts;
+    this.disk = new SimulatedDisk({ random: () => world.random.next(), onOperation: () => this.#operation() });
+    const machine = new SimulatedMember(world, network.messages);
+    machine.disk = this.disk;
+    machine.diskMs = parts.diskMs;
+    machine.adjust = (platform) => this.#adjust(platform);
+    machine.onStart = (running) => {
+      this.running = { ...running, name, life: this.life as Life };
+      this.onStart(this.running);
+    };
+    const place = { name, clientUrl: `https://${name}:2379`, peerUrl: peerUrlOf(name) };
+    this.process = new SimulatedProcess(world, machine.spec(place, [...parts.flags, ...flags]));
+    this.process.onEnd.add(() => {
+      this.running = undefined;
+      this.#trap = undefined;
+      this.#streams.clear();
+      this.disk.kill();
+      this.onEnd();
     });
+    network.members.set(id, this);
+  }
+
+  get life(): Life | undefined {
+    return this.process.host?.life;
   }
 
   start(): void {
     if (this.life !== undefined || this.isGone) return;
-    const { timeline, network, random, trace, founders, clockRate, options } = this.#world;
-    const life = new Life(timeline, clockRate());
-    this.life = life;
-    trace.note([1, this.id], () => `${this.name}  starts`);
-    const fail = (error: unknown) => {
-      if (this.life !== life) return;
-      trace.note([2, this.id], () => `${this.name}  ends: ${error instanceof Error ? error.message : error}`);
-      this.kill();
-      // `onFatal` may throw to end the run, so it must not be called from within the member's code.
-      timeline.after(0, () => this.onFatal(error));
-    };
-    const peers = network.join(this.id, life);
-    const identity = { clusterId: 1, memberId: this.id, voters: founders };
-    const logger = trace.logger(this.name);
-    const parts = { disk: this.disk.mount(), peers, clock: life, random, logger, onFatal: fail };
-    const serve = (replica: Replica) => {
-      if (this.life !== life) return;
-      const requests = new Requests(replica, random);
-      const { callPeer } = peers;
-      requests.forwardWith(new LeaseForwarding(replica, callPeer));
-      const operations = new MemberOperations({ replica, requests, callPeer, clock: life, random });
-      peers.answerWith((question) => operations.answer(question) ?? handleLeaseRequest(requests, question));
-      const urls = { advertiseClientUrls: [`https://${this.name}:2379`], advertisePeerUrls: [] };
-      publishAttributes(replica, life, { name: this.name, ...urls });
-      this.running = { life, replica, requests, operations };
-      this.onStart(this.running);
-    };
-    startReplica({ ...replicaDefaults, ...options, ...identity }, parts)
-      .then(serve, fail)
-      .catch((error: unknown) => timeline.fail(error));
+    const { world, network, clockRate } = this.#parts;
+    world.network.setReachable(this.name, true);
+    this.process.start(clockRate());
+    network.apply(this);
   }
 
   /**
    * Kills the process.
-   * @param power simulates a power loss too, which may drop unsynced data
+   * @param power simulates a power loss too, which may drop unsynced data and closes no connection
    */
   kill(power = false): void {
     if (this.life === undefined) return;
-    this.life.end();
-    this.life = undefined;
-    this.running = undefined;
-    this.#trap = undefined;
+    if (power) this.#parts.world.network.setReachable(this.name, false);
+    this.process.kill();
     if (power) this.disk.crash();
-    else this.disk.kill();
-    this.#world.network.leave(this.id, power);
-    this.onEnd();
+  }
+
+  /** Its connections to the other time out. */
+  disconnect(other: Member): void {
+    this.life?.happen(() => {
+      for (const [stream, address] of this.#streams) if (address === other.address) stream.destroy();
+    });
   }
 
   /** Calls `fire` at the `count`th operation of the disk from now on, which then does not happen. */
@@ -124,7 +120,7 @@ export class Member {
 
   /** Flips a durable bit that cannot be mistaken for a torn last write. False if there is none yet. */
   async corrupt(): Promise<boolean> {
-    const { random, trace } = this.#world;
+    const { random, trace } = this.#parts.world;
     const names = (await this.disk.list()).filter((name) => /\.(wal|snap)$/.test(name)).sort();
     const last = {
       wal: names.findLast((name) => name.endsWith('.wal')),
@@ -148,12 +144,18 @@ export class Member {
     trap.fire();
   }
 
-  async #delay(): Promise<void> {
-    const { life } = this;
-    if (life === undefined) return;
-    const ms = this.#world.diskMs();
-    await new Promise<void>((resolve) => {
-      this.#world.timeline.after(ms, () => life.happen(resolve));
-    });
+  /** Moves values to slab files at once, and records the connections. */
+  #adjust(platform: StorePlatform): StorePlatform {
+    const connect: StorePlatform['peers']['connect'] = (address) => {
+      const stream = platform.peers.connect(address);
+      this.#streams.set(stream, `${address.host}:${address.port}`);
+      stream.on('close', () => this.#streams.delete(stream));
+      return stream;
+    };
+    return {
+      ...platform,
+      openData: async (dataDir) => ({ ...(await platform.openData(dataDir)), files: new SimulatedSlabFiles() }),
+      peers: { ...platform.peers, connect },
+    };
   }
 }
