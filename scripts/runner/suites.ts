@@ -70,6 +70,8 @@ const full: Queue = [
   { name: 'controller-changes', ...among('controller-oracle', ['changes']) },
   { name: 'lab-faults', ...among('lab', ['faults']) },
   { name: 'explore' },
+  { name: 'lab-simulated', ...among('lab', ['simulated']) },
+  { name: 'lab-agreement', ...among('lab', ['agreement']) },
   { name: 'challenges', ...among('lab', ['challenges']) },
   {
     name: 'api-servers',

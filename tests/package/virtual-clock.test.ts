@@ -1,6 +1,9 @@
-import { expect, test } from 'vitest';
+import { join } from 'node:path';
+import { expect, inject, test } from 'vitest';
 import { succeed } from '../harness/run.ts';
 import { newUser, usersNode } from './user.ts';
+
+const { root } = inject('installed');
 
 const cronJob = `apiVersion: batch/v1
 kind: CronJob
@@ -57,4 +60,17 @@ test('a cluster on a virtual clock serves a real client, repeats itself, and lea
   user.write('cronjob.yaml', cronJob);
   await succeed(usersNode, [user.write('script.mjs', script)], user);
   expect(user.leftovers()).toEqual([]);
+});
+
+test('an experiment is simulated from the package, and a seed repeats it', async () => {
+  const user = newUser();
+  const simulate = async (seed) => {
+    const words = ['lab', 'run', 'second-binding', '--simulate', '--seed', seed, '-o', 'json'];
+    const { run: _, report: __, ...result } = JSON.parse(await succeed('sh', [join(root, 'wherry'), ...words], user));
+    return result;
+  };
+  const [first, again, other] = await Promise.all(['1', '1', '2'].map(simulate));
+  expect(first).toMatchObject({ simulated: true, verdict: 'passed', seed: 1 });
+  expect(again).toEqual(first);
+  expect(other.trace).not.toBe(first.trace);
 });

@@ -1,0 +1,57 @@
+// Every built-in experiment on virtual time, as a user runs it.
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { bugs } from '@wherry/presets';
+import { afterAll, expect, test } from 'vitest';
+import { repository } from '../harness/repository.ts';
+import { run } from '../harness/run.ts';
+import { testFolder } from '../harness/test-folder.ts';
+
+const home = testFolder('lab-simulated');
+afterAll(() => rmSync(home, { recursive: true, force: true }));
+
+/** Those that say why they need real processes. docs/simulation.md has the reasons. */
+const real = [
+  'flood',
+  'names-and-rules',
+  'certificate-ends',
+  'engine-hangs',
+  'flood-without-fairness',
+  'engine-dies',
+  'webhook-lockout',
+  'list-storm',
+  'expired-certificate',
+];
+const all = readdirSync(join(repository, 'packages/lab/experiments')).map((file) => file.replace(/^\d+-|\.yaml$/g, ''));
+
+const simulate = (name, ...flags) =>
+  run('sh', [join(repository, 'wherry'), 'lab', 'run', name, '--simulate', '--seed=1', '-o', 'json', ...flags], {
+    environment: { WHERRY_HOME: home },
+    timeoutMs: 300_000,
+  });
+
+test.concurrent.each(all.filter((name) => !real.includes(name)))('%s passes', async (name) => {
+  const { code, stdout, stderr } = await simulate(name);
+  expect(code, stderr).toBe(0);
+  expect(JSON.parse(stdout)).toMatchObject({ simulated: true, verdict: 'passed', profile: 'upstream', seed: 1 });
+});
+
+test.each(real)('%s says why it needs real processes', async (name) => {
+  const { code, stderr } = await simulate(name);
+  expect(code).toBe(1);
+  expect(stderr).toMatch(new RegExp(`wherry: "${name}" needs real processes: \\w.{20,}\\n$`));
+});
+
+test('no lesson needs real processes', () => {
+  const folder = join(repository, 'docs/lab');
+  const lessons = readdirSync(folder).filter((file) => /^\d+-/.test(file));
+  const first = lessons.map((file) => /^wherry lab run (\S+) --simulate/m.exec(readFileSync(join(folder, file), 'utf8')));
+  expect(first.filter((found) => all.includes(found?.[1]) && !real.includes(found[1]))).toHaveLength(10);
+});
+
+test.concurrent.each(bugs)('--bug $name fails $experiment', async ({ name, experiment, invariant }) => {
+  const { code, stdout, stderr } = await simulate(experiment, '--bug', name);
+  expect(code, stderr).toBe(2);
+  const violated = JSON.parse(stdout).invariants.flatMap(({ id, verdict }) => (verdict === 'violated' ? id : []));
+  expect(violated).toEqual(expect.arrayContaining(invariant === undefined ? [] : [invariant]));
+});
