@@ -18,6 +18,7 @@ const benches: Readonly<Record<string, () => Promise<Bench>>> = {
   scale: () => import('./scale.ts'),
   scheduler: () => import('./scheduler.ts'),
   services: () => import('./services.ts'),
+  simulation: () => import('./simulation.ts'),
   start: () => import('./start.ts'),
   store: () => import('./store.ts'),
   'store-state': () => import('./store-state.ts'),
