@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { rmSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { startCluster } from '../../packages/cli/src/library/index.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';

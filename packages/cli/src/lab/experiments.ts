@@ -11,13 +11,22 @@ const NUMBER = /^\d+-/;
 
 const experimentsFolder = (context: Context): string => join(context.root, 'packages/lab/experiments');
 
-/** The built-in experiments, in order. */
-export function allExperiments(context: Context): readonly Experiment[] {
+const nameOf = (path: string): string =>
+  basename(path)
+    .replace(/\.ya?ml$/, '')
+    .replace(NUMBER, '');
+
+function builtInFiles(context: Context): readonly string[] {
   const folder = experimentsFolder(context);
   return readdirSync(folder)
     .filter((file) => file.endsWith(EXTENSION))
     .sort()
-    .map((file) => readExperimentFile(join(folder, file)));
+    .map((file) => join(folder, file));
+}
+
+/** The built-in experiments, in order. */
+export function allExperiments(context: Context): readonly Experiment[] {
+  return builtInFiles(context).map((path) => readExperimentFile(path));
 }
 
 export const isExperimentFile = (name: string): boolean => name.endsWith(EXTENSION) || name.endsWith('.yml');
@@ -32,18 +41,15 @@ export function findExperiment(context: Context, name: string, isSized = false):
     if (!existsSync(path)) throw new Failure(`There is no file ${path}`);
     return readExperimentFile(path, isSized);
   }
-  const all = allExperiments(context);
-  const found = all.find((experiment) => experiment.name === name);
-  if (found !== undefined) return found;
-  throw new Failure(`There is no experiment "${name}": there are ${all.map((each) => each.name).join(', ')}`);
+  const all = builtInFiles(context);
+  const found = all.find((path) => nameOf(path) === name);
+  if (found !== undefined) return readExperimentFile(found);
+  throw new Failure(`There is no experiment "${name}": there are ${all.map(nameOf).join(', ')}`);
 }
 
 function readExperimentFile(path: string, isSized = false): Experiment {
-  const name = basename(path)
-    .replace(/\.ya?ml$/, '')
-    .replace(NUMBER, '');
   try {
-    return readExperiment(name, decodeText(readFileSync(path)), isSized);
+    return readExperiment(nameOf(path), decodeText(readFileSync(path)), isSized);
   } catch (error) {
     throw error instanceof BadExperiment ? new Failure(error.message, { cause: error }) : error;
   }
