@@ -32,9 +32,9 @@ export {
 } from './faults/request.ts';
 export { checkLinearizable, type Verdict } from './linearizability/check.ts';
 export type { Limits, Model, Operation } from './linearizability/model.ts';
+export { nodePortUrl } from './load/node-port-url.ts';
 export { NumberedWriter } from './load/numbered-writer.ts';
 export { Traffic, type Visit } from './load/traffic.ts';
-export { nodePortUrl } from './load/node-port-url.ts';
 export { httpVisit } from './real/node-port.ts';
 export { runExperiment } from './real/real-cluster.ts';
 export { reloadingClient } from './real/reloading-client.ts';

@@ -1,4 +1,3 @@
-import { diskDirectories } from './disk-directories.ts';
 import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +5,7 @@ import { type ApiObject, notFound, PROVISIONED_BY } from '@wherry/api';
 import type { Change, Informer } from '@wherry/client';
 import { Scope, silentLogger, systemClock } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
+import { diskDirectories } from './disk-directories.ts';
 import { FINALIZER, newVolume } from './plan/provisioning.ts';
 import { Provisioner } from './provisioner.ts';
 

@@ -2,7 +2,7 @@
 import { resources } from '@wherry/api';
 import { EventRecorder, InformerFactory, type Platform } from '@wherry/client';
 import { type FlagSpec, type FlagValues, Health, type Host } from '@wherry/daemon';
-import { Provisioner, type Directories } from './provisioner.ts';
+import { type Directories, Provisioner } from './provisioner.ts';
 
 export const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },

@@ -13,7 +13,7 @@ import { Health, type Host, pause } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import { authoritiesIn } from './access/delegated-auth.ts';
 import type { Serving } from './api/routes.ts';
-import { type Flags } from './flags.ts';
+import type { Flags } from './flags.ts';
 import { Scraper, type ScraperOptions } from './scrape/scraper.ts';
 import { Readings } from './usage/readings.ts';
 

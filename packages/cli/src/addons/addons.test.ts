@@ -4,8 +4,8 @@ import { ensureHollowRbac } from '@wherry/presets/addons';
 import { expect, it } from 'vitest';
 import { dnsIp } from '../state/config.ts';
 import { ensureAddons } from './addons.ts';
-import { ensureVerticalPodAutoscaler } from './vertical-pod-autoscaler.ts';
 import { readAddon } from './manifests.ts';
+import { ensureVerticalPodAutoscaler } from './vertical-pod-autoscaler.ts';
 
 const context = { root: resolve(import.meta.dirname, '../../../..'), signal: new AbortController().signal };
 const info = { server: 'https://192.0.2.1:6443', authority: 'PEM' };

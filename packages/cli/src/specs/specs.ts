@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { formatHostPort } from '@wherry/formats';
-import { bugs, timings, scrapeFlags } from '@wherry/presets';
+import { bugs, scrapeFlags, timings } from '@wherry/presets';
 import {
   type ClusterConfig,
   clusterCidrFlag,

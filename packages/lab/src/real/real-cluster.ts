@@ -1,4 +1,3 @@
-import { nodePortUrl } from '../load/node-port-url.ts';
 import { stat } from 'node:fs/promises';
 import { undiciTransport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
@@ -7,6 +6,7 @@ import { ContainerObserver } from '../checks/container-observer.ts';
 import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 import type { Experiment } from '../experiments/experiment.ts';
+import { nodePortUrl } from '../load/node-port-url.ts';
 import { readLines } from '../record/read-logs.ts';
 import type { RunResult } from '../run/result.ts';
 import { playExperiment, type RunOptions } from '../run/run-experiment.ts';

@@ -1,12 +1,12 @@
 // The HTTPS server.
 
-import { respond, type Serving } from './routes.ts';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { type Authorities, callerOf } from '@wherry/client';
 import { closerOf, listenOn, serverOptions } from '@wherry/daemon';
 import { HEADER_BYTES_MAX } from '@wherry/formats';
+import { respond, type Serving } from './routes.ts';
 
 export interface MetricsServerOptions extends Serving {
   readonly host: string;

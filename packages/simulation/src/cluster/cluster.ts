@@ -90,13 +90,14 @@ export class SimulatedCluster {
   /** Starts the daemons that are not running, like `wherry up`. Resolves, while time passes, when all are ready. */
   async up(): Promise<void> {
     const all = this.#specs().map(({ name }) => this.process(name));
+    const isNewCluster = all.every(({ log }) => log.count === 0);
     for (const process of all.filter(isServer)) process.start();
     await untilNoProblem(this.world.clock, async () => {
       const response = await this.client.raw({ method: 'GET', path: '/readyz' });
       return response.status === 200 ? undefined : `the API server is not ready: ${await readBody(response)}`;
     });
     await checkAlarm(all.filter(({ spec }) => spec.kind === 'store'));
-    await ensureAddons(this.client, this.settings);
+    await ensureAddons(this.client, this.settings, isNewCluster);
     for (const process of all) process.start();
     await this.untilReady(all);
     // Pods are refused until the controller-manager has created it.

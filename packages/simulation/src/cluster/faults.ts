@@ -1,16 +1,16 @@
 import { randomSuffix, type Timer } from '@wherry/daemon';
 import {
+  checkRequest,
   type DoneStep,
   type FaultRequest,
   type Faults,
   type FaultTarget,
   killsEngine,
+  type PodStep,
   perform,
   planFault,
   targetedPod,
   undo,
-  checkRequest,
-  type PodStep,
 } from '@wherry/lab';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { SimulatedCluster } from './cluster.ts';

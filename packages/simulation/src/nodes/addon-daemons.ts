@@ -1,6 +1,6 @@
 // The counterparts of the `main.ts` of the metrics-server and of local-path.
 import { kubeletAddressOf } from '@wherry/api';
-import { ApiClient, readBody, WholeBody, withTimeout, type ApiRequest } from '@wherry/client';
+import { ApiClient, type ApiRequest, readBody, WholeBody, withTimeout } from '@wherry/client';
 import { parseFlags } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { flags as localPathFlags, runLocalPath } from '@wherry/local-path';

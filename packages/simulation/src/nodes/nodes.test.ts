@@ -1,4 +1,5 @@
-import { isConditionTrue, resources, milliValue } from '@wherry/api';
+import { readFileSync } from 'node:fs';
+import { isConditionTrue, milliValue, resources } from '@wherry/api';
 import { readBody } from '@wherry/client';
 import { beforeAll, expect, it } from 'vitest';
 import { SimulatedCluster } from '../cluster/cluster.ts';
@@ -59,6 +60,15 @@ it('has Ready nodes when it is up, with the names and labels of a real cluster',
     ['node-1', undefined, true],
     ['node-2', undefined, true],
   ]);
+});
+
+it('has the limits of the programs in examples/', () => {
+  const limits = (path) =>
+    readFileSync(new URL(path, import.meta.url), 'utf8')
+      .replaceAll(/(?<=\d)_/g, '')
+      .match(/^const [A-Z_]+ = \d+;/gm);
+  const originals = ['echo/server', 'client/client'].flatMap((name) => limits(`../../../../examples/${name}.mjs`));
+  expect(limits('programs.ts')).toEqual(originals);
 });
 
 it('reaches a pod by name, cluster IP, node port and host port, and shows its log', async () => {

@@ -1,4 +1,3 @@
-import { localPathSpec, metricsServerSpec } from './addon-daemons.ts';
 import { isConditionTrue, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { hollowAddress } from '@wherry/kubelet';
@@ -6,6 +5,7 @@ import type { ContainerRun } from '@wherry/lab';
 import { type ClusterSettings, numbers } from '../daemons/settings.ts';
 import type { DaemonSpec } from '../process/process.ts';
 import type { World } from '../process/world.ts';
+import { localPathSpec, metricsServerSpec } from './addon-daemons.ts';
 import { hollowNodesSpecs, kubeletSpec } from './kubelet.ts';
 import { SimulatedNode } from './node.ts';
 import type { PodResponse } from './programs.ts';

@@ -11,6 +11,9 @@ export interface ResolverFiles {
 /** What a simulated name server listens with. */
 export type DnsService = (request: Buffer) => Promise<Buffer | undefined>;
 
+/** UDP has ports of its own. */
+export const udpAddress = (address: string): string => `${address}/udp`;
+
 const NOERROR = 0;
 const NXDOMAIN = 3;
 
@@ -66,7 +69,7 @@ export function exchange(
   timeoutMs: number,
 ): Promise<Buffer | undefined> {
   return new Promise((resolve) => {
-    const connection = network.connect<DnsService>(client, address);
+    const connection = network.connect<DnsService>(client, udpAddress(address));
     const end = (response?: Buffer): void => {
       timer.cancel();
       connection.close('client');

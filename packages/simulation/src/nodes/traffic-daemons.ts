@@ -8,7 +8,7 @@ import { apiAddress, CLUSTER_CIDR, type ClusterSettings } from '../daemons/setti
 import { simulatedPlatform, simulatedTransport } from '../process/platform.ts';
 import type { DaemonSpec } from '../process/process.ts';
 import type { SimulatedNode } from './node.ts';
-import { type DnsService, exchange } from './resolver.ts';
+import { type DnsService, exchange, udpAddress } from './resolver.ts';
 
 const DNS_IP = '10.0.4.1';
 
@@ -25,7 +25,13 @@ export function proxySpec(settings: ClusterSettings, node: SimulatedNode): Daemo
       runProxy(parseFlags(proxyFlags, args), host, {
         client: new ApiClient(simulatedTransport(host, apiAddress(settings), identity, 'kube-proxy')),
         dataplane: async () => node.rules,
-        enforce: async () => ({ status, problem: () => undefined }),
+        async enforce() {
+          host.logger.info(
+            { reason: status.reason },
+            'network policies are not enforced: NetworkPolicy objects have no effect',
+          );
+          return { status, problem: () => undefined };
+        },
         healthChecks: () => ({ update: () => undefined }),
         async serve(currentHealth) {
           host.health = new Health();
@@ -56,7 +62,7 @@ export function dnsSpec(settings: ClusterSettings): DaemonSpec {
         exchanges: { udp: ask, tcp: ask },
         async listen({ host: ip, port, handle }) {
           const service: DnsService = (request) => handle(request, 'udp');
-          const close = network.listen(host, formatHostPort(ip, port), service);
+          const close = network.listen(host, udpAddress(formatHostPort(ip, port)), service);
           return { port, close: async () => close() };
         },
       });
