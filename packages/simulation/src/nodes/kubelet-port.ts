@@ -1,7 +1,7 @@
-import { WholeBody } from '@wherry/client';
+import { type ApiRequest, WholeBody } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
 import { answer, authorize, PLAIN_TEXT, type Serving, servedNode, statusOf, urlOf } from '@wherry/kubelet';
-import type { HttpService } from '../network/http.ts';
+import type { HttpService, Identity } from '../network/http.ts';
 import type { SimulatedHost } from '../process/process.ts';
 
 /** The counterpart of `KubeletServer`, without exec, attach and port-forward. */
@@ -11,7 +11,7 @@ export function serveKubeletPort(host: SimulatedHost, serving: Serving, ips: rea
 }
 
 function serviceAt(ip: string, serving: Serving): HttpService {
-  const respond = async (...[{ method, path, signal }, caller]: Parameters<HttpService>) => {
+  const respond = async ({ method, path, signal }: ApiRequest, caller: Identity | undefined) => {
     const served = servedNode(serving, ip);
     await authorize({ method, url: path }, caller, served.nodeName, serving.access);
     return answer(urlOf({ url: path }), served, serving, signal ?? new AbortController().signal);
