@@ -49,6 +49,7 @@ export class PeerLink {
   readonly #parts: PeerLinkParts;
   readonly #requests: PeerRequests;
   #socket: ByteStream | undefined;
+  readonly #snapshotSockets = new Set<ByteStream>();
   #accepted = false;
   #failures = 0;
   /** Index of the current or last address tried. */
@@ -94,6 +95,7 @@ export class PeerLink {
   async sendSnapshot(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
     const socket = this.#open();
     if (socket === undefined) return false;
+    this.#snapshotSockets.add(socket);
     try {
       const { welcome, done } = this.#readSnapshotReplies(socket);
       let onDrain = (): void => undefined;
@@ -113,6 +115,7 @@ export class PeerLink {
       await write(peerFrame(peerFrames.snapshotEnd));
       return await done;
     } finally {
+      this.#snapshotSockets.delete(socket);
       socket.destroy();
     }
   }
@@ -201,6 +204,8 @@ export class PeerLink {
   #onClose(): void {
     this.#timer?.cancel();
     this.#requests.failAll();
+    // A sender that only waits for `snapshotDone` would never notice that the peer's machine has restarted.
+    if (this.#accepted) for (const socket of this.#snapshotSockets) socket.destroy();
     if (this.#closed) return;
     const wasUp = this.#accepted;
     this.#accepted = false;
