@@ -180,11 +180,14 @@ function fullNodes(script: Script): void {
     ),
   );
   script.wait(11_000, 12_000);
-  const first = script.add({ apply: [large('first', 3), large('second', 2)] }, { apply: [large('first', 1)] });
+  const first = script.add(
+    { apply: [...large('first', 3), ...large('second', 2)] },
+    { run: 'delete pods -l app=first --wait=false' },
+  );
   const fewer = script.add({ apply: [apart(4)] }, { apply: [apart(3)] });
-  script.add({ apply: [pinned(other ?? '')] });
+  script.add({ apply: pinned(other ?? '') });
   hold(script, 2_000, 4_000, open, fewer);
-  hold(script, 12_000, 15_000, first);
+  hold(script, 1_000, 3_000, first);
 }
 
 /** Containers that fail their probes, exit, or ignore SIGTERM, while users change other things. */

@@ -13,9 +13,9 @@ const tolerations = [
   { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 },
 ];
 
-function workload(kind: string, name: string, spec: object, pod: object): ApiObject {
+function workload(kind: string, name: string, spec: object, podSpec: object): ApiObject {
   const labels = { app: name };
-  const template = { metadata: { labels }, spec: pod };
+  const template = { metadata: { labels }, spec: podSpec };
   return {
     apiVersion: 'apps/v1',
     kind,
@@ -69,20 +69,24 @@ function job(name: string): ApiObject {
   } as ApiObject;
 }
 
-const placed = (name: string, replicas: number, more: Partial<PodSpec>): ApiObject =>
-  workload('Deployment', name, { replicas }, { containers: [echo()], ...more });
+const pod = (name: string, labels: object, spec: PodSpec): ApiObject =>
+  ({ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec }) as ApiObject;
+
+/** Without an owner: if a kubelet rejected them, a ReplicaSet would create new ones without end. */
+const barePods = (app: string, count: number, spec: PodSpec): readonly ApiObject[] =>
+  Array.from({ length: count }, (_, index) => pod(`${app}-${index + 1}`, { app }, spec));
 
 /** One of them fits a node. */
-export const large = (name: string, replicas: number): ApiObject =>
-  placed(name, replicas, { containers: [{ ...echo(), resources: { requests: { cpu: '2500m' } } }] });
+export const large = (app: string, count: number): readonly ApiObject[] =>
+  barePods(app, count, { containers: [{ ...echo(), resources: { requests: { cpu: '2500m' } } }] });
 
-export const pinned = (node: string): ApiObject => placed('pinned', 2, { nodeSelector: { [HOSTNAME]: node } });
+export const pinned = (node: string): readonly ApiObject[] =>
+  barePods('pinned', 2, { nodeSelector: { [HOSTNAME]: node }, containers: [echo()] });
 
 export function apart(replicas: number): ApiObject {
   const term = { topologyKey: HOSTNAME, labelSelector: { matchLabels: { app: 'apart' } } };
-  return placed('apart', replicas, {
-    affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } },
-  });
+  const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
+  return workload('Deployment', 'apart', { replicas }, { affinity, containers: [echo()] });
 }
 
 /** Pods whose containers fail or end, each named after its trouble, and a Service for the one that is never ready. */
@@ -95,12 +99,7 @@ export function troubledPods(): readonly ApiObject[] {
     done: { restartPolicy: 'Never', containers: [sleeper('1')] },
     deaf: { terminationGracePeriodSeconds: 8, containers: [sleeper('inf')] },
   };
-  const pods = Object.entries(specs).map(([name, spec]) => ({
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { name, labels: { app: name, troubled: 'yes' } },
-    spec,
-  }));
+  const pods = Object.entries(specs).map(([name, spec]) => pod(name, { app: name, troubled: 'yes' }, spec));
   return [...pods, service('unready')];
 }
 

@@ -1,6 +1,6 @@
 import { type ApiObject, type Node, type Pod, type ReplicaSet, type Resource, resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
-import type { Clock } from '@wherry/daemon';
+import { type ApiClient, withTimeout } from '@wherry/client';
+import { type Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { dueEvents, type StoredHistory, watchGaps } from '../checks/watch-gaps.ts';
 import { WatchHistory, type WatchScope } from '../checks/watch-history.ts';
@@ -10,6 +10,7 @@ import type { Finding } from './invariants.ts';
 
 /** How long a watcher gets for the last changes. A connection that a fault has left silent is dropped within 60 s. */
 const CATCH_UP_MS_MAX = 70_000;
+const HISTORY_MS_MAX = 60_000;
 const POLL_MS = 50;
 
 interface Watcher {
@@ -65,7 +66,9 @@ export class Watchers {
     let found: Finding;
     try {
       if (storedHistory === undefined) throw new Error('it is out of reach');
-      const stored = await storedHistory(prefixes, first);
+      const stored = await withTimeout(this.#clock, HISTORY_MS_MAX, (signal) =>
+        Promise.race([storedHistory(prefixes, first), aborted(signal)]),
+      );
       const findings = await Promise.all(this.#all.map((watcher) => this.#compare(watcher, stored)));
       const isPart = stored.afterRevision > first || stored.isTruncated;
       const part = `the store's history is at hand only for the revisions ${stored.afterRevision + 1} to ${stored.untilRevision}`;
@@ -97,3 +100,6 @@ export class Watchers {
     return (await history.isServed()) ? { problems: [...problems, behind] } : { problems, unchecked: behind };
   }
 }
+
+const aborted = (signal: AbortSignal): Promise<never> =>
+  new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason), { once: true }));
