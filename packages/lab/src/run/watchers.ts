@@ -1,6 +1,6 @@
 import { type ApiObject, type Node, type Pod, type ReplicaSet, type Resource, resources } from '@wherry/api';
 import { type ApiClient, withTimeout } from '@wherry/client';
-import { type Clock } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { dueEvents, type StoredHistory, watchGaps } from '../checks/watch-gaps.ts';
 import { WatchHistory, type WatchScope } from '../checks/watch-history.ts';
