@@ -101,6 +101,18 @@ function brokenElection(script: Script): void {
   hold(script, 3_000, 6_000, winner);
 }
 
+/** A partitioned leader collects entries that never commit, and returns two elections later (Raft, figure 7). */
+function divergentLogs(script: Script): void {
+  const cut = script.fault({ fault: 'partition', target: ['store-leader', 'store-followers'] });
+  script.wait(300, 800);
+  const quiet = script.fault({ fault: 'pause', target: 'apiserver' });
+  script.add({ until: { leader: 'store', changed: true } });
+  hold(script, 10, 500, script.fault({ fault: 'kill', target: 'store-leader' }));
+  script.wait(3_000, 4_000);
+  cut();
+  hold(script, 500, 2_000, quiet);
+}
+
 /** Clients move to an API server whose cache is behind. */
 function failover(script: Script): void {
   const [lagging = '', other = ''] = apiservers(script);
@@ -220,6 +232,6 @@ export const faultScenes: readonly Scene[] = [
   failover,
   silentNode,
   interruptedWork,
-  anyFaults,
+  divergentLogs,
   anyFaults,
 ];
