@@ -47,6 +47,7 @@ export const bugs: readonly Bug[] = [
   {
     name: 'a placed pod takes no room before the API server confirms it',
     plant: wrong(Cluster.prototype, 'assume', () => () => undefined),
+    profile: { load: ['turns'] },
   },
   {
     name: 'every candidate acquires the lease',
@@ -67,6 +68,7 @@ export const bugs: readonly Bug[] = [
   {
     name: 'pods are bound before they have their volumes',
     plant: wrong(VolumeReserver.prototype, 'reserve', () => () => undefined),
+    profile: { load: ['db'] },
   },
   {
     name: 'a status overwrites whatever was written since it was made',
@@ -105,6 +107,7 @@ export const bugs: readonly Bug[] = [
           if (verb !== 'release-finalizer') await right.call(this, sync, pod, verb, patch, subresource);
         },
     ),
+    profile: { load: ['job'] },
   },
   {
     name: "an outage of the API counts against the nodes' grace period",
@@ -117,7 +120,8 @@ export const bugs: readonly Bug[] = [
   {
     name: 'a silent node is tainted under the zone states of the pass before',
     plant: reverted({
-      "({ metadata }) => !unready.has(metadata?.name ?? '')": "({ status }) => isConditionTrue(status?.conditions, 'Ready')",
+      "({ metadata }) => !unready.has(metadata?.name ?? '')":
+        "({ status }) => isConditionTrue(status?.conditions, 'Ready')",
       'if (!this.#unready.has(node.metadata.name)) return taints;': '',
     }),
     profile: { faults: { cutOffAllNodes: 1, touch: 3 } },

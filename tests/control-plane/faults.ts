@@ -109,7 +109,12 @@ export class Faults {
   }
 
   #kill(process: SimulatedProcess, ms = this.#between(0, DOWN_MS_MAX)): void {
-    this.#during(process.machine, ms, () => process.kill(), () => process.start());
+    this.#during(
+      process.machine,
+      ms,
+      () => process.kill(),
+      () => process.start(),
+    );
   }
 
   #stop(process: SimulatedProcess): void {
@@ -121,12 +126,22 @@ export class Faults {
   }
 
   #pause(process: SimulatedProcess, ms = this.#between(0, CUT_MS_MAX)): void {
-    this.#during(process.machine, ms, () => process.pause(), () => process.resume());
+    this.#during(
+      process.machine,
+      ms,
+      () => process.pause(),
+      () => process.resume(),
+    );
   }
 
   #refuse(machine: string, ms = this.#between(0, CUT_MS_MAX)): void {
     const { refused } = this.#parts.requests;
-    this.#during(machine, ms, () => refused.add(machine), () => refused.delete(machine));
+    this.#during(
+      machine,
+      ms,
+      () => refused.add(machine),
+      () => refused.delete(machine),
+    );
   }
 
   /** Kills an instance after one of its next writes has taken effect, before it gets the response. */
@@ -147,7 +162,12 @@ export class Faults {
 
   #killNode(node: string): void {
     const { target } = this.#parts.cluster.faults;
-    this.#during(node, this.#between(0, NODE_DOWN_MS_MAX), () => target.killNode(node), () => target.startNode(node));
+    this.#during(
+      node,
+      this.#between(0, NODE_DOWN_MS_MAX),
+      () => target.killNode(node),
+      () => target.startNode(node),
+    );
   }
 
   #cutOffAllNodes(): void {

@@ -6,7 +6,9 @@ import { shortRuns, shortRunsInChild } from './short-runs.ts';
 const COUNT = 100;
 const TIMEOUT_MS = 1_200_000;
 
-it(`${COUNT} seeds replay with the same traces in another process, beside a busy loop`, { timeout: 2 * TIMEOUT_MS }, async () => {
+it(`${COUNT} seeds replay with the same traces in another process, beside a busy loop`, {
+  timeout: 2 * TIMEOUT_MS,
+}, async () => {
   const seeds = seedsOf(COUNT);
   const outcomes = await shortRuns(seeds);
   expect(outcomes.filter(({ failure }) => failure !== undefined)).toEqual([]);

@@ -12,5 +12,12 @@ export async function runSeed(seed: number, options: SimulationOptions = {}): Pr
   }
   const { cluster, faults, requests } = simulation;
   const { timeline, trace } = cluster.world;
-  return { seed, simulatedMs: timeline.nowMs, requests: requests.count, faults: faults.count, hash: trace.hash, failure };
+  return {
+    seed,
+    simulatedMs: timeline.nowMs,
+    requests: requests.count,
+    faults: faults.count,
+    hash: trace.hash,
+    failure,
+  };
 }

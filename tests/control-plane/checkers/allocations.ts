@@ -39,7 +39,9 @@ export function leaks({ nodes }: SimulatedCluster, truth: Truth): readonly strin
     ),
   );
   const forwarded = new Set(
-    nodes.machines.flatMap(({ name, hostPorts }) => hostPorts.map(({ hostPort, podIp }) => `${name}:${hostPort} to ${podIp}`)),
+    nodes.machines.flatMap(({ name, hostPorts }) =>
+      hostPorts.map(({ hostPort, podIp }) => `${name}:${hostPort} to ${podIp}`),
+    ),
   );
   return [
     ...[...forwarded.difference(wanted)].map((rule) => `no pod has the host port ${rule}`),
@@ -53,7 +55,9 @@ export function leaks({ nodes }: SimulatedCluster, truth: Truth): readonly strin
 }
 
 function allocatedPorts(truth: Truth): readonly string[] {
-  const [{ range = '0-0', data = '' } = {}] = truth.list<ApiObject & { range: string; data: string }>('RangeAllocation');
+  const [{ range = '0-0', data = '' } = {}] = truth.list<ApiObject & { range: string; data: string }>(
+    'RangeAllocation',
+  );
   const from = Number.parseInt(range, 10);
   return [...Buffer.from(data, 'base64')].flatMap((byte, at) =>
     [0, 1, 2, 3, 4, 5, 6, 7].flatMap((bit) => ((byte >> bit) & 1 ? [`port ${from + 8 * at + bit}`] : [])),

@@ -24,7 +24,9 @@ export function checkNodes({ cluster, truth, requests, steadyMs, onLook }: Scene
   const kubeletOf = (node: string) => cluster.processes.get(`kubelet-${node}`) ?? cluster.processes.get('hollow-nodes');
   const isAlive = (node: string): boolean => {
     const kubelet = kubeletOf(node);
-    return kubelet?.state === 'running' && network.isReachable(kubelet.machine) && !requests.refused.has(kubelet.machine);
+    return (
+      kubelet?.state === 'running' && network.isReachable(kubelet.machine) && !requests.refused.has(kubelet.machine)
+    );
   };
   onLook(() => {
     for (const { metadata: { name = '' } = {} } of truth.list('Node'))
@@ -48,7 +50,8 @@ export function checkNodes({ cluster, truth, requests, steadyMs, onLook }: Scene
     const others = truth.get<Node>('Node', nodeName)?.spec?.taints?.filter(({ key }) => key !== UNREACHABLE) ?? [];
     if (others.some(({ effect }) => effect === 'NoExecute')) return;
     const { sinceMs = 0, untilMs = 0 } = tainted.get(nodeName) ?? {};
-    if (steadyMs() >= untilMs) throw new Error(`Pod ${metadata?.name} was evicted from ${nodeName}, which has no taint`);
+    if (steadyMs() >= untilMs)
+      throw new Error(`Pod ${metadata?.name} was evicted from ${nodeName}, which has no taint`);
     const { tolerationSeconds = 0 } = tolerations.find(({ key }) => key === UNREACHABLE) ?? {};
     const afterMs = Math.round(timeline.nowMs - sinceMs);
     if (afterMs < Number(tolerationSeconds) * 1000)
@@ -70,5 +73,6 @@ function checkFullDisruption(nodes: readonly Node[]): void {
   if (!nodes.every(isUnknown)) return;
   const since = (node: Node) => readyOf(node)?.lastTransitionTime ?? '';
   const last = nodes.find((node) => evicts(node) && nodes.every((other) => since(other) <= since(node)));
-  if (last !== undefined) throw new Error(`All nodes are unreachable, and ${last.metadata?.name} got a NoExecute taint`);
+  if (last !== undefined)
+    throw new Error(`All nodes are unreachable, and ${last.metadata?.name} got a NoExecute taint`);
 }

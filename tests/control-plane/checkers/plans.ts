@@ -24,7 +24,8 @@ export function checkPlans({ processes }: SimulatedCluster, truth: Truth): void 
         const own = written.get(about(revision)) ?? 0;
         if (revision < own && spec.kind === 'controller-manager') throw new Error(`${what}, after writing ${own}`);
       }
-      for (const { resourceVersion } of plan.actions) written.set(about(Number(resourceVersion)), Number(resourceVersion));
+      for (const { resourceVersion } of plan.actions)
+        written.set(about(Number(resourceVersion)), Number(resourceVersion));
     }
   }
 }

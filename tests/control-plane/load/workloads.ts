@@ -190,10 +190,14 @@ const ports: Make = (user, namespace, name) => {
   return {
     start: async () => {
       await Promise.all([1, 2, 3].map(make));
-      await user.create(resources.deployments, deployment(namespace, name, 2, pods(), { maxSurge: 0, maxUnavailable: 1 }));
+      await user.create(
+        resources.deployments,
+        deployment(namespace, name, 2, pods(), { maxSurge: 0, maxUnavailable: 1 }),
+      );
     },
     change: async () => {
-      if (user.random.next() < 0.3) return user.patch(resources.deployments, namespace, name, { spec: { template: pods() } });
+      if (user.random.next() < 0.3)
+        return user.patch(resources.deployments, namespace, name, { spec: { template: pods() } });
       const index = user.between(1, 3);
       const spec = { type: user.pick(['ClusterIP', 'NodePort']) };
       if (user.random.next() < 0.5) return user.patch(resources.services, namespace, `${name}-${index}`, { spec });

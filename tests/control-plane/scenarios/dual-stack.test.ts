@@ -5,12 +5,18 @@ import { inDefault, scenario } from './scenario.ts';
 
 it('nodes, endpoints and load balancers have addresses of both IP families', async () => {
   const services = '--service-cluster-ip-range=10.96.0.0/16,fd00:10:96::/112';
-  const ranges = ['--cluster-cidr=10.244.0.0/16,fd00:10:244::/56', '--load-balancer-cidrs=192.0.2.128/25,2001:db8::/112'];
+  const ranges = [
+    '--cluster-cidr=10.244.0.0/16,fd00:10:244::/56',
+    '--load-balancer-cidrs=192.0.2.128/25,2001:db8::/112',
+  ];
   const args = { apiserver: [services], 'controller-manager': [services, ...ranges] };
   const { client, truth, until } = await scenario({ args });
   const create = (name, more) => {
     const { metadata, spec } = service('default', name);
-    return client.create(resources.services, { metadata, spec: { ...spec, ipFamilyPolicy: 'PreferDualStack', ...more } });
+    return client.create(resources.services, {
+      metadata,
+      spec: { ...spec, ipFamilyPolicy: 'PreferDualStack', ...more },
+    });
   };
 
   for (const name of ['n1', 'n2']) await client.create(resources.nodes, { metadata: { name } });

@@ -16,7 +16,9 @@ it('the pods of a dead node leave their Service after 50 s, and are replaced 300
     truth
       .list('EndpointSlice')
       .flatMap(({ endpoints }) => endpoints ?? [])
-      .flatMap(({ targetRef, nodeName, conditions }) => (targetRef?.name.startsWith('web') && conditions.ready ? nodeName : []));
+      .flatMap(({ targetRef, nodeName, conditions }) =>
+        targetRef?.name.startsWith('web') && conditions.ready ? nodeName : [],
+      );
   await client.create(resources.services, service('default', 'web'));
   await deploy('web', 4);
   await until(() => serving().length === 4);
@@ -41,7 +43,9 @@ it.each([
 ])('when all nodes are %s at once, none gets a NoExecute taint, and no pod restarts', async (_, begin, end) => {
   const { truth, until, advance, deploy, ready, ...daemons } = await scenario({ hollowNodes: 3 });
   const all = (status) => truth.list('Node').every((node) => readiness(node) === status);
-  await deploy('web', 3, { tolerations: [{ key: UNREACHABLE, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 30 }] });
+  await deploy('web', 3, {
+    tolerations: [{ key: UNREACHABLE, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 30 }],
+  });
   const before = ready('web').map(identityOf);
   daemons[begin]('hollow-nodes');
   await until(() => all('Unknown'), 60);

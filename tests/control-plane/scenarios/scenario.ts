@@ -63,5 +63,10 @@ export const inDefault = { namespace: 'default' };
 export const readiness = (node) => getCondition(node.status?.conditions, 'Ready')?.status;
 export const nodeOf = (pod) => pod.spec.nodeName;
 /** What stays the same while nothing happens to a pod. */
-export const identityOf = ({ metadata, status: { podIP, containerStatuses: [main] } }) =>
-  `${metadata.uid} ${podIP} ${main.containerID} ${main.restartCount}`;
+export const identityOf = ({
+  metadata,
+  status: {
+    podIP,
+    containerStatuses: [main],
+  },
+}) => `${metadata.uid} ${podIP} ${main.containerID} ${main.restartCount}`;

@@ -13,7 +13,11 @@ it.each([
   const { cluster, client, until, ...daemons } = await scenario({ stores: 3 });
   const { metadata } = await client.create(resources.configmaps, configMap('before'));
   const seen = [];
-  const watch = new ApiClient(cluster.transport()).watch(resources.configmaps, { ...inDefault, ...metadata, name: undefined });
+  const watch = new ApiClient(cluster.transport()).watch(resources.configmaps, {
+    ...inDefault,
+    ...metadata,
+    name: undefined,
+  });
   void (async () => {
     for await (const { type, object } of watch) if (object.metadata.name === 'after') seen.push(type);
   })().catch((error) => seen.push(error));
@@ -27,7 +31,9 @@ it.each([
   expect(seen).toEqual(['ADDED']);
 });
 
-it.each([2, 3])('without %i of three store members writes fail; then all is there, and no pod restarted', async (count) => {
+it.each([
+  2, 3,
+])('without %i of three store members writes fail; then all is there, and no pod restarted', async (count) => {
   const { cluster, client, kill, advance, deploy, ready } = await scenario({ stores: 3, hollowNodes: 1 });
   await deploy('web', 1);
   await client.create(resources.configmaps, configMap('before'));
@@ -45,7 +51,8 @@ it.each([2, 3])('without %i of three store members writes fail; then all is ther
 
 it('a dead API server leaves the endpoints when its lease of 15 s ends, which is checked every 10 s', async () => {
   const { client, truth, until, kill, start } = await scenario({ apiservers: 2 });
-  const endpoints = () => truth.get('EndpointSlice', 'default/kubernetes').endpoints.flatMap(({ addresses }) => addresses);
+  const endpoints = () =>
+    truth.get('EndpointSlice', 'default/kubernetes').endpoints.flatMap(({ addresses }) => addresses);
   await until(() => endpoints().length === 2);
   kill('apiserver-1');
   await client.create(resources.configmaps, configMap('through-the-other'));

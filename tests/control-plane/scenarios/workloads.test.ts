@@ -85,10 +85,19 @@ it('a crashing container is restarted at once, then after 10, 20, 40 s and so on
   await client.create(resources.deployments, deployment('default', 'crash', 1, crashing, {}));
   const main = () => pods('crash')[0]?.status.containerStatuses?.[0];
   await until(() => main()?.restartCount === 1, 5);
-  for (const [seconds, text] of Object.entries({ 10: '10s', 20: '20s', 40: '40s', 80: '1m20s', 160: '2m40s', 300: '5m0s' })) {
+  for (const [seconds, text] of Object.entries({
+    10: '10s',
+    20: '20s',
+    40: '40s',
+    80: '1m20s',
+    160: '2m40s',
+    300: '5m0s',
+  })) {
     const { restartCount } = main();
     await until(() => main().state.waiting?.reason === 'CrashLoopBackOff', 2);
-    expect(main().state.waiting.message).toMatch(new RegExp(`^back-off ${text} restarting failed container=c pod=crash-`));
+    expect(main().state.waiting.message).toMatch(
+      new RegExp(`^back-off ${text} restarting failed container=c pod=crash-`),
+    );
     expect(main().lastState.terminated).toMatchObject({ exitCode: 3, reason: 'Error' });
     expect(await until(() => main().restartCount > restartCount, Number(seconds) + 1)).toBeGreaterThan(seconds - 1);
   }
@@ -99,13 +108,18 @@ it('a crashing container is restarted at once, then after 10, 20, 40 s and so on
 
 it('pods share out the devices of a node, and one that waits gets the next free one', async () => {
   const { client, truth, until, pods, ready } = await scenario({ hollowNodes: 1 });
-  await client.patch(resources.nodes, 'hollow-node-1', { metadata: { annotations: { 'hollow.wherry.io/devices': '2' } } });
+  await client.patch(resources.nodes, 'hollow-node-1', {
+    metadata: { annotations: { 'hollow.wherry.io/devices': '2' } },
+  });
   const example = readFileSync(new URL('../../../examples/dra-pods.yaml', import.meta.url), 'utf8');
-  const [kind, claims, trainer] = parseAllDocuments(example.replace('replicas: 2', 'replicas: 3')).map((each) => each.toJS());
+  const [kind, claims, trainer] = parseAllDocuments(example.replace('replicas: 2', 'replicas: 3')).map((each) =>
+    each.toJS(),
+  );
   await client.create(resources.deviceclasses, kind);
   await client.create(resources.resourceclaimtemplates, claims, inDefault);
   await client.create(resources.deployments, trainer, inDefault);
-  const waiting = () => pods('trainer').find(({ status }) => status.conditions?.[0].message?.includes('cannot allocate all claims'));
+  const waiting = () =>
+    pods('trainer').find(({ status }) => status.conditions?.[0].message?.includes('cannot allocate all claims'));
   await until(() => ready('trainer').length === 2 && waiting());
   const allocated = truth.list('ResourceClaim').flatMap(({ status }) => status.allocation?.devices.results ?? []);
   expect(allocated.map(({ device }) => device).sort()).toEqual(['gpu-0', 'gpu-1']);
