@@ -38,7 +38,10 @@ it.each([
   await deploy('web', 1);
   await client.create(resources.configmaps, configMap('before'));
   const before = ready('web').map(identityOf);
-  for (const name of STORES.slice(0, count)) kill(name);
+  const followersFirst = STORES.toSorted((one, other) => cluster.store.leads(one) - cluster.store.leads(other));
+  for (const name of followersFirst.slice(0, count)) kill(name);
+  // A request that is sent before the API server notices has an unknown outcome, and times out.
+  await advance(1);
   await expect(client.create(resources.configmaps, configMap('refused'))).rejects.toThrow(
     /no leader|no endpoint is reachable|request timed out|leader changed/,
   );

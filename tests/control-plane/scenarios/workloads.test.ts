@@ -15,6 +15,8 @@ it('on twenty nodes a Deployment spreads, a DaemonSet has a pod on each, and eve
   expect(distinct(ready('web').map(({ status }) => status.podIP))).toBe(40);
   await client.create(resources.daemonsets, daemonSet('default', 'each', {}));
   await until(() => distinct(ready('each').map(nodeOf)) === 20);
+  // The first renewals are spread over one period.
+  await advance(10);
   const before = truth.list('Lease').filter(({ metadata }) => metadata.namespace === 'kube-node-lease');
   await advance(10.1);
   expect(before).toHaveLength(20);
