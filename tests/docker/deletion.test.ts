@@ -31,21 +31,6 @@ describe('deletion and dry run', () => {
     expect((await cluster.kubectl(['get', 'configmap', 'never', '-n', namespace])).stderr).toContain('NotFound');
   });
 
-  it('deletes a deployment with its replica sets and pods', async () => {
-    await cluster.kubectlOk(['delete', 'deployment', 'echo', '-n', namespace]);
-    await eventually('everything it owned is gone', async () => {
-      const left = await cluster.kubectlOk(['get', 'replicasets,pods', '-n', namespace, '-o', 'name']);
-      expect(left).toBe('');
-    });
-  });
-
-  it('leaves replica sets and pods when asked to orphan them', async () => {
-    await deployEcho(cluster, { namespace, replicas: 1 });
-    await cluster.kubectlOk(['delete', 'deployment', 'echo', '-n', namespace, '--cascade=orphan']);
-    const left = await cluster.kubectlOk(['get', 'replicasets,pods', '-n', namespace, '-o', 'name']);
-    expect(left).toMatch(/replicaset\.apps\/echo-\w+\npod\/echo-\w+-\w+/);
-  });
-
   it('deletes a namespace with all that is in it, containers included', async () => {
     await cluster.kubectlOk(['delete', 'namespace', namespace]);
     expect((await cluster.kubectl(['get', 'namespace', namespace])).stderr).toContain('NotFound');

@@ -1,6 +1,6 @@
-// A control plane whose Services, pods and nodes have addresses of both IP families.
+// Daemons that serve and connect over both IP families. The controllers' part is in tests/control-plane/scenarios.
 import { networkInterfaces } from 'node:os';
-import type { EndpointSlice, Endpoints, Ingress, Node, Pod, Service, ServiceSpec } from '@wherry/api';
+import type { EndpointSlice, Ingress, Node, Pod, Service, ServiceSpec } from '@wherry/api';
 import { decode } from 'dns-packet';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startWebhookServer } from '../../packages/apiserver/src/testing/webhook-server.ts';
@@ -20,8 +20,7 @@ const runControllers = async (where: ControlPlane, ...flags: readonly string[]) 
 
 beforeAll(async () => {
   plane = await ControlPlane.start([services, '--advertise-address=192.0.2.1']);
-  const pods = '--cluster-cidr=10.244.0.0/16,fd00:10:244::/56';
-  await runControllers(plane, services, pods, '--load-balancer-cidrs=192.0.2.128/25,2001:db8::/112');
+  await runControllers(plane, services, '--cluster-cidr=10.244.0.0/16,fd00:10:244::/56');
 });
 afterAll(() => plane?.close());
 
@@ -43,50 +42,8 @@ const slicesOf = async (name: string, namespace = 'default') => {
 const report = (kind: string, name: string, status: object) =>
   plane.kubectlOk(['patch', kind, name, '--subresource=status', '--type=merge', '-p', JSON.stringify({ status })]);
 
-test('each node gets a range of each family', async () => {
-  await apply(...['n1', 'n2'].map((name) => ({ apiVersion: 'v1', kind: 'Node', metadata: { name } })));
-  await eventually('both have ranges', async () => {
-    const { items } = await plane.get<{ items: Node[] }>(['nodes']);
-    const ranges = items.map(({ spec }) => spec?.podCIDRs ?? []);
-    expect(ranges.flat().sort()).toEqual(['10.244.0.0/24', '10.244.1.0/24', 'fd00:10:244:1::/64', 'fd00:10:244::/64']);
-    expect(items.map(({ spec }) => spec?.podCIDR)).toEqual(ranges.map(([first]) => first));
-  });
-});
-
-test('endpoints are published for each IP family of the Service', async () => {
-  const pod = { containers: [{ name: 'main', image: 'any:1' }], nodeName: 'n1' };
-  await apply(service('web', { ipFamilyPolicy: 'PreferDualStack' }), {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { name: 'web', labels: { app: 'web' } },
-    spec: pod,
-  });
-  await report('pod', 'web', {
-    phase: 'Running',
-    podIP: '10.244.0.5',
-    podIPs: [{ ip: '10.244.0.5' }, { ip: 'fd00:10:244::5' }],
-    conditions: [{ type: 'Ready', status: 'True' }],
-  });
-  const both = { IPv4: ['10.244.0.5'], IPv6: ['fd00:10:244::5'] };
-  await eventually('a slice of each family', async () => expect(await slicesOf('web')).toEqual(both));
-  const { subsets } = await plane.get<Endpoints>(['endpoints', 'web']);
-  expect(subsets?.flatMap(({ addresses = [] }) => addresses.map(({ ip }) => ip))).toEqual(['10.244.0.5']);
-  await apply(service('web', { ipFamilyPolicy: 'SingleStack' }));
-  await eventually('IPv6 is gone', async () => expect(await slicesOf('web')).toEqual({ IPv4: ['10.244.0.5'] }));
-  expect((await told('web')).spec?.clusterIPs).toHaveLength(1);
-  await apply(service('web', { ipFamilyPolicy: 'RequireDualStack' }));
-  await eventually('IPv6 is back', async () => expect(await slicesOf('web')).toEqual(both));
-});
-
-test('a load balancer has an address of each family', async () => {
-  await apply(service('lb', { type: 'LoadBalancer', ipFamilyPolicy: 'PreferDualStack', ipFamilies: ['IPv6'] }));
-  await eventually('it has both', async () => {
-    const points = (await told('lb')).status?.loadBalancer?.ingress ?? [];
-    expect(points.map(({ ip }) => ip)).toEqual(['2001:db8::', '192.0.2.128']);
-  });
-});
-
 test('cluster DNS resolves both families, and is reachable over both', async () => {
+  await apply(service('web', { ipFamilyPolicy: 'RequireDualStack' }));
   const [port = 0, health] = await freePorts(2);
   await plane.run('dns', 'admin', [
     '--bind-address=127.0.0.1,::1',

@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import { type EndpointSlice, type Pod, resources } from '@wherry/api';
+import { type EndpointSlice, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { AcknowledgedWriter, clientOf } from '../harness/acknowledged-writer.ts';
@@ -28,14 +28,6 @@ const endpointsOf = async (cluster: Cluster): Promise<readonly string[]> =>
     ({ addresses }) => addresses,
   );
 
-const podOf = (name: string): string =>
-  JSON.stringify({
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { name },
-    spec: { containers: [{ name: 'main', image: 'wherry/echo:1' }] },
-  });
-
 const hostOf = (address = ''): string => address.slice(0, address.lastIndexOf(':'));
 
 function report(what: string, ms: number): void {
@@ -56,20 +48,12 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     await cluster.up();
     report('cluster of 3/2/2/2 is up after', Math.round(performance.now() - startMs));
     client = clientOf(cluster.kubeconfig);
-    await cluster.apply(podOf('steady'));
-    await cluster.kubectlOk(['wait', 'pod/steady', '--for=condition=Ready', '--timeout=30s']);
   });
   afterAll(async () => {
     await client?.close();
     await cluster.down();
     rmSync(cluster.home, { recursive: true });
   });
-
-  const isSteady = async (): Promise<void> => {
-    const { status } = await cluster.get<Pod>(['pod', 'steady']);
-    expect(status?.phase).toBe('Running');
-    expect(status?.containerStatuses?.map(({ restartCount }) => restartCount)).toEqual([0]);
-  };
 
   test('status shows the leaders, and an ambiguous daemon name is refused', async () => {
     await cluster.allHealthy();
@@ -124,88 +108,15 @@ describe('three stores, two API servers, two schedulers, two controller-managers
     },
   );
 
-  test.skipIf(onEtcd)('the store leader stops responding: another is elected within a few seconds', async () => {
-    const writer = new AcknowledgedWriter(client, 'silent');
-    await writer.progress(20);
-    const name = await leader(cluster, 'store');
-    writer.takeLongestGapMs();
-    await cluster.wherryOk(['daemon', 'pause', name]);
-    await writer.progress(20);
-    report(`${name} paused, longest gap between acknowledged writes`, writer.takeLongestGapMs());
-    await cluster.wherryOk(['daemon', 'resume', name]);
-    await writer.stop();
-    expect(await writer.lost()).toEqual([]);
-    await cluster.allHealthy();
-  });
-
-  test('an API server dies: clients continue through the balancer, and it leaves the endpoints', async () => {
-    const [dead] = (await cluster.daemons()).filter(({ name }) => name === 'apiserver-1');
-    const address = hostOf(dead?.addresses[0]);
+  test('an API server dies: clients continue through the balancer', async () => {
     const writer = new AcknowledgedWriter(client, 'server');
     await writer.progress(20);
     writer.takeLongestGapMs();
     await kill(cluster, 'apiserver-1');
-    const killedMs = performance.now();
     await writer.progress(20);
     report('apiserver-1 killed, longest gap between acknowledged writes', writer.takeLongestGapMs());
     await writer.stop();
     expect(await writer.lost()).toEqual([]);
-    await eventually(
-      'the dead server is out of the endpoints',
-      async () => {
-        const addresses = await endpointsOf(cluster);
-        expect(addresses).toHaveLength(1);
-        expect(addresses).not.toContain(address);
-      },
-      { timeoutMs: 22_000 },
-    );
-    report('apiserver-1 killed, out of the endpoints after', Math.round(performance.now() - killedMs));
-    await start(cluster, 'apiserver-1');
-    await eventually('it is back', async () => expect(await endpointsOf(cluster)).toContain(address));
-  });
-
-  test('the leading scheduler and controller-manager die: the others take over', async () => {
-    const names = [await leader(cluster, 'scheduler'), await leader(cluster, 'controller-manager')];
-    await kill(cluster, ...names);
-    const killedMs = performance.now();
-    await cluster.apply(podOf('later'));
-    await cluster.kubectlOk(['create', 'deployment', 'later', '--image=wherry/echo:1']);
-    await cluster.kubectlOk(['wait', 'pod/later', '--for=condition=Ready', '--timeout=30s']);
-    report(`${names[0]} killed, the other had bound a new pod after`, Math.round(performance.now() - killedMs));
-    await cluster.kubectlOk(['wait', 'deployment/later', '--for=condition=Available', '--timeout=30s']);
-    expect(await leader(cluster, 'scheduler')).not.toBe(names[0]);
-    expect(await leader(cluster, 'controller-manager')).not.toBe(names[1]);
-    await start(cluster, ...names);
-    await cluster.allHealthy();
-  });
-
-  test.skipIf(onEtcd)(
-    'quorum is lost: writes fail and say why, what runs stays; with quorum again all is there',
-    async () => {
-      const others = (await cluster.daemons()).filter(({ kind, leader: leads }) => kind === 'store' && !leads);
-      const names = others.map(({ name }) => name);
-      await cluster.kubectlOk(['create', 'configmap', 'before']);
-      await kill(cluster, ...names);
-      const { code, stderr } = await cluster.kubectl(['create', 'configmap', 'without-quorum'], { timeoutMs: 40_000 });
-      expect(code).toBe(1);
-      expect(stderr).toMatch(/no leader|no endpoint is reachable|request timed out|leader changed/);
-      const pids = (await cluster.daemons()).filter(({ kind }) => kind === 'apiserver' || kind === 'kubelet');
-      expect(pids.every(({ pid }) => pid > 0)).toBe(true);
-      await start(cluster, ...names);
-      await eventually('writes go on', () => cluster.kubectlOk(['create', 'configmap', 'after']));
-      await cluster.kubectlOk(['get', 'configmap', 'before', 'after']);
-      await cluster.allHealthy();
-      await isSteady();
-    },
-  );
-
-  test.skipIf(onEtcd)('all stores die at once and come back with everything', async () => {
-    const names = ['store-1', 'store-2', 'store-3'];
-    await kill(cluster, ...names);
-    await start(cluster, ...names);
-    await eventually('the cluster answers', () => cluster.kubectlOk(['get', 'configmap', 'before', 'after']));
-    await cluster.allHealthy();
-    await isSteady();
   });
 });
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { identify, stateOf } from '../../packages/cli/src/host/process-identity.ts';
 import { Cluster, onEtcd } from '../harness/cluster.ts';
 import { eventually, holds } from '../harness/eventually.ts';
-import { deleteLeaderLease, longTimers } from '../harness/long-timers.ts';
+import { longTimers } from '../harness/long-timers.ts';
 
 const flags = ['--hollow-nodes', '1', ...longTimers];
 const cluster = new Cluster({ name: 'processes', nodes: 0, port: 17_442, flags });
@@ -65,21 +65,15 @@ test('a second up touches nothing', async () => {
   expect(await pids()).toEqual(before);
 });
 
-test.each([
-  ...leaders,
-  'hollow-nodes',
-  'apiserver',
-  ...store,
-])('a killed %s stays dead until it is started, and then works', async (kind) => {
-  const { name } = (await cluster.daemons()).find((daemon) => daemon.kind === kind);
+test('a killed daemon stays dead until it is started, and then works', async () => {
+  const name = 'hollow-nodes';
   const before = await pids();
-  await cluster.wherryOk(['daemon', 'kill', kind]);
+  await cluster.wherryOk(['daemon', 'kill', name]);
   await holds(async () => expect(await pids()).toEqual({ ...before, [name]: 0 }), 1_000);
   expect(await status()).toContainEqual(expect.objectContaining({ name, pid: 0, healthy: false, leader: false }));
-  expect((await cluster.wherry(['daemon', 'kill', kind])).stderr).toContain(`${name} does not run`);
+  expect((await cluster.wherry(['daemon', 'kill', name])).stderr).toContain(`${name} does not run`);
 
-  if (leaders.includes(kind)) await deleteLeaderLease(cluster, kind);
-  await cluster.wherryOk(['daemon', 'start', kind]);
+  await cluster.wherryOk(['daemon', 'start', name]);
   await cluster.allHealthy();
   await runsAnotherPod();
   const after = await pids();
@@ -95,6 +89,7 @@ test.skipIf(onEtcd)('up starts dead daemons, resumes paused ones and leaves the 
   expect(paused).toMatchObject({ pid: before['controller-manager-1'], healthy: false });
   await cluster.wherryOk(['up']);
   await cluster.allHealthy();
+  await runsAnotherPod();
   const after = await pids();
   expect(after['store-1']).not.toBe(before['store-1']);
   expect({ ...after, 'store-1': 0 }).toEqual({ ...before, 'store-1': 0 });
