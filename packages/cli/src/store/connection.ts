@@ -1,5 +1,5 @@
-import { type StoreFlags } from '@wherry/kubectl';
 import { join } from 'node:path';
+import type { StoreFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';

@@ -1,4 +1,4 @@
-import { type StoreFlags } from '@wherry/kubectl';
+import type { StoreFlags } from '@wherry/kubectl';
 import type { StoreHash } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { operateOnStore } from './operate.ts';

@@ -1,6 +1,6 @@
-import { type Slot } from '@wherry/kubectl';
 import { existsSync } from 'node:fs';
 import { renameDurably } from '@wherry/daemon';
+import type { Slot } from '@wherry/kubectl';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { storeSpecs } from '../specs/server-specs.ts';

@@ -1,6 +1,6 @@
-import { type StoreFlags } from '@wherry/kubectl';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import type { StoreFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { daemonProgram } from '../daemons/start.ts';
@@ -26,10 +26,6 @@ export async function operate<T extends object>(context: Context, request: objec
 }
 
 /** `operate` for a request to the running store that the flags select. */
-export function operateOnStore<T extends object>(
-  context: Context,
-  flags: StoreFlags,
-  request: object,
-): Promise<T> {
+export function operateOnStore<T extends object>(context: Context, flags: StoreFlags, request: object): Promise<T> {
   return operate(context, { ...request, connection: storeConnection(context, flags) });
 }

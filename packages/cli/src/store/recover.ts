@@ -1,7 +1,15 @@
-import { confirmRecovery, inspectDataDir, reportRecovery, type MemberHealth, type RecoverFlags, type StoreSite, type Survivor } from '@wherry/kubectl';
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { renameDurably } from '@wherry/daemon';
+import {
+  confirmRecovery,
+  inspectDataDir,
+  type MemberHealth,
+  type RecoverFlags,
+  reportRecovery,
+  type StoreSite,
+  type Survivor,
+} from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -17,7 +25,7 @@ import { clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { type StoreConnection, storeConnection } from './connection.ts';
-import { storeSlots, readSlots } from './membership.ts';
+import { readSlots, storeSlots } from './membership.ts';
 import { operate } from './operate.ts';
 
 /**
@@ -73,7 +81,12 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
  * For one member of a hand-assembled cluster. The others are queried over the network; the operator restarts the
  * member.
  */
-async function recoverDirectory(context: Context, site: StoreSite, flags: RecoverFlags, dataDir: string): Promise<void> {
+async function recoverDirectory(
+  context: Context,
+  site: StoreSite,
+  flags: RecoverFlags,
+  dataDir: string,
+): Promise<void> {
   const { cacert, cert, key } = flags;
   if (cacert === undefined || cert === undefined || key === undefined) {
     throw new Failure('With --data-dir give --cacert, --cert and --key too: the other members are asked first');

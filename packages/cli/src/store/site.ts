@@ -51,4 +51,3 @@ function printEnvironment(context: Context, flags: StoreFlags): void {
 export function quoted(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }
-

@@ -86,11 +86,7 @@ export async function listMembers(site: StoreSite, output?: 'json'): Promise<voi
   else showMembers(site, result);
 }
 
-export async function addMember(
-  site: StoreSite,
-  peerUrl: string,
-  isLearner: boolean,
-): Promise<void> {
+export async function addMember(site: StoreSite, peerUrl: string, isLearner: boolean): Promise<void> {
   const add = () =>
     site.operateOnStore<Members & { readonly added: string }>({
       kind: 'memberAdd',
@@ -137,11 +133,7 @@ export async function removeMember(site: StoreSite, member: string): Promise<voi
   });
 }
 
-export async function updateMember(
-  site: StoreSite,
-  member: string,
-  peerUrl: string,
-): Promise<void> {
+export async function updateMember(site: StoreSite, member: string, peerUrl: string): Promise<void> {
   const request = { kind: 'memberUpdate', member, peerUrls: [peerUrl] };
   showMembers(site, await site.operateOnStore<Members>(request));
 }
@@ -169,19 +161,13 @@ interface SavedSnapshot {
   readonly mayBeStale: boolean;
 }
 
-export async function saveSnapshot(
-  site: StoreSite,
-  file: string,
-  keysFile: string | undefined,
-): Promise<void> {
+export async function saveSnapshot(site: StoreSite, file: string, keysFile: string | undefined): Promise<void> {
   const keys = await site.saveKeys(file, keysFile);
   const request = { kind: 'snapshotSave', file: site.pathOf(file) };
   const saved = await site.operateOnStore<SavedSnapshot>(request);
   site.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
   if (saved.mayBeStale)
-    site.terminal.err(
-      'Warning: no majority of the store confirmed this revision: the backup may lack recent writes',
-    );
+    site.terminal.err('Warning: no majority of the store confirmed this revision: the backup may lack recent writes');
   if (keys !== undefined) site.terminal.out(keys);
 }
 

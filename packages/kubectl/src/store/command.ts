@@ -116,9 +116,7 @@ const defineSnapshot: Definition = (group, parts) => {
       'etcd-cluster',
     )
     .option('--skip-hash-check', 'accept a file without a checksum, such as a copy of an etcd data directory')
-    .action(async (file: string, flags: RestoreFlags) =>
-      (await parts.open(flags)).restore(file, flags),
-    );
+    .action(async (file: string, flags: RestoreFlags) => (await parts.open(flags)).restore(file, flags));
 };
 
 /**

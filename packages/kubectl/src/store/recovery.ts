@@ -2,7 +2,7 @@
 import { Failure } from '../errors/failure.ts';
 import { table } from '../terminal/table.ts';
 import type { Terminal } from '../terminal/terminal.ts';
-import { type RecoverFlags, type StoreSite, type Slot } from './site.ts';
+import type { RecoverFlags, Slot, StoreSite } from './site.ts';
 import {
   type DataDirState,
   describeDataLoss,
@@ -67,10 +67,15 @@ export function reportRecovery({ terminal, commandFor }: StoreSite, slots: reado
     `${survivor} runs alone, and API servers continue with it. One member tolerates no failure. To add the others back:`,
   );
   for (const { name, peerUrl } of slots) {
-    if (name !== survivor) terminal.out(`  ${commandFor(`store member add ${peerUrl}`)} && ${commandFor(`daemon start ${name}`)}`);
+    if (name !== survivor)
+      terminal.out(`  ${commandFor(`store member add ${peerUrl}`)} && ${commandFor(`daemon start ${name}`)}`);
   }
 }
 
-export function reportRestore(terminal: Terminal, file: string, { revision, keys }: { readonly revision: number; readonly keys: number }): void {
+export function reportRestore(
+  terminal: Terminal,
+  file: string,
+  { revision, keys }: { readonly revision: number; readonly keys: number },
+): void {
   terminal.out(`Restored ${keys} keys from ${file}, the store continues at revision ${revision}`);
 }

@@ -65,4 +65,3 @@ export interface RestoreFlags {
   readonly keysFile?: string;
   readonly restart?: true;
 }
-
