@@ -1,7 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { cyclesOf } from './cycles.ts';
-import { boundaries, isTestSupport, readSources } from './sources.ts';
+import { boundaries, isTestSupport, readSources, root } from './sources.ts';
 
 const FILES_MAX = 25;
 
@@ -56,6 +57,9 @@ describe.each(Object.keys(boundaries.packages))('folders of %s', (name) => {
   it('keep test support in src/testing, which only tests import', () => {
     const imported = new Set(imports.map(({ to }) => to));
     const misplaced = all.filter(({ path }) => isTestSupport(path) && childOf(top, path) !== 'testing');
+    // A bundle for a browser uses these files instead of others.
+    const { browser = {} } = JSON.parse(readFileSync(join(root, top, '../package.json'), 'utf8'));
+    for (const file of Object.values(browser)) imported.add(join(top, '..', file));
     const onlyForTests = sources.filter(
       ({ path }) => !imported.has(path) && !/(\/main|\/index|\/launch|\.d)\.ts$/.test(path),
     );

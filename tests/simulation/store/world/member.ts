@@ -7,7 +7,7 @@ import {
   type RunningMember,
   SimulatedDisk,
   type StorePlatform,
-} from '../../../../packages/store/src/member.ts';
+} from '../../../../packages/store/src/index.ts';
 import type { NodeId } from '../../../../packages/store/src/raft/types.ts';
 import { SimulatedSlabFiles } from '../../../../packages/store/src/testing/simulated-slab-files.ts';
 import type { Conditions } from './network.ts';
