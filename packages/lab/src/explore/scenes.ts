@@ -178,7 +178,10 @@ function laggingCaches(script: Script): void {
     script.wait(100, 1_000);
   }
   change(script);
-  hold(script, 5_000, 10_000, stale);
+  // A wait that ends the trial at ten pods. Surplus pods can multiply with each round of the lag, until a trial takes minutes.
+  const runaway = ': \\d{2,} of \\d replicas exist';
+  script.add({ assert: { event: runaway, logged: false }, for: `${script.between(5, 10)}s` });
+  stale();
 }
 
 /** More pods than fit, on nodes that not all may use. Those that wait must get the room that becomes free. */
