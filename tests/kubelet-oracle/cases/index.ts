@@ -1,6 +1,6 @@
-import { deletion, exits, hooks, restarts } from '@wherry/simulation';
 import type { Cases } from '../pod-case.ts';
 import { changes } from './changes.ts';
+import { deletion, exits, hooks, restarts } from './life.ts';
 import { admission, image, network, resources } from './placement.ts';
 import { probes, streams } from './probes.ts';
 import { command, env, security } from './process.ts';
