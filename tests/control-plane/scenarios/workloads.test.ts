@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { getCondition, isConditionTrue, isPodReady, resources } from '@wherry/api';
+import { readDocuments } from '@wherry/client';
 import { expect, it } from 'vitest';
-import { parseAllDocuments } from 'yaml';
 import { daemonSet, deployment, job, template } from '../load/objects.ts';
 import { inDefault, nodeOf, scenario } from './scenario.ts';
 
@@ -114,9 +114,7 @@ it('pods share out the devices of a node, and one that waits gets the next free 
     metadata: { annotations: { 'hollow.wherry.io/devices': '2' } },
   });
   const example = readFileSync(new URL('../../../examples/dra-pods.yaml', import.meta.url), 'utf8');
-  const [kind, claims, trainer] = parseAllDocuments(example.replace('replicas: 2', 'replicas: 3')).map((each) =>
-    each.toJS(),
-  );
+  const [kind, claims, trainer] = readDocuments(example.replace('replicas: 2', 'replicas: 3'));
   await client.create(resources.deviceclasses, kind);
   await client.create(resources.resourceclaimtemplates, claims, inDefault);
   await client.create(resources.deployments, trainer, inDefault);
