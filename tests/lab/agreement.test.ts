@@ -8,3 +8,51 @@ import { memoryDisk, testFolder } from '../harness/test-folder.ts';
 
 const home = testFolder('lab-agreement', memoryDisk);
 afterAll(() => rmSync(home, { recursive: true, force: true }));
+
+const lab = async (...words) =>
+  JSON.parse(
+    await succeed('sh', [join(repository, 'wherry'), 'lab', ...words, '-o', 'json'], {
+      environment: { WHERRY_HOME: home },
+      timeoutMs: 220_000,
+    }),
+  );
+
+// How far two runs may differ because of random timers.
+/** An election timeout is 1 to 2 s, and an election may have to be repeated. */
+const ELECTION_MS = 2_000;
+/** A standby looks at the Lease every 2 to 4.4 s: once to see the last renewal, and once to see it expire. */
+const LEASE_MS = 8_800;
+/** An API server renews its own lease, and removes those of others from the endpoints, every 10 s. */
+const ENDPOINTS_MS = 10_000;
+
+/**
+ * The faults, how they were detected and the reactions, in the story's order, without what chance decides: which of
+ * several equal daemons it was, and whether an old leader had stepped down before the new one won.
+ */
+const outline = ({ timeline }, side) =>
+  timeline
+    .filter((line) => line.side === side && ['fault', 'detection', 'reaction'].includes(line.phase))
+    .filter(({ text }) => !/^(Has not stepped|Steps) down/.test(text))
+    .toSorted((a, b) => a.number - b.number)
+    .map(({ phase, lane, text }) => `${phase} ${lane} ${text.split(' ').slice(0, 3).join(' ')}`.replace(/-\d+/g, ''));
+
+test.each([
+  ['leader-kill', ELECTION_MS],
+  ['leader-cut-off', ELECTION_MS],
+  ['follower-returns', ELECTION_MS],
+  ['apiserver-kill', ENDPOINTS_MS],
+  ['manager-kill', LEASE_MS],
+  ['manager-cut-off', LEASE_MS],
+  ['leader-frozen', LEASE_MS],
+  ['clocks-differ', LEASE_MS],
+  ['namespace-deleted', ELECTION_MS],
+  ['second-binding', ELECTION_MS],
+])('%s tells the same story in the simulation, with the same times', async (name, spreadMs) => {
+  const real = await lab('run', name, '--seed=1');
+  const simulated = await lab('run', name, '--seed=1', '--simulate');
+  const comparison = await lab('compare', real.run, simulated.run);
+  expect(outline(comparison, 0)).not.toEqual([]);
+  expect(outline(comparison, 1)).toEqual(outline(comparison, 0));
+  for (const { what, observedMs } of comparison.expectations)
+    expect(Math.abs(observedMs[0] - observedMs[1]), what).toBeLessThanOrEqual(spreadMs);
+});
