@@ -45,7 +45,9 @@ test.each(real)('%s says why it needs real processes', async (name) => {
 test('no lesson needs real processes', () => {
   const folder = join(repository, 'docs/lab');
   const lessons = readdirSync(folder).filter((file) => /^\d+-/.test(file));
-  const first = lessons.map((file) => /^wherry lab run (\S+) --simulate/m.exec(readFileSync(join(folder, file), 'utf8')));
+  const first = lessons.map((file) =>
+    /^wherry lab run (\S+) --simulate/m.exec(readFileSync(join(folder, file), 'utf8')),
+  );
   expect(first.filter((found) => all.includes(found?.[1]) && !real.includes(found[1]))).toHaveLength(10);
 });
 

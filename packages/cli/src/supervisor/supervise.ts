@@ -1,9 +1,16 @@
-import { loadSimulation } from '../bundles/simulation.ts';
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { describeError } from '@wherry/kubectl/failure';
+import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
-import { CHANNEL_FD, type NumberedRequest, parseLine, REMOVAL_ID, type Reply, type StartRequest } from '../library/protocol.ts';
+import {
+  CHANNEL_FD,
+  type NumberedRequest,
+  parseLine,
+  REMOVAL_ID,
+  type Reply,
+  type StartRequest,
+} from '../library/protocol.ts';
 import type { SupervisedCluster } from './supervised-cluster.ts';
 
 type Served = Pick<SupervisedCluster, 'serve' | 'remove'>;

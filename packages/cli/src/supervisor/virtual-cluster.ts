@@ -56,7 +56,9 @@ export class VirtualCluster {
       case 'run': {
         // For relative paths of files.
         process.chdir(request.cwd);
-        const { code, stdout, stderr } = await cluster.run(this.#simulation.runCommand(cluster, request.args, this.#context.signal));
+        const { code, stdout, stderr } = await cluster.run(
+          this.#simulation.runCommand(cluster, request.args, this.#context.signal),
+        );
         if (code === 0) return stdout;
         throw new Failure(`"wherry ${request.args[0] ?? ''}" failed (exit code ${code}):\n${stderr.trimEnd()}`);
       }
@@ -87,9 +89,10 @@ export class VirtualCluster {
     const context = { ...this.#context, clock, simulated: { server: '', connect: () => cluster.transport() } };
     await cluster.run(
       applyManifests(context, manifests, (what, isDone) =>
-        this.#simulation.untilNoProblem(clock, async () => ((await isDone(context.signal)) ? undefined : `waiting for ${what}`)),
+        this.#simulation.untilNoProblem(clock, async () =>
+          (await isDone(context.signal)) ? undefined : `waiting for ${what}`,
+        ),
       ),
     );
   }
 }
-
