@@ -289,6 +289,14 @@ it('has rows for every filter plugin but NodeName, which refuses no pod that wai
   expect([...Object.keys(rows), 'NodeName'].sort()).toEqual(defaultProfile.filters.map(({ name }) => name).sort());
 });
 
+it("does not retry a pod when a CSINode's limit is removed", async () => {
+  const { write, attempt } = setUp();
+  await write(...limited, placed({ spec: mounting('e') }), user);
+  expect(attempt()).not.toBe('placed');
+  await write(named('csinodes', 'a', { spec: { drivers: [] } }));
+  expect(attempt()).toBe('not tried');
+});
+
 it('tries a pod when its last scheduling gate is removed', async () => {
   const { write, attempt } = setUp();
   await write(a, waiting({ schedulingGates: [{ name: 'gate' }] }));

@@ -64,7 +64,9 @@ export class Storage implements StorageView {
     };
     this.volumes.onChange(changed);
     this.#classes.onChange(changed);
-    this.#csiNodes.onChange(changed);
+    this.#csiNodes.onChange((change) => {
+      if (change.previous === undefined || raisesLimit(change.previous, change.object)) changed(change);
+    });
     this.#drivers.onChange(changed);
     this.#capacities.onChange(changed);
     this.#attachments.onChange(({ kind }) => {
@@ -122,4 +124,11 @@ export class Storage implements StorageView {
       this.#attachments,
     ];
   }
+}
+
+/** As upstream's queueing hint, for which a limit that is removed has not risen. Such a pod waits for the periodic retry. */
+function raisesLimit(before: CSINode, now: CSINode): boolean {
+  const limitOf = (node: CSINode, driver: string): number =>
+    node.spec.drivers?.find(({ name }) => name === driver)?.allocatable?.count ?? 0;
+  return now.spec.drivers?.some(({ name }) => limitOf(now, name) > limitOf(before, name)) ?? false;
 }
