@@ -46,7 +46,7 @@ test.each([
   ['leader-frozen', LEASE_MS],
   ['clocks-differ', LEASE_MS],
   ['namespace-deleted', ELECTION_MS],
-  ['second-binding', ELECTION_MS],
+  ['apiservers-restart', ELECTION_MS],
 ])('%s tells the same story in the simulation, with the same times', async (name, spreadMs) => {
   const real = await lab('run', name, '--seed=1');
   const simulated = await lab('run', name, '--seed=1', '--simulate');

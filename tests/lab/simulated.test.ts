@@ -20,6 +20,7 @@ const real = [
   'engine-dies',
   'webhook-lockout',
   'list-storm',
+  'dns-overload',
   'expired-certificate',
 ];
 const all = readdirSync(join(repository, 'packages/lab/experiments')).map((file) => file.replace(/^\d+-|\.yaml$/g, ''));

@@ -168,7 +168,11 @@ export class InvariantChecker {
         'fewer than two lists were answered',
       ),
       'ordered-watch': watched,
-      'one-node-per-pod': finding(podProblems(pods.events), isBound, 'no pod was bound'),
+      'one-node-per-pod': finding(
+        aroundRestore(pods.events, forgotten).flatMap(podProblems),
+        isBound,
+        'no pod was bound',
+      ),
       'one-pod-per-name': finding(overlaps(runs), runs.length > 0, 'no containers to look at'),
       'no-request-after-grace': finding(
         lateResponses(visits, pods.events),
@@ -197,6 +201,15 @@ export class InvariantChecker {
     const problems = await hashProblems(fetchHashes, this.#readers[0]?.revision ?? 0n, this.#clock);
     return finding(problems, answered > 1, 'there is no second member to compare with');
   }
+}
+
+/** A restore takes back what it forgets, such as a binding, so the events before and after it are judged apart. */
+function aroundRestore<T extends { readonly atMs: number }>(
+  events: readonly T[],
+  forgotten: LostWriteWindow | undefined,
+): readonly (readonly T[])[] {
+  if (forgotten === undefined) return [events];
+  return [events.filter(({ atMs }) => atMs < forgotten.fromMs), events.filter(({ atMs }) => atMs >= forgotten.toMs)];
 }
 
 const finding = (problems: readonly string[], hasEvidence: boolean, otherwise: string): Finding => ({

@@ -21,6 +21,7 @@ export async function checkAlarm(processes: readonly SimulatedProcess[]): Promis
 export async function unreadiness({ name, host, log, state }: SimulatedProcess): Promise<string | undefined> {
   if (host === undefined) return `${name} has ended: ${log.lines().at(-1)}`;
   if (state === 'paused') return `${name} is paused`;
+  if (host.hasStarted === undefined) return `${name} is starting`;
   // A daemon that dies during its check never answers.
   const late = host.world.clock.sleep(READY_MS_MAX / 10).then(() => ({ status: 0, body: 'no answer' }));
   const answer = await Promise.race([host.health?.answer('/readyz', true), late]);

@@ -42,6 +42,13 @@ it('ends a fault when its virtual time is over', async () => {
   expect((await wherry('status')).code).toBe(0);
 });
 
+it('reports a daemon that has just been started as unhealthy', async () => {
+  cluster.process('apiserver').kill();
+  cluster.process('apiserver').start();
+  expect((await wherry('status')).stdout).toMatch(/apiserver-1 .* unhealthy/);
+  await cluster.run(cluster.untilReady());
+});
+
 it('keeps what was acknowledged through a power loss', async () => {
   await wherry('create configmap kept');
   await wherry('fault add power-loss store');

@@ -13,10 +13,16 @@ const commandReasons: Readonly<Record<string, string>> = {
 
 /** Why an experiment needs real processes, as the end of a sentence; undefined if it can be simulated. */
 export function whyNotSimulated({ steps }: Experiment): string | undefined {
-  return allSteps(steps)
-    .map(reasonOf)
-    .find((reason) => reason !== undefined);
+  const all = allSteps(steps);
+  const ownProgram = all.some(({ kind }) => kind === 'traffic') && all.some(hasInlineProgram);
+  return (
+    all.map(reasonOf).find((reason) => reason !== undefined) ??
+    (ownProgram ? 'its traffic needs a program of its own, and simulated pods run only the sample images' : undefined)
+  );
 }
+
+const hasInlineProgram = (step: Experiment['steps'][number]): boolean =>
+  step.kind === 'apply' && /node","(-e|--eval)"/.test(JSON.stringify(step.objects));
 
 function reasonOf(step: Experiment['steps'][number]): string | undefined {
   switch (step.kind) {

@@ -11,6 +11,9 @@ import type { Timer } from '@wherry/daemon';
 import { ChunkQueue, WINDOW_BYTES } from './chunk-queue.ts';
 import type { Connection, Network, NetworkHost } from './network.ts';
 
+/** A client gets at most this much at a time, as from a socket. */
+const READ_BYTES_MAX = 64 << 10;
+
 /** The subject of a client certificate. The simulation has no TLS, and believes it. */
 export interface Identity {
   readonly name: string;
@@ -134,7 +137,9 @@ async function serve(
     });
     let unacknowledgedBytes = 0;
     for await (const chunk of response.body) {
-      connection.toClient(() => body.write(chunk));
+      connection.toClient(() => {
+        for (let at = 0; at < chunk.length; at += READ_BYTES_MAX) body.write(chunk.subarray(at, at + READ_BYTES_MAX));
+      });
       unacknowledgedBytes += chunk.length;
       if (unacknowledgedBytes < WINDOW_BYTES) continue;
       await new Promise((resolve) => connection.toClient(() => body.onDrain(() => connection.toServer(resolve))));

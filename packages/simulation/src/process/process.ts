@@ -33,6 +33,8 @@ export interface SimulatedHost extends Host, NetworkHost {
   readonly name: string;
   readonly world: World;
   readonly linkFaults: FaultRegistry;
+  /** Whether `DaemonSpec.run` has completed. */
+  hasStarted?: true;
   /** Set by the daemon when it has health checks. */
   health?: Health;
   /** Writes a line to its log, as standard output would. */
@@ -79,7 +81,11 @@ export class SimulatedProcess {
     this.host = host;
     this.#note('starts');
     const { run, args } = this.spec;
-    host.life.setTimer(0, () => host.scope.run('start', () => run(args, host)));
+    const begin = async (): Promise<void> => {
+      await run(args, host);
+      host.hasStarted = true;
+    };
+    host.life.setTimer(0, () => host.scope.run('start', begin));
   }
 
   /** Like SIGKILL. What it has already sent may still take effect. */
