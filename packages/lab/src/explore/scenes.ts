@@ -121,18 +121,20 @@ function failover(script: Script): void {
   hold(script, 3_000, 8_000, stale, script.fault({ fault: script.pick('kill', 'drop-watches'), target: other }));
 }
 
-/** A node is silent until its pods are evicted, or a little shorter. Its containers may keep running. */
+/** A node is silent until its pods are evicted, while its containers keep running. In the end it may lose power. */
 function silentNode(script: Script): void {
   const node = anyNode(script);
   script.add({ apply: [database(script.between(3, 5))] });
   script.wait(1_000, 5_000);
   const fault = script.pick<FaultFields>(
-    { fault: 'kill-node', target: node },
     { fault: 'disconnect-node', target: node },
     { fault: script.pick('kill', 'pause'), target: `kubelet-${node}` },
     { fault: 'partition', target: [`kubelet-${node}`, 'balancer'] },
   );
-  hold(script, 55_000, 90_000, script.fault(fault));
+  const ends = [script.fault(fault)];
+  script.wait(70_000, 80_000);
+  if (script.pick(true, false)) ends.push(script.fault({ fault: 'kill-node', target: node }));
+  hold(script, 100, 10_000, ...ends);
 }
 
 /** A leader or a kubelet is hit in the middle of its work. */
