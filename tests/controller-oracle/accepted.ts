@@ -36,7 +36,8 @@ const accepted: readonly AcceptedDifference[] = [
     reason: 'Upstream reports an update of the pod when only the owners of its claims changed',
   },
   {
-    difference: /^PersistentVolumeClaim data-web-1 \.metadata\.ownerReferences: official nothing \| wherry .*"StatefulSet"/,
+    difference:
+      /^PersistentVolumeClaim data-web-1 \.metadata\.ownerReferences: official nothing \| wherry .*"StatefulSet"/,
     scenarios: /^changes-statefulset-/,
     reason: 'Upstream does not get to the claims of a pod while one with a lower ordinal is missing or not ready',
   },

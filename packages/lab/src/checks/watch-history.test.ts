@@ -3,7 +3,7 @@ import type { ApiClient, WatchEvent } from '@wherry/client';
 import { systemClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { podProblems } from './pod-rules.ts';
-import { differences, WatchHistory } from './watch-history.ts';
+import { differences, WatchHistory, withoutReplays } from './watch-history.ts';
 
 /** A server that sends these watch events. */
 function watcherOf(name: string, revisions: readonly number[], atEnd = []): WatchHistory<ConfigMap> {
@@ -33,6 +33,11 @@ it('WatchHistory finds revisions that go back', async () => {
   expect((await watched('a', [11, 12, 15])).problems).toEqual([]);
   expect((await watched('a', [11, 15, 12])).problems).toEqual(['a: ADDED at 12 came after 15']);
   expect((await watched('a', [11, 11])).problems).toHaveLength(1);
+});
+
+it('withoutReplays drops the events that went back', async () => {
+  const { events } = await watched('a', [11, 15, 12, 15, 16]);
+  expect(withoutReplays(events).map(({ key }) => key)).toEqual(['/c11', '/c15', '/c16']);
 });
 
 it('WatchHistory finds creations, updates and deletions that it was not sent', async () => {

@@ -28,6 +28,16 @@ interface Period {
 const RETRY_MS = 100;
 const LIST_MS_MAX = 30_000;
 
+/** Drops events that came out of order. They violate `ordered-watch`, and say nothing about the objects themselves. */
+export function withoutReplays<T>(events: readonly ObservedEvent<T>[]): readonly ObservedEvent<T>[] {
+  let newest = 0n;
+  return events.filter(({ revision, isListed }) => {
+    const isNew = revision > newest;
+    if (isNew) newest = revision;
+    return isNew || isListed;
+  });
+}
+
 /** Records every event of one watch on a resource, resuming from the last revision whenever the stream breaks. */
 export class WatchHistory<T extends ApiObject> {
   readonly events: ObservedEvent<T>[] = [];

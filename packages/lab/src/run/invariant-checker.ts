@@ -8,6 +8,7 @@ import { misplacedPods } from '../checks/placement.ts';
 import { podProblems } from '../checks/pod-rules.ts';
 import { hashProblems } from '../checks/store-hashes.ts';
 import { surplusPods } from '../checks/surplus-pods.ts';
+import { withoutReplays } from '../checks/watch-history.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import { History } from '../load/history.ts';
 import { type LostWriteWindow, NumberedWriter } from '../load/numbered-writer.ts';
@@ -123,8 +124,10 @@ export class InvariantChecker {
   async invariants({ startedMs, events, outages, visits, forgotten }: Happened): Promise<readonly InvariantResult[]> {
     const hasStore = (await this.#cluster.logs()).some(({ member }) => member.startsWith('store'));
     const { writer, watchers } = this;
-    const { pods, nodes, replicaSets } = watchers;
     const watched = await watchers.check(this.#cluster);
+    const pods = withoutReplays(watchers.pods.events);
+    const nodes = withoutReplays(watchers.nodes.events);
+    const replicaSets = withoutReplays(watchers.replicaSets.events);
     const members = await this.#cluster.members();
     const [managerKnows, schedulerKnows] = [
       knowsOwnWrites('controller-manager', outages, events, startedMs),
@@ -132,20 +135,16 @@ export class InvariantChecker {
     ];
     const bindings = events.filter(({ kind, details }) => kind === 'plan' && details?.[0]?.startsWith('bind '));
     const scheduled = new Set(bindings.flatMap(({ objects = [] }) => objects));
-    const surplus = surplusPods(
-      pods.events,
-      replicaSets.events,
-      ({ atMs }) => members.length > 0 && managerKnows(atMs),
-    );
+    const surplus = surplusPods(pods, replicaSets, ({ atMs }) => members.length > 0 && managerKnows(atMs));
     const misplaced = misplacedPods(
-      pods.events,
-      nodes.events,
+      pods,
+      nodes,
       ({ key, atMs }) => scheduled.has(`pods/${key}`) && schedulerKnows(atMs),
     );
     const { storedObjects } = this.#cluster;
     const runs = this.containers?.runs ?? [];
-    const isBound = pods.events.some(({ object }) => (object.spec?.nodeName ?? '') !== '');
-    const isDeleted = pods.events.some(({ type, object }) => type === 'DELETED' || object.metadata?.deletionTimestamp);
+    const isBound = pods.some(({ object }) => (object.spec?.nodeName ?? '') !== '');
+    const isDeleted = pods.some(({ type, object }) => type === 'DELETED' || object.metadata?.deletionTimestamp);
     const isAnswered = visits.some(({ answer }) => answer !== undefined);
     const hasLeader = events.some((event) => termLed(event) !== undefined);
     return judgeInvariants({
@@ -168,14 +167,10 @@ export class InvariantChecker {
         'fewer than two lists were answered',
       ),
       'ordered-watch': watched,
-      'one-node-per-pod': finding(
-        aroundRestore(pods.events, forgotten).flatMap(podProblems),
-        isBound,
-        'no pod was bound',
-      ),
+      'one-node-per-pod': finding(aroundRestore(pods, forgotten).flatMap(podProblems), isBound, 'no pod was bound'),
       'one-pod-per-name': finding(overlaps(runs), runs.length > 0, 'no containers to look at'),
       'no-request-after-grace': finding(
-        lateResponses(visits, pods.events),
+        lateResponses(visits, pods),
         isAnswered && isDeleted,
         isAnswered ? 'no pod was deleted' : 'no traffic to pods',
       ),
