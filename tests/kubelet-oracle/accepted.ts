@@ -127,6 +127,11 @@ const accepted: readonly AcceptedDifference[] = [
     reason: 'v1.34 may also report the sizes before a resize',
   },
   {
+    difference: /^output main at 1 only (official: "(\/v\/map\/a |map\\n)|wherry: "(\/v\/map\/b |again\\n))/,
+    cases: /^change-required-map$/,
+    reason: 'Upstream may still be backing off from the failed mount, and shows the old content',
+  },
+  {
     difference: /^event only wherry: \w+ Resize(Started|Error|Infeasible)/,
     reason: 'v1.35 added these events',
   },
