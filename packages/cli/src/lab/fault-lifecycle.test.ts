@@ -151,7 +151,7 @@ test('stopping a cluster removes the nftables tables that a killed run left', as
   expect(await readFile(join(home, 'scripts'), 'utf8')).toContain('delete table inet wherry-fault-abc');
 });
 
-test('both ends of a partition are broken at the same time, and mended at the same time', async () => {
+test('a partition is injected into both ends at the same time, and removed from both at the same time', async () => {
   /** Answers only when it has been called twice. */
   const rendezvous = () => {
     const both = Promise.withResolvers();

@@ -76,7 +76,7 @@ async function performAll(site: FaultSite, record: FaultRecord): Promise<FaultRe
 }
 
 /**
- * The ends of a link are broken and mended at the same time, or one side would still hear the other. Other steps run one
+ * A link fault begins and ends on both sides at once, or one side would still receive messages. Other steps run one
  * by one, because starting a daemon takes the cluster's lock.
  */
 function batches(steps: readonly DoneStep[]): readonly (readonly DoneStep[])[] {

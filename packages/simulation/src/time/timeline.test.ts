@@ -11,7 +11,7 @@ it('lets time pass for a delay that is only a rounding error', async () => {
   expect(firedMs.map((ms) => ms > startMs)).toEqual([false, true]);
 });
 
-it('stands still unless somebody waits, and while it is held', async () => {
+it('lets time pass only during run, and not while it is held', async () => {
   const timeline = new Timeline(setImmediate);
   const fired = new Promise((resolve) => timeline.after(5, resolve));
   timeline.after(6, () => undefined);

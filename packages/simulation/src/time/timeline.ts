@@ -26,7 +26,7 @@ const DELAY_MS_MIN = 1e-6;
 
 /**
  * Virtual time. Events run in order of time, then of creation, and all their microtasks finish before the next event.
- * That makes a run deterministic. Time stands still unless somebody waits in `run` or `advance`.
+ * That makes a run deterministic. Time passes only during a call of `run` or `advance`.
  */
 export class Timeline {
   nowMs = 0;
