@@ -1,0 +1,1 @@
+export type { Action, Recording, Scene } from './protocol/recording.ts';

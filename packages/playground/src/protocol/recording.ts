@@ -1,0 +1,35 @@
+// What determines a run. A link holds exactly this.
+
+/** The cluster on which a run begins. */
+export type Scene =
+  /** Three store members, three nodes, and an application that gets requests. */
+  | { readonly kind: 'application' }
+  /** The cluster that an experiment needs. `text` is its file, unless it is built in. */
+  | { readonly kind: 'experiment'; readonly name: string; readonly text?: string }
+  | { readonly kind: 'challenge'; readonly name: string };
+
+/** Something that the user does to the cluster. Looking at it is no action, and never changes the run. */
+export type Action =
+  /** A POST of the console's page. */
+  | { readonly kind: 'console'; readonly path: string; readonly body: object }
+  /** A line of the terminal, with the editor's files that it names. */
+  | { readonly kind: 'command'; readonly line: string; readonly files?: Readonly<Record<string, string>> }
+  /** Ctrl-C. */
+  | { readonly kind: 'interrupt' }
+  /** Loses a message that is on its way. */
+  | { readonly kind: 'drop'; readonly message: number }
+  /** Starts the scene's experiment. */
+  | { readonly kind: 'experiment' }
+  /** Checks whether the scene's challenge is solved. */
+  | { readonly kind: 'check' };
+
+export interface Recording {
+  /** Of Wherry. Another version gives another run. */
+  readonly version: string;
+  readonly seed: number;
+  readonly scene: Scene;
+  /** In order of time. Times are whole microseconds since the cluster's creation. */
+  readonly actions: readonly (readonly [atUs: number, action: Action])[];
+  /** Where a replay ends. */
+  readonly untilUs: number;
+}

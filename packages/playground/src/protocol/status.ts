@@ -1,0 +1,69 @@
+// What the Worker tells the page about a run, besides the console's view.
+import type { Scene } from './recording.ts';
+
+/** A Raft message or a watch event on its way. */
+export interface MessageView {
+  readonly id: number;
+  readonly kind: 'raft' | 'watch';
+  /** The names of daemons. */
+  readonly from: string;
+  readonly to: string;
+  readonly summary: string;
+  /** How much of its way it has behind it, from 0 to 1. */
+  readonly progress: number;
+}
+
+export interface StoryLine {
+  readonly phase: 'fault' | 'detection' | 'reaction' | 'impact' | 'recovery';
+  /** Since the episode's first fault. */
+  readonly afterMs: number;
+  readonly lane: string;
+  readonly text: string;
+}
+
+export interface ExperimentStatus {
+  readonly name: string;
+  /** The steps that have ended. */
+  readonly steps: readonly { readonly what: string; readonly note?: string; readonly problem?: string }[];
+  /** Absent while it runs. */
+  readonly outcome?: {
+    /** `passed`, `failed`, `stopped`, or why it could not run. */
+    readonly verdict: string;
+    /** One list for each group of overlapping faults. */
+    readonly episodes: readonly (readonly StoryLine[])[];
+    readonly expectations: readonly {
+      readonly what: string;
+      readonly observed: string;
+      readonly upstream: string;
+      readonly held: boolean;
+    }[];
+    /** The invariants that were violated. */
+    readonly violations: readonly string[];
+  };
+}
+
+export interface ChallengeStatus {
+  readonly check: 'none' | 'running' | 'solved' | 'unsolved';
+  /** What the last check still found. */
+  readonly symptom?: string;
+  /** The solution's commands, with the values of this run. */
+  readonly solution: readonly string[];
+}
+
+export interface RunStatus {
+  readonly scene: Scene;
+  readonly seed: number;
+  /** The user can act only when it is `ready`. */
+  readonly phase: 'starting' | 'replaying' | 'ready';
+  readonly nowUs: number;
+  /** The wall clock of the cluster. */
+  readonly nowMs: number;
+  /** Virtual seconds for each real one: as asked for (0 is paused), and as reached. */
+  readonly speed: number;
+  readonly reached: number;
+  readonly trace: string;
+  readonly messages: readonly MessageView[];
+  readonly isCommandRunning: boolean;
+  readonly experiment?: ExperimentStatus;
+  readonly challenge?: ChallengeStatus;
+}
