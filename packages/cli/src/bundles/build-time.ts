@@ -4,7 +4,7 @@ import type { Plugin } from 'esbuild';
 /**
  * Runs a `*.build-time.ts` module while bundling, and keeps only its export `text`. Its export `library` is the
  * package.json of the text's source; importing that lists the package among the bundle's libraries, for its licence.
- * Its export `sources` lists YAML files that the text is made from, so that a change of one makes the bundle stale.
+ * Its export `sources` lists YAML, Markdown or JSON Lines files that the text is made from, so that a change of one makes the bundle stale.
  */
 export const buildTimeModules: Plugin = {
   name: 'build-time',
@@ -14,6 +14,6 @@ export const buildTimeModules: Plugin = {
       const imports = sources.map((source: string) => `import ${JSON.stringify(source)};\n`).join('');
       return { contents: `${imports}export const text = ${JSON.stringify(text)};` };
     });
-    build.onLoad({ filter: /\.yaml$/ }, () => ({ contents: '' }));
+    build.onLoad({ filter: /\.(yaml|md|jsonl)$/ }, () => ({ contents: '' }));
   },
 };

@@ -9,6 +9,7 @@ import { bundleCache } from './cache-folders.ts';
 import { chunkAsFunction } from './chunks.ts';
 import { loadEsbuild } from './compiler.ts';
 import { inAscii, leanPlugin } from './lean.ts';
+import { bundledLibraries } from './license-notices.ts';
 import { narrowedIndexes } from './package-imports.ts';
 
 /** Older bundles are kept, because a running daemon may still load one of their chunks. */
@@ -27,7 +28,7 @@ export async function buildBundle(root: string, name: string, entry: string): Pr
   const manifest: BundleManifest = {
     bundler: BUNDLER_VERSION,
     file: join(folder, 'main.mjs'),
-    libraries: bundledLibraries(inputs),
+    libraries: bundledLibraries(Object.keys(inputs)),
     inputs: await statInputs(root, inputs),
   };
   await writeAtomically(join(cache, `${name}.json`), JSON.stringify(manifest));
@@ -101,11 +102,6 @@ async function writeBundle(cache: string, folder: string, files: readonly Bundle
     if (!existsSync(join(cache, folder))) throw error;
     await rm(temporary, { recursive: true });
   }
-}
-
-function bundledLibraries(inputs: Readonly<Record<string, unknown>>): readonly string[] {
-  const folders = Object.keys(inputs).flatMap((path) => /^[^:]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
-  return [...new Set(folders)];
 }
 
 async function statInputs(root: string, inputs: Readonly<Record<string, unknown>>): Promise<BundleManifest['inputs']> {

@@ -10,6 +10,11 @@ export function licenseNotices(root: string, libraries: readonly string[]): stri
   return ['The programs of Wherry contain these libraries.', ...notices].join(`\n\n${'-'.repeat(80)}\n`);
 }
 
+/** The folders of the npm packages that these source files belong to. */
+export function bundledLibraries(inputs: readonly string[]): readonly string[] {
+  return [...new Set(inputs.flatMap((path) => /^[^:]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []))];
+}
+
 function readNotice(folder: string): string {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const texts = readdirSync(folder, { withFileTypes: true })

@@ -40,6 +40,11 @@ export function describeCommit({ commit, isDirty }: ReleaseVersion): string {
   return `commit ${commit?.slice(0, 12) ?? 'unknown'}${isDirty ? '-dirty' : ''}`;
 }
 
+/** For example `0.1.0+2d6f076a1b2c`. A link of the playground names it. */
+export function versionWithCommit({ version, commit, isDirty }: ReleaseVersion): string {
+  return `${version}+${commit?.slice(0, 12) ?? 'unknown'}${isDirty ? '-dirty' : ''}`;
+}
+
 /** @returns undefined when git is not installed, or the folder is not the root of a repository */
 function git(root: string, args: readonly string[]): string | undefined {
   if (!existsSync(join(root, '.git'))) return undefined;
