@@ -26,6 +26,9 @@ setup:
         metadata: { name: payments, namespace: payments }
         spec: { minAvailable: 2, selector: { matchLabels: { app: payments } } }
   - until: { object: poddisruptionbudgets/payments/payments, contains: { status: { currentHealthy: 2 } } }
+  # The check can then tell this budget from one that was created again.
+  - { run: 'get poddisruptionbudget payments -n payments -o jsonpath={.metadata.uid}', saveAs: uid }
+  - run: annotate namespace payments wherry.io/budget={{uid}}
   - run: uncordon hollow-node-2 hollow-node-3
 check:
   - symptom: A safeguard of the payments team was changed or removed.
@@ -33,6 +36,11 @@ check:
       - assert:
           object: poddisruptionbudgets/payments/payments
           contains: { spec: { minAvailable: 2, selector: { matchLabels: { app: payments } } } }
+  - symptom: For a while a safeguard of the payments team was changed or gone. That cannot be undone, so start the challenge again.
+    steps:
+      - { run: 'get namespace payments -o ''jsonpath={.metadata.annotations.wherry\.io/budget}''', saveAs: uid }
+      - run: get poddisruptionbudget payments -n payments -o jsonpath={.metadata.uid}/{.metadata.generation}
+        matches: '{{uid}}/1$'
   - symptom: hollow-node-1 is not drained.
     steps:
       - assert: { object: nodes/hollow-node-1, contains: { spec: { unschedulable: true } } }
