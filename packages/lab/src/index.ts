@@ -1,5 +1,5 @@
 export { type Challenge, readChallenge } from './challenges/challenge.ts';
-export { checkChallenge, type PlayOptions, setUpChallenge } from './challenges/play.ts';
+export { playCheck, playSetUp } from './challenges/play.ts';
 export { ContainerObserver } from './checks/container-observer.ts';
 export { type ContainerRun, overlaps } from './checks/container-runs.ts';
 export { unfitReason } from './checks/placement.ts';
@@ -35,6 +35,7 @@ export type { Limits, Model, Operation } from './linearizability/model.ts';
 export { nodePortUrl } from './load/node-port-url.ts';
 export { NumberedWriter } from './load/numbered-writer.ts';
 export { Traffic, type Visit } from './load/traffic.ts';
+export { checkChallenge, type PlayOptions, setUpChallenge } from './real/challenges.ts';
 export { httpVisit } from './real/node-port.ts';
 export { runExperiment } from './real/real-cluster.ts';
 export { reloadingClient } from './real/reloading-client.ts';

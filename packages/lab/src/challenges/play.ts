@@ -1,12 +1,10 @@
 import { ApiClient } from '@wherry/client';
-import type { LabCluster } from '../cluster/lab-cluster.ts';
-import { realCluster } from '../real/real-cluster.ts';
 import { Recorder } from '../run/recorder.ts';
 import type { StepResult } from '../run/result.ts';
 import { type StepOptions, StepRunner } from '../run/step-runner.ts';
 import type { Challenge } from './challenge.ts';
 
-export type PlayOptions = Pick<StepOptions, 'clock' | 'random' | 'signal'> & { readonly cluster: LabCluster };
+export type ChallengeOptions = Pick<StepOptions, 'cluster' | 'clock' | 'random' | 'signal'>;
 
 /** Comes first in every check, because without the API all others would fail with a wrong symptom. */
 const apiAnswers: Challenge['check'][number] = {
@@ -20,9 +18,9 @@ const noFaults = {
 };
 
 /** Breaks the cluster. @returns the step that failed, if any, and the variables for the solution's commands */
-export function setUpChallenge(
+export function playSetUp(
   { setup }: Challenge,
-  options: PlayOptions,
+  options: ChallengeOptions,
 ): Promise<{ readonly failed: StepResult | undefined; readonly variables: Readonly<Record<string, string>> }> {
   return withRunner(options, async (runner) => ({
     failed: await runner.run(setup),
@@ -31,9 +29,9 @@ export function setUpChallenge(
 }
 
 /** @returns the first symptom that remains and the step that showed it; undefined if the cluster is repaired */
-export function checkChallenge(
+export function playCheck(
   { check }: Challenge,
-  options: PlayOptions,
+  options: ChallengeOptions,
 ): Promise<{ readonly symptom: string; readonly failed: StepResult } | undefined> {
   return withRunner(options, async (runner) => {
     runner.variables.set('now', String(options.clock.now()));
@@ -45,14 +43,13 @@ export function checkChallenge(
   });
 }
 
-async function withRunner<T>(options: PlayOptions, work: (runner: StepRunner) => Promise<T>): Promise<T> {
-  const cluster = realCluster(options.cluster, options.clock);
+async function withRunner<T>(options: ChallengeOptions, work: (runner: StepRunner) => Promise<T>): Promise<T> {
+  const { cluster } = options;
   const client = new ApiClient(await cluster.connect());
   const recorder = new Recorder(cluster);
   const runner = new StepRunner({
     events: () => recorder.logged(),
     ...options,
-    cluster,
     client,
     faults: noFaults,
     profile: 'upstream',

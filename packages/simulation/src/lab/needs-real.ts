@@ -12,7 +12,7 @@ const commandReasons: Readonly<Record<string, string>> = {
 };
 
 /** Why an experiment needs real processes, as the end of a sentence; undefined if it can be simulated. */
-export function whyNotSimulated({ steps }: Experiment): string | undefined {
+export function whyNotSimulated({ steps }: Pick<Experiment, 'steps'>): string | undefined {
   const all = allSteps(steps);
   const ownProgram = all.some(({ kind }) => kind === 'traffic') && all.some(hasInlineProgram);
   return (

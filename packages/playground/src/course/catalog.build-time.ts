@@ -1,0 +1,21 @@
+// Describes the lab's experiments and challenges, so that the page needs neither the YAML reader nor the simulation.
+import { readChallenge } from '@wherry/lab';
+import { whyNotSimulated } from '@wherry/simulation/lab';
+import { whyNotPlayable } from './challenges.ts';
+import { builtInExperiment, experimentNames } from './experiments.ts';
+import { builtInNames, builtInText } from './files.ts';
+
+export { sources } from './files.build-time.ts';
+
+const experiments = experimentNames.map(builtInExperiment).map((experiment) => {
+  const { name, title, learn, cluster } = experiment;
+  return { name, title, learn, cluster, whyNot: whyNotSimulated(experiment) };
+});
+
+const challenges = builtInNames('challenge').map((name) => {
+  const challenge = readChallenge(name, builtInText('challenge', name));
+  const { title, difficulty, complaint, hints, solution } = challenge;
+  return { name, title, difficulty, complaint, hints, cause: solution.cause, whyNot: whyNotPlayable(challenge) };
+});
+
+export const text = JSON.stringify({ experiments, challenges });
