@@ -2,8 +2,17 @@ import { createContext } from 'preact';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import type { View } from '../src/view/view.ts';
 
+/** Where the page's requests go. */
+export interface Backend {
+  /** @param path a route of `consoleApi`, with its query @param body makes it a POST */
+  request<T>(path: string, body?: object): Promise<T>;
+  /** Without it, the report is a link. */
+  openReport?(): void;
+}
+
 /** What every part of the page needs. */
 export interface Page {
+  readonly backend: Backend;
   readonly view: View;
   /** An object's key, a daemon's name, or empty. */
   readonly selected: string;
@@ -17,47 +26,53 @@ export interface Page {
 export const PageContext = createContext<Page | undefined>(undefined);
 export const usePage = (): Page => useContext(PageContext) as Page;
 
-/** URLs are relative, because the page's own path is the token. @param body makes it a POST */
-export async function request<T>(path: string, body?: object): Promise<T> {
-  const post = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
-  const response = await fetch(`api/${path}`, body === undefined ? {} : post).catch((cause: unknown) => {
-    throw new Error('No connection to “wherry console”. If it was started again, open its new link.', { cause });
-  });
-  const answer = await response.json();
-  if (!response.ok) throw new Error(answer.message);
-  return answer;
-}
-
 export function query(path: string, values: Readonly<Record<string, string | number | undefined>>): string {
   const given = Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]]));
   return `${path}?${new URLSearchParams(given)}`;
 }
 
+/** After this long without an answer, the last one no longer counts as current. */
+const LATE_MS = 5_000;
+
+type Answer<T> = { readonly data?: T; readonly error?: string };
+
 /**
- * The last answer to a GET, and the error if the request after it failed. One request is in flight at a time, so
- * dragging the slider skips revisions instead of queueing them.
+ * The last answer to a GET, and the error if the request after it failed or is late. One request is in flight at a
+ * time, so dragging the slider skips moments instead of queueing them.
  * @param everyMs absent to ask once
  * @param version asks again when it changes
  */
-export function useAnswer<T>(path: string, everyMs?: number, version = 0): { data?: T; error?: string } {
-  const [state, setState] = useState<{ data?: T; error?: string }>({});
+export function useAnswerOf<T>(backend: Backend, path: string, everyMs?: number, version = ''): Answer<T> {
+  const [state, setState] = useState<Answer<T>>({});
   const last = useRef(Promise.resolve());
+  const latestBackend = useRef(backend);
+  latestBackend.current = backend;
   useEffect(() => {
     let isCurrent = true;
+    let timer: number | undefined;
+    const fail = (error: string) => setState((before) => ({ ...before, error }));
+    const late = () =>
+      setState((before) => (before.data === undefined ? before : { ...before, error: 'The answer is late.' }));
     const ask = () => {
+      timer = setTimeout(late, LATE_MS);
       last.current = last.current.then(async () => {
         if (!isCurrent) return;
-        await request<T>(path).then(
+        await latestBackend.current.request<T>(path).then(
           (data) => setState({ data }),
-          ({ message }: Error) => setState((before) => ({ ...before, error: message })),
+          ({ message }: Error) => fail(message),
         );
-        if (everyMs !== undefined) setTimeout(ask, everyMs);
+        clearTimeout(timer);
+        if (isCurrent && everyMs !== undefined) timer = setTimeout(ask, everyMs);
       });
     };
     ask();
     return () => {
       isCurrent = false;
+      clearTimeout(timer);
     };
   }, [path, everyMs, version]);
   return state;
 }
+
+export const useAnswer = <T>(path: string, everyMs?: number): Answer<T> =>
+  useAnswerOf(usePage().backend, path, everyMs);

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { DaemonView, ObjectView, Section, Tone } from '../src/view/view.ts';
 import { DaemonActions, ObjectActions } from './actions.tsx';
-import { query, request, useAnswer, usePage } from './api.ts';
+import { query, useAnswer, usePage } from './api.ts';
 import { daemonStatus } from './control-plane.tsx';
 import { clockTime, Diff, ItemList, More, Pending, Sections, Tabs } from './parts.tsx';
 
@@ -125,12 +125,12 @@ function ObjectDetails() {
 
 /** A console is often on a shared screen, so values are fetched only on request. */
 function SecretYaml({ hidden }: { hidden: string }) {
-  const key = usePage().selected;
+  const { backend, selected: key } = usePage();
   const [shown, setShown] = useState<Section>();
   const reveal = () =>
-    request<Section>('reveal', { key }).then(setShown, ({ message }: Error) =>
-      setShown({ title: message, text: hidden }),
-    );
+    backend
+      .request<Section>('reveal', { key })
+      .then(setShown, ({ message }: Error) => setShown({ title: message, text: hidden }));
   return (
     <>
       <button type="button" class="action" onClick={() => (shown === undefined ? reveal() : setShown(undefined))}>

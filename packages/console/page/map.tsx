@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { NodeView, Some } from '../src/view/view.ts';
 import { usePage } from './api.ts';
@@ -8,7 +9,7 @@ import { Wires } from './wires.tsx';
 /** A node with more pods than this shows them as cells. */
 const POD_ROWS_MAX = 8;
 
-export function ClusterMap() {
+export function ClusterMap({ overlay }: { overlay: ComponentChildren }) {
   const { view } = usePage();
   const { nodes, dense, unscheduled, services } = view.map;
   const ready = nodes.filter(({ tone }) => tone !== 'bad').length;
@@ -67,6 +68,7 @@ export function ClusterMap() {
       <p class="soft figures">
         A cell of a Raft log is one entry, with its term; a hollow one is not committed. Blue lines carry traffic now.
       </p>
+      {overlay}
     </div>
   );
 }

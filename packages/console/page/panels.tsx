@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ExperimentView, PastView, RunView, Some } from '../src/view/view.ts';
 import { query, useAnswer, usePage } from './api.ts';
@@ -7,15 +8,34 @@ const SEARCH_EVERY_MS = 3_000;
 const EXPERIMENTS_EVERY_MS = 10_000;
 const RUN_HERE =
   'An experiment changes this cluster, and some discard its data, for example by restoring a backup. Run it?';
-const tabs = ['Activity', 'Objects', 'Experiments'] as const;
+
+export interface PanelProps {
+  /** More tabs, before the console's own. They stay mounted. */
+  readonly tabs?: Readonly<Record<string, ComponentChildren>>;
+  /** The tab to show. Without it, the panel keeps the choice itself. */
+  readonly tab?: string;
+  readonly onTab?: (tab: string) => void;
+}
 
 /** The side panel. It stays mounted below the inspector, so that a search is still there afterwards. */
-export function Panels({ hidden }: { hidden: boolean }) {
-  const { past } = usePage().view;
-  const [tab, setTab] = useState<(typeof tabs)[number]>('Activity');
+export function Panels({ tabs = {}, tab: given, onTab }: PanelProps) {
+  const { view, selected } = usePage();
+  const { past } = view;
+  const names = [...Object.keys(tabs), 'Activity', 'Objects', 'Experiments'];
+  const [chosen, choose] = useState(names[0] ?? '');
+  const tab = given ?? chosen;
+  const show = (name: string) => {
+    choose(name);
+    onTab?.(name);
+  };
   return (
-    <section hidden={hidden}>
-      <Tabs names={tabs} shown={tab} show={setTab} />
+    <section hidden={selected !== ''}>
+      <Tabs names={names} shown={tab} show={show} />
+      {Object.entries(tabs).map(([name, children]) => (
+        <div key={name} hidden={name !== tab}>
+          {children}
+        </div>
+      ))}
       {tab === 'Activity' && past !== undefined && <Differences past={past} />}
       {tab === 'Activity' && <ActivityList />}
       {tab === 'Objects' && <Search />}
@@ -125,6 +145,7 @@ function Experiments() {
 }
 
 function Run({ run: { experiment, lines, verdict, hasReport } }: { run: RunView }) {
+  const { backend } = usePage();
   return (
     <div class="run">
       <h3 aria-live="polite">
@@ -132,7 +153,12 @@ function Run({ run: { experiment, lines, verdict, hasReport } }: { run: RunView 
       </h3>
       <Log text={lines.join('\n')} />
       {verdict === undefined && <Act path="stop">Stop</Act>}
-      {hasReport && (
+      {hasReport && backend.openReport !== undefined && (
+        <button type="button" class="action" onClick={() => backend.openReport?.()}>
+          Open the report
+        </button>
+      )}
+      {hasReport && backend.openReport === undefined && (
         <a class="action" href="report" target="_blank" rel="noreferrer">
           Open the report
         </a>

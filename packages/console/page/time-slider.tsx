@@ -1,8 +1,9 @@
+import type { ComponentChildren } from 'preact';
 import { usePage } from './api.ts';
 import { clockTime } from './parts.tsx';
 
 /** @param wanted the revision that was asked for, which the view may not show yet; undefined for the present */
-export function TimeSlider({ wanted }: { wanted: number | undefined }) {
+export function TimeSlider({ wanted, children }: { wanted: number | undefined; children: ComponentChildren }) {
   const { view, travel } = usePage();
   const { oldest, revision, density, past } = view;
   const value = wanted ?? revision;
@@ -15,6 +16,7 @@ export function TimeSlider({ wanted }: { wanted: number | undefined }) {
   const when = past === undefined ? view.nowMs : past.atMs;
   return (
     <footer>
+      {children}
       <div class="steps">
         <button type="button" class="action" aria-label="Previous change" onClick={() => travel(previous)}>
           ‹

@@ -1,5 +1,6 @@
 export { type ConsoleCluster, Refused, type RunOutcome } from './cluster/console-cluster.ts';
 export { Monitor } from './monitor/monitor.ts';
+export { type ConsoleApi, consoleApi } from './server/console-api.ts';
 export { consoleServer } from './server/console-server.ts';
 export { guardedServer, sendLabPage } from './server/guarded-server.ts';
-export type { DaemonView, FaultView, RaftView } from './view/view.ts';
+export type * from './view/view.ts';

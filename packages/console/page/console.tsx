@@ -1,0 +1,129 @@
+import type { ComponentChildren } from 'preact';
+import { useCallback, useEffect, useState } from 'preact/hooks';
+import type { View } from '../src/view/view.ts';
+import { FaultRow } from './actions.tsx';
+import { type Backend, type Page, PageContext, query, useAnswerOf } from './api.ts';
+import { Inspector } from './inspector.tsx';
+import { ClusterMap } from './map.tsx';
+import { type PanelProps, Panels } from './panels.tsx';
+import { Act, Pending } from './parts.tsx';
+import { TimeSlider } from './time-slider.tsx';
+import './page.css';
+
+export type * from '../src/view/view.ts';
+export { type Backend, usePage } from './api.ts';
+export { Act, clockTime, Pick, Tabs } from './parts.tsx';
+
+const LIVE_EVERY_MS = 700;
+const PAST_EVERY_MS = 3_000;
+
+/** All children may call `usePage`. */
+export interface ConsoleProps extends PanelProps {
+  readonly backend: Backend;
+  /** The word after "Wherry". */
+  readonly title: string;
+  /** The sentence above the map while nothing is wrong. */
+  readonly hint?: ComponentChildren;
+  /** How often the present is asked for. */
+  readonly everyMs?: number;
+  /** The view is asked for at once when this changes. */
+  readonly refresh?: number;
+  /** At the end of the header. */
+  readonly header?: ComponentChildren;
+  /** Inside `.map`, after the cards. */
+  readonly overlay?: ComponentChildren;
+  /** One element, which gets the grid's area `dock`. */
+  readonly dock?: ComponentChildren;
+  /** At the start of the footer. */
+  readonly footer?: ComponentChildren;
+}
+
+const selectedInUrl = (): string => new URLSearchParams(location.hash.slice(1)).get('show') ?? '';
+
+/** The selection is in the URL's fragment, so that Back and Reload keep it. The rest of the URL stays as it is. */
+function useSelection(): readonly [string, (id: string) => void] {
+  const [selected, setSelected] = useState(selectedInUrl);
+  const select = useCallback((id: string) => {
+    const url = new URL(location.href);
+    const others = url.hash.split(/^#|&/).filter((part) => part !== '' && !part.startsWith('show='));
+    url.hash = [...others, ...(id === '' ? [] : [new URLSearchParams({ show: id })])].join('&');
+    if (id !== selectedInUrl()) history.pushState(null, '', url);
+    setSelected(id);
+  }, []);
+  useEffect(() => {
+    const gone = new AbortController();
+    addEventListener('popstate', () => setSelected(selectedInUrl()), gone);
+    addEventListener('keydown', (event) => event.key === 'Escape' && !event.defaultPrevented && select(''), gone);
+    return () => gone.abort();
+  }, [select]);
+  return [selected, select];
+}
+
+/** The whole page, for a real or a simulated cluster. */
+export function Console(props: ConsoleProps) {
+  const { backend, title, refresh } = props;
+  const [selected, select] = useSelection();
+  const [revision, travel] = useState<number>();
+  const [refusal, setRefusal] = useState<string>();
+  const [commands, setCommands] = useState(0);
+  const everyMs = revision === undefined ? (props.everyMs ?? LIVE_EVERY_MS) : PAST_EVERY_MS;
+  const path = query('view', { revision });
+  const { data: view, error } = useAnswerOf<View>(backend, path, everyMs, `${commands} ${refresh}`);
+  if (view === undefined) return <Pending error={error} />;
+
+  const act: Page['act'] = async (path, body) => {
+    setRefusal(undefined);
+    await backend.request(path, body).catch(({ message }: Error) => setRefusal(message));
+    setCommands((before) => before + 1);
+  };
+  const { cluster, past, problems, faults, probe, run } = view;
+  const trouble = error ?? problems.join(' ');
+  const hint = past
+    ? 'This is the past. Nothing here can be changed.'
+    : (props.hint ?? 'Select anything to look into it, or to break it.');
+  const [mode, tone] =
+    error !== undefined ? ['Not updated', 'bad'] : past ? [`Revision ${past.revision}`, 'busy'] : ['Live', 'good'];
+  return (
+    <PageContext.Provider value={{ backend, view, selected, select, travel, act }}>
+      <div class="console">
+        <header>
+          <h1>
+            Wherry <span class="soft">{title}</span>
+          </h1>
+          <b class="name">{cluster}</b>
+          <span class={`chip dot ${tone}`}>{mode}</span>
+          {run !== undefined && run.verdict === undefined && (
+            <span class="chip dot busy">running {run.experiment}</span>
+          )}
+          {probe !== undefined && <Act path="traffic">Stop requests to {probe.service.split('/')[2]}</Act>}
+          <div class="faults">
+            {faults.map((fault) => (
+              <FaultRow key={fault.id} fault={fault} />
+            ))}
+          </div>
+          {props.header}
+        </header>
+        <main class={error !== undefined ? 'outdated' : past ? 'past' : ''}>
+          <p class={`notice ${trouble === '' ? 'quiet' : 'bad'}`} role="status">
+            {trouble || hint}
+          </p>
+          <ClusterMap overlay={props.overlay} />
+        </main>
+        {props.dock}
+        <aside>
+          {selected !== '' && <Inspector key={selected} />}
+          <Panels {...props} />
+        </aside>
+        <TimeSlider wanted={revision}>{props.footer}</TimeSlider>
+        {refusal !== undefined && (
+          <div class="toast notice bad" role="alert">
+            {refusal}
+            <button type="button" class="action" onClick={() => setRefusal(undefined)}>
+              Dismiss
+            </button>
+          </div>
+        )}
+      </div>
+    </PageContext.Provider>
+  );
+}
