@@ -11,7 +11,7 @@ export { differences, WatchHistory } from './checks/watch-history.ts';
 export type { ContainerRuns, DaemonLog, ExperimentCluster } from './cluster/experiment-cluster.ts';
 export type { LabCluster, Member } from './cluster/lab-cluster.ts';
 export * from './deprecated.ts';
-export { allSteps, type Experiment } from './experiments/experiment.ts';
+export { allSteps, type Experiment, missingFlags } from './experiments/experiment.ts';
 export { readExperiment } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';

@@ -2,6 +2,7 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Action, Scene } from '../src/protocol/recording.ts';
 import type { RunStatus } from '../src/protocol/status.ts';
+import type { Session } from './session.ts';
 
 /** What every part of the playground needs. */
 export interface Playground {
@@ -20,3 +21,21 @@ export interface Playground {
 
 export const PlaygroundContext = createContext<Playground | undefined>(undefined);
 export const usePlayground = (): Playground => useContext(PlaygroundContext) as Playground;
+
+/** Which parts of the page are shown. It does not change with the cluster's time. */
+export interface Layout {
+  readonly session: Session;
+  readonly showTab: (name: string) => void;
+  /** The file in the editor. */
+  readonly file: string;
+  readonly edit: (file: string) => void;
+  readonly addFiles: (files: readonly File[]) => Promise<void>;
+  /** Runs a line in the terminal. */
+  readonly enter: (line: string) => void;
+  /** The ID of the message that is open. */
+  readonly message: number | undefined;
+  readonly openMessage: (id: number | undefined) => void;
+}
+
+export const LayoutContext = createContext<Layout | undefined>(undefined);
+export const useLayout = (): Layout => useContext(LayoutContext) as Layout;

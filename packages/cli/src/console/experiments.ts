@@ -4,11 +4,10 @@ import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { ConsoleCluster, RunOutcome } from '@wherry/console';
-import type { Experiment } from '@wherry/lab';
+import { type Experiment, missingFlags } from '@wherry/lab';
 import { commandLineFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
 import { allExperiments } from '../lab/experiments.ts';
-import { missingFlags } from '../lab/run-lab.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 
@@ -21,7 +20,7 @@ export function listExperiments(context: Context, layout: ClusterLayout): Consol
     return all.map((experiment) => {
       const { name, title, learn } = experiment;
       const injection = config.faultInjection !== true && injects(experiment.steps) ? ['--enable-fault-injection'] : [];
-      return { name, title, learn, lacks: [...missingFlags(config, experiment), ...injection] };
+      return { name, title, learn, lacks: [...missingFlags(config, experiment.cluster), ...injection] };
     });
   };
 }

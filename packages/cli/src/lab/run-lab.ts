@@ -4,19 +4,7 @@ import { join, resolve } from 'node:path';
 import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, withoutUndefined } from '@wherry/formats';
 import { Exit, Failure } from '@wherry/kubectl/failure';
-import {
-  allSteps,
-  describeObserved,
-  type Experiment,
-  type Faults,
-  killsEngine,
-  type LabCluster,
-  type RunOptions,
-  type RunResult,
-  restartExitedDaemons,
-  runExperiment,
-  type StepResult,
-} from '@wherry/lab';
+import { allSteps, describeObserved, type Experiment, type Faults, killsEngine, type LabCluster, type RunOptions, type RunResult, restartExitedDaemons, runExperiment, type StepResult, missingFlags } from '@wherry/lab';
 import { loadSimulation } from '../bundles/simulation.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
@@ -181,15 +169,9 @@ async function remove(context: Context, layout: ClusterLayout): Promise<void> {
 
 /** @throws Failure if the cluster is too small for the experiment */
 function checkCluster(layout: ClusterLayout, experiment: Experiment): void {
-  const flags = missingFlags(requireConfig(layout), experiment);
+  const flags = missingFlags(requireConfig(layout), experiment.cluster);
   if (flags.length > 0)
     throw new Failure(`Cluster "${layout.name}" is too small for this experiment: it needs ${flags.join(' ')}`);
-}
-
-/** The flags of `wherry up` that would make the cluster large enough. */
-export function missingFlags(config: ClusterConfig, { cluster: needed }: Experiment): readonly string[] {
-  const missing = (Object.keys(needed) as (keyof typeof needed)[]).filter((part) => (config[part] ?? 0) < needed[part]);
-  return missing.map((part) => `--${part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} ${needed[part]}`);
 }
 
 function experimentFaults(context: Context, layout: ClusterLayout, experiment: Experiment): Faults {

@@ -21,6 +21,15 @@ export const defaultClusterSize: ClusterSize = {
   hollowNodes: 0,
 };
 
+/** The flags of `wherry up` that would make a cluster large enough. */
+export function missingFlags(
+  present: { readonly [Part in keyof ClusterSize]?: number | undefined },
+  needed: ClusterSize,
+): readonly string[] {
+  const missing = (Object.keys(needed) as (keyof ClusterSize)[]).filter((part) => (present[part] ?? 0) < needed[part]);
+  return missing.map((part) => `--${part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} ${needed[part]}`);
+}
+
 /** A condition that a step polls. */
 export type Condition =
   /** `acknowledged`: a write succeeded since the step began. `stopped`: none has for two seconds. */

@@ -28,7 +28,7 @@ export interface Recording {
   readonly version: string;
   readonly seed: number;
   readonly scene: Scene;
-  /** In order of time. Times are whole microseconds since the cluster's creation. */
+  /** In order of time; after a step back, some are later than `untilUs`. Times are whole microseconds since the cluster's creation. */
   readonly actions: readonly (readonly [atUs: number, action: Action])[];
   /** Where a replay ends. */
   readonly untilUs: number;

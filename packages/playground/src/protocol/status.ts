@@ -9,6 +9,8 @@ export interface MessageView {
   readonly from: string;
   readonly to: string;
   readonly summary: string;
+  /** Whether it only shows that its sender is alive. */
+  readonly isRoutine: boolean;
   /** How much of its way it has behind it, from 0 to 1. */
   readonly progress: number;
 }
@@ -62,8 +64,11 @@ export interface RunStatus {
   readonly speed: number;
   readonly reached: number;
   readonly trace: string;
+  /** Only while time is paused or very slow, and at most 100. */
   readonly messages: readonly MessageView[];
   readonly isCommandRunning: boolean;
+  /** Whether time runs ahead to the next thing that happens. */
+  readonly isSkipping: boolean;
   readonly experiment?: ExperimentStatus;
   readonly challenge?: ChallengeStatus;
 }

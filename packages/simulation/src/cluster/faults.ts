@@ -26,6 +26,8 @@ export interface ActiveFault {
 export class SimulatedFaults implements Faults {
   readonly active = new Map<string, ActiveFault>();
   readonly target: Required<Omit<FaultTarget, 'killEngine' | 'startEngine' | 'nft'>>;
+  /** Called before a fault takes effect, and without the request when it ends. */
+  onChange: (id: string, request?: FaultRequest) => void = () => undefined;
   readonly #cluster: SimulatedCluster;
 
   constructor(cluster: SimulatedCluster) {
@@ -47,6 +49,7 @@ export class SimulatedFaults implements Faults {
       () => void this.end(id).catch((error: unknown) => timeline.fail(error)),
     );
     this.active.set(id, { request, endsAtMs: clock.now() + request.forMs, steps, expiry });
+    this.onChange(id, request);
     try {
       for (const step of plan) steps.push(await perform(this.target, step, id, request.forMs));
     } catch (error) {
@@ -74,7 +77,7 @@ export class SimulatedFaults implements Faults {
   /** Does nothing if the fault has ended. */
   async end(id: string): Promise<void> {
     const fault = this.active.get(id);
-    this.active.delete(id);
+    if (this.active.delete(id)) this.onChange(id);
     fault?.expiry.cancel();
     for (const step of fault?.steps.toReversed() ?? []) await undo(this.target, step);
   }

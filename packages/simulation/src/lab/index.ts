@@ -6,4 +6,4 @@ export { runCommand } from '../commands/run-command.ts';
 export type { ClusterSettings } from '../daemons/settings.ts';
 export { experimentCluster } from './experiment-cluster.ts';
 export { whyNotSimulated } from './needs-real.ts';
-export { simulate } from './simulate.ts';
+export { playOn, simulate } from './simulate.ts';

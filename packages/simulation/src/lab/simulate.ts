@@ -4,27 +4,32 @@ import { type ClusterOptions, SimulatedCluster } from '../cluster/cluster.ts';
 import { experimentCluster } from './experiment-cluster.ts';
 import { whyNotSimulated } from './needs-real.ts';
 
-export type SimulateOptions = Pick<ClusterOptions, 'seed' | 'nextTurn' | 'print' | 'bugs'> &
-  Pick<RunOptions, 'profile' | 'command' | 'node' | 'signal' | 'onStep'>;
+type PlayOptions = Pick<RunOptions, 'seed' | 'profile' | 'command' | 'node' | 'signal' | 'onStep'>;
+export type SimulateOptions = PlayOptions & Pick<ClusterOptions, 'nextTurn' | 'print' | 'bugs'>;
 
 /**
  * Runs an experiment on a new simulated cluster. The seed determines the result.
  * @throws Error if the experiment needs real processes
  */
 export async function simulate(experiment: Experiment, options: SimulateOptions): Promise<RunResult> {
-  const { seed, nextTurn, print, bugs = [], profile, signal } = options;
+  const { seed, nextTurn, print, bugs = [], profile } = options;
   const reason = whyNotSimulated(experiment);
   if (reason !== undefined) throw new Error(`"${experiment.name}" needs real processes: ${reason}`);
   const cluster = new SimulatedCluster({ ...experiment.cluster, seed, nextTurn, print, bugs, profile });
-  const { clock, trace } = cluster.world;
   await cluster.run(cluster.up());
-  const parts = {
-    cluster: experimentCluster(cluster, signal),
+  return cluster.run(playOn(cluster, experiment, options));
+}
+
+/** Plays an experiment on a cluster that is up. It completes only while time passes. */
+export async function playOn(cluster: SimulatedCluster, experiment: Experiment, options: PlayOptions): Promise<RunResult> {
+  const { clock, trace } = cluster.world;
+  const result = await playExperiment(experiment, {
+    ...options,
+    cluster: experimentCluster(cluster, options.signal),
     faults: cluster.faults,
     clock,
     slowsDown: true,
-    random: seededRandom(seed),
-  };
-  const result = await cluster.run(playExperiment(experiment, { ...options, ...parts }));
+    random: seededRandom(options.seed),
+  });
   return { ...result, simulated: true, trace: trace.hash };
 }

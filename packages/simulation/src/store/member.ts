@@ -30,6 +30,8 @@ export interface MemberPlace {
 /** The machine of a store member: its disk, which outlasts the processes, and the process that runs there. */
 export class SimulatedMember {
   disk: SimulatedDisk;
+  /** Its Raft ID when it last started. */
+  id: number | undefined;
   /** Draws the duration of a durable write. */
   diskMs: () => number;
   /** Called when a process has recovered and serves. */
@@ -84,6 +86,7 @@ export class SimulatedMember {
     host.health = running.health;
     if (host.life.isDead) return;
     this.#running = running;
+    this.id = running.replica.options.memberId;
     this.onStart(running);
   }
 

@@ -18,6 +18,8 @@ export class RaftMessages {
   faults: MessageFaults = { loss: 0, duplication: 0, truncation: 0, reordering: 0, delayMsMax: 0 };
   /** Sees each message that a member tries to send; false drops it. */
   onSend: (message: Message) => boolean = () => true;
+  /** Gets each message that has reached a member's process, and decides when the member sees it. */
+  onArrival: (message: Message, life: Life, deliver: () => void) => void = (_message, _life, deliver) => deliver();
   readonly #world: World;
   /** The latest process of each member. A delayed message may reach a later process than it was sent to. */
   readonly #receivers = new Map<object, { readonly life: Life; readonly events: PeerEvents }>();
@@ -40,7 +42,7 @@ export class RaftMessages {
           // A duplicated proposal would be applied twice.
           if (arrived.kind !== 'propose' && this.#happens(this.faults.duplication)) this.#delay(member, arrived);
           if (this.#happens(this.faults.reordering)) this.#delay(member, arrived);
-          else events.message(arrived);
+          else this.onArrival(arrived, life, () => events.message(arrived));
         };
         peers.start({ ...events, message });
       },

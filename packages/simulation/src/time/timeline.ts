@@ -69,8 +69,13 @@ export class Timeline {
 
   /** Lets `ms` pass, including the events of its last moment. */
   advance(ms: number): Promise<void> {
-    return this.run(
-      new Promise((resolve) => this.#push(new Pending(this.nowMs + ms, Number.MAX_SAFE_INTEGER, resolve))),
+    return this.run(this.reached(this.nowMs + ms));
+  }
+
+  /** Resolves after all events up to that time. It is no event itself: asking never changes a run. */
+  reached(atMs: number): Promise<void> {
+    return new Promise((resolve) =>
+      this.#push(new Pending(Math.max(this.nowMs, atMs), Number.MAX_SAFE_INTEGER, resolve)),
     );
   }
 
@@ -84,6 +89,11 @@ export class Timeline {
       this.#holds--;
       this.#wake();
     };
+  }
+
+  /** Holds time until `work` settles. What awaits the result goes on before the next event. */
+  held<T>(work: Promise<T>): Promise<T> {
+    return work.finally(this.hold());
   }
 
   get #mayRun(): boolean {

@@ -1,0 +1,82 @@
+import { text as examples } from '../src/files/examples.build-time.ts';
+import type { Recording } from '../src/protocol/recording.ts';
+
+const STORAGE_KEY = 'wherry-playground-files';
+const FILES_MAX = 30;
+export const FILE_CHARACTERS_MAX = 256 << 10;
+
+/** The editor's files. They stay in this browser, and are the only files that a command can read. */
+export class Files {
+  readonly texts = new Map<string, string>(Object.entries(JSON.parse(examples)));
+  readonly #warn: (text: string) => void;
+
+  constructor(warn: (text: string) => void) {
+    this.#warn = warn;
+    try {
+      const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]');
+      for (const [name, text] of stored as [unknown, unknown][])
+        if (typeof name === 'string' && typeof text === 'string') this.texts.set(name, text);
+    } catch {
+      // Without storage the examples are enough. `save` tells the user as soon as there is something to lose.
+    }
+  }
+
+  /** Never replaces another text. @returns the name that the file got @throws Error beyond the limits */
+  add(wanted: string, text: string): string {
+    if (text.length > FILE_CHARACTERS_MAX) throw new Error(`${wanted} is larger than 256 KiB, the limit of a file.`);
+    const plain = wanted.replace(/[^\w.-]/g, '-').replace(/^[.-]+/, '').slice(-80) || 'file.yaml';
+    let name = plain;
+    for (let number = 2; (this.texts.get(name) ?? text) !== text; number++)
+      name = plain.replace(/(\.\w+)?$/, `-${number}$1`);
+    if (!this.texts.has(name) && this.texts.size >= FILES_MAX)
+      throw new Error(`The editor holds at most ${FILES_MAX} files. Delete one to add ${name}.`);
+    this.save(name, text);
+    return name;
+  }
+
+  /** @param text undefined deletes the file */
+  save(name: string, text: string | undefined): void {
+    if (text === undefined) this.texts.delete(name);
+    else this.texts.set(name, text);
+    try {
+      localStorage.setItem(STORAGE_KEY, JSON.stringify([...this.texts]));
+    } catch {
+      this.#warn('This browser does not store the editor’s files, so they last only as long as this page.');
+    }
+  }
+
+  /** Adds the last version of each file that a link has used, as far as there is room. */
+  adopt({ scene, actions }: Recording): void {
+    const used = new Map(actions.flatMap(([, action]) => Object.entries((action.kind === 'command' && action.files) || {})));
+    if (scene.kind === 'experiment' && scene.text !== undefined) used.set(`${scene.name}.yaml`, scene.text);
+    try {
+      for (const [name, text] of used) this.add(name, text);
+    } catch (error) {
+      this.#warn((error as Error).message);
+    }
+  }
+
+  /** A link holds only the files that its commands have named. */
+  namedIn(line: string): Readonly<Record<string, string>> {
+    return Object.fromEntries([...this.texts].filter(([name]) => line.includes(name)));
+  }
+}
+
+/** As kubectl does, it takes UTF-8, and UTF-16 with a byte order mark. @throws Error for anything else */
+export async function readText(file: File): Promise<string> {
+  if (file.size > 2 * FILE_CHARACTERS_MAX) throw new Error(`${file.name} is larger than 256 KiB, the limit of a file.`);
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.slice(0, 2).join()] ?? 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch (cause) {
+    throw new Error(`${file.name} is not text in UTF-8 or UTF-16.`, { cause });
+  }
+}
+
+/** Lets the browser save a text. */
+export function download(name: string, text: string): void {
+  const href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}

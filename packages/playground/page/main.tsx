@@ -1,0 +1,196 @@
+import { Console, usePage } from '@wherry/console/page';
+import { type ComponentChildren, type ComponentType, render } from 'preact';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { RunStatus } from '../src/protocol/status.ts';
+import { type Layout, LayoutContext, type Playground, PlaygroundContext, usePlayground } from './context.ts';
+import { readText } from './files.ts';
+import { MessageDots, MessageList } from './messages.tsx';
+import { Session } from './session.ts';
+import { HeaderButtons, Report } from './share.tsx';
+import { TimeControls } from './time-controls.tsx';
+import '@xterm/xterm/css/xterm.css';
+import './playground.css';
+
+const VIEW_EVERY_MS = 250;
+const TOAST_MS = 7_000;
+/** What a phone shows, one at a time. */
+const panes = ['Map', 'Panel', 'Terminal'] as const;
+
+const session = new Session();
+void session.followLink();
+addEventListener('hashchange', () => void session.followLink());
+
+/** A component whose code is loaded when it is first wanted. */
+function lazy<Props extends object>(load: () => Promise<{ default: ComponentType<Props> }>) {
+  return function Lazy({ isWanted, ...props }: Props & { isWanted: boolean }) {
+    const [loaded, setLoaded] = useState<{ default: ComponentType<Props> }>();
+    useEffect(() => void (isWanted && load().then(setLoaded, session.complain)), [isWanted]);
+    return loaded === undefined ? <p class="soft">Loading…</p> : <loaded.default {...(props as unknown as Props)} />;
+  };
+}
+const Course = lazy(() => import('./course.tsx'));
+const Editor = lazy(() => import('./editor.tsx'));
+const Terminal = lazy(() => import('./terminal.tsx'));
+
+function Hint() {
+  const { scene, phase, speed, nowUs, isCommandRunning } = usePlayground().status;
+  if (phase === 'starting') return 'A new cluster is starting…';
+  if (phase === 'replaying') return `Replaying the run: ${Math.floor((100 * nowUs) / session.replayUntilUs)} %`;
+  if (speed === 0)
+    return isCommandRunning ? 'Time is paused, so the command waits. Step through its messages, or play.' : 'Time is paused.';
+  return scene.kind === 'application'
+    ? 'This cluster runs in your tab. Select the store’s leader, kill it, and watch the others elect a new one.'
+    : 'Select anything to look into it, or to break it.';
+}
+
+/** The inspector covers the tabs, so it closes when a tab is asked for. */
+function Deselect({ on }: { on: unknown }) {
+  const { select } = usePage();
+  const first = useRef(on);
+  useEffect(() => void (on !== first.current && select('')), [on]);
+  return null;
+}
+
+function App() {
+  const [, redraw] = useState({});
+  const [tab, setTab] = useState({ name: 'Course' });
+  const [pane, setPane] = useState<(typeof panes)[number]>('Map');
+  const [file, edit] = useState('echo.yaml');
+  const [message, openMessage] = useState<number>();
+  const [report, setReport] = useState<string>();
+  const { status, toast, changes, generation, complain } = session;
+  useEffect(() => {
+    session.listeners.add(() => redraw({}));
+    redraw({});
+  }, []);
+  useEffect(() => {
+    const timer = toast?.tone === 'idle' ? setTimeout(() => session.say(undefined), TOAST_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [toast]);
+
+  useEffect(() => void (generation > 1 && setTab(({ name }) => ({ name }))), [generation]);
+
+  const showTab = (name: string) => setTab({ name });
+  const type = (keys: string) => {
+    setPane('Terminal');
+    requestAnimationFrame(() => session.type(keys));
+  };
+  const addFiles = async (files: readonly File[]) => {
+    for (const each of files) await readText(each).then((text) => edit(session.files.add(each.name, text))).catch(complain);
+    showTab('Editor');
+    setPane('Panel');
+  };
+  const layout = useMemo<Layout>(
+    () => ({ session, showTab, file, edit, addFiles, enter: (line) => type(`${line}\r`), message, openMessage }),
+    [file, message],
+  );
+  const openReport = () => void session.call('report').then(setReport, complain);
+  const controls = useMemo<Omit<Playground, 'status'>>(
+    () => ({
+      open: (scene) => void session.open(scene),
+      act: async (action) => void (await session.act(action).catch(complain)),
+      setSpeed: (speed) => void session.call('setSpeed', speed).catch(complain),
+      type,
+      openReport,
+    }),
+    [],
+  );
+  const backend = useMemo(() => ({ request, openReport }), []);
+  const isRunning = status !== undefined;
+  // The status changes ten times a second. Only the parts that use it are drawn again.
+  const page = useMemo(
+    () => (
+      <Console
+        backend={backend}
+        title="playground"
+        hint={<Hint />}
+        everyMs={VIEW_EVERY_MS}
+        refresh={changes}
+        header={<HeaderButtons />}
+        overlay={<MessageDots />}
+        tab={tab.name}
+        onTab={showTab}
+        tabs={{
+          Course: <Course isWanted />,
+          Editor: <Editor isWanted={tab.name === 'Editor'} />,
+          Messages: <MessageList />,
+        }}
+        dock={
+          <section class="terminal" aria-label="Terminal">
+            <Terminal isWanted session={session} />
+          </section>
+        }
+        footer={
+          <>
+            <TimeControls />
+            <Deselect on={tab} />
+            <div class="panes">
+              {panes.map((name) => (
+                <button key={name} type="button" class="action" aria-pressed={name === pane} onClick={() => setPane(name)}>
+                  {name === 'Panel' ? tab.name : name}
+                </button>
+              ))}
+            </div>
+          </>
+        }
+      />
+    ),
+    [changes, tab, pane],
+  );
+  useDrop(addFiles);
+  return (
+    <LayoutContext.Provider value={layout}>
+      <PlaygroundContext.Provider value={{ ...controls, status: status as RunStatus }}>
+        <div class={`playground shows-${pane.toLowerCase()}`}>{isRunning ? page : <Splash />}</div>
+        {report !== undefined && <Report html={report} onClose={() => setReport(undefined)} />}
+        <div role={toast?.tone === 'bad' ? 'alert' : 'status'}>
+          {toast !== undefined && (
+            <div class={`toast notice ${toast.tone}`}>
+              {toast.text}
+              <button type="button" class="action" onClick={() => session.say(undefined)}>
+                Dismiss
+              </button>
+            </div>
+          )}
+        </div>
+      </PlaygroundContext.Provider>
+    </LayoutContext.Provider>
+  );
+}
+
+/** The console's requests. A cluster of an experiment's own replaces this one. */
+async function request<T>(path: string, body?: object): Promise<T> {
+  if (body === undefined) return (await session.call('get', path)) as T;
+  const { name = '', here } = body as { readonly name?: string; readonly here?: boolean };
+  if (path !== 'run' || here) return (await session.act({ kind: 'console', path, body })) as T;
+  return ((await session.open({ kind: 'experiment', name })) && (await session.act({ kind: 'experiment' }))) as T;
+}
+
+/** A browser would leave the page for a dropped file, so all of the page takes it. */
+function useDrop(onFiles: (files: readonly File[]) => unknown): void {
+  useEffect(() => {
+    const take = (event: DragEvent) => {
+      if (!event.dataTransfer?.types.includes('Files')) return;
+      event.preventDefault();
+      if (event.type === 'drop') onFiles([...event.dataTransfer.files]);
+    };
+    addEventListener('dragover', take);
+    addEventListener('drop', take);
+  }, []);
+}
+
+const Splash = (): ComponentChildren => (
+  <main class="splash">
+    <h1>
+      Wherry <span class="soft">playground</span>
+    </h1>
+    <p role="status">A Kubernetes cluster is starting in this tab. Nothing is installed, and nothing leaves it.</p>
+    {location.hash !== '' && (
+      <button type="button" class="link" onClick={() => session.open({ kind: 'application' })}>
+        Start a new cluster in place of this link’s
+      </button>
+    )}
+  </main>
+);
+
+render(<App />, document.body);

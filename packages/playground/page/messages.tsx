@@ -1,0 +1,109 @@
+// Raft messages and watch events on their way: as a list, and as dots on the map.
+import { usePage } from '@wherry/console/page';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { MessageView } from '../src/protocol/status.ts';
+import { useLayout, usePlayground } from './context.ts';
+
+const losses = {
+  raft: 'Raft expects losses: its sender will try again.',
+  watch: 'A real watch never loses an event. This client’s cache stays wrong until the object changes again.',
+};
+
+export function MessageList() {
+  const { messages, speed } = usePlayground().status;
+  const { session } = useLayout();
+  return (
+    <div class="messages">
+      <p class="soft">
+        {speed > 0.01
+          ? 'Step, or play at 1/100, to see single Raft messages and watch events on their way. Each can be opened and dropped.'
+          : messages.length === 0
+            ? 'No message is on its way. Step goes to the next one.'
+            : 'These are on their way. Step goes on until the next one is sent.'}
+      </p>
+      <label>
+        <input
+          type="checkbox"
+          defaultChecked={session.skipsRoutine}
+          onChange={({ currentTarget }) => {
+            session.skipsRoutine = currentTarget.checked;
+          }}
+        />{' '}
+        Step passes over heartbeats, reads and Leases
+      </label>
+      {messages.map((message) => (
+        <MessageRow key={message.id} message={message} />
+      ))}
+    </div>
+  );
+}
+
+function MessageRow({ message: { id, kind, from, to, summary } }: { message: MessageView }) {
+  const { session, message: opened, openMessage } = useLayout();
+  const { setSpeed } = usePlayground();
+  const isOpen = opened === id;
+  const [text, setText] = useState('');
+  useEffect(() => {
+    if (isOpen) session.call('message', id).then(setText, ({ message }: Error) => setText(message));
+  }, [isOpen]);
+  const toggle = () => {
+    setSpeed(0);
+    openMessage(isOpen ? undefined : id);
+  };
+  const drop = () => session.act({ kind: 'drop', message: id }).then(() => session.say(`Dropped. ${losses[kind]}`), session.complain);
+  return (
+    <div class={`message ${kind}`}>
+      <button type="button" aria-expanded={isOpen} onClick={toggle}>
+        <b class="dot">
+          {from} → {to}
+        </b>
+        <span>{summary}</span>
+      </button>
+      <button type="button" class="action" aria-label={`Drop ${summary} to ${to}`} onClick={drop}>
+        Drop
+      </button>
+      {isOpen && <pre class="scrolls">{text}</pre>}
+    </div>
+  );
+}
+
+/** The list has the same messages for the keyboard. */
+export function MessageDots() {
+  const { status, setSpeed } = usePlayground();
+  const { openMessage, showTab } = useLayout();
+  const { view } = usePage();
+  const messages = view.past === undefined ? status.messages : [];
+  const layer = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const map = layer.current?.parentElement as HTMLElement;
+    const boxOf = (name: string) => map.querySelector(`[data-id="${CSS.escape(name)}"]`)?.getBoundingClientRect();
+    for (const [index, { from, to, progress }] of messages.entries()) {
+      const [origin, start, end] = [map.getBoundingClientRect(), boxOf(from), boxOf(to)];
+      const dot = layer.current?.children[index] as HTMLElement;
+      dot.hidden = start === undefined || end === undefined;
+      if (start === undefined || end === undefined) continue;
+      // Messages in opposite directions pass each other, and none hides in a card's middle.
+      const share = 0.3 + 0.6 * progress;
+      const side = start.x === end.x ? (start.y < end.y ? -1 : 1) * (20 + (index % 4) * 18) : 0;
+      const between = (a: number, b: number) => a + (b - a) * share;
+      const x = between(start.x + start.width / 2, end.x + end.width / 2) + side;
+      const y = between(start.y + start.height / 2, end.y + end.height / 2);
+      dot.style.translate = `${x - origin.x}px ${y - origin.y}px`;
+      dot.style.rotate = `${Math.atan2(end.y + end.height / 2 - start.y - start.height / 2, end.x + end.width / 2 - start.x - start.width / 2)}rad`;
+    }
+  });
+  const open = (id: number) => {
+    setSpeed(0);
+    showTab('Messages');
+    openMessage(id);
+  };
+  return (
+    <div class="dots" ref={layer}>
+      {messages.map(({ id, kind, from, to, summary }) => (
+        <button key={id} type="button" tabIndex={-1} class={kind} title={`${from} → ${to}: ${summary}`} onClick={() => open(id)}>
+          ➤
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,197 @@
+import { fromLink, newRecording, toFragment } from '../src/link/link.ts';
+import type { Calls, Output } from '../src/protocol/calls.ts';
+import type { Action, Recording, Scene } from '../src/protocol/recording.ts';
+import type { RunStatus } from '../src/protocol/status.ts';
+import { Connection, type Notice, Replaced } from './connection.ts';
+import { Files } from './files.ts';
+
+declare const WHERRY_VERSION: string;
+
+const UNSHOWN_MAX = 1_000;
+
+interface Terminal {
+  show(output: readonly Output[]): void;
+  input(keys: string): void;
+  focus(): void;
+}
+
+export interface Toast {
+  readonly text: string;
+  readonly tone: 'bad' | 'busy' | 'idle';
+}
+
+/** The page's state: the current run, and how it is replaced by another. */
+export class Session {
+  /** Undefined until the first cluster runs. */
+  status: RunStatus | undefined;
+  toast: Toast | undefined;
+  /** Where the current replay ends. */
+  replayUntilUs = 0;
+  /** Counts the runs. */
+  generation = 0;
+  /** Counts the calls after which the console should ask again at once. */
+  changes = 0;
+  readonly files = new Files((text) => this.say(text, 'bad'));
+  readonly listeners = new Set<() => void>();
+  /** Whether a step passes over heartbeats. */
+  skipsRoutine = true;
+  #terminal: Terminal | undefined;
+  /** Output from before the terminal's code was loaded. */
+  readonly #unshown: Output[] = [];
+  #current: Connection | undefined;
+  #starting: Connection | undefined;
+  /** Settles when no cluster is starting. */
+  #started: Promise<unknown> = Promise.resolve();
+  /** The fragment's run, as last read or written. */
+  #linked: string | undefined;
+
+  /** Opens the run in the URL, if that has changed. After a bad link the cluster goes on, or a new one starts. */
+  async followLink(): Promise<void> {
+    if (runInUrl() === this.#linked) return;
+    this.#linked = runInUrl();
+    const recording = await fromLink(location.hash, WHERRY_VERSION).catch(this.complain);
+    const isReplay = recording !== undefined && recording.untilUs > 0;
+    if (recording !== undefined && (await this.#start(recording, isReplay ? 0 : 1))) {
+      this.files.adopt(recording);
+      if (recording.version !== WHERRY_VERSION)
+        this.say(`This link is from Wherry ${recording.version}. In ${WHERRY_VERSION} its run may differ.`, 'busy');
+    } else if (this.#current === undefined && this.#starting === undefined)
+      await this.#start(newRecording(WHERRY_VERSION, { kind: 'application' }), 1);
+  }
+
+  /** @returns false if the old cluster goes on */
+  async open(scene: Scene): Promise<boolean> {
+    this.say(undefined);
+    const isOpen = await this.#start(newRecording(WHERRY_VERSION, scene), 1);
+    if (isOpen) this.#writeUrl(scene.kind === 'application' || 'text' in scene ? '' : `${scene.kind}=${scene.name}`);
+    return isOpen;
+  }
+
+  /** Replays the run up to a time of the cluster's clock. Later actions follow again, unless the user acts first. */
+  async rewind(atMs: number): Promise<void> {
+    const recording = await this.call('recording');
+    const { nowMs = 0, nowUs = 0 } = this.status ?? {};
+    const epochMs = Math.round((nowMs - nowUs / 1000) / 60_000) * 60_000;
+    await this.#start({ ...recording, untilUs: Math.max(0, Math.round((atMs - epochMs) * 1000)) }, 0);
+  }
+
+  /** Waits for a cluster that is starting. */
+  async call<Name extends keyof Calls>(
+    name: Name,
+    ...args: Parameters<Calls[Name]>
+  ): Promise<Awaited<ReturnType<Calls[Name]>>> {
+    while (this.#starting !== undefined) await this.#started;
+    if (this.#current === undefined) throw new Error('No cluster runs.');
+    try {
+      return await this.#current.call(name, ...args);
+    } catch (error) {
+      if (error instanceof Replaced && name === 'get') return this.call(name, ...args);
+      throw error;
+    } finally {
+      if (['act', 'step', 'skip', 'setSpeed'].includes(name)) this.#changed();
+    }
+  }
+
+  /** The URL then holds the run, so that a reload loses nothing. */
+  async act(action: Action): Promise<unknown> {
+    const result = this.call('act', action);
+    // The error is shown when the user asks for the link.
+    const remember = () => this.link().catch(() => this.#writeUrl(''));
+    return result.finally(remember);
+  }
+
+  /** Puts the run up to now into the URL. */
+  async link(): Promise<string> {
+    const { generation } = this;
+    const fragment = await toFragment({ ...(await this.call('recording')), version: WHERRY_VERSION });
+    if (generation === this.generation) this.#writeUrl(fragment);
+    return new URL(`#${fragment}`, location.href).href;
+  }
+
+  attachTerminal(terminal: Terminal): void {
+    this.#terminal = terminal;
+    terminal.show(this.#unshown.splice(0));
+  }
+
+  /** Replaces what is at the terminal's prompt. */
+  type(keys: string): void {
+    this.#terminal?.input(`\x05\x15${keys}`);
+    this.#terminal?.focus();
+  }
+
+  say(text: string | undefined, tone: Toast['tone'] = 'idle'): void {
+    this.toast = text ? { text, tone } : undefined;
+    this.#notify();
+  }
+
+  readonly complain = (error: unknown): undefined => {
+    if (!(error instanceof Replaced)) this.say(error instanceof Error ? error.message : String(error), 'bad');
+    return undefined;
+  };
+
+  /** The old cluster stays until the new one's scene is set, so a bad scene loses nothing. */
+  #start(recording: Recording, speed: number): Promise<boolean> {
+    const early: Notice[] = [];
+    const next = new Connection((notice) => (next === this.#current ? this.#receive(notice) : early.push(notice)));
+    this.#starting?.close();
+    this.#starting = next;
+    if (this.status !== undefined) this.status = { ...this.status, phase: 'starting' };
+    this.#notify();
+    const started = next.call('start', recording, speed).then(
+      () => {
+        this.#current?.close();
+        [this.#current, this.#starting, this.replayUntilUs] = [next, undefined, recording.untilUs];
+        this.generation++;
+        this.#show([{ kind: 'restart', text: '' }]);
+        for (const notice of early) this.#receive(notice);
+        this.#changed();
+        return true;
+      },
+      (error: unknown) => {
+        next.close();
+        if (this.#starting !== next) return false;
+        this.#starting = undefined;
+        if (this.status !== undefined) this.status = { ...this.status, phase: 'ready' };
+        this.complain(error);
+        return false;
+      },
+    );
+    this.#started = started;
+    return started;
+  }
+
+  #receive(notice: Notice): void {
+    if (notice.kind === 'failure') return this.say(`The cluster has stopped: ${notice.message}`, 'bad');
+    this.status = this.#starting === undefined ? notice.status : { ...notice.status, phase: 'starting' };
+    if (notice.output.length > 0) this.#show(notice.output);
+    this.#notify();
+  }
+
+  #show(output: readonly Output[]): void {
+    if (this.#terminal !== undefined) this.#terminal.show(output);
+    else this.#unshown.splice(0, this.#unshown.push(...output.slice(-UNSHOWN_MAX)) - UNSHOWN_MAX);
+  }
+
+  #writeUrl(run: string): void {
+    const show = new URLSearchParams(location.hash.slice(1)).get('show');
+    const fragment = [run, show && new URLSearchParams({ show })].filter(Boolean).join('&');
+    history.replaceState(null, '', fragment === '' ? location.pathname + location.search : `#${fragment}`);
+    this.#linked = runInUrl();
+  }
+
+  #changed(): void {
+    this.changes++;
+    this.#notify();
+  }
+
+  #notify(): void {
+    for (const listener of this.listeners) listener();
+  }
+}
+
+/** Without the console's selection, which Back and Forward change. */
+function runInUrl(): string {
+  const values = new URLSearchParams(location.hash.slice(1));
+  values.delete('show');
+  return String(values);
+}

@@ -1,0 +1,137 @@
+import type { Terminal } from '@xterm/xterm';
+import type { Output } from '../src/protocol/calls.ts';
+import { afterEnter, completed, emptyLine, keysOf, type Line, press, printable } from './line-editor.ts';
+import type { Session } from './session.ts';
+
+const PROMPT = '\x1b[1;34m$\x1b[0m ';
+const PROMPT_COLUMNS = 2;
+const CANDIDATES_MAX = 100;
+const KEYS_AHEAD_MAX = 10_000;
+const GREETING = '\x1b[2mThis is kubectl, and more. Try “get pods -o wide”, or “help”. Tab completes.\x1b[0m\n';
+
+/** Connects a terminal to the run's commands. The Worker echoes each line, so a replay shows the same text. */
+export class Shell {
+  readonly #terminal: Terminal;
+  readonly #session: Session;
+  #line: Line = emptyLine([]);
+  /** Whether a command runs, or a completion is awaited. Keys wait meanwhile. */
+  #isBusy = false;
+  readonly #keys: string[] = [];
+  /** Rows between the prompt and the cursor; undefined while no prompt is shown. */
+  #rows: number | undefined;
+  #isAtLineStart = true;
+
+  constructor(terminal: Terminal, session: Session) {
+    this.#terminal = terminal;
+    this.#session = session;
+    terminal.onData((data) => this.input(data));
+    // On an empty line Tab leaves the terminal, so that the keyboard is not trapped.
+    terminal.attachCustomKeyEventHandler(({ key, shiftKey, ctrlKey }) => {
+      if (ctrlKey && (key === 'v' || (key === 'c' && terminal.hasSelection()))) return false;
+      return key !== 'Tab' || (!shiftKey && this.#line.text !== '');
+    });
+  }
+
+  /** As if it were typed. */
+  input(data: string): void {
+    for (const key of keysOf(data)) {
+      if (key === '\x03' && this.#isBusy) {
+        this.#keys.length = 0;
+        this.#session.act({ kind: 'interrupt' }).catch(this.#session.complain);
+      } else if (this.#keys.length < KEYS_AHEAD_MAX) this.#keys.push(key);
+    }
+    this.#takeKeys();
+  }
+
+  show(output: readonly Output[]): void {
+    this.#erase();
+    for (const { kind, text } of output) {
+      if (kind === 'restart') this.#write(`\x1b[H\x1b[2J\x1b[3J${GREETING}`, '\n');
+      else if (kind === 'line') this.#write(`${PROMPT}\x1b[1m${printable(text)}\x1b[0m\n`, '\n');
+      else this.#write(kind === 'stderr' ? `\x1b[31m${printable(text)}\x1b[0m` : printable(text), text);
+      if (kind !== 'stdout' && kind !== 'stderr') this.#isBusy = kind === 'line';
+    }
+    this.#takeKeys();
+  }
+
+  #takeKeys(): void {
+    while (!this.#isBusy && this.#keys.length > 0) this.#take(this.#keys.shift() as string);
+    if (!this.#isBusy) this.#draw();
+  }
+
+  #take(key: string): void {
+    const { text } = this.#line;
+    if (key === '\t') void this.#complete();
+    else if (key === '\x03') this.#leave(`${text}^C`, emptyLine(this.#line.history));
+    else if (key === '\x0c') this.#clear();
+    else if (!/^[\r\n]/.test(key)) this.#line = press(this.#line, key);
+    else if (text.endsWith('\\')) this.#line = press(press(this.#line, '\x05'), '\x7f');
+    else if (text.trim() === '') this.#leave('', afterEnter(this.#line));
+    else {
+      this.#line = afterEnter(this.#line);
+      if (text.trim() === 'clear') this.#clear();
+      else this.#run(text);
+    }
+  }
+
+  #run(line: string): void {
+    const files = this.#session.files.namedIn(line);
+    this.#isBusy = true;
+    this.#session.act({ kind: 'command', line, ...(Object.keys(files).length > 0 && { files }) }).catch((error: Error) =>
+      this.show([
+        { kind: 'line', text: line },
+        { kind: 'stderr', text: `${error.message}\n` },
+        { kind: 'end', text: '' },
+      ]),
+    );
+  }
+
+  async #complete(): Promise<void> {
+    const line = this.#line;
+    this.#isBusy = true;
+    const asked = this.#session.call('complete', line.text.slice(0, line.cursor), [...this.#session.files.texts.keys()]);
+    const candidates = (await asked.catch(this.#session.complain)) ?? [];
+    this.#line = completed(line, candidates);
+    if (this.#line === line && candidates.length > 1) {
+      const more = candidates.length > CANDIDATES_MAX ? '  …' : '';
+      this.#leave(`${line.text}\n${candidates.slice(0, CANDIDATES_MAX).join('  ')}${more}`, line);
+    }
+    this.#isBusy = false;
+    this.#takeKeys();
+  }
+
+  /** Keeps a text after the prompt, and goes on below it. */
+  #leave(text: string, next: Line): void {
+    this.#erase();
+    this.#write(`${PROMPT}${printable(text)}\n`, '\n');
+    this.#line = next;
+  }
+
+  #clear(): void {
+    this.#erase();
+    this.#write('\x1b[H\x1b[2J\x1b[3J', '\n');
+  }
+
+  #draw(): void {
+    this.#erase();
+    if (!this.#isAtLineStart) this.#write('\n', '\n');
+    const { text, cursor } = this.#line;
+    const { cols } = this.#terminal;
+    const [at, end] = [PROMPT_COLUMNS + [...text.slice(0, cursor)].length, PROMPT_COLUMNS + [...text].length];
+    this.#rows = Math.floor(at / cols);
+    // The space makes a line that fills its last row wrap, as any other does.
+    this.#terminal.write(`${PROMPT}${text} ${up(Math.floor(end / cols) - this.#rows)}\x1b[${(at % cols) + 1}G`);
+  }
+
+  #erase(): void {
+    if (this.#rows !== undefined) this.#terminal.write(`${up(this.#rows)}\r\x1b[J`);
+    this.#rows = undefined;
+  }
+
+  #write(data: string, text: string): void {
+    this.#terminal.write(data);
+    if (text !== '') this.#isAtLineStart = text.endsWith('\n');
+  }
+}
+
+const up = (rows: number): string => (rows > 0 ? `\x1b[${rows}A` : '');

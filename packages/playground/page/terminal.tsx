@@ -1,0 +1,50 @@
+import { FitAddon } from '@xterm/addon-fit';
+import { type ITheme, Terminal } from '@xterm/xterm';
+import { useEffect, useRef } from 'preact/hooks';
+import type { Session } from './session.ts';
+import { Shell } from './shell.ts';
+
+const SCROLLBACK_ROWS = 5_000;
+/** kubectl's tables need this width. A narrower panel scrolls sideways. */
+const COLUMNS_MIN = 50;
+
+/** xterm.js takes no CSS variables, so the page's colours are read from an element. */
+function themeOf(element: HTMLElement): ITheme {
+  const colour = (name: string): string => {
+    element.style.color = `var(--${name})`;
+    return getComputedStyle(element).color;
+  };
+  const [background, foreground, blue, red] = ['ground', 'ink', 'accent', 'bad'].map(colour) as [string, string, string, string];
+  const selection = { selectionBackground: blue, selectionForeground: background };
+  return { background, foreground, cursor: foreground, cursorAccent: background, blue, brightBlue: blue, red, ...selection };
+}
+
+export default function TerminalPanel({ session }: { session: Session }) {
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const parent = element.current as HTMLDivElement;
+    const terminal = new Terminal({
+      fontFamily: 'ui-monospace, monospace',
+      fontSize: 12,
+      convertEol: true,
+      scrollback: SCROLLBACK_ROWS,
+      screenReaderMode: true,
+      theme: themeOf(parent),
+    });
+    const fit = new FitAddon();
+    terminal.loadAddon(fit);
+    terminal.open(parent);
+    const resize = (): void => {
+      const size = fit.proposeDimensions();
+      if (size !== undefined && size.rows > 1) terminal.resize(Math.max(COLUMNS_MIN, size.cols), size.rows);
+    };
+    resize();
+    new ResizeObserver(resize).observe(parent);
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
+      terminal.options.theme = themeOf(parent);
+    });
+    const shell = new Shell(terminal, session);
+    session.attachTerminal({ show: (output) => shell.show(output), input: (data) => shell.input(data), focus: () => terminal.focus() });
+  }, [session]);
+  return <div class="screen" ref={element} />;
+}

@@ -1,0 +1,83 @@
+import { usePage } from '@wherry/console/page';
+import { useRef } from 'preact/hooks';
+import { useLayout, usePlayground } from './context.ts';
+
+const speeds: readonly (readonly [number, string])[] = [
+  [0.001, '1/1000'],
+  [0.01, '1/100'],
+  [0.1, '1/10'],
+  [1, 'Real time'],
+  [10, '10 ×'],
+  [60, '60 ×'],
+  [Infinity, 'Fastest'],
+];
+
+/** `1:02:03`, and in slow motion with milliseconds. */
+function elapsed(us: number, isSlow: boolean): string {
+  const time = new Date(us / 1000).toISOString().slice(14, isSlow ? 23 : 19);
+  return `${Math.floor(us / 3_600e6)}:${time}`;
+}
+
+export function TimeControls() {
+  const { status, setSpeed } = usePlayground();
+  const { session, showTab } = useLayout();
+  const { view, travel } = usePage();
+  const { phase, speed, reached, nowUs, isSkipping } = status;
+  const playing = useRef(1);
+  if (speed > 0) playing.current = speed;
+  const isPaused = speed === 0 && !isSkipping;
+  const disabled = phase !== 'ready';
+  const step = () => {
+    showTab('Messages');
+    session.call('step', session.skipsRoutine).catch(session.complain);
+  };
+  const skip = () => session.call('skip').then((text) => session.say(text), session.complain);
+  const pastMs = view.past?.atMs;
+  const rewind = (atMs: number) => {
+    travel(undefined);
+    session.rewind(atMs).catch(session.complain);
+  };
+  const isBehind = speed > 1 && reached > 0 && reached < speed * 0.8;
+  const known = speeds.some(([each]) => each === playing.current);
+  return (
+    <fieldset class="time" aria-label="Virtual time">
+      <button type="button" class="action play" disabled={disabled} onClick={() => setSpeed(isPaused ? playing.current : 0)}>
+        {isPaused ? 'Play' : 'Pause'}
+      </button>
+      <button type="button" class="action" disabled={disabled} title="Until the next message is sent" onClick={step}>
+        Step
+      </button>
+      <button
+        type="button"
+        class="action"
+        disabled={disabled}
+        aria-busy={isSkipping}
+        title="Skip to the next thing that happens"
+        onClick={skip}
+      >
+        Skip
+      </button>
+      <select
+        aria-label="Speed"
+        disabled={disabled}
+        value={playing.current}
+        onChange={({ currentTarget }) => setSpeed(Number(currentTarget.value))}
+      >
+        {[...speeds, ...(known ? [] : [[playing.current, `${playing.current} ×`] as const])].map(([value, label]) => (
+          <option key={value} value={value}>
+            {label}
+          </option>
+        ))}
+      </select>
+      <span class="figures elapsed" title="Virtual time since the cluster was made">
+        {elapsed(nowUs, speed < 1)}
+        {isBehind && <span class="soft"> at {Math.round(reached)} ×</span>}
+      </span>
+      {pastMs !== undefined && (
+        <button type="button" class="action primary" disabled={disabled} onClick={() => rewind(pastMs)}>
+          Go back to here
+        </button>
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,12 @@
+// Reads the stylesheet and the scripts of the lab's report. A bundle holds only the result.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+export const sources = ['page.css', 'lanes.js', 'timeline.js', 'report.js'].map((name) =>
+  join(import.meta.dirname, '../../../lab/page', name),
+);
+
+const [css, ...scripts] = sources.map((path) => readFileSync(path, 'utf8'));
+
+/** `PageAssets` as JSON. */
+export const text = JSON.stringify({ css, scripts });

@@ -1,0 +1,72 @@
+// A recording in a URL's fragment: `version=…&run=<base64url of the deflated JSON>`.
+import type { Recording, Scene } from '../protocol/recording.ts';
+import { checkRecording } from './check.ts';
+
+/** Browsers take more, but mail programs and chats cut long links. */
+export const LINK_CHARACTERS_MAX = 32_000;
+const JSON_BYTES_MAX = 4 << 20;
+const DEFAULT_SEED = 1;
+
+export const newRecording = (version: string, scene: Scene, seed = DEFAULT_SEED): Recording => ({
+  version,
+  seed,
+  scene,
+  actions: [],
+  untilUs: 0,
+});
+
+/** @returns the fragment, without its `#` @throws Error if the run is too long for a link */
+export async function toFragment({ version, seed, scene, actions, untilUs }: Recording): Promise<string> {
+  const run = { seed, scene, actions: actions.filter(([atUs]) => atUs <= untilUs), untilUs };
+  checkRecording({ version, ...run }, 'This run does not fit in a link');
+  const json = new Blob([JSON.stringify(run)]);
+  const bytes = await readAtMost(json.stream().pipeThrough(new CompressionStream('deflate')), Infinity);
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  const fragment = `${new URLSearchParams({ version })}&run=${base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  if (fragment.length > LINK_CHARACTERS_MAX || json.size > JSON_BYTES_MAX)
+    throw new Error('This run does not fit in a link, which has at most 32,000 characters. Save it as an experiment.');
+  return fragment;
+}
+
+/**
+ * Also takes `experiment=<name>` and `challenge=<name>`, which people can write by hand.
+ * @param link a URL, or its fragment
+ * @param version the one that runs now
+ * @returns undefined if the link names no run
+ * @throws Error for a damaged link
+ */
+export async function fromLink(link: string, version: string): Promise<Recording | undefined> {
+  const values = new URLSearchParams(link.slice(link.indexOf('#') + 1));
+  const run = values.get('run');
+  const refusal = 'This link cannot be opened';
+  if (run === null) {
+    const kind = (['experiment', 'challenge'] as const).find((each) => values.has(each));
+    return kind && checkRecording(newRecording(version, { kind, name: values.get(kind) ?? '' }), refusal);
+  }
+  if (run.length > LINK_CHARACTERS_MAX) throw new Error(`${refusal}: it has more than 32,000 characters.`);
+  let parsed: object;
+  try {
+    const base64 = atob(run.replaceAll('-', '+').replaceAll('_', '/'));
+    const bytes = new Blob([Uint8Array.from(base64, (letter) => letter.charCodeAt(0))]);
+    const json = await readAtMost(bytes.stream().pipeThrough(new DecompressionStream('deflate')), JSON_BYTES_MAX);
+    parsed = JSON.parse(new TextDecoder().decode(json));
+  } catch (cause) {
+    const reason = cause instanceof RangeError ? cause.message : 'it is damaged. Was all of it copied?';
+    throw new Error(`${refusal}: ${reason}`, { cause });
+  }
+  return checkRecording({ ...parsed, version: values.get('version') }, refusal);
+}
+
+async function readAtMost(stream: ReadableStream<Uint8Array<ArrayBuffer>>, bytesMax: number): Promise<Uint8Array> {
+  const reader = stream.getReader();
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
+  let size = 0;
+  for (let next = await reader.read(); !next.done; next = await reader.read()) {
+    chunks.push(next.value);
+    size += next.value.length;
+    if (size <= bytesMax) continue;
+    await reader.cancel();
+    throw new RangeError('it unpacks to more than 4 MiB.');
+  }
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
+}

@@ -1,0 +1,45 @@
+// The messages between the page and the Worker.
+import type { Action, Recording } from './recording.ts';
+import type { RunStatus } from './status.ts';
+
+/** What the page can ask of a run. Each rejects with a message for the user. */
+export interface Calls {
+  /** Resolves when the scene is set, and then replays the actions. A Worker takes it once. */
+  start(recording: Recording, speed: number): Promise<void>;
+  /** A GET of the console's page. */
+  get(path: string): Promise<unknown>;
+  act(action: Action): Promise<unknown>;
+  /** Virtual seconds for each real one. */
+  setSpeed(speed: number): Promise<void>;
+  /** Pauses just after the next message is sent. */
+  step(skipsRoutine: boolean): Promise<void>;
+  /** Runs ahead to the next thing that happens. @returns what that is */
+  skip(): Promise<string>;
+  /** A message on its way, as YAML. */
+  message(id: number): Promise<string>;
+  /** The candidates for the last word of a line. */
+  complete(line: string, files: readonly string[]): Promise<readonly string[]>;
+  recording(): Promise<Recording>;
+  /** The run as an experiment file. */
+  experimentFile(): Promise<string>;
+  /** The HTML of the last experiment's report. */
+  report(): Promise<string>;
+}
+
+/** What the terminal shows: a command's line, its text, and its end. After `restart` it is another run's. */
+export type Output =
+  | { readonly kind: 'line' | 'stdout' | 'stderr'; readonly text: string }
+  | { readonly kind: 'end' | 'restart'; readonly text: '' };
+
+export interface Call {
+  readonly id: number;
+  readonly name: keyof Calls;
+  readonly args: readonly unknown[];
+}
+
+export type FromWorker =
+  | { readonly kind: 'result'; readonly id: number; readonly value: unknown }
+  | { readonly kind: 'refusal'; readonly id: number; readonly message: string }
+  | { readonly kind: 'status'; readonly status: RunStatus; readonly output: readonly Output[] }
+  /** The run cannot go on. */
+  | { readonly kind: 'failure'; readonly message: string };

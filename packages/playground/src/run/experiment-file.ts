@@ -1,0 +1,114 @@
+import { readDocuments, toYaml } from '@wherry/client';
+import { formatDuration, ownValue, withoutUndefined } from '@wherry/formats';
+import { type FaultRequest, readExperiment, splitArguments, targetedPod } from '@wherry/lab';
+import { onlyReads } from '@wherry/simulation/lab';
+import { experimentText } from '../course/experiments.ts';
+import type { Change } from './draft.ts';
+import type { Run } from './run.ts';
+import { applicationObjects } from './scenes.ts';
+
+const STEPS_MAX = 200;
+const DESCRIPTION =
+  'Saved from the playground. Commands that only read or that failed are left out, and so are dropped messages, which a real network cannot repeat.\n';
+
+type Step = Readonly<Record<string, unknown>>;
+
+/** What the user has done, as a file for `wherry lab run`. @throws Error if that is no valid experiment */
+export async function experimentFile({ recording, draft, cluster, experiments }: Run): Promise<string> {
+  const { scene } = recording;
+  if (scene.kind === 'challenge')
+    throw new Error(`A challenge is no experiment. On a real cluster: wherry lab challenge start ${scene.name}`);
+  if (scene.kind === 'experiment' && experiments.status?.name === scene.name)
+    return scene.text ?? experimentText(scene.name);
+  const steps: Step[] = scene.kind === 'application' ? applicationSteps() : [];
+  let lastMs = 0;
+  const waitUntil = (atMs: number): void => {
+    if (atMs > lastMs) steps.push({ wait: formatDuration(atMs - lastMs) });
+    lastMs = atMs;
+  };
+  /** When each fault ends by itself. */
+  const endsMs = new Map<string, number>();
+  for (const { atMs, change } of draft.changes) {
+    if (change.kind === 'fault') endsMs.set(change.id, atMs + change.request.forMs);
+    if (change.kind === 'undo' && atMs >= (endsMs.get(change.id) ?? 0)) continue;
+    const more = await stepsOf(change, steps);
+    if (more.length > 0) waitUntil(atMs);
+    steps.push(...more);
+  }
+  waitUntil(Math.max(draft.nowMs, lastMs + 1));
+  if (steps.length > STEPS_MAX) throw new Error(`This run has ${steps.length} steps, and an experiment at most 200.`);
+  const { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes } = cluster.settings;
+  const size = { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes };
+  const head = [{ title: 'A run of the playground' }, { description: DESCRIPTION }, { cluster: size }, { steps }];
+  const text = head.map((part) => toYaml(part)).join('');
+  readExperiment('The saved experiment', text);
+  return text;
+}
+
+const applicationSteps = (): Step[] => [
+  { apply: applicationObjects() },
+  { until: { endpoints: 'default/echo', count: 3 } },
+  { traffic: 'default/echo', name: 'requests' },
+];
+
+async function stepsOf(change: Change, earlier: readonly Step[]): Promise<readonly Step[]> {
+  switch (change.kind) {
+    case 'fault':
+      return faultSteps(change.id, change.request, change.leader);
+    case 'undo':
+      return earlier.some(({ name }) => name === `fault-${change.id}`) ? [{ stop: `fault-${change.id}` }] : [];
+    case 'command':
+      return commandSteps(change.line, change.files ?? {});
+    case 'console': {
+      const { daemon, key = '', force } = change.body as { daemon?: string; key?: string; force?: boolean };
+      const [, namespace, name] = key.split('/');
+      if (change.path === 'revive') return [{ run: `daemon start ${daemon}` }];
+      if (change.path !== 'delete') return [];
+      return onAnyPod(`delete pod ${name} -n ${namespace} --wait=false${force ? ' --force --grace-period=0' : ''}`);
+    }
+    default:
+      return [];
+  }
+}
+
+/** Another member may lead a real cluster, so a single member is named by its role. */
+function faultSteps(id: string, request: FaultRequest, leader: string | undefined): readonly Step[] {
+  const { kind, alias = kind, targets, forMs, delayMs, jitterMs, skewMs, percent, rate, oneWay, field } = request;
+  const pod = targetedPod(request);
+  if (pod !== undefined) return onAnyPod(`fault add ${alias} ${targets[0]} --for ${formatDuration(forMs)}`, pod.namespace);
+  const byRole = (name: string): string => (name === leader ? 'store-leader' : 'store-follower');
+  const isSingle = leader !== undefined && targets.join().match(/store-\d/g)?.length === 1;
+  const duration = (ms: number | undefined) => (ms === undefined ? undefined : formatDuration(ms));
+  const target = targets.map((each) => (isSingle ? each.replace(/store-\d/, byRole) : each));
+  const more = { delay: duration(delayMs), jitter: duration(jitterMs), skew: duration(skewMs), percent, rate, oneWay, field };
+  return [{ fault: alias, target, for: formatDuration(forMs), name: `fault-${id}`, ...withoutUndefined(more) }];
+}
+
+async function commandSteps(line: string, files: Readonly<Record<string, string>>): Promise<readonly Step[]> {
+  const steps: Step[] = [];
+  for (const part of line.match(/(?:"[^"]*"|'[^']*'|[^;&"'])+/g) ?? []) {
+    const command = part.trim().replace(/^(kubectl|k|wherry)\s+/, '');
+    const [name = '', ...words] = splitArguments(command);
+    if (['fault', 'lab', 'sleep'].includes(name) || (await onlyReads(command))) continue;
+    if (words.includes('|')) throw new Error(`An experiment has no pipes, so "${command}" cannot be saved.`);
+    const texts = words.flatMap((word) => ownValue(files, word.replace(/^(-f|--filename)=?/, '')) ?? []);
+    const namespace = /(?:-n|--namespace)[= ](\S+)/.exec(command)?.[1];
+    const inNamespace = (object: unknown): unknown => {
+      const { metadata, ...rest } = object as { readonly metadata: object };
+      return { ...rest, metadata: { ...withoutUndefined({ namespace }), ...metadata } };
+    };
+    if (texts.length === 0 || !['apply', 'create'].includes(name)) steps.push(...onAnyPod(command, namespace));
+    else steps.push({ apply: texts.flatMap((text) => readDocuments(text)).map(inNamespace) });
+  }
+  return steps;
+}
+
+/** The pods of a Deployment have other names in every run, so the command gets one of the same ReplicaSet. */
+function onAnyPod(command: string, namespace = /-n (\S+)/.exec(command)?.[1] ?? 'default'): readonly Step[] {
+  const [pod, owner] = /([a-z\d-]+)-[b-z\d]{6,10}-[b-z\d]{5}(?=\s|$)/.exec(command) ?? [];
+  if (pod === undefined) return [{ run: command }];
+  return [
+    { run: `get pods -n ${namespace} -o name`, matches: `pod/(${owner}-\\w+-\\w+)`, saveAs: 'pod' },
+    { run: command.replace(pod, '{{pod}}') },
+  ];
+}

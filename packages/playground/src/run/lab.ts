@@ -1,0 +1,39 @@
+// The lab's reader and runner. They are loaded with the first experiment.
+import {
+  describeObserved,
+  type Experiment,
+  type RunResult,
+  readExperiment,
+  renderReport,
+  tellStory,
+} from '@wherry/lab';
+import { playOn, whyNotSimulated } from '@wherry/simulation/lab';
+import { builtInExperiment } from '../course/experiments.ts';
+import { text as reportPage } from '../files/report-page.build-time.ts';
+import type { ExperimentStatus } from '../protocol/status.ts';
+
+export { playOn };
+
+/** @param text absent for a built-in experiment @throws Error if it is invalid, or needs real processes */
+export function loadExperiment(name: string, text?: string): Experiment {
+  const experiment = text === undefined ? builtInExperiment(name) : readExperiment(name, text, true);
+  const reason = whyNotSimulated(experiment);
+  if (reason === undefined) return experiment;
+  throw new Error(`"${name}" needs real processes: ${reason}. Install Wherry, and use "wherry lab run".`);
+}
+
+export const reportOf = (result: RunResult): string => renderReport(result, JSON.parse(reportPage));
+
+export function outcomeOf(result: RunResult): NonNullable<ExperimentStatus['outcome']> {
+  return {
+    verdict: result.held ? 'passed' : 'failed',
+    episodes: tellStory(result).episodes.map(({ fromMs, statements }) =>
+      statements.map(({ phase, atMs, lane, text }) => ({ phase, afterMs: atMs - fromMs, lane, text })),
+    ),
+    expectations: result.expectations.map((each) => {
+      const { what, upstream, held } = each;
+      return { what, observed: describeObserved(each), upstream, held };
+    }),
+    violations: result.invariants.filter(({ verdict }) => verdict === 'violated').map(({ what }) => what),
+  };
+}

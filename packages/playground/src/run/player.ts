@@ -1,0 +1,193 @@
+import { toYaml } from '@wherry/client';
+import type { Clock } from '@wherry/daemon';
+import type { Calls } from '../protocol/calls.ts';
+import type { Action, Recording } from '../protocol/recording.ts';
+import type { MessageView, RunStatus } from '../protocol/status.ts';
+import { Run, type RunHost } from './run.ts';
+
+const TICK_MS = 20;
+/** If the machine is slower than that, the cluster falls behind instead of catching up. */
+const LAG_MS_MAX = 200;
+/** Virtual time passes in portions of at most this, and the user's calls come between them. */
+const PORTION_US = 1e6;
+const SKIP_PORTION_US = 1e5;
+const SKIP_US_MAX = 15 * 60e6;
+/** A step includes the messages that follow its first within this time, such as one event for several watchers. */
+const STEP_GROUP_US = 200;
+const STEP_US_MAX = 5e6;
+/** What a command that only reads gets while time is paused. */
+const READ_US_MAX = 1e6;
+/** Above this speed a message is gone before it can be seen. */
+const MESSAGES_SPEED_MAX = 0.01;
+const MESSAGES_MAX = 100;
+
+/** Lets a run's time pass as its user wishes. */
+export class Player implements Calls {
+  readonly #host: RunHost;
+  /** The real one. */
+  readonly #clock: Clock;
+  readonly #onFailure: (error: unknown) => void;
+  #started: { readonly run: Run; readonly recording: Recording } | undefined;
+  /** The end of the last work that lets time pass. */
+  #queue: Promise<unknown> = Promise.resolve();
+  #speed = 0;
+  #isReplaying = true;
+  /** Replaced or removed to end a skip. */
+  #skip: object | undefined;
+  #measured = { atMs: 0, nowUs: 0, reached: 0 };
+
+  /** @param onFailure called if an event of the simulation throws; time then stops */
+  constructor(host: RunHost, clock: Clock, onFailure: (error: unknown) => void) {
+    this.#host = host;
+    this.#clock = clock;
+    this.#onFailure = onFailure;
+  }
+
+  get status(): RunStatus | undefined {
+    if (this.#started === undefined) return undefined;
+    const { run, recording } = this.#started;
+    const { clock, trace } = run.cluster.world;
+    return {
+      scene: recording.scene,
+      seed: recording.seed,
+      phase: this.#isReplaying ? 'replaying' : 'ready',
+      nowUs: run.nowUs,
+      nowMs: clock.now(),
+      speed: this.#speed,
+      reached: this.#measured.reached,
+      trace: trace.hash,
+      messages: this.#speed > MESSAGES_SPEED_MAX || this.#isReplaying || this.#skip ? [] : messagesOf(run),
+      isCommandRunning: run.shell.isRunning,
+      isSkipping: this.#skip !== undefined,
+      ...(run.experiments.status && { experiment: run.experiments.status }),
+      ...(run.scene.challenge && { challenge: run.scene.challenge.status }),
+    };
+  }
+
+  async start(recording: Recording, speed: number): Promise<void> {
+    const run = await Run.start(recording, this.#host);
+    this.#started = { run, recording };
+    this.#speed = speed;
+    this.#isReplaying = recording.untilUs > run.nowUs;
+    this.#play(run, recording.untilUs).catch(this.#onFailure);
+  }
+
+  get(path: string): Promise<unknown> {
+    return this.#run.console.get(path);
+  }
+
+  async act(action: Action): Promise<unknown> {
+    const isRead =
+      action.kind === 'command' && this.#speed < 1 && (await (await import('./lines.ts')).onlyReads(action.line));
+    const { result } = await this.#inTurn(async (run) => {
+      const begun = await run.act(action);
+      if (isRead || action.kind === 'interrupt') await run.advanceUntil(run.shell.ended, run.nowUs + READ_US_MAX);
+      return begun;
+    });
+    return result;
+  }
+
+  async setSpeed(speed: number): Promise<void> {
+    this.#speed = speed;
+    this.#skip = undefined;
+    await this.#queue;
+  }
+
+  async step(skipsRoutine: boolean): Promise<void> {
+    await this.setSpeed(0);
+    await this.#inTurn(async (run) => {
+      const sent = Promise.withResolvers<void>();
+      run.inFlight.onSend = ({ open }) => void (skipsRoutine && open().isRoutine ? undefined : sent.resolve());
+      await run.advanceUntil(sent.promise, run.nowUs + STEP_US_MAX);
+      run.inFlight.onSend = () => undefined;
+      await run.advanceTo(run.nowUs + STEP_GROUP_US);
+    });
+  }
+
+  async skip(): Promise<string> {
+    const { monitor, nowUs } = this.#run;
+    const [skip, { count }] = [{}, monitor.news];
+    this.#skip = skip;
+    try {
+      while (this.#skip === skip && monitor.news.count === count) {
+        if (this.#run.nowUs - nowUs >= SKIP_US_MAX) return 'Nothing has happened in 15 minutes.';
+        await this.#inTurn((run) => run.advanceTo(run.nowUs + SKIP_PORTION_US));
+      }
+      return this.#skip === skip ? monitor.news.text : '';
+    } finally {
+      if (this.#skip === skip) this.#skip = undefined;
+    }
+  }
+
+  async message(id: number): Promise<string> {
+    const message = this.#run.inFlight.messages.get(id);
+    if (message === undefined) throw new Error('That message has arrived.');
+    return toYaml(message.open().fields);
+  }
+
+  async complete(line: string, files: readonly string[]): Promise<readonly string[]> {
+    return (await import('./lines.ts')).complete(this.#run, line, files);
+  }
+
+  /** During a replay, the whole recording. */
+  async recording(): Promise<Recording> {
+    await this.#queue;
+    return this.#isReplaying && this.#started ? this.#started.recording : this.#run.recording;
+  }
+
+  async experimentFile(): Promise<string> {
+    return (await import('./experiment-file.ts')).experimentFile(this.#run);
+  }
+
+  report(): Promise<string> {
+    return this.#run.experiments.report();
+  }
+
+  get #run(): Run {
+    if (this.#started === undefined) throw new Error('The cluster is starting.');
+    return this.#started.run;
+  }
+
+  async #play(run: Run, replayUntilUs: number): Promise<never> {
+    do {
+      await this.#enqueue(() => run.advanceTo(Math.min(replayUntilUs, run.nowUs + PORTION_US)));
+    } while (run.nowUs < replayUntilUs);
+    this.#isReplaying = false;
+    let [owedUs, lastMs] = [0, this.#clock.monotonicMs()];
+    for (;;) {
+      const atMs = this.#clock.monotonicMs();
+      const usPerMs = Math.min(this.#speed, Number.MAX_SAFE_INTEGER) * 1000;
+      owedUs = Math.min(owedUs + (atMs - lastMs) * usPerMs, LAG_MS_MAX * usPerMs);
+      lastMs = atMs;
+      this.#measure(atMs, run.nowUs);
+      const portionUs = this.#skip === undefined ? Math.floor(Math.min(owedUs, PORTION_US)) : 0;
+      owedUs -= portionUs;
+      if (portionUs > 0) await this.#enqueue(() => run.advanceTo(run.nowUs + portionUs));
+      if (portionUs < PORTION_US) await this.#clock.sleep(TICK_MS);
+    }
+  }
+
+  #measure(atMs: number, nowUs: number): void {
+    const last = this.#measured;
+    if (atMs - last.atMs >= 1000)
+      this.#measured = { atMs, nowUs, reached: (nowUs - last.nowUs) / 1000 / (atMs - last.atMs) };
+  }
+
+  async #inTurn<T>(work: (run: Run) => Promise<T>): Promise<T> {
+    if (this.#isReplaying) throw new Error('The run is still being replayed.');
+    return this.#enqueue(() => work(this.#run));
+  }
+
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work);
+    // The caller gets the rejection.
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+}
+
+const messagesOf = ({ inFlight }: Run): readonly MessageView[] =>
+  [...inFlight.messages].slice(0, MESSAGES_MAX).map(([id, message]) => {
+    const { fields: _, ...shown } = message.open();
+    return { id, ...shown, progress: inFlight.progress(message) };
+  });

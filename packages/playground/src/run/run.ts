@@ -1,0 +1,149 @@
+import { consoleApi, Monitor } from '@wherry/console';
+import { messageOf } from '@wherry/formats';
+import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
+import { simulatedConsole } from '../console/console-cluster.ts';
+import { ACTIONS_MAX } from '../link/check.ts';
+import type { Output } from '../protocol/calls.ts';
+import type { Action, Recording } from '../protocol/recording.ts';
+import { Draft } from './draft.ts';
+import { Experiments } from './experiments.ts';
+import { type PreparedScene, prepareScene } from './scenes.ts';
+import { Shell } from './shell.ts';
+
+/** Of all actions of a run, as JSON. */
+const ACTION_CHARACTERS_MAX = 16 << 20;
+
+export interface RunHost {
+  readonly nextTurn: NextTurn;
+  readonly write: (output: Output) => void;
+}
+
+/**
+ * One cluster, and what its user does to it. The recording determines everything: an action takes effect after all
+ * events of its microsecond, so it does not matter in which portions time passes. Calls that let time pass must not overlap.
+ */
+export class Run {
+  readonly cluster: SimulatedCluster;
+  readonly inFlight: InFlight;
+  readonly monitor: Monitor;
+  readonly console: ReturnType<typeof consoleApi>;
+  readonly experiments: Experiments;
+  readonly shell: Shell;
+  readonly draft: Draft;
+  readonly scene: PreparedScene;
+  nowUs = 0;
+  readonly #start: Recording;
+  readonly #host: RunHost;
+  /** The first `#done` have taken effect. The others follow in time, unless the user acts first. */
+  readonly #actions: Recording['actions'][number][];
+  #done = 0;
+  #characters = 0;
+
+  /** Resolves when the scene is set. @throws Error if it cannot be */
+  static async start(recording: Recording, host: RunHost): Promise<Run> {
+    const run = new Run(recording, await prepareScene(recording.scene), host);
+    await run.#runUntil(run.#setScene());
+    return run;
+  }
+
+  private constructor(recording: Recording, scene: PreparedScene, host: RunHost) {
+    this.#start = recording;
+    this.#actions = [...recording.actions];
+    this.#host = host;
+    this.scene = scene;
+    this.cluster = new SimulatedCluster({ ...scene.settings, seed: recording.seed, nextTurn: host.nextTurn });
+    this.inFlight = new InFlight(this.cluster);
+    this.draft = new Draft(this.cluster);
+    this.experiments = new Experiments(this.cluster, recording.seed, scene.experiment);
+    const { client, world } = this.cluster;
+    this.monitor = new Monitor(simulatedConsole(this.cluster, this.experiments), client, world.clock);
+    this.console = consoleApi(this.monitor);
+    this.shell = new Shell(this.cluster, this.experiments, this.draft, host.write);
+  }
+
+  get recording(): Recording {
+    return { ...this.#start, actions: [...this.#actions], untilUs: this.nowUs };
+  }
+
+  /** Lets time pass, and takes the recorded actions on the way. */
+  async advanceTo(untilUs: number): Promise<void> {
+    for (let next = this.#actions[this.#done]; next && next[0] <= untilUs; next = this.#actions[this.#done]) {
+      await this.#passTo(next[0]);
+      const { result } = await this.#take(next[1]);
+      result.catch((error: unknown) => this.#host.write({ kind: 'stderr', text: `${messageOf(error)}\n` }));
+    }
+    await this.#passTo(untilUs);
+  }
+
+  /** Like `advanceTo`, but ends within the microsecond in which `stop` resolves, or at the next recorded action. */
+  async advanceUntil(stop: Promise<unknown>, untilUs: number): Promise<void> {
+    const limitUs = Math.min(untilUs, this.#actions[this.#done]?.[0] ?? Infinity);
+    await this.#runUntil(Promise.race([stop, this.cluster.world.timeline.reached(limitUs / 1000)]));
+    await this.advanceTo(this.nowUs);
+  }
+
+  /**
+   * Records an action and begins it. What was recorded for later times is discarded.
+   * @returns its result, which may need more time to pass
+   */
+  async act(action: Action): Promise<{ readonly result: Promise<unknown> }> {
+    const characters = this.#characters + JSON.stringify(action).length;
+    if (this.#done >= ACTIONS_MAX || characters > ACTION_CHARACTERS_MAX)
+      throw new Error('A run holds at most 10,000 actions and 16 MiB of them. Start a new cluster.');
+    this.#actions.splice(this.#done, Infinity, [this.nowUs, action]);
+    return this.#take(action);
+  }
+
+  async #setScene(): Promise<void> {
+    const { timeline } = this.cluster.world;
+    await this.cluster.up();
+    this.monitor.run(new AbortController().signal).catch((error: unknown) => timeline.fail(error));
+    await this.scene.set(this);
+    this.draft.begin();
+  }
+
+  async #take(action: Action): Promise<{ readonly result: Promise<unknown> }> {
+    this.#done++;
+    this.#characters += JSON.stringify(action).length;
+    const result = this.#perform(action);
+    // The caller gets the rejection, but only after this moment's events.
+    result.catch(() => undefined);
+    await this.#passTo(this.nowUs);
+    return { result };
+  }
+
+  async #perform(action: Action): Promise<unknown> {
+    switch (action.kind) {
+      case 'console':
+        return this.draft.during(action, this.console.post(action.path, action.body));
+      case 'command':
+        return this.shell.start(action);
+      case 'interrupt':
+        return this.shell.interrupt();
+      case 'drop':
+        if (!this.inFlight.drop(action.message)) throw new Error('That message has arrived.');
+        return this.draft.add(action);
+      case 'experiment':
+        if (this.scene.experiment === undefined) throw new Error('This cluster was not made for an experiment.');
+        return this.monitor.experiments.start(this.scene.experiment.name, true);
+      case 'check':
+        if (this.scene.challenge === undefined) throw new Error('This cluster has no challenge.');
+        return this.scene.challenge.check();
+    }
+  }
+
+  /** Ends on the first whole microsecond after `work`. */
+  async #runUntil(work: Promise<unknown>): Promise<void> {
+    const { timeline } = this.cluster.world;
+    await timeline.run(work);
+    const nearestUs = Math.round(timeline.nowMs * 1000);
+    await this.#passTo(nearestUs / 1000 < timeline.nowMs ? nearestUs + 1 : nearestUs);
+  }
+
+  async #passTo(us: number): Promise<void> {
+    const { timeline } = this.cluster.world;
+    const atUs = Math.max(this.nowUs, us);
+    await timeline.run(timeline.reached(atUs / 1000));
+    this.nowUs = atUs;
+  }
+}

@@ -1,0 +1,83 @@
+import { ensureObjects } from '@wherry/presets/addons';
+import { type ApiObject, resources } from '@wherry/api';
+import { readDocuments } from '@wherry/client';
+import type { Experiment } from '@wherry/lab';
+import { type ClusterOptions, type SimulatedCluster, untilNoProblem } from '@wherry/simulation';
+import { text as examples } from '../files/examples.build-time.ts';
+import type { Scene } from '../protocol/recording.ts';
+import type { ChallengeStatus } from '../protocol/status.ts';
+
+/** What a scene needs of its run. */
+interface Stage {
+  readonly cluster: SimulatedCluster;
+  readonly console: { post(path: string, body: object): Promise<unknown> };
+}
+
+/** A scene whose files have been read. */
+export interface PreparedScene {
+  readonly settings: Omit<ClusterOptions, 'seed' | 'nextTurn'>;
+  readonly experiment?: Experiment;
+  readonly challenge?: { readonly status: ChallengeStatus; check(): Promise<void> };
+  /** Runs on the timeline, when the cluster is up. */
+  set(stage: Stage): Promise<void>;
+}
+
+/** @throws Error for an unknown name, an invalid file, or what needs real processes */
+export async function prepareScene(scene: Scene): Promise<PreparedScene> {
+  switch (scene.kind) {
+    case 'application':
+      return { settings: { stores: 3, nodes: 3 }, set: startApplication };
+    case 'experiment': {
+      const experiment = (await import('./lab.ts')).loadExperiment(scene.name, scene.text);
+      return { settings: experiment.cluster, experiment, set: async () => undefined };
+    }
+    case 'challenge':
+      return challengeScene(scene.name);
+  }
+}
+
+/** The Deployment and the Service `echo`. */
+export const applicationObjects = (): readonly ApiObject[] =>
+  readDocuments(JSON.parse(examples)['echo.yaml']) as readonly ApiObject[];
+
+async function startApplication({ cluster, console }: Stage): Promise<void> {
+  const { client, world, nodes } = cluster;
+  const where = { namespace: 'default' };
+  const objects = applicationObjects().map((each) => ({ ...each, metadata: { ...each.metadata, ...where } }));
+  await ensureObjects(client, objects, { signal: new AbortController().signal, isNewCluster: true });
+  await untilNoProblem(world.clock, async () => {
+    const { spec, status } = await client.get(resources.deployments, 'echo', where);
+    return status?.readyReplicas === spec?.replicas ? nodes.unreadiness(client) : 'the pods of echo are not ready';
+  });
+  // The proxies and the console follow within this time, so the first requests succeed.
+  await world.clock.sleep(1_500);
+  await console.post('traffic', { key: 'services/default/echo' });
+}
+
+async function challengeScene(name: string): Promise<PreparedScene> {
+  const { challengeSettings, startChallenge } = await import('../course/challenges.ts');
+  let started: Awaited<ReturnType<typeof startChallenge>>;
+  const challenge = {
+    status: { check: 'none', solution: [] } as ChallengeStatus,
+    async check(): Promise<void> {
+      if (this.status.check === 'running') throw new Error('The check is still running.');
+      const { solution } = started;
+      this.status = { check: 'running', solution };
+      try {
+        const symptom = await started.check();
+        this.status = symptom === undefined ? { check: 'solved', solution } : { check: 'unsolved', symptom, solution };
+      } catch (error) {
+        this.status = { check: 'none', solution };
+        throw error;
+      }
+    },
+  };
+  return {
+    settings: challengeSettings(name),
+    challenge,
+    async set({ cluster }) {
+      started = await startChallenge(cluster, name, new AbortController().signal);
+      challenge.status = { check: 'none', solution: started.solution };
+    },
+  };
+}
