@@ -20,6 +20,7 @@ const test: readonly Queue[] = [
   [
     { name: 'types', program: ['node_modules/.bin/tsc', '-p', '.'] },
     { name: 'page-types', program: ['node_modules/.bin/tsc', '-p', 'packages/console/page'] },
+    { name: 'playground-types', program: ['node_modules/.bin/tsc', '-p', 'packages/playground/page'] },
     { name: 'lint', program: ['node_modules/.bin/biome', 'check', '--error-on-warnings'] },
     { name: 'dead-code', program: [process.execPath, 'node_modules/knip/bin/knip.js'] },
     { name: 'processes' },
@@ -36,6 +37,7 @@ const system: readonly Queue[] = [
   [
     { name: 'compose-tour', ...among('compose', ['tour']), packages: nodes, needsKubectl: true },
     { name: 'console', packages: ['chromium'] },
+    { name: 'playground-tour', ...among('playground', ['tour']), packages: ['chromium'] },
     identityOracle,
   ],
   // These need no package, so they run while those of the others are installed.
@@ -60,6 +62,7 @@ const full: Queue = [
   identityOracle,
   { name: 'x509-oracle', ...among('identity-oracle', ['go']) },
   { name: 'browser', packages: ['chromium'] },
+  { name: 'playground', ...among('playground', ['page']), packages: ['chromium'] },
   { name: 'integration', needsKubectl: true },
   { name: 'hollow', ...among('integration', ['hollow']), needsKubectl: true },
   { name: 'robustness' },

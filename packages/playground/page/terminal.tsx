@@ -2,7 +2,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Session } from './session.ts';
-import { Shell } from './shell.ts';
+import { Prompt } from './prompt.ts';
 
 const SCROLLBACK_ROWS = 5_000;
 /** kubectl's tables need this width. A narrower panel scrolls sideways. */
@@ -43,8 +43,8 @@ export default function TerminalPanel({ session }: { session: Session }) {
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
       terminal.options.theme = themeOf(parent);
     });
-    const shell = new Shell(terminal, session);
-    session.attachTerminal({ show: (output) => shell.show(output), input: (data) => shell.input(data), focus: () => terminal.focus() });
+    const prompt = new Prompt(terminal, session);
+    session.attachTerminal({ show: (output) => prompt.show(output), input: (data) => prompt.input(data), focus: () => terminal.focus() });
   }, [session]);
   return <div class="screen" ref={element} />;
 }

@@ -1,1 +1,1 @@
-export type { Action, Recording, Scene } from './protocol/recording.ts';
+export { replayLink } from './run/replay.ts';

@@ -2,7 +2,7 @@ import { readDocuments, toYaml } from '@wherry/client';
 import { formatDuration, ownValue, withoutUndefined } from '@wherry/formats';
 import { type FaultRequest, readExperiment, splitArguments, targetedPod } from '@wherry/lab';
 import { onlyReads } from '@wherry/simulation/lab';
-import { experimentText } from '../course/experiments.ts';
+import { builtInText } from '../course/files.ts';
 import type { Change } from './draft.ts';
 import type { Run } from './run.ts';
 import { applicationObjects } from './scenes.ts';
@@ -19,7 +19,7 @@ export async function experimentFile({ recording, draft, cluster, experiments }:
   if (scene.kind === 'challenge')
     throw new Error(`A challenge is no experiment. On a real cluster: wherry lab challenge start ${scene.name}`);
   if (scene.kind === 'experiment' && experiments.status?.name === scene.name)
-    return scene.text ?? experimentText(scene.name);
+    return scene.text ?? builtInText('experiment', scene.name);
   const steps: Step[] = scene.kind === 'application' ? applicationSteps() : [];
   let lastMs = 0;
   const waitUntil = (atMs: number): void => {

@@ -1,6 +1,6 @@
 import type { Terminal } from '@xterm/xterm';
 import type { Output } from '../src/protocol/calls.ts';
-import { afterEnter, completed, emptyLine, keysOf, type Line, press, printable } from './line-editor.ts';
+import { afterEnter, completed, emptyLine, keysOf, type Line, press, printable } from '../src/terminal/line-editor.ts';
 import type { Session } from './session.ts';
 
 const PROMPT = '\x1b[1;34m$\x1b[0m ';
@@ -10,7 +10,7 @@ const KEYS_AHEAD_MAX = 10_000;
 const GREETING = '\x1b[2mThis is kubectl, and more. Try “get pods -o wide”, or “help”. Tab completes.\x1b[0m\n';
 
 /** Connects a terminal to the run's commands. The Worker echoes each line, so a replay shows the same text. */
-export class Shell {
+export class Prompt {
   readonly #terminal: Terminal;
   readonly #session: Session;
   #line: Line = emptyLine([]);

@@ -1,0 +1,50 @@
+import { randomBytes } from 'node:crypto';
+import { deflateSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { fromLink, newRecording, toFragment } from './link.ts';
+
+const start = newRecording('0.1.0+abc', { kind: 'application' });
+const command = (line) => ({ kind: 'command', line });
+const packed = (json) => `#version=1&run=${deflateSync(json).toString('base64url')}`;
+
+test('a link holds the version, the seed, and the actions up to its end', async () => {
+  const actions = [
+    [5, { ...command('apply -f ä.yaml'), files: { 'ä.yaml': 'a: "😀"\n' } }],
+    [5, { kind: 'drop', message: 3 }],
+  ];
+  const fragment = await toFragment({ ...start, seed: 9, actions: [...actions, [8, command('later')]], untilUs: 7 });
+  expect(fragment).toMatch(/^version=0\.1\.0%2Babc&run=[\w-]+$/);
+  expect(await fromLink(`https://a.test/b/#${fragment}&show=x`, '2')).toEqual({ ...start, seed: 9, actions, untilUs: 7 });
+});
+
+test('a link can name a scene, or nothing', async () => {
+  expect(await fromLink('#challenge=a-b', '2')).toEqual(newRecording('2', { kind: 'challenge', name: 'a-b' }));
+  expect(await fromLink('#show=store-1', '2')).toBeUndefined();
+  expect(await fromLink('', '2')).toBeUndefined();
+});
+
+test('a run beyond the limits gives no link', async () => {
+  const actions = [[0, command(randomBytes(30_000).toString('base64'))]];
+  await expect(toFragment({ ...start, actions })).rejects.toThrow('at most 32,000 characters');
+  await expect(toFragment({ ...start, untilUs: 25 * 3_600e6 })).rejects.toThrow('at most 24 hours');
+});
+
+const changed = (changes) => packed(JSON.stringify({ ...start, untilUs: 9, ...changes }));
+
+test.each([
+  [changed({}).slice(0, -9), 'damaged'],
+  ['#version=1&run=%%%', 'damaged'],
+  [packed('{'), 'damaged'],
+  [packed('null'), 'seed'],
+  [packed(' '.repeat(5 << 20)), 'more than 4 MiB'],
+  [`#version=1&run=${'A'.repeat(32_001)}`, 'more than 32,000'],
+  [changed({}).replace('version=1&', ''), 'no version'],
+  [changed({ seed: 1.5 }), 'seed'],
+  [changed({ scene: { kind: 'constructor' } }), 'scene'],
+  ['#experiment=<b>', 'scene'],
+  [changed({ actions: [[1, { kind: 'command', line: 'a', files: { a: 1 } }]] }), 'action 1'],
+  [changed({ actions: [null] }), 'action 1'],
+  [changed({ actions: [[10, command('a')]] }), 'out of order'],
+])('bad link %# is refused', async (link, reason) => {
+  await expect(fromLink(link, '1')).rejects.toThrow(new RegExp(`^This link cannot be opened: .*${reason}`));
+});

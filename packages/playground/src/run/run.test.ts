@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { newRecording } from '../link/link.ts';
+import { Run } from './run.ts';
+
+const text = 'title: t\ncluster: { stores: 3, hollowNodes: 1 }\nsteps: [{ wait: 1s }]\n';
+const recording = newRecording('1', { kind: 'experiment', name: 'small', text });
+
+async function start(from = recording) {
+  const output = [];
+  const run = await Run.start(from, { nextTurn: setImmediate, write: (each) => output.push(each.text) });
+  return { run, output };
+}
+
+/** Lets time pass until such a message is on its way. */
+async function untilSent(run, isWanted) {
+  const sent = Promise.withResolvers();
+  run.inFlight.onSend = ({ open }) => isWanted(open()) && sent.resolve();
+  await run.advanceUntil(sent.promise, run.nowUs + 5e6);
+  return [...run.inFlight.messages].find(([, { open }]) => isWanted(open()))[0];
+}
+
+test('a dropped event is lost; looking and the portions of time do not change the run', async () => {
+  const { run, output } = await start();
+  const command = (line) => run.act({ kind: 'command', line });
+  await command('run lost --image wherry/echo:1');
+  const isForScheduler = ({ to, summary }) => to === 'scheduler-1' && summary.startsWith('ADDED Pod default/lost');
+  await run.act({ kind: 'drop', message: await untilSent(run, isForScheduler) });
+  await run.advanceUntil(run.shell.ended, run.nowUs + 5e6);
+  await command('run seen --image wherry/echo:1');
+  for (let portionUs = 1; portionUs < 3e6; portionUs *= 7) {
+    await run.advanceTo(run.nowUs + portionUs);
+    await run.console.get('view');
+    await run.console.get('search?key=pod');
+  }
+  for (const path of ['object', 'logs', 'why']) await run.console.get(`${path}?key=pods/default/seen`);
+  await run.advanceTo(run.nowUs + 3e6);
+  const { result } = await run.act({ kind: 'console', path: 'fault', body: { kind: 'kill', targets: ['x'], for: '1s' } });
+  await expect(result).rejects.toThrow('There is no "x"');
+  await command('get pods');
+  await run.advanceTo(run.nowUs + 1e6);
+  expect(output.join('')).toMatch(/lost +0\/1 +Pending.*\nseen +1\/1 +Running/);
+
+  const again = await start(run.recording);
+  await again.run.advanceTo(run.nowUs);
+  expect(again.run.cluster.world.trace.hash).toBe(run.cluster.world.trace.hash);
+  expect(again.run.recording).toEqual(run.recording);
+}, 180_000);

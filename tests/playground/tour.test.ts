@@ -1,0 +1,34 @@
+import { replayLink } from '@wherry/playground';
+import { expect, onTestFinished, test } from 'vitest';
+import { startSite, VERSION } from './site.ts';
+
+test('a visitor kills the leader, scales, and drops a message; the link replays that in Node.js', async () => {
+  const site = await startSite();
+  onTestFinished(() => site.close());
+  const { page, press, shows, enter, share } = await site.open();
+  await shows('.service', '3/3 ready');
+  await shows('.probe', /[1-9]\d* answered/);
+
+  await page.locator('.stores .card:has(.leader)').click();
+  await press('Kill');
+  await shows('.stores .card', 'not running');
+  await shows('.stores .leader', /term [2-9]/);
+  await enter('kubectl scale deployment echo --replicas 4', 'deployment.apps/echo scaled');
+  await shows('.service', '4/4 ready');
+
+  await press('Pause');
+  await enter('label pod --all seen=yes', 'seen=yes');
+  await press('Step');
+  await page.locator('.message.raft').filter({ hasText: 'appendEntries' }).first().getByText('Drop').click();
+  await shows('.toast', 'Dropped');
+  await press('Play');
+  await shows('.xterm-rows', 'labeled');
+
+  const { link, trace } = await share();
+  let transcript = '';
+  const write = (text) => void (transcript += text);
+  const options = { version: VERSION, nextTurn: setImmediate, write, signal: new AbortController().signal };
+  expect(await replayLink(link, options)).toEqual({ version: VERSION, trace });
+  expect(transcript).toContain('$ kubectl scale deployment echo --replicas 4\ndeployment.apps/echo scaled\n');
+  expect(site.mishaps).toEqual([]);
+});
