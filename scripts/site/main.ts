@@ -7,20 +7,20 @@ import { bundledLibraries, licenseNotices } from '../../packages/cli/src/bundles
 import { writeFiles } from '../../packages/cli/src/bundles/release.ts';
 import { releaseVersion, versionWithCommit } from '../../packages/cli/src/bundles/release-version.ts';
 import { root } from './browser-bundle.ts';
+import { brokenLinks, type Files } from './manual/links.ts';
 import { playgroundFiles } from './playground.ts';
 
-const notices = 'THIRD-PARTY-NOTICES.txt';
+/** Marks a folder whose `assets` and `docs` may be replaced. */
+const marker = 'wherry-version.txt';
 
 try {
   const options = { docs: { type: 'boolean', default: true } } as const;
-  const { positionals } = parseArgs({ options, allowPositionals: true, allowNegative: true });
+  const { positionals, values } = parseArgs({ options, allowPositionals: true, allowNegative: true });
   const out = resolve(process.env['INIT_CWD'] ?? '.', positionals[0] ?? join(root, '.cache/site'));
-  if (existsSync(out) && readdirSync(out).length > 0 && !existsSync(join(out, notices)))
+  if (existsSync(out) && readdirSync(out).length > 0 && !existsSync(join(out, marker)))
     throw new Error(`Cannot write the site to ${out}: the folder is neither empty nor an earlier site`);
-  const { files, inputs } = await playgroundFiles(versionWithCommit(releaseVersion(root)));
-  files.set('LICENSE.txt', await readFile(join(root, 'LICENSE')));
-  files.set(notices, licenseNotices(root, bundledLibraries(inputs)));
-  await rm(join(out, 'assets'), { recursive: true, force: true });
+  const files = await siteFiles(values.docs);
+  for (const folder of ['assets', 'docs']) await rm(join(out, folder), { recursive: true, force: true });
   await writeFiles(
     out,
     [...files].map(([path, content]) => ({ path, mode: 0o644, content: Buffer.from(content) })),
@@ -30,4 +30,19 @@ try {
   if (!(error instanceof Error)) throw error;
   process.stderr.write(`${error.message}\n`);
   process.exitCode = 1;
+}
+
+async function siteFiles(withDocs: boolean): Promise<Files> {
+  const version = versionWithCommit(releaseVersion(root));
+  const [playground, manual] = await Promise.all([
+    playgroundFiles(version),
+    withDocs ? import('./manual/manual.ts').then(({ manualFiles }) => manualFiles(root, version)) : [],
+  ]);
+  const libraries = [...bundledLibraries(playground.inputs), ...(withDocs ? ['node_modules/pagefind'] : [])];
+  const files: Files = new Map([[marker, `${version}\n`], ...playground.files, ...manual]);
+  files.set('LICENSE.txt', await readFile(join(root, 'LICENSE')));
+  files.set('THIRD-PARTY-NOTICES.txt', licenseNotices(root, libraries));
+  const broken = brokenLinks(files);
+  if (broken.length > 0) throw new Error(`The manual has broken links:\n${broken.join('\n')}`);
+  return files;
 }

@@ -28,9 +28,9 @@ test('the command names release and commit', async () => {
 test('the package is the release of the checkout, with licences and without sources or dependencies', async () => {
   const copy = join(newUser().cwd, 'release');
   await writeRelease(repository, copy);
-  expect(filesBelow(root)).toEqual(filesBelow(copy));
+  expect(filesBelow(root).filter((path) => !path.startsWith('lib/site'))).toEqual(filesBelow(copy));
   expect(await releaseDigest(root)).toBe(await releaseDigest(copy));
-  expect(filesBelow(root).filter((path) => /\/src\/|deploy\/compose|node_modules/.test(path))).toEqual([]);
+  expect(filesBelow(copy).filter((path) => /\/src\/|deploy\/compose|node_modules/.test(path))).toEqual([]);
   expect(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).dependencies).toBeUndefined();
   const notices = readFileSync(join(root, 'lib/THIRD-PARTY-NOTICES.txt'), 'utf8');
   for (const library of ['fastify', 'commander', 'undici'])

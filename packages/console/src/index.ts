@@ -2,5 +2,5 @@ export { type ConsoleCluster, Refused, type RunOutcome } from './cluster/console
 export { Monitor } from './monitor/monitor.ts';
 export { type ConsoleApi, consoleApi } from './server/console-api.ts';
 export { consoleServer } from './server/console-server.ts';
-export { guardedServer, sendLabPage } from './server/guarded-server.ts';
+export { foreignSite, guardedServer, sendLabPage } from './server/guarded-server.ts';
 export type * from './view/view.ts';

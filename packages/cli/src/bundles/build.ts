@@ -23,16 +23,16 @@ const BUNDLES_KEPT_MAX = 5;
 export async function buildBundle(root: string, name: string, entry: string): Promise<Bundle> {
   const { files, inputs } = await (entry.endsWith('.tsx') ? forBrowsers(root, entry) : forNode(root, name, entry));
   const cache = bundleCache(root);
-  const folder = `${name}-${digestOf(files)}`;
-  if (!existsSync(join(cache, folder))) await writeBundle(cache, folder, files);
+  const folder = await ensureCached(cache, name, digestOf(files), async (draft) => {
+    await Promise.all(files.map((file) => writeFile(join(draft, file.path), file.text)));
+  });
   const manifest: BundleManifest = {
     bundler: BUNDLER_VERSION,
-    file: join(folder, 'main.mjs'),
+    file: join(basename(folder), 'main.mjs'),
     libraries: bundledLibraries(Object.keys(inputs)),
     inputs: await statInputs(root, inputs),
   };
   await writeAtomically(join(cache, `${name}.json`), JSON.stringify(manifest));
-  await pruneOldBundles(cache, name, folder);
   return { name, file: join(cache, manifest.file), libraries: manifest.libraries };
 }
 
@@ -91,17 +91,30 @@ async function forNode(root: string, name: string, entry: string): Promise<Compi
   return { files: [...loader.files, ...chunks], inputs: { ...program.inputs, ...loader.inputs } };
 }
 
-async function writeBundle(cache: string, folder: string, files: readonly BundleFile[]): Promise<void> {
-  const temporary = join(cache, `draft-${randomUUID()}`);
-  await mkdir(temporary, { recursive: true });
-  await Promise.all(files.map((file) => writeFile(join(temporary, file.path), file.text)));
+/**
+ * Makes the folder `<name>-<digest>` of the cache, whole or not at all, unless it exists.
+ * @returns its path
+ */
+export async function ensureCached(
+  cache: string,
+  name: string,
+  digest: string,
+  fill: (draft: string) => Promise<void>,
+): Promise<string> {
+  const folder = join(cache, `${name}-${digest}`);
+  if (existsSync(folder)) return folder;
+  const draft = join(cache, `draft-${randomUUID()}`);
+  await mkdir(draft, { recursive: true });
   try {
-    await rename(temporary, join(cache, folder));
+    await fill(draft);
+    await rename(draft, folder);
   } catch (error) {
-    // Another process built the same bundle concurrently.
-    if (!existsSync(join(cache, folder))) throw error;
-    await rm(temporary, { recursive: true });
+    await rm(draft, { recursive: true });
+    // Unless another process has made the same folder meanwhile.
+    if (!existsSync(folder)) throw error;
   }
+  await pruneOldBundles(cache, name, basename(folder));
+  return folder;
 }
 
 async function statInputs(root: string, inputs: Readonly<Record<string, unknown>>): Promise<BundleManifest['inputs']> {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
@@ -18,8 +18,8 @@ export function bundledLibraries(inputs: readonly string[]): readonly string[] {
 function readNotice(folder: string): string {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const texts = readdirSync(folder, { withFileTypes: true })
-    .filter((entry) => entry.isFile() && /^(licen[cs]e|notice|copying|copyright)/i.test(entry.name))
-    .map((entry) => entry.name)
+    .filter((entry) => /^(licen[cs]e|notice|copying|copyright)/i.test(entry.name))
+    .flatMap((entry) => (entry.isFile() ? entry.name : globSync(`${entry.name}/*`, { cwd: folder })))
     .sort()
     .map((file) => readFileSync(join(folder, file), 'utf8').trim());
   return [`${name} ${version}${typeof license === 'string' ? ` (${license})` : ''}`, ...texts].join('\n\n');

@@ -11,6 +11,9 @@ export const programNames: readonly ProgramName[] = ['cli', 'console-page', 'sim
 /** Relative to the root of a release. It holds one folder with a `main.mjs` per program. */
 export const programsFolder = 'lib/programs';
 
+/** Where the npm package has the playground and the manual. They are no part of the release that images hold. */
+export const siteFolder = 'lib/site';
+
 const launcher = 'packages/cli/src/launch.ts';
 
 /** A checkout has sources and builds bundles on demand; a release has bundles and no sources. */

@@ -4,7 +4,7 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { libraryFiles } from './library.ts';
 import { licenseNotices } from './license-notices.ts';
-import { isCheckout, programBundle, programNames, programsFolder } from './programs.ts';
+import { isCheckout, programBundle, programNames, programsFolder, siteFolder } from './programs.ts';
 import { type ReleaseRecord, readRelease, releaseFile, releaseVersion } from './release-version.ts';
 
 /** The build output. All other files of a release are copied from the checkout, at the same paths. */
@@ -18,8 +18,8 @@ export interface ReleaseFile {
 }
 
 /**
- * Writes a release: what "files" of package.json lists, which is also what the npm package holds. It runs without
- * sources, node_modules or write access, as `<out>/wherry` or `node <out>/lib/programs/cli/main.mjs`.
+ * Writes a release: what "files" of package.json lists, which the npm package holds together with the site. It runs
+ * without sources, node_modules or write access, as `<out>/wherry` or `node <out>/lib/programs/cli/main.mjs`.
  * @param root a checkout, whose programs are bundled, or a release, which is copied
  * @param out a new or empty folder
  */
@@ -36,7 +36,7 @@ export async function releaseDigest(root: string): Promise<string> {
 
 /** The files of `writeRelease`, in memory. */
 export async function releaseFiles(root: string): Promise<readonly ReleaseFile[]> {
-  if (!isCheckout(root)) return [...listedFiles(root), ...readTree(root, builtFolder)];
+  if (!isCheckout(root)) return [...listedFiles(root), ...readTree(root, builtFolder, [siteFolder])];
   const { files, record } = await build(root);
   return [...files, releaseEntry(releaseFile, `${JSON.stringify(record, undefined, 2)}\n`)];
 }
@@ -82,7 +82,7 @@ function listedFiles(root: string): readonly ReleaseFile[] {
   return ['package.json', ...listed].flatMap((path) => readTree(root, path, excluded));
 }
 
-function readTree(root: string, path: string, excluded: readonly string[] = []): readonly ReleaseFile[] {
+export function readTree(root: string, path: string, excluded: readonly string[] = []): readonly ReleaseFile[] {
   if (excluded.includes(path) || basename(path) === 'node_modules') return [];
   const at = join(root, path);
   if (!statSync(at).isDirectory()) return [releaseEntry(path, readFileSync(at))];

@@ -13,6 +13,7 @@ import { joinCommand } from './join.ts';
 import { labCommands } from './lab.ts';
 import { nodeCommands } from './node.ts';
 import { pkiCommands } from './pki.ts';
+import { playgroundCommand } from './playground.ts';
 import { resetCommand } from './reset.ts';
 import { secretsEncryptCommands } from './secrets-encrypt.ts';
 import { statusCommand } from './status.ts';
@@ -89,6 +90,7 @@ export const commands: readonly CommandDefinition[] = [
   addonsCommands,
   containerCommands,
   heading('Failure lab:'),
+  playgroundCommand,
   consoleCommand,
   labCommands,
   faultCommands,

@@ -45,7 +45,8 @@ export function guardedServer(
   return app;
 }
 
-function foreignSite({ headers: { host = '', origin } }: FastifyRequest): string | undefined {
+/** Why a request must be refused, if it comes from another site's page. */
+export function foreignSite({ headers: { host = '', origin } }: FastifyRequest): string | undefined {
   if (!LOOPBACK_HOST.test(host)) return 'This page is served only as 127.0.0.1 or localhost.';
   return origin === undefined || origin === `http://${host}` ? undefined : 'Requests from other sites are refused.';
 }

@@ -1,0 +1,53 @@
+import { posix } from 'node:path';
+
+/** The files of the site, by path. */
+export type Files = Map<string, string | Uint8Array>;
+
+const LINK = /(?<=<(?:a|img|link|script|source|video)\b[^>]* )(href|src)="([^"]*)"/g;
+const isExternal = (url: string): boolean => /^([a-z]+:|\/\/)/i.test(url);
+
+/** Where the site has a file or folder of the repository. */
+export function siteFileOf(path: string): string {
+  const inDocs = `docs/${path.replace(/^docs\//, '')}`;
+  if (path.endsWith('.md')) return inDocs.replace(/\bREADME\.md$/, 'index.md').replace(/md$/, 'html');
+  return isPicture(path) ? inDocs : `docs/source/${path}.html`;
+}
+
+export const isPicture = (path: string): boolean => /\.(png|jpg|gif|webp|svg)$/.test(path);
+
+export const relativeUrl = (from: string, to: string): string =>
+  encodeURI(posix.relative(`/${posix.dirname(from)}`, `/${to}`));
+
+function resolve(from: string, url: string): { path: string; anchor: string | undefined } {
+  const [path = '', anchor] = url.split('#').map(decodeURIComponent);
+  return { path: path === '' ? from : posix.join(from, '..', path).replace(/\/$/, ''), anchor };
+}
+
+/**
+ * Turns the links of a Markdown file's HTML, which lead to the repository's files, into links within the site.
+ * @param onTarget is called with each of those files
+ */
+export function rewriteLinks(page: string, html: string, onTarget: (path: string) => void): string {
+  return html.replace(LINK, (whole, attribute: string, url: string) => {
+    if (isExternal(url) || url.startsWith('#')) return whole;
+    const { path, anchor } = resolve(page, url);
+    onTarget(path);
+    // A range of lines leads to its first.
+    const fragment = anchor === undefined ? '' : `#${encodeURI(anchor.replace(/^(L\d+)-L\d+$/, '$1'))}`;
+    return `${attribute}="${relativeUrl(siteFileOf(page), siteFileOf(path))}${fragment}"`;
+  });
+}
+
+/** Links to a missing file or anchor, and whatever a page would load from another host. */
+export function brokenLinks(files: Files): string[] {
+  const exists = (path: string, anchor: string | undefined): boolean =>
+    files.has(path) && (anchor === undefined || String(files.get(path)).includes(` id="${anchor}"`));
+  return [...files].flatMap(([page, html]) => {
+    if (!page.startsWith('docs/') || !page.endsWith('.html')) return [];
+    return [...String(html).matchAll(LINK)].flatMap(([, attribute, url = '']) => {
+      if (isExternal(url)) return attribute === 'src' ? [`${page} loads ${url}`] : [];
+      const { path, anchor } = resolve(page, url);
+      return exists(path, anchor) ? [] : [`${page} links to ${url}`];
+    });
+  });
+}

@@ -1,0 +1,51 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { brokenLinks } from './links.ts';
+import { manualFiles } from './manual.ts';
+import { highlight, withAnchors } from './markup.ts';
+import { navigation } from './navigation.ts';
+
+test('links lead to pages of the site, and those that do not are found', async () => {
+  const root = mkdtempSync(join(tmpdir(), 'wherry-manual-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const sources = {
+    'README.md': '# Home\n[a](docs/lab/README.md#two-words) [b](src/a.ts#L2-L3) [c](src/) ![d](docs/d.png) `{{ .x }}`',
+    'docs/lab/README.md': '# Lab\n## Two `words`\n[a](../../README.md#home) [b](https://example.com/)',
+    'docs/bad.md': '# Bad\n[a](gone.md) [b](lab/README.md#gone) [c](../src/a.ts#L9) ![d](https://example.com/d.png)',
+    'docs/d.png': 'picture',
+    'src/a.ts': '// one\nconst two = "<script>";\n',
+    'src/b.ts': '',
+  };
+  for (const [path, text] of Object.entries(sources)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text);
+  }
+  const files = await manualFiles(root, '1');
+  for (const path of ['index.html', 'LICENSE.txt', 'THIRD-PARTY-NOTICES.txt']) files.set(path, '');
+  for (const part of ['"lab/index.html#two-words"', '"source/src/a.ts.html#L2"', 'src="d.png"', '{{ .x }}'])
+    expect(files.get('docs/index.html')).toContain(part);
+  expect(files.get('docs/source/src.html')).toContain('<a href="src/b.ts.html">');
+  expect(files.get('docs/source/src/a.ts.html')).not.toContain('<script>');
+  expect(brokenLinks(files)).toEqual([
+    'docs/bad.html links to gone.html',
+    'docs/bad.html links to lab/index.html#gone',
+    'docs/bad.html links to source/src/a.ts.html#L9',
+    'docs/bad.html loads https://example.com/d.png',
+  ]);
+});
+
+test("headings get GitHub's anchors", () => {
+  const { headings } = withAnchors('<h2>1. A &amp; <code>--b_c</code></h2><h2>Été</h2><h3>Été</h3>');
+  expect(headings.map(({ id }) => id)).toEqual(['1-a----b_c', 'été', 'été-1']);
+});
+
+test('every page is in the sidebar once, and lessons are in the order of their numbers', () =>
+  expect(navigation(['docs/new/page.md', 'docs/lab/10-b.md', 'docs/lab/2-a.md'])).toEqual([
+    { title: 'The course', pages: ['docs/lab/2-a.md', 'docs/lab/10-b.md'] },
+    { title: 'More', pages: ['docs/new/page.md'] },
+  ]));
+
+test('a comment mark in a string begins no comment', () =>
+  expect(highlight("a ' #b' # c", 'sh')).toBe(`a <span class="string">' #b'</span> <span class="comment"># c</span>`));
