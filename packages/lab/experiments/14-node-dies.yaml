@@ -40,8 +40,11 @@ steps:
     within: { upstream: 360s, fast: 60s }
     name: replaced
   - until: { traffic: users, is: succeeding }
+  - assert: { traffic: users, is: succeeding }
+    for: { upstream: 20s, fast: 1s }
   - run: get pods -l app=lab-web
     matches: Terminating
+    note: only their kubelet can confirm that the old pods have stopped
   - stop: died
     note: the node comes back, its old pods are gone for good
   - until: { node: node-2, ready: true }

@@ -55,6 +55,7 @@ steps:
     note: the standby has taken over, and binds the pod
   - until: { run: status, matches: 'scheduler-1 .* yes .*\nscheduler-2 .* yes ' }
     note: two leaders
+  - wait: 1s
   - stop: cut
   - until: { event: 'create pods/default/lab-contested/binding, answered with 409', logged: true }
     note: the old leader's Binding arrives, and is refused

@@ -23,15 +23,22 @@ steps:
     note: a finalizer that is never removed blocks its object, and so the namespace
   - wait: 1s
   - delete: namespaces/lab-doomed
+    phase: fault
+    note: The namespace is deleted. Its pod and its ConfigMap have a finalizer that no controller removes.
   - until: { run: get pod slow -n lab-doomed, matches: Terminating }
   - assert: { object: services/lab-doomed/service-50, exists: true }
     for: 2s
-    note: pods go first, so that none runs on without its network policies
+    phase: impact
+    note: The pod is Terminating, and the Services stay. Pods go first, so that none runs on without its network policies.
   - run: >-
       patch pod slow -n lab-doomed --type merge -p '{"metadata":{"finalizers":null}}'
     name: deleted
+    phase: recovery
+    note: An operator removes the pod's finalizer.
   - until: { object: services/lab-doomed/service-50, exists: false }
     name: emptied
+    phase: recovery
+    note: The Services are deleted.
   - assert: { object: namespaces/lab-doomed, exists: true }
     for: 2s
   - run: get namespace lab-doomed -o yaml
@@ -39,8 +46,12 @@ steps:
   - run: >-
       patch configmap kept -n lab-doomed --type merge -p '{"metadata":{"finalizers":null}}'
     name: freed
+    phase: recovery
+    note: An operator removes the ConfigMap's finalizer.
   - until: { object: namespaces/lab-doomed, exists: false }
     name: gone
+    phase: recovery
+    note: The namespace is gone.
 expect:
   - name: from the last pod's end until its Services are gone
     from: deleted
