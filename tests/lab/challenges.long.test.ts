@@ -68,9 +68,8 @@ const plays: readonly { name: string; shortcuts: readonly [string, string][]; re
   },
   {
     name: 'endless-drain',
-    shortcuts: [['wherry delete pdb payments -n payments; wherry drain hollow-node-1', 'safeguard']],
-    repair: `wherry create pdb payments -n payments --selector app=payments --min-available 2
-      wherry scale deployment payments -n payments --replicas 4`,
+    shortcuts: [['wherry cordon hollow-node-1', 'is not drained']],
+    repair: 'wherry scale deployment payments -n payments --replicas 4; wherry drain hollow-node-1',
   },
   {
     name: 'pipeline-fails',

@@ -1,0 +1,157 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { experimentCatalog } from '../src/course/catalog.ts';
+import { choiceLetters, type Lesson } from '../src/course/lesson.ts';
+import type { ExperimentStatus } from '../src/protocol/status.ts';
+import { usePlayground } from './context.ts';
+import { usePace } from './course-pace.ts';
+import { Text } from './course-prose.tsx';
+
+export function LessonPage(props: {
+  lesson: Lesson;
+  /** Whether the cluster is this lesson's. */
+  isRunning: boolean;
+  onDone: (prediction: 'right' | 'wrong') => void;
+  next: ComponentChildren;
+}) {
+  const { lesson } = props;
+  const { status, act, openReport } = usePlayground();
+  const [choice, setChoice] = useState<number>();
+  const run = props.isRunning && status.experiment?.name === lesson.experiment ? status.experiment : undefined;
+  const outcome = run?.outcome;
+  const hasPassed = outcome?.verdict === 'passed';
+  // Failures of the control plane take seconds, and those of nodes minutes.
+  const hasNodes = experimentCatalog.some(({ name, cluster }) => name === lesson.experiment && cluster.nodes > 0);
+  const takePace = usePace(run !== undefined && outcome === undefined, run?.steps.length, hasNodes ? 1 : 0.5);
+  const notice = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (hasPassed && choice !== undefined) props.onDone(choice === lesson.right ? 'right' : 'wrong');
+  }, [hasPassed]);
+
+  const isReady = props.isRunning && status.phase === 'ready';
+  const mayRun = isReady && choice !== undefined && run === undefined;
+  const [tone, message] = ((): readonly [string, string] => {
+    if (!isReady) return ['quiet', 'The cluster is starting…'];
+    if (run === undefined) return ['quiet', choice === undefined ? 'Choose an answer first.' : ''];
+    if (outcome === undefined) return ['busy', 'The experiment is running. Watch the map.'];
+    if (!hasPassed) return ['bad', `This run did not go as the lesson expects (${outcome.verdict}). Start again.`];
+    const answer = `The answer is ${choiceLetters[lesson.right]}.`;
+    if (choice === undefined) return ['idle', answer];
+    return choice === lesson.right ? ['good', `You predicted right. ${answer}`] : ['bad', `Not this time. ${answer}`];
+  })();
+  const toneOf = (index: number) => (!hasPassed ? '' : index === lesson.right ? 'good' : index === choice ? 'bad' : '');
+  return (
+    <>
+      <Text of={lesson.introduction} />
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!mayRun) return;
+          takePace();
+          void act({ kind: 'experiment' });
+        }}
+      >
+        <h3>Predict</h3>
+        <fieldset>
+          <legend>
+            <Text of={lesson.question} />
+          </legend>
+          {lesson.choices.map((text, index) => (
+            <label key={index} class={`choice ${toneOf(index)}`}>
+              <input
+                type="radio"
+                name="prediction"
+                checked={choice === index}
+                disabled={run !== undefined && choice !== index}
+                onChange={() => setChoice(index)}
+              />
+              <span>
+                <b>{choiceLetters[index]}.</b> <Text of={text} />
+              </span>
+            </label>
+          ))}
+        </fieldset>
+        <button type="submit" class="action primary" aria-disabled={!mayRun}>
+          Run the experiment
+        </button>
+      </form>
+      <p class={`notice ${tone}`} role="status" ref={notice}>
+        {message}
+      </p>
+      {run !== undefined && !hasPassed && <Steps steps={run.steps} />}
+      {hasPassed && <Text of={lesson.explanation} />}
+      {outcome !== undefined && (
+        <>
+          <button type="button" class="action" onClick={openReport}>
+            Open the report
+          </button>
+          <Story {...outcome} />
+        </>
+      )}
+      {hasPassed && (
+        <>
+          <details>
+            <summary>The experiment's steps</summary>
+            <Steps steps={run?.steps ?? []} />
+          </details>
+          <h3>Try it</h3>
+          <Text of={lesson.exercises} />
+          <h3>Questions</h3>
+          {lesson.questions.map(({ question, answer }, index) => (
+            <details key={index}>
+              <summary>
+                <Text of={question} />
+              </summary>
+              <p>
+                <Text of={answer} />
+              </p>
+            </details>
+          ))}
+          <h3>The source that acted</h3>
+          <Text of={lesson.source} />
+          {props.next}
+        </>
+      )}
+    </>
+  );
+}
+
+function Steps({ steps }: { steps: ExperimentStatus['steps'] }) {
+  return (
+    <ol class="activity" aria-label="Steps">
+      {steps.map(({ what, note, problem }, index) => (
+        <li key={index} class={problem === undefined ? 'good' : 'bad'}>
+          {what}
+          <span class="soft">{problem ?? note}</span>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+const phaseTones = { fault: 'bad', detection: 'busy', reaction: 'term-1', impact: 'term-2', recovery: 'good' };
+
+const Story = ({ episodes, violations }: NonNullable<ExperimentStatus['outcome']>) => (
+  <>
+    {episodes.map((lines, episode) => (
+      <section key={episode}>
+        <h3>What happened{episodes.length > 1 && `, part ${episode + 1}`}</h3>
+        <ol class="activity">
+          {lines.map(({ phase, afterMs, lane, text }, index) => (
+            <li key={index} class={phaseTones[phase]}>
+              <span class="soft figures">
+                {phase} · {(afterMs / 1000).toFixed(1)} s · {lane}
+              </span>
+              {text}
+            </li>
+          ))}
+        </ol>
+      </section>
+    ))}
+    {violations.map((violation) => (
+      <p key={violation} class="notice bad">
+        Violated: {violation}
+      </p>
+    ))}
+  </>
+);

@@ -1,0 +1,40 @@
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { usePlayground } from './context.ts';
+
+/** The speed after so many virtual seconds without a step. What a step did can be seen, and a long wait is short. */
+const speeds = [
+  { afterS: 1.5, speed: 5 },
+  { afterS: 7, speed: 20 },
+  { afterS: 20, speed: 60 },
+] as const;
+
+/**
+ * Sets the speed while a run lasts, and 1 afterwards. It stops as soon as the user sets another.
+ * @param steps how many have ended
+ * @param slowest the speed just after a step
+ * @returns a function to call when the user starts the run
+ */
+export function usePace(isRunning: boolean, steps = 0, slowest = 1): () => void {
+  const { status, setSpeed } = usePlayground();
+  const lastStepUs = useMemo(() => status.nowUs, [isRunning, steps]);
+  const speed = speeds.findLast(({ afterS }) => status.nowUs - lastStepUs >= afterS * 1e6)?.speed ?? slowest;
+  /** The speeds that were set here; undefined while the user is in control. */
+  const own = useRef<Set<number>>(undefined);
+  useEffect(() => {
+    if (own.current?.has(status.speed) === false) own.current = undefined;
+  }, [status.speed]);
+  useEffect(() => {
+    if (isRunning && own.current?.add(speed)) setSpeed(speed);
+  }, [isRunning, speed]);
+  useEffect(
+    () => () => {
+      if (!isRunning || own.current === undefined) return;
+      own.current = undefined;
+      setSpeed(1);
+    },
+    [isRunning],
+  );
+  return () => {
+    own.current = new Set();
+  };
+}

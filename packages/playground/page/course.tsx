@@ -1,0 +1,144 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { challengeCatalog } from '../src/course/catalog.ts';
+import { lessons } from '../src/course/lessons.ts';
+import { noProgress, type Progress, parseProgress } from '../src/course/progress.ts';
+import type { Scene } from '../src/protocol/recording.ts';
+import { usePlayground } from './context.ts';
+import { ChallengePage } from './course-challenge.tsx';
+import { LessonPage } from './course-lesson.tsx';
+import { CourseList } from './course-list.tsx';
+import './course.css';
+
+const STORAGE_KEY = 'wherry-course';
+
+interface Part {
+  readonly scene: Extract<Scene, { name: string }>;
+  readonly title: string;
+}
+
+/** The lessons and challenges that can be done here, in order. */
+const parts: readonly Part[] = [
+  ...lessons.map(({ experiment, title }): Part => ({ scene: { kind: 'experiment', name: experiment }, title })),
+  ...challengeCatalog
+    .filter(({ whyNot }) => whyNot === undefined)
+    .map(({ name, title }): Part => ({ scene: { kind: 'challenge', name }, title })),
+];
+
+/** An edited experiment is no lesson. */
+const partOf = (scene: Scene): Part | undefined =>
+  'name' in scene && !('text' in scene && scene.text !== undefined)
+    ? parts.find((part) => part.scene.kind === scene.kind && part.scene.name === scene.name)
+    : undefined;
+
+/** The list of lessons and challenges, or the one whose scene is running. */
+export default function Course() {
+  const { status, open } = usePlayground();
+  const running = partOf(status.scene);
+  // Ahead of `running` from a click until the Worker answers.
+  const [part, setPart] = useState(running);
+  const [showsList, setShowsList] = useState(false);
+  const [attempt, setAttempt] = useState(0);
+  const { progress, change, isKept } = useProgress();
+  useEffect(() => {
+    setPart(running);
+    setShowsList(false);
+  }, [running]);
+
+  // Each of these clicks removes its own button, so the focus goes to the heading of what is shown next.
+  const root = useRef<HTMLDivElement>(null);
+  const [clicks, setClicks] = useState(0);
+  useEffect(() => {
+    if (clicks === 0) return;
+    root.current?.querySelector<HTMLElement>(':scope > :not([hidden]) h2')?.focus({ preventScroll: true });
+    root.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+  }, [clicks]);
+  const show = (list: boolean) => {
+    setShowsList(list);
+    setClicks(clicks + 1);
+  };
+  const start = (scene: Scene) => {
+    open(scene);
+    setPart(partOf(scene));
+    setAttempt(attempt + 1);
+    show(false);
+  };
+
+  const { kind, name = '' } = part?.scene ?? {};
+  const lesson = lessons.find(({ experiment }) => kind === 'experiment' && experiment === name);
+  const challenge = challengeCatalog.find((each) => kind === 'challenge' && each.name === name);
+  const next = part && parts[parts.indexOf(part) + 1];
+  const common = {
+    key: `${name} ${attempt}`,
+    isRunning: part === running,
+    next: next && (
+      <button type="button" class="action primary next" onClick={() => start(next.scene)}>
+        {next.scene.kind === 'challenge' ? 'Next challenge' : 'Next lesson'}: {next.title}
+      </button>
+    ),
+  };
+  return (
+    <div class="course" ref={root}>
+      <div class="top" />
+      {(showsList || part === undefined) && (
+        <CourseList
+          progress={progress}
+          isKept={isKept}
+          current={part?.scene}
+          choose={(scene) => (partOf(scene) === running && part === running ? show(false) : start(scene))}
+          reset={() => change(() => noProgress)}
+        />
+      )}
+      {/* It stays mounted behind the list, to keep the prediction and the pace of its run. */}
+      {part && (
+        <article hidden={showsList}>
+          <div class="buttons">
+            <button type="button" class="action" onClick={() => show(true)}>
+              All lessons and challenges
+            </button>
+            <button type="button" class="action" onClick={() => start(part.scene)}>
+              Start again
+            </button>
+          </div>
+          <h2 tabIndex={-1}>{part.title}</h2>
+          {lesson && (
+            <LessonPage
+              {...common}
+              lesson={lesson}
+              onDone={(result) => change((old) => ({ ...old, lessons: { ...old.lessons, [name]: result } }))}
+            />
+          )}
+          {challenge && (
+            <ChallengePage
+              {...common}
+              challenge={challenge}
+              onSolved={() => change((old) => ({ ...old, challenges: { ...old.challenges, [name]: 'solved' } }))}
+            />
+          )}
+        </article>
+      )}
+    </div>
+  );
+}
+
+/** Without storage the progress lasts as long as the page, and `isKept` is false. */
+function useProgress() {
+  const load = (fallback: Progress) => {
+    try {
+      return { progress: parseProgress(localStorage.getItem(STORAGE_KEY)), isKept: true };
+    } catch {
+      return { progress: fallback, isKept: false };
+    }
+  };
+  const [state, setState] = useState(() => load(noProgress));
+  const change = (update: (old: Progress) => Progress) => {
+    // Read again, because another tab may have added to it.
+    const progress = update(state.isKept ? load(state.progress).progress : state.progress);
+    try {
+      localStorage.setItem(STORAGE_KEY, JSON.stringify(progress));
+      setState({ progress, isKept: true });
+    } catch {
+      setState({ progress, isKept: false });
+    }
+  };
+  return { ...state, change };
+}

@@ -1,0 +1,28 @@
+/** Text as a tree that a page can draw without parsing markup. */
+export type Prose = readonly (string | ProseElement)[];
+
+export interface ProseElement {
+  /** HTML's tags, and `command` for a line that works in the playground's terminal. */
+  readonly tag: 'p' | 'ul' | 'ol' | 'li' | 'em' | 'strong' | 'code' | 'a' | 'command';
+  readonly href?: string;
+  readonly children: Prose;
+}
+
+/** One of docs/lab's numbered pages. */
+export interface Lesson {
+  /** With its number. */
+  readonly title: string;
+  /** The built-in experiment that it runs. */
+  readonly experiment: string;
+  readonly introduction: Prose;
+  readonly question: Prose;
+  readonly choices: readonly Prose[];
+  /** An index of `choices`. */
+  readonly right: number;
+  readonly explanation: Prose;
+  readonly exercises: Prose;
+  readonly questions: readonly { readonly question: Prose; readonly answer: Prose }[];
+  readonly source: Prose;
+}
+
+export const choiceLetters = ['A', 'B', 'C'] as const;

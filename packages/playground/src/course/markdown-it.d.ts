@@ -1,0 +1,14 @@
+// The package has no types. These are the parts that read-lesson.ts uses.
+declare module 'markdown-it' {
+  export interface Token {
+    readonly type: string;
+    readonly tag: string;
+    /** 1 opens an element, and -1 closes it. */
+    readonly nesting: 1 | 0 | -1;
+    readonly hidden: boolean;
+    readonly content: string;
+    readonly children: readonly Token[] | null;
+    attrGet(name: string): string | null;
+  }
+  export default function markdownIt(options: { html: boolean }): { parse(text: string, env: object): Token[] };
+}

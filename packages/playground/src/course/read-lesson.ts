@@ -1,0 +1,63 @@
+import { messageOf } from '@wherry/formats';
+import { choiceLetters, type Lesson, type Prose, type ProseElement } from './lesson.ts';
+import { readProse } from './read-prose.ts';
+
+const headings = ['Predict', 'Run', 'Answer', 'Try it in the playground', 'Questions', 'Source'] as const;
+
+/**
+ * Parses a lesson. docs/lab/README.md describes its parts.
+ * @param experiments the names of those that can be simulated
+ * @throws Error that names the file and the part that is missing or wrong
+ */
+export function readLesson(file: string, markdown: string, experiments: readonly string[]): Lesson {
+  try {
+    return parse(markdown.replaceAll('\r\n', '\n'), experiments);
+  } catch (error) {
+    throw new Error(`Cannot read the lesson ${file}: ${messageOf(error)}`, { cause: error });
+  }
+}
+
+function parse(markdown: string, experiments: readonly string[]): Lesson {
+  const [head = '', ...rest] = markdown.split(/^## /m);
+  const [, title, introduction = ''] = /^# (.+)\n+(\S[\s\S]*)/.exec(head) ?? [];
+  if (title === undefined) throw new Error('it must begin with a title and an introduction');
+  const sections = new Map(rest.map((text) => [text.split('\n', 1)[0], text.replace(/.*/, '').trim()]));
+  const [predict = '', run = '', answer = '', exercises = '', questions = '', source = ''] = headings.map(
+    (heading) => sections.get(heading) || fail(`it needs a section "## ${heading}"`),
+  );
+  if (rest.length > headings.length) throw new Error(`it may have only the sections ${headings.join(', ')}`);
+
+  const [question = '', ...labelled] = predict.split(/^- (?=\*\*)/m);
+  if (question === '' || labelled.map((choice) => choice.slice(0, 7)).join('') !== '**A.** **B.** **C.** ')
+    throw new Error('"Predict" needs a question and a list of three answers, from "- **A.** …" to "- **C.** …"');
+  const [label = '', letter] = /^\*\*([A-C])\.\*\* /m.exec(answer) ?? [];
+  if (letter === undefined) throw new Error('"Answer" must begin with the right letter, such as "**B.** …"');
+  const experiment = /^wherry lab run (\S+) --simulate/m.exec(run)?.[1] ?? '';
+  if (!experiments.includes(experiment))
+    throw new Error('"Run" needs a line "wherry lab run <name> --simulate" with an experiment that can be simulated');
+  return {
+    title,
+    experiment,
+    introduction: readProse(introduction),
+    question: readProse(question),
+    choices: labelled.map((choice) => readProse(choice.slice(label.length)).flatMap(childrenOf)),
+    right: choiceLetters.findIndex((each) => each === letter),
+    explanation: readProse(answer.replace(label, '')),
+    exercises: readProse(exercises),
+    questions: readProse(questions).map(splitQuestion),
+    source: readProse(source),
+  };
+}
+
+function splitQuestion(paragraph: Prose[number]): Lesson['questions'][number] {
+  const [first, ...answer] = childrenOf(paragraph);
+  if (typeof first !== 'object' || first.tag !== 'em')
+    throw new Error('each paragraph of "Questions" must begin with its question, as in "*Why?* Because …"');
+  return { question: first.children, answer };
+}
+
+const childrenOf = (node: string | ProseElement): Prose => (typeof node === 'string' ? [node] : node.children);
+
+function fail(problem: string): never {
+  throw new Error(problem);
+}
