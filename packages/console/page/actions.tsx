@@ -121,7 +121,8 @@ export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: str
 }
 
 function PodActions({ pod: { key, name }, node }: { pod: Item; node: Item | undefined }) {
-  const { daemons, faults } = usePage().view;
+  const { daemons, faults, simulation } = usePage().view;
+  const noSlowCpu = simulation?.lacks['slow-cpu'];
   const [duration, setDuration] = useState('10m');
   const [cpu, setCpu] = useState('1 %');
   const isReal = daemons.some((daemon) => daemon.runsContainers && daemon.node === node?.name);
@@ -130,7 +131,7 @@ function PodActions({ pod: { key, name }, node }: { pod: Item; node: Item | unde
     <Act
       path="fault"
       body={{ kind, targets: [key], for: duration, ...more }}
-      disabled={own.some((fault) => fault.kind === kind)}
+      disabled={simulation?.lacks[kind] !== undefined || own.some((fault) => fault.kind === kind)}
     >
       {label}
     </Act>
@@ -151,12 +152,13 @@ function PodActions({ pod: { key, name }, node }: { pod: Item; node: Item | unde
           {button('Pause', 'pause')}
           {button('Cut', 'unplug')}
           {button('Slow', 'slow-cpu', { percent: cpu.replace(' %', '') })}
-          <Choice label="CPU" options={cpuShares} value={cpu} set={setCpu} />
+          {noSlowCpu === undefined && <Choice label="CPU" options={cpuShares} value={cpu} set={setCpu} />}
           <Choice label="for" options={durations} value={duration} set={setDuration} />
         </div>
       ) : (
         <p class="soft">Only a pod on a real node of this machine has processes to pause, cut or slow.</p>
       )}
+      {isReal && noSlowCpu !== undefined && <p class="soft">Slowing a pod needs a real cluster: {noSlowCpu}.</p>}
       {own.map((fault) => (
         <FaultRow key={fault.id} fault={fault} />
       ))}

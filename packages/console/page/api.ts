@@ -10,6 +10,9 @@ export interface Backend {
   openReport?(): void;
 }
 
+/** The moment that is asked for. Without either field it is the present. */
+export type Moment = { readonly revision?: number | undefined; readonly atMs?: number };
+
 /** What every part of the page needs. */
 export interface Page {
   readonly backend: Backend;
@@ -19,6 +22,8 @@ export interface Page {
   readonly select: (id: string) => void;
   /** Shows a past revision, or the present. */
   readonly travel: (revision: number | undefined) => void;
+  /** Shows a past time. */
+  readonly travelToTime: (atMs: number) => void;
   /** Sends a command, and shows its error if it fails. */
   readonly act: (path: string, body: object) => Promise<void>;
 }

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useCallback, useEffect, useState } from 'preact/hooks';
-import type { View } from '../src/view/view.ts';
+import type { Tone, View } from '../src/view/view.ts';
 import { FaultRow } from './actions.tsx';
-import { type Backend, type Page, PageContext, query, useAnswerOf } from './api.ts';
+import { type Backend, type Moment, type Page, PageContext, query, useAnswerOf } from './api.ts';
 import { Inspector } from './inspector.tsx';
 import { ClusterMap } from './map.tsx';
 import { type PanelProps, Panels } from './panels.tsx';
@@ -59,15 +59,22 @@ function useSelection(): readonly [string, (id: string) => void] {
   return [selected, select];
 }
 
+/** "Live" only if everything on the page is current. */
+function modeOf({ past, stale, delays }: View): readonly [string, Tone] {
+  if (past !== undefined) return [`Revision ${past.revision}`, 'busy'];
+  if (stale) return ['Objects may be outdated', 'busy'];
+  return delays.length > 0 ? ['Catching up', 'busy'] : ['Live', 'good'];
+}
+
 /** The whole page, for a real or a simulated cluster. */
 export function Console(props: ConsoleProps) {
   const { backend, title, refresh } = props;
   const [selected, select] = useSelection();
-  const [revision, travel] = useState<number>();
+  const [moment, setMoment] = useState<Moment>({});
   const [refusal, setRefusal] = useState<string>();
   const [commands, setCommands] = useState(0);
-  const everyMs = revision === undefined ? (props.everyMs ?? LIVE_EVERY_MS) : PAST_EVERY_MS;
-  const path = query('view', { revision });
+  const everyMs = (moment.revision ?? moment.atMs) === undefined ? (props.everyMs ?? LIVE_EVERY_MS) : PAST_EVERY_MS;
+  const path = query('view', moment);
   const { data: view, error } = useAnswerOf<View>(backend, path, everyMs, `${commands} ${refresh}`);
   if (view === undefined) return <Pending error={error} />;
 
@@ -76,15 +83,17 @@ export function Console(props: ConsoleProps) {
     await backend.request(path, body).catch(({ message }: Error) => setRefusal(message));
     setCommands((before) => before + 1);
   };
-  const { cluster, past, problems, faults, probe, run } = view;
+  const travel: Page['travel'] = (revision) => setMoment({ revision });
+  const travelToTime: Page['travelToTime'] = (atMs) => setMoment({ atMs });
+  const { cluster, past, problems, delays, overload, faults, probe, run } = view;
+  const cautions = [overload ?? [], delays].flat().join(' ');
   const trouble = error ?? problems.join(' ');
   const hint = past
     ? 'This is the past. Nothing here can be changed.'
     : (props.hint ?? 'Select anything to look into it, or to break it.');
-  const [mode, tone] =
-    error !== undefined ? ['Not updated', 'bad'] : past ? [`Revision ${past.revision}`, 'busy'] : ['Live', 'good'];
+  const [mode, tone] = error === undefined ? modeOf(view) : ['Not updated', 'bad'];
   return (
-    <PageContext.Provider value={{ backend, view, selected, select, travel, act }}>
+    <PageContext.Provider value={{ backend, view, selected, select, travel, travelToTime, act }}>
       <div class="console">
         <header>
           <h1>
@@ -107,6 +116,7 @@ export function Console(props: ConsoleProps) {
           <p class={`notice ${trouble === '' ? 'quiet' : 'bad'}`} role="status">
             {trouble || hint}
           </p>
+          {cautions !== '' && <p class="notice busy">{cautions}</p>}
           <ClusterMap overlay={props.overlay} />
         </main>
         {props.dock}
@@ -114,7 +124,7 @@ export function Console(props: ConsoleProps) {
           {selected !== '' && <Inspector key={selected} />}
           <Panels {...props} />
         </aside>
-        <TimeSlider wanted={revision}>{props.footer}</TimeSlider>
+        <TimeSlider wanted={moment}>{props.footer}</TimeSlider>
         {refusal !== undefined && (
           <div class="toast notice bad" role="alert">
             {refusal}

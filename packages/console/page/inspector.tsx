@@ -80,13 +80,14 @@ function ObjectDetails() {
   const [tab, setTab] = useState<(typeof tabs)[number]>(revision === undefined ? 'YAML' : 'Changes');
   const { data, error } = useAnswer<ObjectView>(query('object', { key, revision }), OBJECT_EVERY_MS);
   if (data === undefined) return <Pending error={error} />;
-  const { item, note, yaml, changes, diffToNow, events, related } = data;
+  const { item, note, stale, yaml, changes, diffToNow, events, related } = data;
   return (
     <>
       <Title {...item} kind={item.namespace === '' ? item.kind : `${item.kind} in ${item.namespace}`}>
         {note === undefined && <ObjectActions item={item} related={related.items} />}
       </Title>
       {(error ?? note) !== undefined && <p class="notice busy">{error ?? note}</p>}
+      {stale && <p class="notice busy">As last seen. It may have changed since.</p>}
       <Tabs names={tabs} shown={tab} show={setTab} />
       {revision !== undefined && ['Events', 'Logs', 'Why'].includes(tab) && <p class="soft">As of now.</p>}
       {tab === 'YAML' && (key.startsWith('secrets/') ? <SecretYaml hidden={yaml} /> : <pre>{yaml}</pre>)}

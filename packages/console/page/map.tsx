@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { NodeView, Some } from '../src/view/view.ts';
+import type { NodeView, ProbeView, Some } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { ControlPlane, daemonStatus, FaultTags } from './control-plane.tsx';
 import { count, counted, fullName, More, Pick } from './parts.tsx';
@@ -55,11 +55,7 @@ export function ClusterMap({ overlay }: { overlay: ComponentChildren }) {
               <span class="soft figures name">
                 {service.namespace} · {service.status}
               </span>
-              {view.probe?.service === service.key && (
-                <span class={`figures probe ${view.probe.failed > 0 ? 'bad' : 'good'}`}>
-                  {view.probe.answered} answered, {view.probe.failed} failed
-                </span>
-              )}
+              {view.probe?.service === service.key && <Probe {...view.probe} />}
             </Pick>
           ))}
         </div>
@@ -67,11 +63,23 @@ export function ClusterMap({ overlay }: { overlay: ComponentChildren }) {
       </section>
       <p class="soft figures">
         A cell of a Raft log is one entry, with its term; a hollow one is not committed. Blue lines carry traffic now.
+        {view.simulation && ' A pod’s figure is the requests that it gets.'}
       </p>
       {overlay}
     </div>
   );
 }
+
+const Probe = ({ answered, failed, total }: ProbeView) => (
+  <>
+    <span class="figures">
+      Requests: {count(total.answered)} answered, {count(total.failed)} failed
+    </span>
+    <span class={`figures probe ${failed > 0 ? 'bad' : 'good'}`}>
+      {failed === 0 ? 'None' : failed} of the last {answered + failed} failed
+    </span>
+  </>
+);
 
 function NodeCard({ node }: { node: NodeView }) {
   const daemons = usePage().view.daemons.filter((daemon) => daemon.node === node.name);
@@ -102,18 +110,19 @@ const byteRate = (bytes: number): string => (bytes < 1000 ? `${bytes} B/s` : `${
 function Pods({ pods }: { pods: Some }) {
   const { view, selected } = usePage();
   const endpoints = view.map.services.items.find(({ key }) => key === selected)?.endpoints.items ?? [];
+  const rateText = view.simulation === undefined ? byteRate : (rate: number) => `${count(rate)}/s`;
   const isCompact = pods.total > POD_ROWS_MAX;
   return (
     <div class={isCompact ? 'cells' : 'pods'}>
       {pods.items.map((pod) => {
-        const bytes = view.podTraffic[pod.key];
+        const rate = view.podTraffic[pod.key];
         const isMarked = endpoints.some((each) => each.pod === pod.key) || view.probe?.pods.includes(pod.key);
         const look = `${isCompact ? 'cell' : 'row pod'} ${pod.tone} ${isMarked ? 'marked' : ''}`;
         return (
           <Pick key={pod.key} id={pod.key} class={look} title={`${fullName(pod)}: ${pod.status}`}>
             {!isCompact && <span class="name dot">{pod.name}</span>}
             {!isCompact && <FaultTags target={pod.key} />}
-            {!isCompact && <span class="status">{pod.tone === 'good' ? bytes && byteRate(bytes) : pod.status}</span>}
+            {!isCompact && <span class="status">{pod.tone === 'good' ? rate && rateText(rate) : pod.status}</span>}
           </Pick>
         );
       })}

@@ -1,8 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ExperimentView, PastView, RunView, Some } from '../src/view/view.ts';
+import { ActivityList } from './activity.tsx';
 import { query, useAnswer, usePage } from './api.ts';
-import { Act, clockTime, Diff, ItemList, ItemRow, Log, More, Pending, Tabs } from './parts.tsx';
+import { Act, Diff, ItemList, ItemRow, Log, More, Pending, Tabs } from './parts.tsx';
 
 const SEARCH_EVERY_MS = 3_000;
 const EXPERIMENTS_EVERY_MS = 10_000;
@@ -36,28 +37,10 @@ export function Panels({ tabs = {}, tab: given, onTab }: PanelProps) {
           {children}
         </div>
       ))}
-      {tab === 'Activity' && past !== undefined && <Differences past={past} />}
-      {tab === 'Activity' && <ActivityList />}
+      {tab === 'Activity' && <ActivityList>{past && <Differences past={past} />}</ActivityList>}
       {tab === 'Objects' && <Search />}
       {tab === 'Experiments' && <Experiments />}
     </section>
-  );
-}
-
-function ActivityList() {
-  const { activity } = usePage().view;
-  return (
-    <ol class="activity">
-      {activity.map(({ atMs, lane, kind, text }) => (
-        <li key={`${atMs} ${lane} ${text}`} class={`logged-${kind}`}>
-          <span class="soft figures">
-            {clockTime(atMs)} <b>{lane}</b>
-          </span>
-          {text}
-        </li>
-      ))}
-      {activity.length === 0 && <li class="soft">The daemons’ logs have nothing up to this time.</li>}
-    </ol>
   );
 }
 
@@ -80,14 +63,14 @@ function Differences({ past: { revision, last, since } }: { past: PastView }) {
         ))}
         <More of={since} />
       </div>
-      <h3>Logged up to then</h3>
     </>
   );
 }
 
 function Search() {
   const [key, setKey] = useState('');
-  const revision = usePage().view.past?.revision;
+  const { past, stale } = usePage().view;
+  const revision = past?.revision;
   const { data, error } = useAnswer<Some>(query('search', { key, revision }), SEARCH_EVERY_MS);
   return (
     <>
@@ -99,6 +82,7 @@ function Search() {
         value={key}
         onInput={(event) => setKey(event.currentTarget.value)}
       />
+      {stale && <p class="notice busy">As last seen. Objects may have changed since.</p>}
       {data === undefined || error ? <Pending error={error} /> : <ItemList list={data} empty="No object matches." />}
     </>
   );

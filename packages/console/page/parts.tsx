@@ -6,6 +6,8 @@ import { useAnswer, usePage } from './api.ts';
 
 /** In UTC, as the daemons log it. */
 export const clockTime = (ms: number): string => new Date(ms).toISOString().slice(11, 19);
+export const duration = (ms: number): string =>
+  ms < 60_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.floor(ms / 60_000)} min ${Math.floor((ms % 60_000) / 1000)} s`;
 export const count = (number: number): string => number.toLocaleString('en');
 export const counted = (number: number, noun: string): string => `${count(number)} ${noun}${number === 1 ? '' : 's'}`;
 export const fullName = ({ namespace, name }: Item): string =>
@@ -101,6 +103,7 @@ export function Sections({ path, everyMs }: { path: string; everyMs?: number }) 
   return data.map(({ title, text }) => (
     <div key={title}>
       <h3>{title}</h3>
+      {error !== undefined && <p class="notice busy">Not updated: {error}</p>}
       {everyMs === undefined ? <pre>{text}</pre> : <Log text={text} />}
     </div>
   ));

@@ -1,19 +1,26 @@
 import type { ComponentChildren } from 'preact';
-import { usePage } from './api.ts';
-import { clockTime } from './parts.tsx';
+import { type Moment, usePage } from './api.ts';
+import { clockTime, duration } from './parts.tsx';
 
-/** @param wanted the revision that was asked for, which the view may not show yet; undefined for the present */
-export function TimeSlider({ wanted, children }: { wanted: number | undefined; children: ComponentChildren }) {
-  const { view, travel } = usePage();
-  const { oldest, revision, density, past } = view;
-  const value = wanted ?? revision;
+/** Up to this length, the slider's step is a tenth of a second. */
+const FINE_MS_MAX = 120_000;
+
+/** @param wanted what was asked for, which the view may not show yet */
+export function TimeSlider({ wanted, children }: { wanted: Moment; children: ComponentChildren }) {
+  const { view, travel, travelToTime } = usePage();
+  const { oldest, revision, oldestMs, nowMs, density, bands, past } = view;
+  const isLive = (wanted.revision ?? wanted.atMs) === undefined;
+  const valueMs = isLive ? nowMs : (wanted.atMs ?? past?.atMs ?? oldestMs);
+  const stepMs = nowMs - oldestMs > FINE_MS_MAX ? 1_000 : 100;
+  const [min, max] = [Math.floor(oldestMs / stepMs), Math.ceil(nowMs / stepMs)];
+  const percent = (atMs: number) => (100 * (atMs / stepMs - min)) / Math.max(1, max - min);
   const highest = Math.max(1, ...density);
   const bars = density.map((changes, at) =>
     changes === 0 ? '' : `M${at + 0.5} 1V${0.85 * (1 - (changes / highest) ** 0.5)}`,
   );
-  const last = past?.last?.revision;
-  const previous = Math.max(oldest, last !== undefined && last < value ? last : value - 1);
-  const when = past === undefined ? view.nowMs : past.atMs;
+  const [shown, last] = [past?.revision ?? revision, past?.last?.revision];
+  const previous = Math.max(oldest, last !== undefined && last < shown ? last : shown - 1);
+  const when = past === undefined ? nowMs : past.atMs;
   return (
     <footer>
       {children}
@@ -24,22 +31,36 @@ export function TimeSlider({ wanted, children }: { wanted: number | undefined; c
         <button type="button" class="action" aria-label="Next change" onClick={() => travel(past?.next)}>
           ›
         </button>
-        <button type="button" class="action" aria-pressed={wanted === undefined} onClick={() => travel(undefined)}>
+        <button type="button" class="action" aria-pressed={isLive} onClick={() => travel(undefined)}>
           Live
         </button>
       </div>
       <div class="track">
-        <svg viewBox={`0 0 ${density.length} 1`} preserveAspectRatio="none" aria-hidden="true">
-          <path d={bars.join('')} />
-        </svg>
+        <div class="bands">
+          <svg viewBox={`0 0 ${density.length} 1`} preserveAspectRatio="none" aria-hidden="true">
+            <path d={bars.join('')} />
+          </svg>
+          {bands.map(({ kind, text, fromMs, toMs }, index) => (
+            <button
+              key={index}
+              type="button"
+              class={`band band-${kind}`}
+              style={{ left: `${percent(fromMs)}%`, width: `${percent(toMs) - percent(fromMs)}%` }}
+              title={`${text}: ${duration(toMs - fromMs)} from ${clockTime(fromMs)}`}
+              onClick={() => travelToTime(Math.round((fromMs + toMs) / 2))}
+            />
+          ))}
+        </div>
         <input
           type="range"
           aria-label="Time"
-          aria-valuetext={`revision ${value}`}
-          min={oldest}
-          max={revision}
-          value={value}
-          onInput={({ currentTarget: { valueAsNumber: at } }) => travel(at < revision ? at : undefined)}
+          aria-valuetext={clockTime(valueMs)}
+          min={min}
+          max={max}
+          value={isLive ? max : Math.round(valueMs / stepMs)}
+          onInput={({ currentTarget: { valueAsNumber: at } }) =>
+            at < max ? travelToTime(at * stepMs) : travel(undefined)
+          }
         />
       </div>
       <label class="soft figures">
@@ -47,9 +68,9 @@ export function TimeSlider({ wanted, children }: { wanted: number | undefined; c
         <input
           type="number"
           min={1}
-          placeholder={`${revision}`}
-          key={wanted}
-          defaultValue={wanted ?? ''}
+          placeholder={`${shown}`}
+          key={wanted.revision}
+          defaultValue={wanted.revision ?? ''}
           onChange={({ currentTarget: { valueAsNumber: at } }) => travel(at >= 1 ? Math.floor(at) : undefined)}
         />{' '}
         {when === undefined ? 'time unknown' : `${clockTime(when)} UTC`}

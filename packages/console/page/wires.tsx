@@ -14,7 +14,8 @@ interface Wire {
 }
 
 /** Who talks to whom, which of them are busy, and the links that faults have broken. */
-function wiresOf({ daemons, faults, map, podTraffic, probe, stale, activity, past, nowMs }: View): readonly Wire[] {
+function wiresOf(view: View): readonly Wire[] {
+  const { daemons, faults, map, podTraffic, probe, stale, activity, past, nowMs, simulation } = view;
   const wires = new Map<string, Wire>();
   const add = (from: string, to: string, look: Wire['look']) => wires.set([from, to].sort().join(), { from, to, look });
   const place = ({ name, node }: DaemonView) => (node === undefined ? name : `nodes//${node}`);
@@ -34,14 +35,15 @@ function wiresOf({ daemons, faults, map, podTraffic, probe, stale, activity, pas
   const front = balancer ?? servers[0];
   const clients = daemons.filter(({ kind }) => !['store', 'apiserver', 'balancer', 'proxy'].includes(kind));
   const isRecent = (atMs: number) => (past?.atMs ?? nowMs) - atMs < ACTIVE_MS;
-  const plans = activity.filter(({ kind, atMs }) => kind === 'plan' && isRecent(atMs));
+  const plans = activity.filter(({ kind, atMs, repeats }) => kind === 'plan' && isRecent(repeats?.lastMs ?? atMs));
   if (front !== undefined)
     for (const client of clients) join(client, front, plans.filter(({ lane }) => lane === client.name).length);
 
   const nodeOf = new Map(map.nodes.flatMap(({ key, pods }) => pods.items.map((pod) => [pod.key, key] as const)));
   for (const { key, endpoints } of map.services.items) {
     const pods = endpoints.items.flatMap(({ pod, ready }) => (pod !== undefined && ready ? [pod] : []));
-    const isBusy = (pod: string) => (podTraffic[pod] ?? 0) >= ACTIVE_BYTES || probe?.pods.includes(pod) === true;
+    const isBusy = (pod: string) =>
+      (podTraffic[pod] ?? 0) >= (simulation ? 1 : ACTIVE_BYTES) || probe?.pods.includes(pod) === true;
     for (const [node, own] of Map.groupBy(pods, (pod) => nodeOf.get(pod) ?? ''))
       add(key, node, own.some(isBusy) ? 'active' : 'idle');
   }

@@ -10,6 +10,6 @@ export { type Codec, encode } from './schema/codec.ts';
 export { flags } from './server/flags.ts';
 export type { RunningMember, StorePlatform } from './server/platform.ts';
 export { runMember } from './server/run.ts';
-export { describeEntry } from './service/raft-page.ts';
+export { describeEntry, raftPage } from './service/raft-page.ts';
 export { SimulatedDisk } from './simulated/simulated-disk.ts';
 export type { ByteStream } from './transport/byte-stream.ts';

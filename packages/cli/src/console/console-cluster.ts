@@ -1,10 +1,12 @@
-import { type ApiObject, qualified, type Resource } from '@wherry/api';
-import { type ConsoleCluster, type FaultView, Refused } from '@wherry/console';
+import { type ApiObject, qualified, type Resource, resources } from '@wherry/api';
+import { type ApiClient, objectPath, readBody } from '@wherry/client';
+import { type ConsoleCluster, type FaultView, faultView, Refused } from '@wherry/console';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { describeFault, followLogs, parseFaultFlags } from '@wherry/lab';
+import { followLogs, httpVisit, nodePortUrl, parseFaultFlags } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { findDaemon, observeDaemons } from '../daemons/records.ts';
 import { beginFault, endFault } from '../lab/fault-lifecycle.ts';
+import { hostCpus } from '../lab/host-cpus.ts';
 import { labCluster, listLogs } from '../lab/sites/lab-cluster.ts';
 import { ownSite } from '../lab/sites/local-cluster.ts';
 import { asUserError } from '../lab/sites/user-error.ts';
@@ -13,15 +15,18 @@ import { readFaults } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { historyText, objectHistory } from '../why/object-history.ts';
 import { listExperiments, runInChild } from './experiments.ts';
+import { podTraffic } from './pod-traffic.ts';
 import { daemonSampler } from './sample-daemons.ts';
 
 /** How much of each log is read at the start. */
 const LOG_HISTORY_BYTES = 8 << 20;
 const LOG_LINES = 300;
+const POD_LOG_BYTES_MAX = 256 << 10;
+const POD_LOG_MS_MAX = 10_000;
 const WHY_MS_MAX = 30_000;
 
 /** Implements `ConsoleCluster` for a cluster on this machine, with the lab's faults, records and keeper. */
-export function consoleCluster(context: Context, layout: ClusterLayout): ConsoleCluster {
+export function consoleCluster(context: Context, layout: ClusterLayout, client: ApiClient): ConsoleCluster {
   const { name } = layout;
   const lab = labCluster(context, layout);
   const site = ownSite(context, layout);
@@ -32,7 +37,7 @@ export function consoleCluster(context: Context, layout: ClusterLayout): Console
   };
   return {
     name,
-    connection: lab.connection,
+    cpus: hostCpus(),
     daemons: daemonSampler(layout, context.clock),
     faults: () => faultViews(layout),
     beginFault: ({ kind, targets, ...flags }) =>
@@ -47,7 +52,17 @@ export function consoleCluster(context: Context, layout: ClusterLayout): Console
     },
     revive: (daemon) =>
       refusing(() => (requireDaemon(daemon).state === 'paused' ? lab.resume(daemon) : lab.start(daemon))),
-    events: (signal) => followLogs(async () => listLogs(layout), context.clock, signal, LOG_HISTORY_BYTES),
+    events: (signal, onRead) =>
+      followLogs(async () => listLogs(layout), context.clock, signal, LOG_HISTORY_BYTES, onRead),
+    reach: async (service) => httpVisit(await nodePortUrl(client, service)),
+    podTraffic: podTraffic(client, context.clock),
+    async podLog(pod, container, lines) {
+      const query = `container=${encodeURIComponent(container)}&tailLines=${lines}&limitBytes=${POD_LOG_BYTES_MAX}`;
+      const path = `${objectPath(resources.pods, pod.name, pod.namespace, 'log')}?${query}`;
+      return String(
+        await readBody(await client.raw({ method: 'GET', path, signal: AbortSignal.timeout(POD_LOG_MS_MAX) })),
+      );
+    },
     async daemonLog(daemon) {
       const chunks: Buffer[] = [];
       const write = async (bytes: string | Uint8Array) => void chunks.push(Buffer.from(bytes));
@@ -87,27 +102,5 @@ async function why(
 function faultViews(layout: ClusterLayout): readonly FaultView[] {
   const records = readFaults(layout);
   const specs = records.length === 0 ? [] : observeDaemons(layout).map(({ record }) => record.spec);
-  return records.map(({ id, request, owner, endsAt, steps }) => {
-    const links: [string, string][] = [];
-    const targets = new Set<string>();
-    for (const { step } of steps) {
-      if (step.act === 'inject' && step.fault.kind === 'link') {
-        const { peers } = step.fault;
-        const others = specs.filter(({ addresses }) => addresses.some((address) => peers.includes(address)));
-        links.push(...others.map(({ name }): [string, string] => [step.member, name]));
-        // Both ends are injected, the first target's before the others.
-        if (targets.size === 0 || request.targets[0]?.split(',').includes(step.member)) targets.add(step.member);
-      } else if ('pod' in step) targets.add(step.pod);
-      else targets.add('node' in step ? step.node : step.member);
-    }
-    return {
-      id,
-      kind: request.kind,
-      text: describeFault(request),
-      owner,
-      endsAtMs: endsAt,
-      targets: [...targets],
-      links,
-    };
-  });
+  return records.map((record) => faultView({ ...record, endsAtMs: record.endsAt }, specs));
 }

@@ -7,6 +7,7 @@ import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { openBrowser } from '../lab/open-browser.ts';
 import { servePage } from '../lab/serve-page.ts';
+import { labCluster } from '../lab/sites/lab-cluster.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { consoleCluster } from './console-cluster.ts';
@@ -40,10 +41,9 @@ export async function runConsole(context: Context, { name, port = 0, open }: Con
   requireConfig(layout);
   const file = await programFile(context.root, 'console-page');
   const page = { script: await readFile(file, 'utf8'), style: await readFile(file.replace(/mjs$/, 'css'), 'utf8') };
-  const cluster = consoleCluster(context, layout);
-  const client = await reloadingClient(cluster, clock);
+  const client = await reloadingClient(labCluster(context, layout), clock);
   try {
-    const monitor = new Monitor(cluster, client, clock);
+    const monitor = new Monitor(consoleCluster(context, layout, client), client, clock);
     const link = await servePage(context, port, (token) => consoleServer(token, monitor, page));
     terminal.out(link);
     terminal.err(`The console of cluster "${name}". Whoever has this link is its administrator. Press Ctrl-C to stop.`);

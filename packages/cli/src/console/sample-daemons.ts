@@ -1,26 +1,18 @@
 import { existsSync } from 'node:fs';
 import { readConnection } from '@wherry/client';
-import type { DaemonView, RaftView } from '@wherry/console';
+import { type Count, type DaemonView, nextCount, type RaftView, requestCounters } from '@wherry/console';
 import type { Clock } from '@wherry/daemon';
 import { daemonStatuses, requestProbe, SAMPLE_TIMEOUT_MS } from '../daemons/health.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { faultSocket } from '../specs/specs.ts';
-import type { DaemonKind } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-
-/** The metric that counts a daemon's work. */
-const counters: Readonly<Partial<Record<DaemonKind, string>>> = {
-  apiserver: 'apiserver_request_total',
-  dns: 'coredns_dns_requests_total',
-  ingress: 'ingress_controller_requests',
-};
 
 /** A probe costs a daemon a TLS handshake and all its metrics, so only the store is asked for every sample. */
 const PROBE_EVERY_MS = 2_500;
 
 interface Probed {
   readonly atMs: number;
-  readonly requests: number | undefined;
+  readonly count: Count | undefined;
   readonly view: DaemonView;
 }
 
@@ -36,7 +28,7 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
       daemonStatuses([daemon], SAMPLE_TIMEOUT_MS),
       measure(layout, daemon),
     ]);
-    const rate = (1000 * ((requests ?? Number.NaN) - (last?.requests ?? Number.NaN))) / (atMs - (last?.atMs ?? 0));
+    const count = requests === undefined ? undefined : nextCount(last?.count, requests, atMs);
     const view = {
       name,
       kind,
@@ -47,10 +39,10 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
       official: record.spec.official !== undefined,
       injectable: existsSync(faultSocket(layout, name)),
       ...(kind === 'kubelet' && { runsContainers: record.spec.namespace !== undefined }),
-      ...(rate >= 0 && { rate: Math.ceil(rate) }),
+      ...(count?.rate !== undefined && { rate: count.rate }),
       ...(raft && { raft }),
     };
-    return { atMs, requests, view };
+    return { atMs, count, view };
   };
   return async () => {
     const all = await Promise.all(observeDaemons(layout).map(probe));
@@ -77,7 +69,7 @@ async function measure(
     return raft === undefined ? {} : { raft, requests: raft.committed ?? 0 };
   }
   // Each scrape of the official API server makes etcd log a warning about a connection that is closed early.
-  const counter = official === undefined ? counters[kind] : undefined;
+  const counter = official === undefined ? requestCounters[kind] : undefined;
   const metrics = counter && (await get('/metrics'));
   return counter && metrics ? { requests: sumOf(metrics, counter) } : {};
 }

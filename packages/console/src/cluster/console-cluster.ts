@@ -1,7 +1,6 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import type { ServerConnection } from '@wherry/client';
-import type { TimelineEvent } from '@wherry/lab';
-import type { DaemonView, ExperimentView, FaultOrder, FaultView } from '../view/view.ts';
+import type { Cpus, TimelineEvent, Visit } from '@wherry/lab';
+import type { DaemonView, ExperimentView, FaultOrder, FaultView, Item, ObjectMap } from '../view/view.ts';
 
 export interface RunOutcome {
   readonly verdict: string;
@@ -9,24 +8,43 @@ export interface RunOutcome {
   readonly report?: string;
 }
 
-/** What the console needs of a cluster besides its API. The CLI implements it, because it manages the processes. */
+/**
+ * What the console needs of a cluster besides its API. The CLI implements it for processes, and the playground for a
+ * simulation. The methods marked "for a page" are called whenever a page asks. In a simulation they only read memory.
+ */
 export interface ConsoleCluster {
   readonly name: string;
-  /** An admin connection to the API server. */
-  connection(): Promise<ServerConnection>;
+  /** Those of the machine that the daemons share with the console. */
+  readonly cpus?: Cpus;
+  /** With it, the console keeps less history, and never asks the store for an older revision. */
+  readonly simulation?: {
+    /** The kinds of faults that cannot be made, with the reasons. */
+    readonly lacks: Readonly<Record<string, string>>;
+    /** For a page, which would otherwise show the last sample while time is paused. */
+    daemonsNow(): Promise<readonly DaemonView[]>;
+  };
+  /** Takes a sample. Called once a second. */
   daemons(): Promise<readonly DaemonView[]>;
+  /** Also for a page. */
   faults(): readonly FaultView[];
   /** The fault ends with the console at the latest. */
   beginFault(order: FaultOrder): Promise<void>;
   endFault(id: string): Promise<void>;
   /** Resumes a paused daemon, or starts one that is not running. */
   revive(daemon: string): Promise<void>;
-  /** The recent events in the daemons' logs, and then the new ones. */
-  events(signal: AbortSignal): AsyncIterable<TimelineEvent>;
-  /** The last lines of a daemon's log. */
+  /** The recent events in the daemons' logs, then the new ones. @param onRead gets the time up to which none is missing */
+  events(signal: AbortSignal, onRead: (untilMs: number) => void): AsyncIterable<TimelineEvent>;
+  /** How to send a request to a Service from outside. @param service `namespace/name` @throws Error if there is no way */
+  reach(service: string): Promise<Visit>;
+  /** For a page: `View.podTraffic` of the pods on this map. */
+  podTraffic(map: ObjectMap): Readonly<Record<string, number>>;
+  /** For a page: the last lines of a container's log. */
+  podLog(pod: Item, container: string, lines: number): Promise<string>;
+  /** For a page: the last lines of a daemon's log. */
   daemonLog(daemon: string): Promise<string>;
-  /** The output of `wherry why`. @param isServed false if the API cannot return the object now */
+  /** For a page: the output of `wherry why`. @param isServed false if the API cannot return the object now */
   why(resource: Resource, object: ApiObject, isServed: boolean): Promise<string>;
+  /** For a page. */
   experiments(): readonly ExperimentView[];
   /** @param here false to run it on a cluster of its own @param signal interrupts it; it then cleans up */
   runExperiment(name: string, here: boolean, onLine: (line: string) => void, signal: AbortSignal): Promise<RunOutcome>;

@@ -1,45 +1,46 @@
+import { withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { isNotable } from '@wherry/lab';
+import { type HostLoad, measureLoad } from '@wherry/lab';
 import type { ConsoleCluster } from '../cluster/console-cluster.ts';
-import type { Activity, DaemonView, FaultView } from '../view/view.ts';
+import { ActivityLog } from '../history/activity-log.ts';
+import { DaemonSamples } from '../history/daemon-samples.ts';
+import { OutageLog } from '../history/outage-log.ts';
+import type { RevisionTimes } from '../history/revision-times.ts';
+import type { DaemonView } from '../view/view.ts';
+import type { Watching } from './watching.ts';
 
 const SAMPLE_EVERY_MS = 1_000;
-/** An hour of samples. */
-const SAMPLES_MAX = 3_600;
-const EVENTS_MAX = 50_000;
-const DETAIL_CHARACTERS_MAX = 200;
+const LOAD_EVERY_MS = 5_000;
 
-export interface Sample {
-  readonly atMs: number;
-  /** The newest revision that the console had seen. */
-  readonly revision: number;
-  readonly daemons: readonly DaemonView[];
-  readonly faults: readonly FaultView[];
-}
-
-interface Logged extends Activity {
-  readonly objects: readonly string[];
-}
-
-/** What can be seen without the API: the daemons' processes, health ports and logs. Only the newest of each are kept. */
+/** What can be seen without the API: the daemons' processes, health ports and logs, the faults, and the machine's load. */
 export class DaemonWatcher {
-  readonly samples: Sample[] = [];
+  readonly samples: DaemonSamples;
+  readonly outages: OutageLog;
+  activity: ActivityLog;
+  /** No event up to this time is missing from `activity`. */
+  logsReadMs = 0;
+  load: HostLoad | undefined;
   /** Why sampling or reading the logs last failed. */
   readonly failures = new Map<string, string>();
   readonly #cluster: ConsoleCluster;
   readonly #clock: Clock;
-  readonly #events: Logged[] = [];
-  /** When revisions were written, as far as the logs tell. */
-  readonly #writes: { readonly revision: number; readonly atMs: number }[] = [];
+  readonly #watching: Watching;
 
-  constructor(cluster: ConsoleCluster, clock: Clock) {
+  constructor(cluster: ConsoleCluster, watching: Watching) {
     this.#cluster = cluster;
-    this.#clock = clock;
+    this.#clock = watching.clock;
+    this.#watching = watching;
+    this.samples = new DaemonSamples(watching.limits.samples);
+    this.activity = new ActivityLog(watching.limits.events);
+    this.outages = new OutageLog((text) => {
+      this.activity.endFolds();
+      watching.tell(text);
+    });
   }
 
-  /** @param head returns the newest revision */
-  async run(head: () => number, signal: AbortSignal): Promise<void> {
+  /** @param times learns from the logs when revisions were written */
+  async run(times: RevisionTimes, signal: AbortSignal): Promise<void> {
     const repeat = async (what: string, work: () => Promise<void>) => {
       do {
         await work().then(
@@ -48,68 +49,56 @@ export class DaemonWatcher {
         );
       } while (await pause(this.#clock, SAMPLE_EVERY_MS, signal));
     };
-    await Promise.all([repeat('the daemons', () => this.#sample(head)), repeat('the logs', () => this.#read(signal))]);
+    await Promise.all([
+      repeat('the daemons', () => this.#sample()),
+      repeat('the logs', () => this.#read(times, signal)),
+      this.#cluster.cpus && repeat('the load of its machine', () => this.#measureLoad(signal)),
+    ]);
   }
 
-  async #sample(head: () => number): Promise<void> {
+  /** Notes the faults at once, as each sample does. */
+  noteFaults(daemons = this.samples.last?.daemons ?? []): void {
+    this.outages.noteFaults(this.#clock.now(), this.#cluster.faults(), daemons);
+  }
+
+  async #sample(): Promise<void> {
     const daemons = await this.#cluster.daemons();
-    const atMs = this.#clock.now();
-    append(this.samples, { atMs, revision: head(), daemons, faults: this.#cluster.faults() }, SAMPLES_MAX);
+    const lastMs = this.samples.last?.atMs ?? this.#clock.now();
+    const change = this.samples.add(this.#clock.now(), daemons);
+    this.noteFaults(daemons);
+    this.outages.noteDaemons(lastMs, daemons);
+    if (change !== undefined) this.#watching.tell(change);
   }
 
-  async #read(signal: AbortSignal): Promise<void> {
-    this.#events.length = 0;
-    for await (const event of this.#cluster.events(signal)) {
+  async #read(times: RevisionTimes, signal: AbortSignal): Promise<void> {
+    this.activity = new ActivityLog(this.#watching.limits.events);
+    this.logsReadMs = 0;
+    const onRead = (untilMs: number) => {
+      this.logsReadMs = untilMs;
       this.failures.delete('the logs');
-      const { atMs, lane, kind, objects = [], wrote = [], details = [] } = event;
-      // A warning's message alone, such as "request failed", says little.
-      const text =
-        kind === 'problem' && details[0] !== undefined
-          ? `${event.text}: ${details[0].slice(0, DETAIL_CHARACTERS_MAX)}`
-          : event.text;
-      // A request is logged when it is answered, but a plan only after its last write.
-      if (kind === 'request' && wrote.length > 0)
-        append(this.#writes, { revision: Number(wrote[0]), atMs }, EVENTS_MAX);
-      if (isNotable(event) && kind !== 'watch' && event.text !== 'fault injection is enabled')
-        append(this.#events, { atMs, lane, kind, text, objects }, EVENTS_MAX);
+    };
+    for await (const event of this.#cluster.events(signal, onRead)) {
+      for (const revision of event.wrote ?? []) times.note(Number(revision), event.atMs);
+      const row = this.activity.add(event);
+      if (row !== undefined) this.#watching.tell(`${row.lane}: ${row.text}`);
     }
   }
 
-  /** The last time known at which the store had not passed this revision. */
-  timeOf(revision: number): number | undefined {
-    let latest: number | undefined = this.#sampleAt(revision)?.atMs;
-    for (const write of this.#writes) if (write.revision <= revision && write.atMs > (latest ?? 0)) latest = write.atMs;
-    return latest;
+  async #measureLoad(signal: AbortSignal): Promise<void> {
+    const { cpus } = this.#cluster;
+    const measure = async (end: AbortSignal) => cpus && measureLoad(cpus, this.#clock, AbortSignal.any([signal, end]));
+    this.load = await withTimeout(this.#clock, LOAD_EVERY_MS, measure);
   }
 
-  /** The daemons at a past revision. From before the first sample, only the Raft roles in the logs are known. */
-  at(revision: number): Pick<Sample, 'daemons' | 'faults'> {
-    const sample = this.#sampleAt(revision);
-    if (sample !== undefined) return sample;
-    const roles = this.activity(this.timeOf(revision) ?? 0, EVENTS_MAX, ({ kind }) => kind === 'leader');
-    const daemons = (this.samples[0]?.daemons ?? []).map(({ raft: _, rate: __, ...daemon }): DaemonView => {
+  /** The daemons at a past time. From before the first sample, only the Raft roles in the logs are known. */
+  at(atMs: number): readonly DaemonView[] {
+    const sampled = this.samples.at(atMs);
+    if (sampled !== undefined) return sampled;
+    const roles = this.activity.find((event) => event.kind === 'leader' && event.atMs <= atMs);
+    return (this.samples.first?.daemons ?? []).map(({ raft: _, rate: __, ...daemon }) => {
       const [, role, term] =
-        /^(\w+) in term (\d+)/.exec(roles.find(({ lane }) => lane === daemon.name)?.text ?? '') ?? [];
+        /^(\w+) in term (\d+)/.exec(roles.findLast(({ lane }) => lane === daemon.name)?.text ?? '') ?? [];
       return { ...daemon, state: 'unknown', leader: false, ...(role && { raft: { role, term: Number(term) } }) };
     });
-    return { daemons, faults: [] };
   }
-
-  /** Samples from before the API first answered have no revision. */
-  #sampleAt(revision: number): Sample | undefined {
-    return this.samples.findLast((sample) => sample.revision > 0 && sample.revision <= revision);
-  }
-
-  /** The newest events up to a time, newest first. */
-  activity(untilMs: number, count: number, wanted: (event: Logged) => boolean = () => true): readonly Activity[] {
-    this.#events.sort((a, b) => a.atMs - b.atMs);
-    const found = this.#events.filter((event) => event.atMs <= untilMs && wanted(event)).slice(-count);
-    return found.reverse().map(({ objects: _, ...activity }) => activity);
-  }
-}
-
-/** Drops the oldest tenth of a full list. */
-function append<T>(list: T[], value: T, max: number): void {
-  if (list.length >= max) list.splice(0, max / 10);
-  list.push(value);
 }

@@ -1,8 +1,7 @@
 // The details of one object or daemon.
-import { allContainers, type Pod, resources } from '@wherry/api';
-import { objectPath, readBody } from '@wherry/client';
+import { allContainers, type Pod, qualified, resources } from '@wherry/api';
+import { toYaml, withTimeout } from '@wherry/client';
 import { isObject, messageOf } from '@wherry/formats';
-import { toYaml } from '@wherry/kubectl/lazy';
 import { Refused } from '../cluster/console-cluster.ts';
 import { describeChange, hasHistory, subjectOf } from '../objects/journal.ts';
 import { byKey, dependents, some } from '../objects/map.ts';
@@ -15,7 +14,6 @@ const ITEMS_MAX = 200;
 const CHANGES_MAX = 15;
 const LOG_CONTAINERS_MAX = 4;
 const LOG_LINES = 200;
-const LOG_BYTES_MAX = 256 << 10;
 const REQUEST_MS_MAX = 10_000;
 
 const objectsAt = async ({ objects }: Monitor, revision: number | undefined): Promise<Objects> =>
@@ -58,12 +56,13 @@ export async function inspect(monitor: Monitor, key: string, revision?: number):
   const events = [...latest.values()].filter(({ item, parent = '' }) => item.kind === 'Event' && uids.includes(parent));
   const own = changes.filter((each) => subjectOf(each).item.key === key && each.revision <= (revision ?? Infinity));
   const shown = own.slice(-CHANGES_MAX).map((change) => {
-    const atMs = monitor.daemons.timeOf(change.revision);
+    const atMs = monitor.objects.times.timeOf(change.revision);
     return { ...describeChange(change), diff: yamlDiff(change.before, change.after), ...(atMs && { atMs }) };
   });
   return {
     item: record.item,
     ...(!objects.has(key) && { note: absence(record, revision) }),
+    stale: monitor.isStale([qualified(record.resource)], revision !== undefined),
     yaml: yamlOf(record),
     changes: { items: shown.reverse(), total: own.length },
     ...(revision !== undefined &&
@@ -97,23 +96,21 @@ export async function logs(monitor: Monitor, key: string): Promise<readonly Sect
     .slice(0, LOG_CONTAINERS_MAX)
     .flatMap(({ item, json }) => allContainers((JSON.parse(json) as Pod).spec).map((each) => ({ item, each })));
   const sections = containers.slice(0, LOG_CONTAINERS_MAX).map(async ({ item, each }) => {
-    const query = `container=${encodeURIComponent(each.name ?? '')}&tailLines=${LOG_LINES}&limitBytes=${LOG_BYTES_MAX}`;
-    const path = `${objectPath(resources.pods, item.name, item.namespace, 'log')}?${query}`;
-    const text = await monitor.client
-      .raw({ method: 'GET', path, signal: AbortSignal.timeout(REQUEST_MS_MAX) })
-      .then(readBody)
-      .then(String, (error: unknown) => `Cannot read this log: ${messageOf(error)}`);
+    const text = await monitor.cluster
+      .podLog(item, each.name ?? '', LOG_LINES)
+      .catch((error: unknown) => `Cannot read this log: ${messageOf(error)}`);
     return { title: `${item.name}, container ${each.name}`, text };
   });
-  const daemons = monitor.daemons.samples.at(-1)?.daemons ?? [];
+  const daemons = monitor.daemons.samples.last?.daemons ?? [];
   const kubelets = daemons.filter(({ kind, node }) => isNode && kind === 'kubelet' && node === name);
   const path = [resource, namespace, name].filter((part) => part !== '').join('/');
-  const lines = monitor.daemons
-    .activity(Number.POSITIVE_INFINITY, LOG_LINES, ({ objects }) => objects.includes(path))
+  const lines = monitor.daemons.activity
+    .find(({ objects = [] }) => objects.includes(path))
+    .slice(-LOG_LINES)
     .map(({ atMs, lane, text }) => `${new Date(atMs).toISOString().slice(11, 23)} ${lane}: ${text}`);
   return [
     ...(await Promise.all([...sections, ...kubelets.map((kubelet) => daemonLog(monitor, kubelet.name))])),
-    { title: 'What the daemons logged about it', text: lines.reverse().join('\n') },
+    { title: 'What the daemons logged about it', text: lines.join('\n') },
   ];
 }
 
@@ -146,18 +143,17 @@ export async function why(monitor: Monitor, key: string): Promise<Section> {
 /** Reads a Secret with its values, which the console does not keep. */
 export async function revealSecret(monitor: Monitor, key: string): Promise<Section> {
   const { resource, item } = lastKnown(monitor, key);
-  const options = { namespace: item.namespace, signal: AbortSignal.timeout(REQUEST_MS_MAX) };
-  const secret = await monitor.client.get(resource, item.name, options);
+  const secret = await withTimeout(monitor.clock, REQUEST_MS_MAX, (signal) =>
+    monitor.client.get(resource, item.name, { namespace: item.namespace, signal }),
+  );
   return { title: 'The current version, with its values', text: toYaml(presentable(resource, secret)) };
 }
 
 /** Deletes this pod, and not a later one of its name. @param force with no grace period */
 export async function deletePod(monitor: Monitor, key: string, force: boolean): Promise<void> {
   const { item, uid } = lastKnown(monitor, key);
-  await monitor.client.delete(resources.pods, item.name, {
-    namespace: item.namespace,
-    preconditions: { uid },
-    signal: AbortSignal.timeout(REQUEST_MS_MAX),
-    ...(force && { gracePeriodSeconds: 0 }),
-  });
+  const options = { namespace: item.namespace, preconditions: { uid }, ...(force && { gracePeriodSeconds: 0 }) };
+  await withTimeout(monitor.clock, REQUEST_MS_MAX, (signal) =>
+    monitor.client.delete(resources.pods, item.name, { ...options, signal }),
+  );
 }

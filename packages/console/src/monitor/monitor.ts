@@ -1,96 +1,134 @@
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import type { ConsoleCluster } from '../cluster/console-cluster.ts';
+import { formatDuration } from '@wherry/formats';
+import { listed } from '@wherry/lab';
+import { type ConsoleCluster, Refused } from '../cluster/console-cluster.ts';
+import { SAMPLE_MS_MAX } from '../history/daemon-samples.ts';
+import { countWhile } from '../history/sorted.ts';
 import { describeChange, type Journal } from '../objects/journal.ts';
-import { objectMap, some } from '../objects/map.ts';
+import { mapped, objectMap, some } from '../objects/map.ts';
 import { daemonProblems } from '../objects/problems.ts';
 import { yamlDiff } from '../objects/yaml-diff.ts';
-import type { ObjectMap, View } from '../view/view.ts';
+import type { BandView, ObjectMap, View } from '../view/view.ts';
 import { DaemonWatcher } from './daemon-watcher.ts';
 import { ExperimentRunner } from './experiment-runner.ts';
-import { ObjectWatcher } from './object-watcher.ts';
+import { type ApiOutage, ObjectWatcher } from './object-watcher.ts';
+import { Stories } from './stories.ts';
 import { TrafficWatcher } from './traffic-watcher.ts';
+import { realLimits, simulatedLimits } from './watching.ts';
 
-const ACTIVITY_MAX = 80;
 const DIFFERENCES_MAX = 100;
 const DENSITY_PARTS = 120;
-/** Without a request for this long, no page is open. */
-const IDLE_MS = 5_000;
+const BANDS_MAX = 100;
+const LOGS_LATE_MS = 3_000;
 
-/** Watches a cluster from the console's start to its end, whether or not a page is open. */
+const clockTime = (ms: number): string => `${new Date(ms).toISOString().slice(11, 19)} UTC`;
+const outageText = ({ fromMs, reason }: ApiOutage): string =>
+  `The API has not served a read since ${clockTime(fromMs)} (${reason}).`;
+
+/** Watches a cluster from the console's start to its end. What it does never depends on whether a page asks. */
 export class Monitor {
   readonly cluster: ConsoleCluster;
   readonly client: ApiClient;
+  readonly clock: Clock;
   readonly objects: ObjectWatcher;
   readonly daemons: DaemonWatcher;
   readonly traffic: TrafficWatcher;
   readonly experiments: ExperimentRunner;
-  readonly #clock: Clock;
+  readonly #stories: Stories;
+  #news = { count: 0, text: '' };
   #shown: { readonly journal: Journal; readonly generation: number; readonly map: ObjectMap } | undefined;
-  #shownAtMs = 0;
 
   constructor(cluster: ConsoleCluster, client: ApiClient, clock: Clock) {
     this.cluster = cluster;
     this.client = client;
-    this.#clock = clock;
-    this.objects = new ObjectWatcher(client, clock);
-    this.daemons = new DaemonWatcher(cluster, clock);
-    this.traffic = new TrafficWatcher(client, clock);
+    this.clock = clock;
+    const tell = (text: string) => {
+      this.#news = { count: this.#news.count + 1, text };
+    };
+    const watching = { clock, tell, limits: cluster.simulation === undefined ? realLimits : simulatedLimits };
+    this.objects = new ObjectWatcher(client, watching);
+    this.daemons = new DaemonWatcher(cluster, watching);
+    this.traffic = new TrafficWatcher(cluster, watching);
     this.experiments = new ExperimentRunner(cluster);
+    this.#stories = new Stories(this);
+  }
+
+  /** `count` grows with each new row of Activity, and each change of what the map shows. `text` tells the last. */
+  get news(): { readonly count: number; readonly text: string } {
+    return this.#news;
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    const shown = () => (this.#clock.now() - this.#shownAtMs < IDLE_MS ? this.#shown?.map : undefined);
-    await Promise.all([
-      this.objects.run(signal),
-      this.daemons.run(() => this.objects.revision, signal),
-      this.traffic.run(shown, signal),
-    ]).finally(() => this.experiments.stop());
+    await Promise.all([this.objects.run(signal), this.daemons.run(this.objects.times, signal)]).finally(() =>
+      Promise.all([this.traffic.send(undefined), this.experiments.stop()]),
+    );
   }
 
-  /** @param revision absent for the present @throws Refused if that revision is not available */
-  async view(revision?: number): Promise<View> {
+  /** The present, or the past of a revision or else a time. @throws Refused if that is not available */
+  async view(revision?: number, atMs?: number): Promise<View> {
+    const isPresent = revision === undefined && atMs === undefined;
+    const moment = await (isPresent ? this.#present() : this.#past(revision, atMs));
+    const { name, simulation } = this.cluster;
     const run = this.experiments.view;
-    const common = {
-      cluster: this.cluster.name,
-      nowMs: this.#clock.now(),
+    return {
+      cluster: name,
       revision: this.objects.revision,
       oldest: this.objects.oldest,
-      density: this.#density(),
+      ...this.#timeline(),
+      ...(simulation && { simulation: { lacks: simulation.lacks } }),
       ...(run && { run }),
+      ...moment,
     };
-    return { ...common, ...(revision === undefined ? this.#present() : await this.#past(revision)) };
   }
 
-  #present() {
-    const { journal, outage } = this.objects;
+  /** Whether the journal may lack changes to these resources. An outage leaves the past as complete as it was. */
+  isStale(types: readonly string[], isPast: boolean): boolean {
+    const { outage, behind, revision } = this.objects;
+    return outage === undefined ? revision === 0 || types.some((type) => behind.has(type)) : !isPast;
+  }
+
+  async #present() {
+    const daemons = (await this.cluster.simulation?.daemonsNow()) ?? this.daemons.samples.last?.daemons;
+    const { journal } = this.objects;
     const { generation } = journal;
     if (this.#shown?.journal !== journal || this.#shown.generation !== generation)
       this.#shown = { journal, generation, map: objectMap(journal.latest) };
-    this.#shownAtMs = this.#clock.now();
     const { map } = this.#shown;
-    const daemons = this.daemons.samples.at(-1)?.daemons;
     const probe = this.traffic.probe(map);
+    const { load } = this.daemons;
     return {
       problems: [...(daemons === undefined ? [] : daemonProblems(daemons)), ...this.#readProblems()],
-      stale: outage !== undefined,
+      delays: this.#delays(),
+      ...(load?.overloaded && {
+        overload: `This machine is overloaded: ${load.load} threads want its ${load.cores} cores. Daemons may look unhealthy, and timeouts may expire, without any fault.`,
+      }),
+      stale: this.isStale(mapped, false),
       daemons: daemons ?? [],
       faults: this.cluster.faults(),
       map,
-      podTraffic: this.traffic.podRates,
+      podTraffic: this.cluster.podTraffic(map),
       ...(probe && { probe }),
-      activity: this.daemons.activity(Number.POSITIVE_INFINITY, ACTIVITY_MAX),
+      activity: this.daemons.activity.rows(Number.POSITIVE_INFINITY),
+      stories: this.#stories.until(this.clock.now()),
     };
   }
 
-  async #past(revision: number) {
+  async #past(givenRevision: number | undefined, givenMs = 0) {
+    const { times, oldest, outages } = this.objects;
+    if (givenRevision === undefined && givenMs > this.clock.now())
+      throw new Refused(404, 'That time has not come yet.');
+    // The oldest time moves on while a page shows it.
+    const atMs = givenRevision === undefined ? Math.max(givenMs, this.#oldestMs) : times.timeOf(givenRevision);
+    const revision = givenRevision ?? Math.min(this.objects.revision, Math.max(oldest, times.revisionAt(atMs ?? 0)));
     const objects = await this.objects.at(revision);
     const { journal } = this.objects;
-    const atMs = this.daemons.timeOf(revision);
-    const { daemons, faults } = this.daemons.at(revision);
     const last = revision > journal.floor ? journal.changes.findLast((each) => each.revision <= revision) : undefined;
     const next = journal.changes.find((each) => each.revision > revision)?.revision;
     const since = some(journal.since(objects).map(describeChange), DIFFERENCES_MAX);
+    const untilMs = atMs ?? 0;
+    const daemons = this.daemons.at(untilMs);
+    const outage = outages.filter(({ fromMs, toMs }) => fromMs <= untilMs && untilMs < toMs);
     return {
       past: {
         revision,
@@ -99,13 +137,15 @@ export class Monitor {
         ...(last && { last: { ...describeChange(last), diff: yamlDiff(last.before, last.after) } }),
         ...(next !== undefined && { next }),
       },
-      problems: daemons.length === 0 ? [] : daemonProblems(daemons),
-      stale: false,
+      problems: [...(daemons.length === 0 ? [] : daemonProblems(daemons)), ...outage.map(outageText)],
+      delays: [],
+      stale: this.isStale(mapped, true),
       daemons,
-      faults,
+      faults: this.daemons.outages.faultsAt(untilMs),
       map: objectMap(objects),
       podTraffic: {},
-      activity: this.daemons.activity(atMs ?? 0, ACTIVITY_MAX),
+      activity: this.daemons.activity.rows(untilMs),
+      stories: this.#stories.until(untilMs),
     };
   }
 
@@ -114,18 +154,55 @@ export class Monitor {
     const cannotRead = ([what, reason]: readonly [string, string]) => `The console cannot read ${what}: ${reason}`;
     const own = [...this.daemons.failures].map(cannotRead);
     if (outage === undefined) return [...[...failures].slice(0, 1).map(cannotRead), ...own];
-    const since = new Date(outage.sinceMs).toISOString().slice(11, 19);
-    const shown = revision === 0 ? 'Objects appear when it does' : `Objects are shown as of revision ${revision}`;
-    return [`The API has not served a read since ${since} UTC (${outage.reason}). ${shown}.`, ...own];
+    const shown = revision === 0 ? 'Objects appear when it does.' : 'Objects are shown as they were last seen.';
+    return [`${outageText(outage)} ${shown}`, ...own];
   }
 
-  #density(): readonly number[] {
-    const { oldest, revision, journal } = this.objects;
-    const counts = new Array<number>(DENSITY_PARTS).fill(0);
-    for (const change of journal.changes) {
-      const part = Math.floor(((change.revision - oldest) / (revision + 1 - oldest)) * DENSITY_PARTS);
-      if (part >= 0) counts[part] = (counts[part] ?? 0) + 1;
-    }
-    return counts;
+  #delays(): readonly string[] {
+    const { outage, behind, failures } = this.objects;
+    const { samples, logsReadMs } = this.daemons;
+    const types = outage === undefined ? [...behind].filter((type) => !failures.has(type)) : [];
+    const late = (what: string, atMs: number, msMax: number): readonly string[] => {
+      const lateMs = this.clock.now() - atMs;
+      if (atMs === 0) return [`${what} still being read.`];
+      return lateMs > msMax ? [`${what} ${formatDuration(lateMs - (lateMs % 1000))} behind.`] : [];
+    };
+    const mappedFirst = [...mapped.filter((type) => types.includes(type)), ...types];
+    return [
+      ...(types.length === 0 ? [] : [`The watches of ${listed([...new Set(mappedFirst)])} are catching up.`]),
+      ...late('The daemons’ states are', samples.last?.atMs ?? 0, SAMPLE_MS_MAX),
+      ...late('Activity is', logsReadMs, LOGS_LATE_MS),
+    ];
+  }
+
+  get #oldestMs(): number {
+    return this.objects.times.firstTimeOf(this.objects.oldest) ?? this.clock.now();
+  }
+
+  /** What the slider shows. */
+  #timeline(): Pick<View, 'nowMs' | 'oldestMs' | 'density' | 'bands'> {
+    const { journal, times, outages } = this.objects;
+    const [nowMs, oldestMs] = [this.clock.now(), this.#oldestMs];
+    const changesUntil = (part: number) => {
+      const revision = times.revisionAt(oldestMs + ((nowMs - oldestMs) * part) / DENSITY_PARTS);
+      return countWhile(journal.changes, (change) => change.revision <= revision);
+    };
+    const density = Array.from({ length: DENSITY_PARTS }, (_, part) => changesUntil(part + 1) - changesUntil(part));
+    const bands = (kind: BandView['kind'], all: readonly { what?: string; fromMs: number; toMs: number }[]) =>
+      all
+        .filter(({ toMs }) => toMs >= oldestMs)
+        .slice(-BANDS_MAX)
+        .map(({ what = 'the API serves no read', fromMs, toMs }) => ({
+          kind,
+          text: what,
+          fromMs: Math.max(fromMs, oldestMs),
+          toMs: Math.min(toMs, nowMs),
+        }));
+    return {
+      nowMs,
+      oldestMs,
+      density,
+      bands: [...bands('fault', this.daemons.outages.all), ...bands('outage', outages)],
+    };
   }
 }

@@ -3,6 +3,7 @@ import { expired } from '@wherry/api';
 import { systemClock } from '@wherry/daemon';
 import { expect, onTestFinished, test } from 'vitest';
 import { ObjectWatcher } from './object-watcher.ts';
+import { realLimits } from './watching.ts';
 
 /** A cluster at revision 100, compacted up to 37, whose watch cache starts at 60. One pod changes at each revision. */
 function start() {
@@ -20,7 +21,7 @@ function start() {
     },
   };
   const stop = new AbortController();
-  const watcher = new ObjectWatcher(client, systemClock);
+  const watcher = new ObjectWatcher(client, { clock: systemClock, limits: realLimits, tell() {} });
   const ended = watcher.run(stop.signal);
   onTestFinished(() => {
     stop.abort();

@@ -7,51 +7,85 @@ import {
   resources,
   resourceTable,
 } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import { type ApiClient, withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { Refused } from '../cluster/console-cluster.ts';
-import { hasHistory, Journal } from '../objects/journal.ts';
+import { RevisionTimes } from '../history/revision-times.ts';
+import { makeRoom } from '../history/sorted.ts';
+import { type Change, hasHistory, Journal } from '../objects/journal.ts';
+import { mapChange } from '../objects/map.ts';
 import { type ObjectRecord, type Objects, toRecord } from '../objects/record.ts';
+import type { Watching } from './watching.ts';
 
 const PROBE_EVERY_MS = 1_000;
 const PROBE_MS_MAX = 4_000;
 const LIST_MS_MAX = 60_000;
 const WATCH_SECONDS = 300;
+/** The length of a watch that is to show whether it has caught up. */
+const CHECK_SECONDS = 1;
+/** A change is overdue if a probe this many probes ago already found its revision. */
+const OVERDUE_PROBES = 4;
 const PAGE_OBJECTS = 2_000;
+const OUTAGES_MAX = 500;
 
 /** events.k8s.io serves the core group's Events again. */
 const builtIn: readonly Resource[] = resourceTable.filter(
   ({ preferred, verbs, group }) => preferred && verbs.includes('watch') && group !== 'events.k8s.io',
 );
 
+/** A time in which the API served no consistent read. `toMs` is infinite while it lasts. */
+export interface ApiOutage {
+  reason: string;
+  readonly fromMs: number;
+  toMs: number;
+}
+
 /** Keeps a journal of all objects, from the oldest revision that the cluster still has. */
 export class ObjectWatcher {
-  journal = new Journal(0);
-  /** Why the API cannot be read, and since when. */
-  outage: { readonly reason: string; readonly sinceMs: number } | undefined;
+  journal: Journal;
+  readonly times = new RevisionTimes();
+  readonly outages: ApiOutage[] = [];
   /** Resources whose last list or watch failed although the API answers, with the error. */
   readonly failures = new Map<string, string>();
+  /** Resources of which the journal may lack changes: their watch still replays, has failed, or delivers late. */
+  readonly behind = new Set<string>();
   readonly #client: ApiClient;
   readonly #clock: Clock;
+  readonly #watching: Watching;
   readonly #served = new Map<string, Resource>();
   /** The oldest revision that the store has not compacted, when last asked. */
   #storeOldest = 0;
-  #probed = 0;
+  /** The revisions that the last probes found, newest first. */
+  #probed: readonly number[] = [];
+  /** Aborts to make every watch show that it is not stuck. */
+  #check = { revision: 0, begin: new AbortController() };
   #past: { readonly revision: number; readonly objects: Promise<Objects> } | undefined;
 
-  constructor(client: ApiClient, clock: Clock) {
+  constructor(client: ApiClient, watching: Watching) {
     this.#client = client;
-    this.#clock = clock;
+    this.#clock = watching.clock;
+    this.#watching = watching;
+    this.journal = this.#newJournal(0);
   }
 
   /** The newest revision, or 0 until the API has answered. */
   get revision(): number {
-    return this.journal.head === 0 ? 0 : Math.max(this.journal.head, this.#probed);
+    return this.journal.head === 0 ? 0 : Math.max(this.journal.head, this.#probed[0] ?? 0);
   }
 
   get oldest(): number {
-    return Math.min(this.#storeOldest, this.journal.floor);
+    return this.#watching.limits.asksStore ? Math.min(this.#storeOldest, this.journal.floor) : this.journal.floor;
+  }
+
+  /** The one that lasts. */
+  get outage(): ApiOutage | undefined {
+    const last = this.outages.at(-1);
+    return last?.toMs === Number.POSITIVE_INFINITY ? last : undefined;
+  }
+
+  get #overdue(): number {
+    return this.#probed[OVERDUE_PROBES - 1] ?? 0;
   }
 
   /** Probes the API with a consistent read, which fails without a quorum, and keeps one watch on each resource. */
@@ -59,23 +93,24 @@ export class ObjectWatcher {
     let stop = new AbortController();
     const watches = new Map<string, Promise<unknown>>();
     do {
+      const askedMs = this.#clock.now();
       try {
         const head = this.revision;
         const revision = await this.#revision(signal);
+        this.times.noteNewest(revision, askedMs);
+        this.times.note(revision, this.#clock.now());
         // The revision goes back when the cluster is made anew.
         if (head === 0 || revision < head) {
+          for (const type of watches.keys()) this.behind.add(type);
           stop.abort();
           await Promise.all(watches.values());
           watches.clear();
           stop = new AbortController();
-          this.#storeOldest = await this.#findOldest(1, revision, signal);
-          this.journal = new Journal(this.#storeOldest);
-          this.#past = undefined;
-        } else if (this.#storeOldest < this.journal.floor) {
+          await this.#startOver(revision, signal);
+        } else if (this.#watching.limits.asksStore && this.#storeOldest < this.journal.floor) {
           this.#storeOldest = await this.#findOldest(this.#storeOldest, revision, signal);
         }
-        this.#probed = revision;
-        this.outage = undefined;
+        this.#noteAnswer(revision);
         for (const resource of [...builtIn, ...this.#customResources()]) {
           const type = qualified(resource);
           if (watches.has(type)) continue;
@@ -84,11 +119,52 @@ export class ObjectWatcher {
           watches.set(type, builtIn.includes(resource) ? ended : ended.then(() => watches.delete(type)));
         }
       } catch (error) {
-        const reason = error instanceof DOMException ? `no answer in ${PROBE_MS_MAX / 1000} s` : messageOf(error);
-        this.outage = { reason, sinceMs: this.outage?.sinceMs ?? this.#clock.now() };
+        this.#noteFailure(messageOf(error), askedMs);
       }
     } while (await pause(this.#clock, PROBE_EVERY_MS, signal));
     await Promise.all(watches.values());
+  }
+
+  async #startOver(revision: number, signal: AbortSignal): Promise<void> {
+    this.#storeOldest = await this.#findOldest(1, revision, signal);
+    this.journal = this.#newJournal(this.#storeOldest);
+    this.behind.clear();
+    this.failures.clear();
+    this.#probed = [];
+    this.#check.revision = revision;
+    this.#past = undefined;
+  }
+
+  #newJournal(revision: number): Journal {
+    const onChange = (change: Change) => {
+      this.times.note(change.revision, this.#clock.now());
+      const text = mapChange(change);
+      if (text !== undefined) this.#watching.tell(text);
+    };
+    return new Journal(revision, this.#watching.limits.characters, onChange);
+  }
+
+  #noteAnswer(revision: number): void {
+    const { outage } = this;
+    this.#probed = [revision, ...this.#probed].slice(0, OVERDUE_PROBES);
+    // Watches may wait for a server that is gone. But some revisions are of no object, so this is only a suspicion.
+    if (outage !== undefined || Math.max(this.journal.head, this.#check.revision) < this.#overdue) {
+      this.#check.begin.abort();
+      this.#check = { revision, begin: new AbortController() };
+    }
+    if (outage === undefined) return;
+    outage.toMs = this.#clock.now();
+    this.#watching.tell('The API serves reads again');
+  }
+
+  #noteFailure(reason: string, askedMs: number): void {
+    if (this.outage !== undefined) {
+      this.outage.reason = reason;
+      return;
+    }
+    makeRoom(this.outages, OUTAGES_MAX);
+    this.outages.push({ reason, fromMs: askedMs, toMs: Number.POSITIVE_INFINITY });
+    this.#watching.tell('The API serves no read');
   }
 
   /** The objects at a revision: from the journal, or else from the store's history. @throws Refused if neither has it */
@@ -109,19 +185,21 @@ export class ObjectWatcher {
       }
     }
     const oldest = revision < this.oldest ? ` The oldest that is left is ${this.oldest}.` : '';
+    if (!this.#watching.limits.asksStore)
+      throw new Refused(410, `The console no longer has revision ${revision}.${oldest}`);
     throw new Refused(410, `Revision ${revision} has been compacted: the store has discarded its history.${oldest}`);
   }
 
   async #listAll(revision: number): Promise<Objects> {
-    const signal = AbortSignal.timeout(LIST_MS_MAX);
     const served = [...this.#served.values()].filter(hasHistory);
-    const lists = await Promise.all(served.map((resource) => this.#list(resource, revision, signal)));
+    const lists = await Promise.all(served.map((resource) => this.#list(resource, revision, [])));
     return new Map(lists.flatMap(({ records }) => records.map((record) => [record.item.key, record] as const)));
   }
 
   async #revision(signal: AbortSignal, at?: number): Promise<number> {
-    const options = { limit: 1, signal: within(PROBE_MS_MAX, signal), ...exactly(at) };
-    return Number((await this.#client.list(resources.namespaces, options)).metadata.resourceVersion);
+    const list = (limit: AbortSignal) =>
+      this.#client.list(resources.namespaces, { limit: 1, signal: limit, ...exactly(at) });
+    return Number((await this.#within(PROBE_MS_MAX, [signal], list)).metadata.resourceVersion);
   }
 
   /** The API does not tell how far the store is compacted, so this is a binary search that tries `low` first. */
@@ -151,47 +229,71 @@ export class ObjectWatcher {
       });
   }
 
-  async #list(resource: Resource, at: number | undefined, signal: AbortSignal) {
+  async #list(resource: Resource, at: number | undefined, signals: readonly AbortSignal[]) {
     const records: ObjectRecord[] = [];
     for (let page: object = exactly(at); ; ) {
-      const options = { ...page, limit: PAGE_OBJECTS, multiplexed: true, signal: within(LIST_MS_MAX, signal) };
-      const { items, metadata } = await this.#client.list(resource, options);
+      const options = { ...page, limit: PAGE_OBJECTS, multiplexed: true };
+      const list = (signal: AbortSignal) => this.#client.list(resource, { ...options, signal });
+      const { items, metadata } = await this.#within(LIST_MS_MAX, signals, list);
       for (const object of items) records.push(toRecord(resource, object));
       if (!metadata.continue) return { records, revision: Number(metadata.resourceVersion) };
       page = { continue: metadata.continue };
     }
   }
 
-  /** Lists at a past revision and watches from there, until the resource is no longer served. */
+  /**
+   * Lists at a past revision and watches from there, until the resource is no longer served. A watch does not tell when
+   * it has replayed the past. So its first watches are short, until one reaches the newest revision or has nothing to tell.
+   */
   async #follow(resource: Resource, signal: AbortSignal): Promise<void> {
-    const { journal } = this;
+    const { journal, behind } = this;
     const type = qualified(resource);
     let listAt = hasHistory(resource) ? this.#storeOldest : undefined;
     let revision: number | undefined;
+    let isCheck = true;
+    behind.add(type);
     while (!signal.aborted) {
+      const [startedMs, newest, check] = [this.#clock.monotonicMs(), this.revision, this.#check.begin.signal];
       try {
         if (revision === undefined) {
-          const list = await this.#list(resource, listAt, signal);
+          const list = await this.#list(resource, listAt, [signal]);
           journal.replace(type, list.revision, list.records);
           this.#served.set(type, resource);
           revision = list.revision;
         }
+        const timeoutSeconds = isCheck ? CHECK_SECONDS : WATCH_SECONDS;
+        const options = { resourceVersion: String(revision), allowWatchBookmarks: true, timeoutSeconds };
+        let hasCaughtUp = true;
+        await this.#within(
+          timeoutSeconds * 1000 + PROBE_MS_MAX,
+          isCheck ? [signal] : [signal, check],
+          async (limit) => {
+            for await (const { type: change, object } of this.#client.watch(resource, { ...options, signal: limit })) {
+              revision = Number(object.metadata?.resourceVersion);
+              hasCaughtUp = revision >= newest;
+              if (change === 'BOOKMARK') continue;
+              const record = toRecord(resource, object);
+              journal.record(record.item.key, revision, change === 'DELETED' ? undefined : record);
+              if (revision > this.#overdue) continue;
+              behind.add(type);
+              if (!isCheck) return;
+            }
+          },
+        );
         this.failures.delete(type);
-        const options = { resourceVersion: String(revision), allowWatchBookmarks: true, timeoutSeconds: WATCH_SECONDS };
-        const limit = within(WATCH_SECONDS * 1000 + PROBE_MS_MAX, signal);
-        for await (const event of this.#client.watch(resource, { ...options, signal: limit })) {
-          revision = Number(event.object.metadata?.resourceVersion);
-          if (event.type === 'BOOKMARK') continue;
-          const record = toRecord(resource, event.object);
-          journal.record(record.item.key, revision, event.type === 'DELETED' ? undefined : record);
-        }
+        if (isCheck) behind[hasCaughtUp ? 'delete' : 'add'](type);
+        isCheck = behind.has(type);
+        if (this.#clock.monotonicMs() - startedMs >= PROBE_EVERY_MS / 2) continue;
       } catch (error) {
+        const isInterrupted = !isCheck && check.aborted;
+        isCheck = true;
+        if (isInterrupted) continue;
         if (isNotFound(error)) {
           journal.replace(type, journal.head, []);
-          this.#served.delete(type);
-          this.failures.delete(type);
+          for (const each of [this.#served, this.failures, behind]) each.delete(type);
           return;
         }
+        behind.add(type);
         if (isExpired(error)) {
           // "too old resource version: 5 (90)" names the oldest revision that the watch cache has.
           const oldest = /\((\d+)\)$/.exec(messageOf(error))?.[1];
@@ -199,14 +301,17 @@ export class ObjectWatcher {
           revision = undefined;
           continue;
         }
-        if (!signal.aborted) this.failures.set(type, messageOf(error));
+        if (!signal.aborted && this.outage === undefined) this.failures.set(type, messageOf(error));
       }
-      while ((await pause(this.#clock, PROBE_EVERY_MS, signal)) && this.outage !== undefined);
+      while ((await pause(this.#clock, PROBE_EVERY_MS, signal)) && this.outage !== undefined)
+        this.failures.delete(type);
     }
   }
-}
 
-const within = (ms: number, signal: AbortSignal): AbortSignal => AbortSignal.any([signal, AbortSignal.timeout(ms)]);
+  #within<T>(ms: number, signals: readonly AbortSignal[], work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    return withTimeout(this.#clock, ms, (timeout) => work(AbortSignal.any([timeout, ...signals])));
+  }
+}
 
 const exactly = (revision: number | undefined) =>
   revision === undefined ? {} : ({ resourceVersion: String(revision), resourceVersionMatch: 'Exact' } as const);

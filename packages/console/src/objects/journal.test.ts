@@ -10,7 +10,7 @@ const versions = (objects) =>
   objects && [...objects.values()].map((each) => `${each.item.name}@${each.revision}`).sort();
 
 function sample() {
-  const journal = new Journal(10);
+  const journal = new Journal(10, 1e6);
   journal.replace('configmaps', 10, [record('a', 3), record('b', 4)]);
   put(journal, 'a', 12);
   journal.record('configmaps/n/b', 14, undefined);

@@ -8,9 +8,6 @@ export interface Change {
   readonly after: ObjectRecord | undefined;
 }
 
-/** Beyond this much JSON, the oldest quarter of the changes is forgotten. */
-const CHARACTERS_MAX = 100_000_000;
-
 /** Leases and Events change so often that they would push everything else out. Only their present state is kept. */
 export const hasHistory = ({ resource }: { readonly resource: string }): boolean =>
   resource !== 'leases' && resource !== 'events';
@@ -33,15 +30,18 @@ export class Journal {
   /** Increases with each change that has a history. */
   generation = 0;
   readonly #charactersMax: number;
+  readonly #onChange: ((change: Change) => void) | undefined;
   readonly #changes: Change[] = [];
   #characters = 0;
   /** Each resource has its own watch, so changes do not arrive in order. */
   #isSorted = true;
 
-  constructor(revision: number, charactersMax = CHARACTERS_MAX) {
+  /** @param charactersMax beyond this much JSON, the oldest quarter of the changes is forgotten */
+  constructor(revision: number, charactersMax: number, onChange?: (change: Change) => void) {
     this.head = revision;
     this.floor = revision;
     this.#charactersMax = charactersMax;
+    this.#onChange = onChange;
   }
 
   /** Records a watch event. @param after undefined for a deletion */
@@ -52,6 +52,7 @@ export class Journal {
     else if (!this.latest.delete(key)) return;
     if (!hasHistory(subjectOf(change).resource)) return;
     this.generation++;
+    this.#onChange?.(change);
     if (revision <= this.floor) return;
     this.#changes.push(change);
     this.#isSorted = false;

@@ -1,8 +1,9 @@
 import type { Endpoint, Item, ObjectMap, Some } from '../view/view.ts';
+import { type Change, subjectOf } from './journal.ts';
 import type { ObjectRecord, Objects } from './record.ts';
 
 /** More nodes than this are drawn as cells, without their pods. */
-export const NODE_CARDS_MAX = 12;
+const NODE_CARDS_MAX = 12;
 const PODS_MAX = 110;
 const SERVICES_MAX = 24;
 const ENDPOINTS_MAX = 30;
@@ -39,6 +40,20 @@ export function objectMap(objects: Objects): ObjectMap {
       }),
     },
   };
+}
+
+/** The resources that the map is made of. */
+export const mapped: readonly string[] = ['pods', 'nodes', 'services', 'endpointslices.discovery.k8s.io'];
+
+/** A sentence about a change, if the map shows it. */
+export function mapChange(change: Change): string | undefined {
+  const { before, after } = change;
+  const { item, node, slice } = subjectOf(change);
+  const look = (record?: ObjectRecord) => record && JSON.stringify([record.item.status, record.node, record.slice]);
+  if (!mapped.some((type) => item.key.startsWith(`${type}/`)) || look(before) === look(after)) return undefined;
+  if (slice !== undefined) return `The endpoints of Service ${slice.service.split('/')[2]} have changed`;
+  const state = after === undefined ? 'gone' : `${item.status}${node === undefined ? '' : ` on ${node}`}`;
+  return `${item.kind} ${item.name} is ${state}`;
 }
 
 /** A pod of a dual-stack Service is in two slices, and counts once. */

@@ -1,4 +1,4 @@
-import { toYaml } from '@wherry/kubectl/lazy';
+import { toYaml } from '@wherry/client';
 import { structuredPatch } from 'diff';
 import type { ObjectRecord } from './record.ts';
 

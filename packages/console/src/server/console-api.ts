@@ -34,7 +34,9 @@ const past = { revision: { type: 'integer', minimum: 1 } };
 const keyed = (answer: (monitor: Monitor, query: Query) => unknown) => route({ key: text }, past, answer);
 
 const reads: Readonly<Record<string, Route>> = {
-  view: route<Partial<Query>>({}, past, (monitor, { revision }) => monitor.view(revision)),
+  view: route<{ revision?: number; atMs?: number }>({}, { ...past, atMs: { type: 'integer' } }, (monitor, query) =>
+    monitor.view(query.revision, query.atMs),
+  ),
   search: keyed((monitor, { key, revision }) => search(monitor, key, revision)),
   object: keyed((monitor, { key, revision }) => inspect(monitor, key, revision)),
   logs: keyed((monitor, { key }) => logs(monitor, key)),
@@ -48,9 +50,13 @@ const commands: Readonly<Record<string, Route>> = {
   fault: route<FaultOrder>(
     { kind: text, targets: { type: 'array', items: text, maxItems: 2 }, for: text },
     { delay: text, percent: text },
-    ({ cluster }, order) => cluster.beginFault(order),
+    ({ cluster, daemons }, order) => cluster.beginFault(order).then(() => daemons.noteFaults()),
   ),
-  undo: route<{ id: string }>({ id: text }, {}, ({ cluster }, { id }) => cluster.endFault(id)),
+  undo: route<{ id: string }>({ id: text }, {}, async ({ cluster, daemons }, { id }) => {
+    daemons.noteFaults();
+    await cluster.endFault(id);
+    daemons.noteFaults();
+  }),
   revive: route<{ daemon: string }>({ daemon: text }, {}, ({ cluster }, { daemon }) => cluster.revive(daemon)),
   reveal: route<Query>({ key: startingWith('secrets/') }, {}, (monitor, { key }) => revealSecret(monitor, key)),
   delete: route<Query & { force: boolean }>(

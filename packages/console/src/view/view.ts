@@ -78,11 +78,13 @@ export interface FaultView {
   readonly kind: string;
   readonly text: string;
   readonly owner: string;
+  readonly beganAtMs: number;
   readonly endsAtMs: number;
   /** The names of the daemons and nodes, and the keys of the pods, that it was aimed at. */
   readonly targets: readonly string[];
   /** Pairs of daemons whose traffic it drops or delays. */
   readonly links: readonly (readonly [string, string])[];
+  readonly oneWay?: true;
 }
 
 /** The arguments of `wherry fault add`. */
@@ -100,6 +102,33 @@ export interface Activity {
   readonly lane: string;
   readonly kind: string;
   readonly text: string;
+}
+
+/** An event, with its repeats folded into it. */
+export interface ActivityRow extends Activity {
+  /** `items` are the first that differ from each other. */
+  readonly repeats?: Some<Activity> & { readonly lastMs: number };
+}
+
+/** Faults that overlap, and what followed from them. */
+export interface StoryView {
+  readonly title: string;
+  readonly fromMs: number;
+  /** By phase: fault, detection, reaction, impact, recovery. */
+  readonly lines: readonly {
+    readonly phase: string;
+    readonly atMs: number;
+    readonly lane: string;
+    readonly text: string;
+  }[];
+}
+
+/** A time with a fault, or without an API that serves reads. */
+export interface BandView {
+  readonly kind: 'fault' | 'outage';
+  readonly text: string;
+  readonly fromMs: number;
+  readonly toMs: number;
 }
 
 export interface ChangeView {
@@ -121,9 +150,11 @@ export interface PastView {
 /** The requests that the console sends to a Service. */
 export interface ProbeView {
   readonly service: string;
-  /** Of the last two seconds. */
+  /** Of the last 40 requests, which are two seconds' worth. */
   readonly answered: number;
   readonly failed: number;
+  /** Of all requests since the first. */
+  readonly total: { readonly answered: number; readonly failed: number };
   /** The keys of the pods whose names are in the answers. */
   readonly pods: readonly string[];
 }
@@ -150,21 +181,32 @@ export interface View {
   /** The newest and the oldest revision that can be shown. */
   readonly revision: number;
   readonly oldest: number;
-  /** The number of changes in each equal part of that range. */
+  /** The oldest time that can be shown. */
+  readonly oldestMs: number;
+  /** The number of changes in each equal part of the time from then to now. */
   readonly density: readonly number[];
+  readonly bands: readonly BandView[];
   readonly past?: PastView;
   /** What is down, in sentences. */
   readonly problems: readonly string[];
-  /** Whether the objects may be outdated, because no API server answers. */
+  /** What the console itself is late with, in sentences. */
+  readonly delays: readonly string[];
+  /** A sentence, if the machine is overloaded. */
+  readonly overload?: string;
+  /** Whether the map's objects may be outdated, because no API server answers or a watch is behind. */
   readonly stale: boolean;
   readonly daemons: readonly DaemonView[];
   readonly faults: readonly FaultView[];
   readonly map: ObjectMap;
-  /** Bytes a second that pods receive and send, by key. */
+  /** Bytes a second that pods receive and send, by key. In a simulation, the requests a second that they get. */
   readonly podTraffic: Readonly<Record<string, number>>;
+  /** Set for a simulated cluster. `lacks` has the kinds of faults that it cannot make, with the reasons. */
+  readonly simulation?: { readonly lacks: Readonly<Record<string, string>> };
   readonly probe?: ProbeView;
   /** Newest first. */
-  readonly activity: readonly Activity[];
+  readonly activity: readonly ActivityRow[];
+  /** Newest first. */
+  readonly stories: readonly StoryView[];
   readonly run?: RunView;
 }
 
@@ -172,6 +214,8 @@ export interface ObjectView {
   readonly item: Item;
   /** Says so if this is not the version that was asked for. */
   readonly note?: string;
+  /** Whether there may be a newer version. */
+  readonly stale: boolean;
   readonly yaml: string;
   /** Unified diffs, newest first. */
   readonly changes: Some<ChangeView & { readonly diff: string; readonly atMs?: number }>;

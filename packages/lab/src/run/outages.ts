@@ -52,4 +52,4 @@ export function commandOutages(steps: readonly StepResult[], members: readonly M
 
 /** Whether the outage ends its daemons' processes before they can log it. A paused or partitioned daemon keeps its role. */
 export const endsProcess = ({ kind = '' }: Outage): boolean =>
-  ['kill', 'move', 'kill-node', 'power-loss', 'failing-disk', 'torn-write'].includes(kind);
+  ['kill', 'down', 'move', 'kill-node', 'power-loss', 'failing-disk', 'torn-write'].includes(kind);

@@ -71,7 +71,7 @@ export interface StepResult {
 
 export interface Outage {
   readonly what: string;
-  /** The name of a fault, or `stop` for `wherry down`. Absent in old records. */
+  /** The name of a fault, `stop` for `wherry down`, or `down` if the cause is unknown. Absent in old records. */
   readonly kind?: string;
   /** Names of daemons. */
   readonly members: readonly string[];

@@ -13,6 +13,7 @@ export interface Band {
 const NAMED_MAX = 4;
 const states: Readonly<Record<string, string>> = {
   kill: 'killed',
+  down: 'not running',
   pause: 'frozen',
   move: 'killed, to return at a new address',
   'kill-node': 'killed with its node',

@@ -1,13 +1,21 @@
 import type { TimelineEvent } from '../record/event.ts';
-import type { RunResult } from '../run/result.ts';
-import { causesIn, counted, isWithin, kindOf, type Period, roughly, type Statement } from './statement.ts';
+import {
+  causesIn,
+  counted,
+  isWithin,
+  kindOf,
+  type Period,
+  roughly,
+  type Statement,
+  type StoryRecord,
+} from './statement.ts';
 
 /** Turns the first event whose text matches into a statement, or for a recovery the last. */
 interface Rule {
   readonly phase: Statement['phase'];
   readonly pattern: RegExp;
   readonly label?: string;
-  readonly when?: (event: TimelineEvent, run: RunResult, period: Period) => boolean;
+  readonly when?: (event: TimelineEvent, run: StoryRecord, period: Period) => boolean;
   /** @param all every event of the period that matches */
   readonly say: (match: readonly string[], event: TimelineEvent, all: readonly TimelineEvent[]) => string;
 }
@@ -31,7 +39,7 @@ const mentions =
     details.some((line) => line.includes(text));
 
 /** Whether a change of leader answers a fault. If not, it is a side effect, or the return of a daemon that was down. */
-const hitsItsKind = ({ lane }: TimelineEvent, { outages }: RunResult, period: Period): boolean =>
+const hitsItsKind = ({ lane }: TimelineEvent, { outages }: StoryRecord, period: Period): boolean =>
   outages
     .filter(({ fromMs }) => isWithin(period, fromMs))
     .filter(({ kind, members }) => !((kind === 'kill' || kind === 'stop') && members.includes(lane)))
@@ -221,7 +229,7 @@ const rules: readonly Rule[] = [
  * one of those statements or to one of `roots`: to come after a fault is not to come from it.
  */
 export function daemonStatements(
-  run: RunResult,
+  run: StoryRecord,
   period: Period,
   roots: readonly TimelineEvent[],
 ): readonly Statement[] {

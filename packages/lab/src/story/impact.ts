@@ -1,6 +1,6 @@
 import { passWrites } from '../run/excuses.ts';
-import type { Outage, RunResult } from '../run/result.ts';
-import { counted, isWithin, type Period, roughly, type Statement } from './statement.ts';
+import type { Outage } from '../run/result.ts';
+import { counted, isWithin, type Period, roughly, type Statement, type StoryRecord } from './statement.ts';
 
 /** The lab writes about thirty times a second, so a gap this long is an outage. */
 const PAUSE_MS = 1_000;
@@ -9,7 +9,11 @@ const PAUSE_MS = 1_000;
 const delaysWrites = ({ members, sides }: Outage): boolean => (sides ?? [members]).every((names) => passWrites(names));
 
 /** What the lab's writers saw in this period, and when their trouble ended. */
-export function writeStatements({ writes, steps, endedMs, outages }: RunResult, period: Period): readonly Statement[] {
+export function writeStatements(
+  { writes, steps, endedMs, outages }: StoryRecord,
+  period: Period,
+): readonly Statement[] {
+  if (writes === undefined) return [];
   const { acknowledgedMs } = writes;
   const failed = writes.failedMs.filter((atMs) => isWithin(period, atMs));
   // A gap during a fault that no write passes has another cause, such as a busy host.
@@ -46,8 +50,23 @@ export function writeStatements({ writes, steps, endedMs, outages }: RunResult, 
   return [impact, { phase: 'recovery', atMs, lane: 'writes', text: 'Writes are acknowledged again.' }];
 }
 
+/** What a client saw that read from the API again and again in this period. */
+export function readStatements({ failedReads, endedMs }: StoryRecord, period: Period): readonly Statement[] {
+  if (failedReads === undefined) return [];
+  const lane = 'reads';
+  const gaps = failedReads.filter(({ fromMs, toMs }) => toMs > period.fromMs && fromMs < period.toMs);
+  const [first, last] = [gaps[0], gaps.at(-1)];
+  if (first === undefined || last === undefined)
+    return [{ phase: 'impact', atMs: period.fromMs, lane, text: 'No read from the API failed.' }];
+  const gapsMs = gaps.reduce((sum, { fromMs, toMs }) => sum + Math.min(toMs, endedMs) - fromMs, 0);
+  const text = `The API served no consistent read for ${roughly(gapsMs)}.`;
+  const impact: Statement = { phase: 'impact', atMs: Math.max(first.fromMs, period.fromMs), lane, text };
+  if (last.toMs > endedMs) return [impact];
+  return [impact, { phase: 'recovery', atMs: last.toMs, lane, text: 'The API serves reads again.' }];
+}
+
 /** What the application's users saw of the requests that they sent in this period. */
-export function trafficStatements({ traffic }: RunResult, period: Period): readonly Statement[] {
+export function trafficStatements({ traffic }: StoryRecord, period: Period): readonly Statement[] {
   const within = (times: readonly number[] = []) =>
     times.filter((atMs) => isWithin(period, atMs)).sort((a, b) => a - b);
   const [answered, failed] = [within(traffic?.acknowledgedMs), within(traffic?.failedMs)];
@@ -66,7 +85,7 @@ export function trafficStatements({ traffic }: RunResult, period: Period): reado
 }
 
 /** The invariants that the run violated. They are found at its end, so they belong to no fault in particular. */
-export function violationStatements({ invariants }: RunResult, { fromMs }: Period): readonly Statement[] {
+export function violationStatements({ invariants }: StoryRecord, { fromMs }: Period): readonly Statement[] {
   return invariants.flatMap(({ what, problems: [first, ...more] }): readonly Statement[] => {
     if (first === undefined) return [];
     const others = more.length === 0 ? '' : `, and ${more.length} more`;

@@ -1,6 +1,19 @@
 import { formatDuration } from '@wherry/formats';
 import type { Phase } from '../experiments/experiment.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import type { RunResult } from '../run/result.ts';
+
+/** What a story is told from. An experiment's result has it. */
+export interface StoryRecord
+  extends Pick<
+    RunResult,
+    'startedMs' | 'endedMs' | 'steps' | 'invariants' | 'outages' | 'spans' | 'events' | 'traffic'
+  > {
+  /** Absent if nothing was written to measure the API. */
+  readonly writes?: RunResult['writes'];
+  /** The times in which consistent reads failed, if they were tried. */
+  readonly failedReads?: readonly Period[];
+}
 
 /** One line of a story. It says only what the record shows. */
 export interface Statement {

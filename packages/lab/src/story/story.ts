@@ -1,10 +1,10 @@
 import { phases } from '../experiments/experiment.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import type { Outage, RunResult, StepResult } from '../run/result.ts';
+import type { Outage, StepResult } from '../run/result.ts';
 import { describeOutage, listed } from './bands.ts';
 import { daemonStatements } from './daemon-statements.ts';
-import { trafficStatements, violationStatements, writeStatements } from './impact.ts';
-import { causesIn, isWithin, kindOf, type Period, roughly, type Statement } from './statement.ts';
+import { readStatements, trafficStatements, violationStatements, writeStatements } from './impact.ts';
+import { causesIn, isWithin, kindOf, type Period, roughly, type Statement, type StoryRecord } from './statement.ts';
 
 /** Faults that overlap, and what followed until the next fault. */
 export interface Episode extends Period {
@@ -23,7 +23,7 @@ export interface Story {
 const EPISODES_MAX = 6;
 
 /** What happened in a run: fault, detection, reaction, impact on users, recovery. */
-export function tellStory(run: RunResult): Story {
+export function tellStory(run: StoryRecord): Story {
   const marked = markedEpisode(run);
   if (marked !== undefined) return { episodes: [marked], untold: 0 };
   const groups = overlapping(run.outages);
@@ -36,8 +36,9 @@ export function tellStory(run: RunResult): Story {
   return { episodes, untold: groups.length - episodes.length };
 }
 
-function overlapping(outages: readonly Outage[]): readonly (readonly Outage[])[] {
-  const groups: Outage[][] = [];
+/** Groups of outages that overlap, oldest first. Each group is one episode. */
+export function overlapping<T extends Outage>(outages: readonly T[]): readonly (readonly T[])[] {
+  const groups: T[][] = [];
   for (const outage of outages.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const last = groups.at(-1);
     if (last?.some(({ toMs }) => toMs > outage.fromMs)) last.push(outage);
@@ -47,7 +48,7 @@ function overlapping(outages: readonly Outage[]): readonly (readonly Outage[])[]
 }
 
 /** A run that breaks no daemon starts its story at the last action before its first measurement. */
-function stepEpisode(run: RunResult): readonly Episode[] {
+function stepEpisode(run: StoryRecord): readonly Episode[] {
   const before = run.steps.slice(0, run.steps.findIndex(({ isOrigin }) => isOrigin) + 1);
   const step = before.findLast(({ what }) => !/^(until|for|wait|check:) /.test(what));
   if (step === undefined) return [];
@@ -61,13 +62,13 @@ function stepEpisode(run: RunResult): readonly Episode[] {
   return [episode(run, { fromMs: startedMs, toMs: run.endedMs + 1 }, [fault], requestsOf(run, step))];
 }
 
-const requestsOf = ({ events }: RunResult, { startedMs, endedMs }: StepResult): readonly TimelineEvent[] =>
+const requestsOf = ({ events }: StoryRecord, { startedMs, endedMs }: StepResult): readonly TimelineEvent[] =>
   events.filter(
     ({ kind, text, atMs }) => kind === 'request' && !text.startsWith('system:') && atMs >= startedMs && atMs <= endedMs,
   );
 
 /** Where the fault is a change that looks like any other, the experiment gives steps a phase. Those that passed are told. */
-function markedEpisode(run: RunResult): Episode | undefined {
+function markedEpisode(run: StoryRecord): Episode | undefined {
   const steps = run.steps.filter(({ problem }) => problem === undefined);
   const faults = steps.filter(({ phase }) => phase === 'fault');
   if (faults.length === 0) return undefined;
@@ -88,7 +89,7 @@ function markedEpisode(run: RunResult): Episode | undefined {
   );
 }
 
-function outageStatements(run: RunResult, outage: Outage, period: Period): readonly Statement[] {
+function outageStatements(run: StoryRecord, outage: Outage, period: Period): readonly Statement[] {
   const { what, members, fromMs, toMs } = outage;
   const [lane = 'lab'] = members;
   const statements: Statement[] = [{ phase: 'fault', atMs: fromMs, lane, text: describeOutage(outage) }];
@@ -117,7 +118,7 @@ function outageStatements(run: RunResult, outage: Outage, period: Period): reado
 }
 
 /** Nodes that were NotReady and are Ready again, and the pods that the story's reactions created. */
-function readyStatements(run: RunResult, period: Period, reactions: readonly Statement[]): readonly Statement[] {
+function readyStatements(run: StoryRecord, period: Period, reactions: readonly Statement[]): readonly Statement[] {
   const ready = run.spans.filter(({ good, fromMs }) => good && isWithin(period, fromMs));
   const nodes = ready.filter(
     ({ lane, fromMs }) =>
@@ -138,7 +139,7 @@ function readyStatements(run: RunResult, period: Period, reactions: readonly Sta
 }
 
 /** The repairs that only an operator can make. */
-function repairStatements({ steps }: RunResult, period: Period): readonly Statement[] {
+function repairStatements({ steps }: StoryRecord, period: Period): readonly Statement[] {
   return steps.flatMap(({ what, problem, endedMs }) => {
     const command = /wherry store (recover|snapshot restore)/.exec(what)?.[0];
     if (command === undefined || problem !== undefined || what.endsWith('(is refused)')) return [];
@@ -148,7 +149,7 @@ function repairStatements({ steps }: RunResult, period: Period): readonly Statem
 }
 
 /** The first time that a daemon began to lead while another of its kind had not stepped down. */
-function twoLeaders({ spans }: RunResult, period: Period): readonly Statement[] {
+function twoLeaders({ spans }: StoryRecord, period: Period): readonly Statement[] {
   const leaders = spans.filter(({ what }) => what.startsWith('leads'));
   for (const { lane, fromMs, toMs } of leaders.filter((span) => isWithin(period, span.fromMs))) {
     const old = leaders.find(
@@ -162,7 +163,7 @@ function twoLeaders({ spans }: RunResult, period: Period): readonly Statement[] 
 }
 
 function episode(
-  run: RunResult,
+  run: StoryRecord,
   period: Period,
   given: readonly Statement[],
   roots: readonly TimelineEvent[],
@@ -187,6 +188,7 @@ function episode(
     ...repairStatements(run, period),
     ...twoLeaders(run, period),
     ...writeStatements(run, period),
+    ...readStatements(run, period),
     ...trafficStatements(run, period),
     ...(run.outages.some(({ fromMs }) => fromMs < period.fromMs) ? [] : violationStatements(run, period)),
     ...readyStatements(run, period, repair === undefined ? daemons : []),

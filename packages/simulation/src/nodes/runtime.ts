@@ -28,6 +28,8 @@ export interface Sandbox {
   isReady: boolean;
   /** It loses all packets. */
   isUnplugged: boolean;
+  /** How many requests its programs have got, other than health checks. */
+  requests: number;
 }
 
 export interface NodeRuntimeOptions {
@@ -77,6 +79,11 @@ export class NodeRuntime extends HollowRuntime {
     void super.watch((hint) => this.#onHint?.(hint), new AbortController().signal);
   }
 
+  /** Those that run. */
+  get sandboxes(): readonly Sandbox[] {
+    return [...this.#sandboxes.values()].filter(({ isReady }) => isReady);
+  }
+
   /** The sandbox that runs and passes the test. */
   sandbox(isWanted: (sandbox: Sandbox) => boolean): Sandbox | undefined {
     return [...this.#sandboxes.values()].find((sandbox) => sandbox.isReady && isWanted(sandbox));
@@ -123,7 +130,13 @@ export class NodeRuntime extends HollowRuntime {
 
   override async createSandbox(spec: SandboxSpec): Promise<string> {
     const id = await super.createSandbox(spec);
-    this.#sandboxes.set(id, { spec, ip: spec.ips?.[0] ?? this.#options.nodeIp, isReady: true, isUnplugged: false });
+    this.#sandboxes.set(id, {
+      spec,
+      ip: spec.ips?.[0] ?? this.#options.nodeIp,
+      isReady: true,
+      isUnplugged: false,
+      requests: 0,
+    });
     return id;
   }
 
@@ -184,6 +197,7 @@ export class NodeRuntime extends HollowRuntime {
         throw new Error(`options.port should be >= 0 and < 65536`);
       if (world.network.listens(address)) throw new Error(`listen EADDRINUSE: address already in use :::${port}`);
       const service: HttpService = async ({ path }) => {
+        if (path !== '/healthz') sandbox.requests++;
         const { status, body } = await answer(new URL(path, 'http://pod'));
         return {
           status,

@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import type { StoredHistory } from '@wherry/lab';
-import { type Operation, operate } from '@wherry/store/member';
+import { type Operation, operate, raftPage } from '@wherry/store/member';
 import type { DaemonSpec } from '../process/process.ts';
 import type { World } from '../process/world.ts';
 import { clientUrl, storeIp } from './connector.ts';
@@ -72,6 +72,12 @@ export class SimulatedStore {
   /** Whether the member believes so. A paused or cut-off one may be wrong. */
   leads(name: string): boolean {
     return this.#slot(name).machine.running?.replica.isLeader === true;
+  }
+
+  /** What a real member answers at `/raft`. Undefined while it is gone or starting. */
+  raftPage(name: string): object | undefined {
+    const { running } = this.#slot(name).machine;
+    return running && raftPage(running.replica);
   }
 
   /** The unsynced writes of a killed member are kept, lost or torn. */

@@ -1,0 +1,60 @@
+import type { DaemonView } from '../view/view.ts';
+import { countUntil, makeRoom } from './sorted.ts';
+
+/** An older sample's figures, which change all the time, are not shown. */
+export const SAMPLE_MS_MAX = 5_000;
+
+interface Sample {
+  readonly atMs: number;
+  readonly daemons: readonly DaemonView[];
+  /** Whether a daemon's state differs from the sample before. */
+  readonly isChange: boolean;
+}
+
+function stateOf({ name, state, healthy, leader, raft }: DaemonView): string {
+  if (state !== 'running') return `${name} is ${state === 'gone' ? 'not running' : state}`;
+  const role = raft === undefined ? (leader ? 'leader' : 'running') : raft.role;
+  return `${name} is ${role}${raft?.term === undefined ? '' : ` in term ${raft.term}`}${healthy ? '' : ', and unhealthy'}`;
+}
+
+const withoutFigures = ({ raft, rate: _, ...daemon }: DaemonView): DaemonView => ({
+  ...daemon,
+  ...(raft && { raft: { role: raft.role, ...(raft.term !== undefined && { term: raft.term }) } }),
+});
+
+/** The daemons over time: all recent samples, and of the older ones those in which a state changed. */
+export class DaemonSamples {
+  readonly #max: number;
+  #samples: Sample[] = [];
+
+  constructor(max: number) {
+    this.#max = max;
+  }
+
+  get first(): Sample | undefined {
+    return this.#samples[0];
+  }
+
+  get last(): Sample | undefined {
+    return this.#samples.at(-1);
+  }
+
+  /** @returns a sentence about the first daemon whose state has changed, if any */
+  add(atMs: number, daemons: readonly DaemonView[]): string | undefined {
+    const before = new Set(this.last?.daemons.map(stateOf));
+    const change = daemons.map(stateOf).find((state) => !before.has(state));
+    if (this.#samples.length >= this.#max)
+      this.#samples = this.#samples.filter(({ isChange }, index) => isChange || index >= this.#max / 2);
+    makeRoom(this.#samples, this.#max);
+    this.#samples.push({ atMs, daemons, isChange: change !== undefined });
+    return change;
+  }
+
+  /** @returns undefined before the first sample */
+  at(atMs: number): readonly DaemonView[] | undefined {
+    const sample = this.#samples[countUntil(this.#samples, atMs) - 1];
+    return sample !== undefined && atMs - sample.atMs > SAMPLE_MS_MAX
+      ? sample.daemons.map(withoutFigures)
+      : sample?.daemons;
+  }
+}

@@ -1,0 +1,92 @@
+import { listed, overlapping, type TimelineEvent, tellObserved } from '@wherry/lab';
+import type { SeenOutage } from '../history/outage-log.ts';
+import { countWhile } from '../history/sorted.ts';
+import { subjectOf } from '../objects/journal.ts';
+import type { StoryView } from '../view/view.ts';
+import type { DaemonWatcher } from './daemon-watcher.ts';
+import type { ObjectWatcher } from './object-watcher.ts';
+import type { TrafficWatcher } from './traffic-watcher.ts';
+
+const STORIES_MAX = 5;
+/** A story goes on for this long after its last fault has ended. */
+const RECOVERY_MS = 120_000;
+/** Of more events or changes, a story is told from the first and the last. */
+const ITEMS_MAX = 2_000;
+
+const bothEnds = <T>(all: readonly T[]): readonly T[] => all.toSpliced(ITEMS_MAX / 2, all.length - ITEMS_MAX);
+
+interface Watchers {
+  readonly objects: ObjectWatcher;
+  readonly daemons: DaemonWatcher;
+  readonly traffic: TrafficWatcher;
+}
+
+/** Gives the lab's storyteller what the console has seen. */
+export class Stories {
+  readonly #watchers: Watchers;
+  /** The stories that can no longer change, by their first outage. */
+  readonly #ended = new WeakMap<SeenOutage, { readonly endedMs: number; readonly story: StoryView }>();
+
+  constructor(watchers: Watchers) {
+    this.#watchers = watchers;
+  }
+
+  /** As they would have been told at a time, newest first. */
+  until(untilMs: number): readonly StoryView[] {
+    const { outages, logsReadMs } = this.#watchers.daemons;
+    const groups = overlapping(outages.all.filter(({ fromMs }) => fromMs <= untilMs)).slice(-STORIES_MAX);
+    const stories = groups.map((group, index) => {
+      const first = group[0] as SeenOutage;
+      const nextMs = groups[index + 1]?.[0]?.fromMs ?? untilMs;
+      const endedMs = Math.min(nextMs, Math.max(...group.map(({ toMs }) => toMs)) + RECOVERY_MS);
+      const known = this.#ended.get(first);
+      if (known?.endedMs === endedMs) return known.story;
+      const story = this.#tell(group, first.fromMs, endedMs);
+      if (endedMs < Math.min(untilMs, logsReadMs)) this.#ended.set(first, { endedMs, story });
+      return story;
+    });
+    return stories.reverse();
+  }
+
+  #tell(outages: readonly SeenOutage[], fromMs: number, endedMs: number): StoryView {
+    const { objects, daemons, traffic } = this.#watchers;
+    const startedMs = fromMs - 1;
+    const leaders = (daemons.samples.at(startedMs) ?? []).flatMap(({ name, leader, raft }): TimelineEvent[] => {
+      const text = raft?.term === undefined ? 'became leader' : `leader in term ${raft.term}`;
+      return leader ? [{ atMs: startedMs, lane: name, kind: 'leader', text }] : [];
+    });
+    const statements = tellObserved({
+      startedMs,
+      endedMs,
+      outages,
+      events: [...leaders, ...bothEnds(daemons.activity.between(startedMs, endedMs))],
+      failedReads: objects.outages,
+      traffic: traffic.outcomes,
+      pods: this.#versions('pods/', startedMs, endedMs),
+      nodes: this.#versions('nodes/', startedMs, endedMs),
+    });
+    const lines = statements.map(({ phase, atMs, lane, text }) => ({ phase, atMs, lane, text }));
+    return { title: listed(outages.map(({ what }) => what)), fromMs, lines };
+  }
+
+  /** The changes to some objects in a time, each object's first after the version that it had before. */
+  #versions(prefix: string, startedMs: number, endedMs: number) {
+    const { journal, times } = this.#watchers.objects;
+    const indexAt = (atMs: number) => countWhile(journal.changes, ({ revision }) => revision <= times.revisionAt(atMs));
+    const changes = journal.changes
+      .slice(indexAt(startedMs), indexAt(endedMs))
+      .filter((change) => subjectOf(change).item.key.startsWith(prefix));
+    const seen = new Set<string>();
+    return bothEnds(changes).flatMap((change) => {
+      const { before, after, revision } = change;
+      const { item, json } = subjectOf(change);
+      const type = after === undefined ? ('DELETED' as const) : ('MODIFIED' as const);
+      const atMs = times.timeOf(revision) ?? endedMs;
+      const version = { type, key: item.key, revision: BigInt(revision), object: JSON.parse(json), atMs };
+      if (seen.has(item.key)) return [version];
+      seen.add(item.key);
+      if (before === undefined || after === undefined) return [version];
+      return [{ ...version, object: JSON.parse(before.json), atMs: startedMs }, version];
+    });
+  }
+}

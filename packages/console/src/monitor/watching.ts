@@ -1,0 +1,24 @@
+import type { Clock } from '@wherry/daemon';
+
+/** How much history is kept. */
+interface Limits {
+  /** Of the JSON of changed objects. */
+  readonly characters: number;
+  readonly events: number;
+  /** Of the daemons, one a second. */
+  readonly samples: number;
+  /** Whether a revision that the console does not have is read from the store. */
+  readonly asksStore: boolean;
+}
+
+export const realLimits: Limits = { characters: 100_000_000, events: 50_000, samples: 3_600, asksStore: true };
+/** A simulation shares a browser's tab with the console, and a page's request must not reach its store. */
+export const simulatedLimits: Limits = { characters: 12_000_000, events: 10_000, samples: 1_200, asksStore: false };
+
+/** What the monitor gives each of its watchers. */
+export interface Watching {
+  readonly clock: Clock;
+  readonly limits: Limits;
+  /** Reports something that the page would show. */
+  tell(text: string): void;
+}

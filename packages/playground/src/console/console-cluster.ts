@@ -1,0 +1,119 @@
+import {
+  type ConsoleCluster,
+  type Count,
+  faultView,
+  type Item,
+  keyOf,
+  nextCount,
+  Refused,
+  ratesOf,
+} from '@wherry/console';
+import { pause } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
+import { parseFaultFlags, parseLogEvent, type TimelineEvent, withoutOwnRequests } from '@wherry/lab';
+import { type SimulatedCluster, type SimulatedProcess, whyNotSimulatedFault } from '@wherry/simulation';
+import { experimentCluster } from '@wherry/simulation/lab';
+import { SimulatedDaemons } from './simulated-daemons.ts';
+
+const LOG_LINES = 300;
+const LOGS_EVERY_MS = 200;
+
+/** Implements `ConsoleCluster` for a simulated cluster. What a page asks for is read from memory, also while time is paused. */
+export function simulatedConsole(
+  cluster: SimulatedCluster,
+  experiments: Pick<ConsoleCluster, 'experiments' | 'runExperiment'>,
+): ConsoleCluster {
+  const { faults, processes } = cluster;
+  const daemons = new SimulatedDaemons(cluster);
+  let podRequests: ReadonlyMap<string, Count> = new Map();
+  const requireDaemon = (name: string): SimulatedProcess => {
+    const found = processes.get(name);
+    if (found === undefined) throw new Refused(404, `There is no daemon "${name}".`);
+    return found;
+  };
+  return {
+    name: 'simulated',
+    simulation: {
+      lacks: { 'slow-cpu': whyNotSimulatedFault({ kind: 'slow-cpu', targets: [], forMs: 0 }) ?? '' },
+      daemonsNow: () => daemons.now(),
+    },
+    daemons() {
+      podRequests = countRequests(cluster, podRequests);
+      return daemons.sample();
+    },
+    faults() {
+      const specs = [...processes.values()].map(({ spec }) => spec);
+      return [...faults.active].map(([id, fault]) => faultView({ ...fault, id, owner: 'the playground' }, specs));
+    },
+    async beginFault({ kind, targets, ...flags }) {
+      try {
+        await faults.begin(parseFaultFlags(kind, targets, flags));
+      } catch (error) {
+        throw new Refused(400, messageOf(error));
+      }
+    },
+    async endFault(id) {
+      if (!faults.active.has(id)) throw new Refused(404, `Fault "${id}" has ended.`);
+      await faults.end(id);
+    },
+    revive: async (name) => faults.target[requireDaemon(name).state === 'paused' ? 'resume' : 'start'](name),
+    events: (signal, onRead) => followLogs(cluster, signal, onRead),
+    reach: (service) => experimentCluster(cluster, new AbortController().signal).reach(service, cluster.client),
+    podTraffic: () => ratesOf(podRequests),
+    podLog: (pod, container, lines) => podLog(cluster, pod, container, lines),
+    async daemonLog(name) {
+      const { log } = requireDaemon(name);
+      return log.lines(log.count - LOG_LINES).join('\n');
+    },
+    why: () => Promise.reject(new Refused(501, 'Use the command why in the terminal.')),
+    experiments: () => experiments.experiments(),
+    runExperiment: (...given) => experiments.runExperiment(...given),
+  };
+}
+
+/** @param read how many lines of each log to skip; it is moved to their ends */
+function newEvents({ processes }: SimulatedCluster, read: Map<string, number>): readonly TimelineEvent[] {
+  const events: TimelineEvent[] = [];
+  for (const { name, log } of processes.values()) {
+    for (const line of log.lines(read.get(name))) {
+      const event = parseLogEvent(name, line);
+      if (event !== undefined) events.push(event);
+    }
+    read.set(name, log.count);
+  }
+  return events.length === 0 ? events : withoutOwnRequests(events).toSorted((a, b) => a.atMs - b.atMs);
+}
+
+async function* followLogs(cluster: SimulatedCluster, signal: AbortSignal, onRead: (untilMs: number) => void) {
+  const { clock } = cluster.world;
+  const read = new Map<string, number>();
+  do {
+    for (const event of newEvents(cluster, read)) yield event;
+    onRead(clock.now());
+  } while (await pause(clock, LOGS_EVERY_MS, signal));
+}
+
+function countRequests({ nodes, world }: SimulatedCluster, last: ReadonlyMap<string, Count>): Map<string, Count> {
+  const sandboxes = nodes.machines.flatMap(({ runtime }) => runtime.sandboxes);
+  return new Map(
+    sandboxes.map(({ spec: { pod }, requests }) => {
+      const key = keyOf('pods', pod.namespace, pod.name);
+      return [key, nextCount(last.get(key), requests, world.clock.now())];
+    }),
+  );
+}
+
+async function podLog({ nodes }: SimulatedCluster, pod: Item, container: string, tailLines: number): Promise<string> {
+  for (const { runtime } of nodes.machines) {
+    const found = (await runtime.list()).findLast(
+      ({ name, namespace }) => name === pod.name && namespace === pod.namespace,
+    );
+    const latest = found?.containers.find(({ name }) => name === container);
+    if (latest === undefined) continue;
+    let text = '';
+    const options = { tailLines, follow: false, timestamps: false, sinceMs: undefined };
+    for await (const line of await runtime.logs(latest.id, options)) text += line;
+    return text;
+  }
+  throw new Error('the container has not started, has been removed, or is on a hollow node');
+}

@@ -1,0 +1,64 @@
+import { type Count, type DaemonView, nextCount, type RaftView, requestCounters } from '@wherry/console';
+import type { SimulatedCluster, SimulatedProcess } from '@wherry/simulation';
+
+/** The daemons of a simulated cluster as the console shows them. */
+export class SimulatedDaemons {
+  readonly #cluster: SimulatedCluster;
+  /** By lifetime, so that a restarted daemon has none of its predecessor's. */
+  readonly #probes = new WeakMap<object, { isHealthy: boolean; isAsked: boolean; count?: Count }>();
+
+  constructor(cluster: SimulatedCluster) {
+    this.#cluster = cluster;
+  }
+
+  /** Starts a health check of each daemon, which is part of the run, and reads its counter. */
+  async sample(): Promise<readonly DaemonView[]> {
+    const daemons = await this.now();
+    for (const { name, state, raft } of daemons) {
+      if (state === 'running') await this.#probe(this.#cluster.process(name), raft);
+    }
+    return daemons.map((daemon) => ({ ...daemon, ...this.#probed(daemon) }));
+  }
+
+  /** Only reads memory. Health and rates are those of the last sample. */
+  async now(): Promise<readonly DaemonView[]> {
+    const { store } = this.#cluster;
+    const removed = store.slots.filter(({ isMember }) => !isMember).map(({ name }) => name);
+    const members = (await this.#cluster.members()).filter(({ name }) => !removed.includes(name));
+    return members.map(({ addresses: _, ...member }) => {
+      const { name, kind, state } = member;
+      const raft = kind === 'store' && state === 'running' ? (store.raftPage(name) as RaftView | undefined) : undefined;
+      return {
+        ...member,
+        ...this.#probed(member),
+        injectable: true,
+        ...(kind === 'kubelet' && { runsContainers: true }),
+        ...(raft && { raft }),
+      };
+    });
+  }
+
+  #probed({ name, state }: Pick<DaemonView, 'name' | 'state'>): Pick<DaemonView, 'healthy' | 'rate'> {
+    const { host } = this.#cluster.process(name);
+    const probe = state === 'running' ? host && this.#probes.get(host) : undefined;
+    const rate = probe?.count?.rate;
+    return { healthy: probe?.isHealthy === true, ...(rate !== undefined && { rate }) };
+  }
+
+  async #probe({ host, spec }: SimulatedProcess, raft: RaftView | undefined): Promise<void> {
+    if (host?.hasStarted === undefined) return;
+    const probe = this.#probes.get(host) ?? { isHealthy: true, isAsked: false };
+    this.#probes.set(host, probe);
+    // As for a real daemon, no answer within a second is a failure.
+    if (probe.isAsked) probe.isHealthy = false;
+    else if (host.health !== undefined) {
+      probe.isAsked = true;
+      void host.health
+        .answer('/healthz', false)
+        .then((answer) => Object.assign(probe, { isAsked: false, isHealthy: answer?.status === 200 }));
+    }
+    const metric = await host.metrics.registry.getSingleMetric(requestCounters[spec.kind] ?? '')?.get();
+    const requests = raft?.committed ?? metric?.values.reduce((sum, { value }) => sum + value, 0);
+    if (requests !== undefined) probe.count = nextCount(probe.count, requests, this.#cluster.world.clock.now());
+  }
+}
