@@ -2,6 +2,7 @@ import { isBuiltin } from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { buildTimeModules } from '../../packages/cli/src/bundles/build-time.ts';
+import { commanderForBrowsers } from './commander.ts';
 
 export const root = dirname(dirname(import.meta.dirname));
 
@@ -34,7 +35,7 @@ export const browserOptions = (version: string) =>
     platform: 'browser',
     target: 'es2023',
     legalComments: 'none',
-    plugins: [nodeModules, buildTimeModules],
+    plugins: [commanderForBrowsers, nodeModules, buildTimeModules],
     inject: [join(import.meta.dirname, 'buffer-global.ts')],
     define: { WHERRY_VERSION: JSON.stringify(version) },
     logLevel: 'silent',

@@ -2,7 +2,7 @@ import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
-import { normalizeArguments, processTerminal } from '@wherry/kubectl';
+import { nodeMachine, normalizeArguments, processTerminal } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import type { Context } from './context/context.ts';
 import { failureText } from './context/failure-text.ts';
@@ -31,6 +31,7 @@ const context: Context = {
   random: systemRandom,
   signal: interruption.signal,
   checkClusterFormat: checkFormat,
+  machine: nodeMachine,
   userId: process.getuid?.(),
   platform: process.platform,
   pid: process.pid,

@@ -15,6 +15,7 @@ export { allSteps, type Experiment, missingFlags } from './experiments/experimen
 export { readExperiment } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';
+export { suggest } from './experiments/suggest.ts';
 export { explore, shrink, type Trial } from './explore/explore.ts';
 export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
 export { beginLoss, endLoss } from './faults/packet-loss.ts';
@@ -22,6 +23,7 @@ export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/p
 export { planInCompose, planOnHost } from './faults/plan-external.ts';
 export {
   checkRequest,
+  describeFaultKinds,
   type FaultName,
   type FaultRequest,
   faultCalled,
@@ -43,7 +45,8 @@ export { causalChain, Writers, withCauses } from './record/causes.ts';
 export { isNotable, type TimelineEvent } from './record/event.ts';
 export { followLogs } from './record/follow-logs.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';
-export { parseLogEvent } from './record/log-event.ts';
+export { eventsOfLogs, parseLogEvent } from './record/log-event.ts';
+export { historyText, type ObjectHistory, objectHistory } from './record/object-history.ts';
 export { withoutOwnRequests } from './record/own-requests.ts';
 export { readLogs } from './record/read-logs.ts';
 export { compareRuns, describePrograms } from './report/compare.ts';

@@ -10,6 +10,7 @@ import { Health, type Host, type Loaded, type OpsServerOptions } from '@wherry/d
 import { parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
+import { attemptsJson } from './explanation/attempt-json.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
 import type { Flags } from './flags.ts';
 import { QUEUE_LIMITS } from './queue/scheduling-queue.ts';
@@ -23,6 +24,8 @@ const CONNECTIONS_MAX = 32;
 export interface SchedulerPlatform extends Platform {
   /** Absent where there is no HTTP server. */
   readonly attemptsEndpoint?: typeof attemptsEndpoint;
+  /** For a platform that serves `/attempts` by other means. */
+  readonly serveAttempts?: (answer: (pod: string) => object) => void;
   readonly loaded: Loaded;
   /** Connects to the extenders of a configuration file. */
   connectExtenders(configured: readonly ExtenderConfiguration[]): Promise<SchedulingSettings['extenders']>;
@@ -48,6 +51,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   health.addReady('informer-sync', () => (scheduling.hasSynced() ? undefined : 'caches have not synced'));
   const secure = tlsOptions(flags, platform);
   const extra = platform.attemptsEndpoint?.(attempts, new DelegatedAccess(client, clock), secure.tls?.clientCa);
+  platform.serveAttempts?.((pod) => attemptsJson(attempts, pod));
   await platform.serveOps({
     host: flags['bind-address'],
     port: flags['secure-port'],

@@ -2,7 +2,7 @@ import { type ApiObject, qualified, type Resource, resources } from '@wherry/api
 import { type ApiClient, objectPath, readBody } from '@wherry/client';
 import { type ConsoleCluster, type FaultView, faultView, Refused } from '@wherry/console';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { followLogs, httpVisit, nodePortUrl, parseFaultFlags } from '@wherry/lab';
+import { followLogs, historyText, httpVisit, nodePortUrl, parseFaultFlags } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { findDaemon, observeDaemons } from '../daemons/records.ts';
 import { beginFault, endFault } from '../lab/fault-lifecycle.ts';
@@ -13,7 +13,7 @@ import { asUserError } from '../lab/sites/user-error.ts';
 import { showLog } from '../operations/daemon-logs.ts';
 import { readFaults } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { historyText, objectHistory } from '../why/object-history.ts';
+import { loggedHistory } from '../why/why-site.ts';
 import { listExperiments, runInChild } from './experiments.ts';
 import { podTraffic } from './pod-traffic.ts';
 import { daemonSampler } from './sample-daemons.ts';
@@ -92,7 +92,7 @@ async function why(
   object: ApiObject,
   isServed: boolean,
 ): Promise<string> {
-  if (!isServed) return historyText(await objectHistory(layout, resource, object), false).join('\n');
+  if (!isServed) return historyText(await loggedHistory(layout, resource, object), false).join('\n');
   const { name, namespace = 'default' } = object.metadata ?? {};
   const signal = AbortSignal.any([context.signal, AbortSignal.timeout(WHY_MS_MAX)]);
   const words = ['why', `--namespace=${namespace}`, `${qualified(resource)}/${name}`];

@@ -1,7 +1,7 @@
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { describeFault, type FaultFlags, faultNames, parseFaultFlags, standardFaultName } from '@wherry/lab';
+import { describeFault, describeFaultKinds, type FaultFlags, parseFaultFlags } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { waitForStarted } from '../lifecycle/wait-for-started.ts';
@@ -39,11 +39,7 @@ export async function addFault(
 }
 
 export function listKinds({ terminal }: Context): void {
-  const rows = Object.entries(faultNames).map(([name, { what }]) => [
-    name,
-    what + (standardFaultName(name) === name ? '' : ` (also "${standardFaultName(name)}")`),
-  ]);
-  terminal.out(table(['KIND', 'WHAT HAPPENS'], rows));
+  terminal.out(table(['KIND', 'WHAT HAPPENS'], describeFaultKinds()));
 }
 
 export function listFaults(context: Context, flags: SiteFlags): void {

@@ -4,7 +4,20 @@ import { join, resolve } from 'node:path';
 import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, withoutUndefined } from '@wherry/formats';
 import { Exit, Failure } from '@wherry/kubectl/failure';
-import { allSteps, describeObserved, type Experiment, type Faults, killsEngine, type LabCluster, type RunOptions, type RunResult, restartExitedDaemons, runExperiment, type StepResult, missingFlags } from '@wherry/lab';
+import {
+  allSteps,
+  describeObserved,
+  type Experiment,
+  type Faults,
+  killsEngine,
+  type LabCluster,
+  missingFlags,
+  type RunOptions,
+  type RunResult,
+  restartExitedDaemons,
+  runExperiment,
+  type StepResult,
+} from '@wherry/lab';
 import { loadSimulation } from '../bundles/simulation.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
@@ -106,12 +119,12 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
 }
 
 async function runSimulated(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
-  const { simulate } = await loadSimulation(context.root);
+  const { simulate, nodeFiles: files } = await loadSimulation(context.root);
   const { profile, bug: bugs = [] } = run.flags;
   const where = ['--simulate', `--profile ${profile}`, ...bugs.map((bug) => `--bug ${bug}`)].join(' ');
   const nextTurn = (fn: () => void) => context.clock.setTimer(0, fn);
   await report(context, experiment, run, { where, bugs }, (common) =>
-    simulate(experiment, { ...common, profile, bugs, nextTurn }),
+    simulate(experiment, { ...common, profile, bugs, nextTurn, files }),
   );
 }
 

@@ -2,6 +2,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
+import { simulatedMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { Simulation } from '../bundles/simulation.ts';
@@ -57,7 +58,7 @@ export class VirtualCluster {
         // For relative paths of files.
         process.chdir(request.cwd);
         const { code, stdout, stderr } = await cluster.run(
-          this.#simulation.runCommand(cluster, request.args, this.#context.signal),
+          this.#simulation.runCommand(cluster, request.args, this.#context.signal, this.#simulation.nodeFiles),
         );
         if (code === 0) return stdout;
         throw new Failure(`"wherry ${request.args[0] ?? ''}" failed (exit code ${code}):\n${stderr.trimEnd()}`);
@@ -86,7 +87,8 @@ export class VirtualCluster {
     const manifests = await loadManifests(sources);
     const cluster = this.#cluster;
     const { clock } = cluster.world;
-    const context = { ...this.#context, clock, simulated: { server: '', connect: () => cluster.transport() } };
+    const machine = simulatedMachine(this.#context.machine, '', () => cluster.transport());
+    const context = { ...this.#context, clock, machine };
     await cluster.run(
       applyManifests(context, manifests, (what, isDone) =>
         this.#simulation.untilNoProblem(clock, async () =>

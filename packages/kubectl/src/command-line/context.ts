@@ -1,7 +1,7 @@
-import type { Transport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import type { Command } from 'commander';
 import type { Terminal } from '../terminal/terminal.ts';
+import type { Machine } from './machine.ts';
 
 /** What a command needs from the process that it runs in. */
 export interface Context {
@@ -14,19 +14,11 @@ export interface Context {
   readonly signal: AbortSignal;
   /** Called before a local cluster's kubeconfig is used. @throws Failure if this release cannot read the folder's format */
   readonly checkClusterFormat: (folder: string) => void;
-  /** Set if the command runs inside a simulation. */
-  readonly simulated?: Simulated;
-}
-
-/** Takes the place of the kubeconfig, the network and the process's exit code. */
-export interface Simulated {
-  readonly server: string;
-  connect(): Transport;
-  exitCode?: number;
+  readonly machine: Machine;
 }
 
 /** Where a command puts its exit code when it fails without an error. */
-export const outcomeOf = ({ simulated }: Context): { exitCode?: typeof process.exitCode } => simulated ?? process;
+export const outcomeOf = ({ machine }: Context): Machine['outcome'] => machine.outcome;
 
 /** Adds one command to its parent. The action imports the implementation, so that other commands do not load it. */
 export type CommandDefinition = (parent: Command, context: Context) => void;

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
 import { type DryRun, parseDryRun } from './dry-run.ts';
-import { parseOutput } from './output-format.ts';
+import { checkOutput } from './output-format.ts';
 
 /** The flags of every command that connects to an API server: kubectl's `ConfigFlags`. */
 export interface ConnectionFlags {
@@ -72,13 +72,13 @@ export function withConnectionFlags(command: Command): Command {
     .hook('preAction', checkTemplate);
 }
 
-/** Joins --template with --output, and makes sure that a Go template can be printed before anything is written. */
-async function checkTemplate(command: Command): Promise<void> {
+/** Joins --template with --output. */
+function checkTemplate(command: Command): void {
   const { output, template } = command.opts<{ output?: string; template?: string }>();
   if (template === undefined && !/^(go-template|template|jsonpath)/.test(output ?? '')) return;
   const joined = template === undefined ? output : `${output ?? 'go-template'}=${template}`;
   command.setOptionValue('output', joined);
-  if (parseOutput(joined).kind === 'go-template') (await import('./installed-programs.ts')).requireKubectl();
+  checkOutput(joined);
 }
 
 /** Lists a command's own flags before the connection flags in its help. */
@@ -97,7 +97,7 @@ function connectionFlagsLast<T extends Command | Option>(
 /** Validates --output while parsing, so that nothing is written when the result could not be printed. */
 export function checkedOutput(text: string): string {
   // The template may follow in --template.
-  if (!/^(go-template|template|jsonpath)[a-z-]*$/.test(text)) parseOutput(text);
+  if (!/^(go-template|template|jsonpath)[a-z-]*$/.test(text)) checkOutput(text);
   return text;
 }
 

@@ -74,6 +74,7 @@ async function run(line: string): Promise<typeof requests> {
         printed += text;
       },
     },
+    machine: kubectl.nodeMachine,
     clock: systemClock,
     signal: new AbortController().signal,
   } as unknown as kubectl.Context;

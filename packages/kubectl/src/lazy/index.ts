@@ -1,5 +1,7 @@
 // `@wherry/kubectl/lazy`: loads the API client, so import it only from a command's lazily loaded implementation.
-export { type Manifest, mapManifest, parseManifest, readManifests, scopeOf } from '../objects/manifest-mapping.ts';
+
+export { readManifests } from '../machine/manifest-files.ts';
+export { type Manifest, mapManifest, parseManifest, scopeOf } from '../objects/manifest-mapping.ts';
 export { parseSelection } from '../objects/selection.ts';
 export { toYaml } from '../printers/printer.ts';
 export { Discovery } from '../session/discovery.ts';

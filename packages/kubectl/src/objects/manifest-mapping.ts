@@ -1,13 +1,14 @@
 import type { ApiObject, LabelFilter } from '@wherry/api';
 import { labelsMatch, parseLabelSelector, SelectorError } from '@wherry/api';
+import type { Context } from '../command-line/context.ts';
 import { ErrorReporter } from '../command-line/error-reporter.ts';
 import type { FileFlags, SelectorFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
 import type { Session } from '../session/session.ts';
-import { type Manifest, parseManifest, readManifests } from './manifests.ts';
+import { loadManifests, type Manifest, parseManifest } from './manifests.ts';
 
-export { type Manifest, parseManifest, readManifests };
+export { loadManifests, type Manifest, parseManifest };
 
 export interface MappedObject {
   readonly resource: DiscoveredResource;
@@ -45,10 +46,13 @@ export function withoutVersion(object: ApiObject): ApiObject {
 }
 
 /** The objects of -f that match --selector. */
-export async function selectManifests(flags: FileFlags & SelectorFlags): Promise<readonly Manifest[]> {
+export async function selectManifests(
+  { machine }: Context,
+  flags: FileFlags & SelectorFlags,
+): Promise<readonly Manifest[]> {
   if (flags.filename === undefined) throw new CommandError('must specify one of -f and -k');
   const selector = parseSelector(flags.selector ?? '');
-  const manifests = await readManifests(flags.filename, flags.recursive);
+  const manifests = await loadManifests(machine, flags.filename, flags.recursive);
   return manifests.filter(({ object }) => labelsMatch(selector, object.metadata?.labels));
 }
 

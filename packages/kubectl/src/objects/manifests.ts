@@ -1,15 +1,10 @@
 // Upstream: k8s.io/cli-runtime/pkg/resource/visitor.go.
-import { existsSync, globSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { extname, join } from 'node:path';
-import { buffer as readAll } from 'node:stream/consumers';
+
 import { type ApiObject, jsonKind } from '@wherry/api';
 import { readDocuments, type Source, yamlProblem } from '@wherry/client';
 import type { ManifestSource } from '../command-line/flags.ts';
-import { buildKustomization } from '../command-line/installed-programs.ts';
+import type { Files } from '../command-line/machine.ts';
 import { CommandError } from '../errors/command-error.ts';
-import { describeError } from '../errors/failure.ts';
-
-const EXTENSIONS = new Set(['.yaml', '.yml', '.json']);
 
 /** An object and the place that it was read from. */
 export interface Manifest {
@@ -19,33 +14,22 @@ export interface Manifest {
 }
 
 /** Reads the objects of files, directories, globs, URLs, kustomizations and `-` (standard input), in order. Lists are flattened. */
-export async function readManifests(paths: readonly ManifestSource[], recursive = false): Promise<readonly Manifest[]> {
+export async function loadManifests(
+  files: Pick<Files, 'readSource'>,
+  paths: readonly ManifestSource[],
+  recursive = false,
+): Promise<readonly Manifest[]> {
   if (paths.some((path) => typeof path !== 'string') && (paths.length > 1 || recursive))
     throw new CommandError(
       paths.length > 1 ? 'only one of -f or -k can be specified' : "the -k flag can't be used with -f or -R",
     );
   const manifests: Manifest[] = [];
   for (const path of paths) {
-    for (const [source, content] of await readSource(path, recursive)) {
+    for (const [source, content] of await files.readSource(path, recursive)) {
       for (const object of parseManifest(content, source)) manifests.push({ object, source });
     }
   }
   return manifests;
-}
-
-async function readSource(path: ManifestSource, recursive: boolean): Promise<readonly (readonly [string, Source])[]> {
-  if (typeof path !== 'string') return [[path.kustomization, buildKustomization(path.kustomization)]];
-  if (path === '-') return [['STDIN', await readAll(process.stdin)]];
-  if (/^https?:\/\//.test(path)) {
-    const response = await fetch(path).catch((cause: unknown) => {
-      throw new CommandError(`unable to read URL "${path}": ${describeError(cause)}`, { cause });
-    });
-    if (!response.ok)
-      throw new CommandError(`unable to read URL "${path}", server reported ${response.status} ${response.statusText}`);
-    return [[path, await response.bytes()]];
-  }
-  const matches = existsSync(path) ? [] : globSync(path).sort();
-  return (matches.length === 0 ? [path] : matches).flatMap((match) => readFiles(match, recursive));
 }
 
 /** @param source names the content in error messages */
@@ -107,31 +91,4 @@ function metadataProblem(metadata: ApiObject['metadata']): string | undefined {
       ),
     ]),
   ].find((problem) => problem !== undefined);
-}
-
-function readFiles(path: string, recursive: boolean): readonly (readonly [string, Source])[] {
-  const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) throw new CommandError(`the path "${path}" does not exist`);
-  try {
-    if (!found.isDirectory()) return [[path, readFileSync(path)]];
-    const files = manifestsIn(path, recursive);
-    if (files.length === 0) {
-      throw new CommandError(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
-    }
-    return files.map((file) => [file, readFileSync(file)] as const);
-  } catch (cause) {
-    if (cause instanceof CommandError) throw cause;
-    throw new CommandError(`the path "${path}" cannot be read: ${describeError(cause)}`, { cause });
-  }
-}
-
-/** In the order of Go's `filepath.Walk`. Symlinks to files are read; symlinks to directories are not followed. */
-function manifestsIn(folder: string, recursive: boolean): readonly string[] {
-  return readdirSync(folder, { withFileTypes: true })
-    .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))
-    .flatMap((entry) => {
-      const path = join(folder, entry.name);
-      if (entry.isDirectory()) return recursive ? manifestsIn(path, true) : [];
-      return EXTENSIONS.has(extname(entry.name)) ? [path] : [];
-    });
 }

@@ -17,7 +17,7 @@ export async function report(
   object: ApiObject,
   operation: string,
 ): Promise<void> {
-  const format = parseOutput(flags.output);
+  const format = parseOutput(flags.output, context.machine);
   if (format.kind !== 'table') {
     const separator = format.kind === 'yaml' && continued.has(context.terminal) ? '---\n' : '';
     continued.add(context.terminal);

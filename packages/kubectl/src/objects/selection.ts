@@ -64,7 +64,7 @@ export async function resolveSelections(
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       );
     if (flags.fieldSelector) throw new CommandError('--field-selector cannot be used with -f');
-    const mapped = await mapManifests(session, await selectManifests(flags));
+    const mapped = await mapManifests(session, await selectManifests(session, flags));
     return mapped.map(({ resource, namespace, object }) => ({
       resource,
       ...scopeOf(namespace),

@@ -1,9 +1,7 @@
-import { buffer } from 'node:stream/consumers';
 import type { ApiObject } from '@wherry/api';
 import type { ApiRequest, WriteOptions } from '@wherry/client';
 import { withoutUndefined } from '@wherry/formats';
 import type { FileFlags, WriteFlags } from '../command-line/flags.ts';
-import { readFlagFile } from '../command-line/read-file.ts';
 import { parseFieldValidation } from '../command-line/validation.ts';
 import { CommandError } from '../errors/command-error.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
@@ -95,7 +93,7 @@ export async function sendRaw(
     file === undefined
       ? {}
       : {
-          body: file === '-' ? await buffer(process.stdin) : readFlagFile(file),
+          body: file === '-' ? await session.machine.readStdin() : session.machine.readFile(file),
           headers: { 'content-type': 'application/json' },
         };
   const response = await session.client.raw({ method, path, ...body, signal: session.signal });

@@ -1,7 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import { toYaml, withoutManagedFields } from '@wherry/client';
 import { goJson, goText } from '@wherry/formats';
-import { fillGoTemplate } from '../command-line/installed-programs.ts';
 import type { OutputFormat } from '../command-line/output-format.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
 import { escapeControls } from '../terminal/escape.ts';
@@ -66,7 +65,7 @@ export function printDocument(
     case 'yaml':
       return toYaml(document);
     case 'go-template':
-      return fillGoTemplate(format.template, document ?? {});
+      return format.fill(document ?? {});
     case 'jsonpath':
       return fillTemplate(format.template, document);
     case 'jsonpath-as-json':

@@ -7,6 +7,7 @@ import { readBody } from '@wherry/client';
 import { systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { renameContext, setContext } from '../commands/config/config.ts';
+import { nodeMachine } from '../machine/node-machine.ts';
 import { readKubeconfigFile, resolveKubeconfig } from './kubeconfig.ts';
 import { withSession } from './session.ts';
 
@@ -32,6 +33,7 @@ function write(name, content) {
 const logged = [];
 const contextOf = (...paths) => ({
   environment: { KUBECONFIG: paths.join(':'), PATH: process.env.PATH },
+  machine: nodeMachine,
   terminal: { out() {}, err: (line) => logged.push(line) },
   clock: systemClock,
   signal: new AbortController().signal,

@@ -1,11 +1,10 @@
 // --request-timeout and -v. Upstream: k8s.io/client-go/transport/round_trippers.go.
 
-import { STATUS_CODES } from 'node:http';
-import { unescape as percentDecode } from 'node:querystring';
-import type { ServerConnection, Transport } from '@wherry/client';
+import type { Transport } from '@wherry/client';
 import type { Clock, Timer } from '@wherry/daemon';
 import type { Context } from '../command-line/context.ts';
 import { durationMs } from '../command-line/durations.ts';
+import type { Connection } from '../command-line/machine.ts';
 import { CommandError } from '../errors/command-error.ts';
 
 /** Limits each request, its body included, and tells the server the limit. A watch just ends. Zero is no limit. */
@@ -53,11 +52,14 @@ export function withRequestTimeout(inner: Transport, text: string, clock: Clock)
 const CREDENTIAL_PATH = /\/(secrets|token|tokenreviews)([/?]|$)/;
 const CREDENTIAL_HEADER = /authorization|cookie/;
 
+const percentDecode = (path: string): string =>
+  path.replace(/%([0-7][0-9a-f])/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+
 /** Level 6 logs each response, 7 also requests with their headers, and 8 also response headers and bodies. */
 export function withRequestLog(
   inner: Transport,
   { terminal, clock }: Context,
-  connection: ServerConnection,
+  { connection, statusText }: Connection,
   text: string,
 ): Transport {
   if (!/^\d+$/.test(text)) throw new CommandError(`invalid argument "${text}" for "-v, --v" flag: must be a number`);
@@ -95,7 +97,7 @@ export function withRequestLog(
         throw error;
       });
       logResponse(
-        `${response.status} ${STATUS_CODES[response.status] ?? ''}`,
+        `${response.status} ${statusText(response.status) ?? ''}`,
         level >= 8 ? headerLines(response.headers) : '',
       );
       async function* body(): AsyncGenerator<Uint8Array> {

@@ -1,12 +1,11 @@
-import { ApiClient, type ServerConnection, type Transport, undiciTransport } from '@wherry/client';
-import { headerOfText, withoutUndefined } from '@wherry/formats';
+import { ApiClient, type ServerConnection, type Transport } from '@wherry/client';
 import { type Context, outcomeOf } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
+import { needsFiles, parseOutput } from '../command-line/output-format.ts';
 import { CommandError } from '../errors/command-error.ts';
 import { describeError, isUnreachable } from '../errors/failure.ts';
 import { BuiltInDiscovery, Discovery } from './discovery.ts';
-import { resolveKubeconfig } from './kubeconfig.ts';
-import { simulatedConfig, withHeaders } from './simulated.ts';
+import type { RequestHeaders } from './impersonation.ts';
 import { parseWarnings } from './warnings.ts';
 
 /** A command's context, with its connection to a cluster. */
@@ -27,42 +26,22 @@ export interface Session extends Context {
   readonly isLocal: boolean;
 }
 
-type RequestHeaders = NonNullable<ServerConnection['headers']>;
-
 /** Opens a session, runs `work`, and closes the session. */
 export async function withSession<T>(
   context: Context,
-  flags: ConnectionFlags,
+  flags: ConnectionFlags & { readonly output?: string },
   work: (session: Session) => Promise<T>,
 ): Promise<T> {
+  // Nothing may be written if the result could not be printed.
+  if (needsFiles(flags.output)) parseOutput(flags.output, context.machine);
   if (flags.local === true) return work(localSession(context, flags));
-  const { simulated } = context;
-  const configured = simulated === undefined ? resolveKubeconfig(context, flags) : simulatedConfig(simulated, flags);
-  const { token } = flags;
-  const headers = impersonation({ ...configured.impersonates, ...flags });
-  const connection = {
-    ...configured.connection,
-
-    // --token replaces the client certificate, which the server would otherwise prefer.
-    ...(token === undefined ? {} : { token, cert: undefined, key: undefined }),
-    headers,
-  } as ServerConnection;
-  // As in client-go, a token or a certificate takes precedence over an exec plugin.
-  const plugin =
-    configured.plugin === undefined || connection.token || connection.cert
-      ? undefined
-      : new (await import('./exec-plugin.ts')).ExecPluginTransport(context, connection, configured.plugin);
-  const authenticate = async (): Promise<ServerConnection> => {
-    if (simulated !== undefined)
-      throw new CommandError('this command needs real containers and connections, and the cluster is simulated');
-    return plugin?.authenticate() ?? connection;
-  };
-  let transport: Transport =
-    plugin ?? (simulated ? withHeaders(simulated.connect(), connection) : undiciTransport(connection));
+  const connected = await context.machine.connect(context, flags);
+  const { connection, authenticate } = connected;
+  let { transport } = connected;
   if (flags.v !== undefined || flags.requestTimeout !== undefined) {
     const { withRequestLog, withRequestTimeout } = await import('./request-flags.ts');
     transport = withRequestTimeout(
-      withRequestLog(transport, context, connection, flags.v ?? '0'),
+      withRequestLog(transport, context, connected, flags.v ?? '0'),
       flags.requestTimeout ?? '0',
       context.clock,
     );
@@ -79,8 +58,8 @@ export async function withSession<T>(
       discovery: new Discovery(client),
       connection,
       authenticate,
-      headers,
-      namespace: flags.namespace || configured.namespace || 'default',
+      headers: connection.headers ?? {},
+      namespace: flags.namespace || connected.namespace || 'default',
       namespaceGiven: Boolean(flags.namespace),
       isLocal: false,
     });
@@ -122,18 +101,5 @@ function withWarnings(inner: Transport, warn: (text: string) => void): Transport
       return response;
     },
     close: () => inner.close(),
-  };
-}
-
-function impersonation({ as, asGroup = [], asUid }: ConnectionFlags): RequestHeaders {
-  if (as === undefined) {
-    if (asGroup.length > 0 || asUid)
-      throw new CommandError('requesting uid or groups without impersonating a user: add --as');
-    return {};
-  }
-  return {
-    'impersonate-user': headerOfText(as),
-    ...withoutUndefined({ 'impersonate-uid': asUid && headerOfText(asUid) }),
-    ...(asGroup.length === 0 ? {} : { 'impersonate-group': asGroup.map(headerOfText) }),
   };
 }

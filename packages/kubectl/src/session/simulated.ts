@@ -1,21 +1,51 @@
-import type { ServerConnection, Transport } from '@wherry/client';
-import type { Simulated } from '../command-line/context.ts';
-import type { ConnectionFlags } from '../command-line/flags.ts';
+import type { Transport } from '@wherry/client';
+import type { Files, Machine } from '../command-line/machine.ts';
 import { CommandError } from '../errors/command-error.ts';
-import type { ResolvedKubeconfig } from './kubeconfig.ts';
+import { impersonation } from './impersonation.ts';
 
-/** What a kubeconfig would say. @throws CommandError if a flag names another cluster or user */
-export function simulatedConfig({ server }: Simulated, flags: ConnectionFlags): ResolvedKubeconfig {
-  const other = (['kubeconfig', 'context', 'server', 'token'] as const).find((name) => flags[name] !== undefined);
-  if (other !== undefined) throw new CommandError(`--${other} cannot be used inside a simulated cluster`);
-  return { connection: { server }, context: 'simulated', namespace: 'default', impersonates: {} };
-}
+/** Those that an API server answers with. */
+const statusTexts: Readonly<Record<number, string>> = {
+  200: 'OK',
+  201: 'Created',
+  202: 'Accepted',
+  400: 'Bad Request',
+  401: 'Unauthorized',
+  403: 'Forbidden',
+  404: 'Not Found',
+  405: 'Method Not Allowed',
+  409: 'Conflict',
+  410: 'Gone',
+  422: 'Unprocessable Entity',
+  429: 'Too Many Requests',
+  500: 'Internal Server Error',
+  503: 'Service Unavailable',
+  504: 'Gateway Timeout',
+};
 
-/** Adds the connection's headers, such as those of `--as`, to each request. */
-export function withHeaders(inner: Transport, { headers }: ServerConnection): Transport {
+/** A machine without a kubeconfig, whose only server is that of a simulation. It serves one command. */
+export function simulatedMachine(files: Files, server: string, open: () => Transport): Machine {
   return {
-    request: (request) =>
-      inner.request({ ...request, headers: { 'user-agent': 'wherry', ...headers, ...request.headers } }),
-    close: () => inner.close(),
+    ...files,
+    outcome: {},
+    async connect(_, flags) {
+      const other = (['kubeconfig', 'context', 'server', 'token'] as const).find((name) => flags[name] !== undefined);
+      if (other !== undefined) throw new CommandError(`--${other} cannot be used inside a simulated cluster`);
+      const headers = impersonation(flags);
+      const inner = open();
+      return {
+        connection: { server, headers },
+        transport: {
+          request: (request) =>
+            inner.request({ ...request, headers: { 'user-agent': 'wherry', ...headers, ...request.headers } }),
+          close: () => inner.close(),
+        },
+        authenticate: () =>
+          Promise.reject(
+            new CommandError('this command needs real containers and connections, and the cluster is simulated'),
+          ),
+        namespace: undefined,
+        statusText: (code) => statusTexts[code],
+      };
+    },
   };
 }

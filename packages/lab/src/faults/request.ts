@@ -88,6 +88,13 @@ export const faultAliases = {
 export const standardFaultName = (kind: string): string =>
   Object.entries(faultAliases).find(([, each]) => each === kind)?.[0] ?? kind;
 
+/** The rows of `wherry fault kinds`. */
+export const describeFaultKinds = (): readonly (readonly [kind: string, what: string])[] =>
+  Object.entries(faultNames).map(([name, { what }]) => [
+    name,
+    what + (standardFaultName(name) === name ? '' : ` (also "${standardFaultName(name)}")`),
+  ]);
+
 /** Finds a fault by either of its names. */
 export function faultCalled(name: string): Pick<FaultRequest, 'kind' | 'alias'> | undefined {
   if (isFaultName(name)) return { kind: name };

@@ -2,6 +2,7 @@ import type { PlanRecord } from '@wherry/client';
 import { type AuditEvent, parseAuditEvent } from './audit-event.ts';
 import type { EventKind, TimelineEvent } from './event.ts';
 import { parseOfficialEvent } from './official-log.ts';
+import { withoutOwnRequests } from './own-requests.ts';
 
 /** The fields of a daemon's log line that the timeline uses. */
 interface LogLine {
@@ -33,6 +34,15 @@ const kinds: Readonly<Record<string, EventKind>> = {
   'fault begins': 'fault',
 };
 const TEXT_MAX = 300;
+
+/** The events in the lines of all daemons' logs. */
+export function eventsOfLogs(
+  logs: readonly { readonly member: string; readonly lines: readonly string[] }[],
+): readonly TimelineEvent[] {
+  return withoutOwnRequests(
+    logs.flatMap(({ member, lines }) => lines.flatMap((line) => parseLogEvent(member, line) ?? [])),
+  );
+}
 
 /** @returns undefined for a line that is not a log record, such as a stack trace */
 export function parseLogEvent(lane: string, line: string): TimelineEvent | undefined {

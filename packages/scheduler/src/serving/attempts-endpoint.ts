@@ -1,9 +1,8 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { callerOf, type DelegatedAccess } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
+import { attemptsJson } from '../explanation/attempt-json.ts';
 import type { AttemptLog } from '../explanation/attempt-log.ts';
-import type { AttemptRecord } from '../explanation/attempt-record.ts';
-import { numbersText } from '../explanation/numbers.ts';
 
 const PATH = '/attempts';
 
@@ -34,19 +33,7 @@ async function handle(
   if (refused !== undefined) return send(response, refused.code, { message: refused.message });
   const pod = url.searchParams.get('pod');
   if (pod === null) return send(response, 400, { message: 'name a pod: ?pod=namespace/name' });
-  send(response, 200, { attempts: attempts.of(pod).map(toJson) });
-}
-
-/** Lists refusals by node, formats their amounts, and converts typed arrays, which JSON would encode as objects. */
-function toJson(record: AttemptRecord): object {
-  const { scores } = record;
-  const refusals = record.refusals.causes.map(({ plugin, reasons }, index) => {
-    const numbers = record.refusals.numbers[index];
-    return { node: record.refusals.nodes[index], plugin, reasons, numbers: numbers && numbersText(numbers) };
-  });
-  if (scores === undefined) return { ...record, refusals };
-  const plugins = scores.plugins.map((plugin) => ({ ...plugin, scores: Array.from(plugin.scores) }));
-  return { ...record, refusals, scores: { ...scores, totals: Array.from(scores.totals), plugins } };
+  send(response, 200, attemptsJson(attempts, pod));
 }
 
 function send(response: ServerResponse, code: number, body: object): void {

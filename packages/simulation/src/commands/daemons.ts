@@ -1,6 +1,7 @@
 // `status`, `daemon`, `up` and `down` for a simulated cluster.
-import { type Context, collectArray, table } from '@wherry/kubectl';
+
 import { Exit, Failure } from '@wherry/kubectl/failure';
+import { type Context, collectArray, table } from '@wherry/kubectl/portable';
 import {
   changeBugs,
   changeExtraFlags,
@@ -9,17 +10,19 @@ import {
   extraFlagOptions,
 } from '@wherry/presets';
 import { Command, Option } from 'commander';
-import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { unreadiness } from '../cluster/readiness.ts';
 import type { ClusterSettings } from '../daemons/settings.ts';
 import type { SimulatedProcess } from '../process/process.ts';
+import type { CommandSite } from './site.ts';
 
 const NOT_HEALTHY = 2;
+const FOLLOW_MS = 200;
 
-export function statusCommand(parent: Command, { terminal }: Context, cluster: SimulatedCluster): void {
+export function statusCommand(parent: Command, { terminal }: Context, { cluster }: CommandSite): void {
   parent
     .command('status')
-    .addOption(new Option('-o, --output <format>').choices(['json']))
+    .description('Show every daemon and whether it is healthy; the exit code is 2 if one is not')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async ({ output }: { readonly output?: 'json' }) => {
       const daemons = [];
       for (const member of await cluster.members())
@@ -39,28 +42,38 @@ export function statusCommand(parent: Command, { terminal }: Context, cluster: S
     });
 }
 
-export function daemonCommand(parent: Command, { terminal }: Context, cluster: SimulatedCluster): void {
-  const group = parent.command('daemon');
+export function daemonCommand(parent: Command, { terminal, clock, signal }: Context, { cluster }: CommandSite): void {
+  const group = parent.command('daemon').description('List, kill, pause and start daemons, and show their logs');
   const running = (name: string): SimulatedProcess => {
     const found = cluster.process(name);
     if (found.state !== 'gone') return found;
     throw new Failure(`${found.name} does not run: start it with "wherry daemon start ${found.name}"`);
   };
-  group.command('list').action(() => {
-    const rows = [...cluster.processes.values()].map(({ name, spec, state }) => [name, spec.kind, state]);
-    terminal.out(table(['NAME', 'KIND', 'STATE'], rows));
-  });
+  group
+    .command('list')
+    .description('list daemons')
+    .action(() => {
+      const rows = [...cluster.processes.values()].map(({ name, spec, state }) => [name, spec.kind, state]);
+      terminal.out(table(['NAME', 'KIND', 'STATE'], rows));
+    });
   group
     .command('logs <daemon>')
-    .option('--tail <lines>')
-    .action((name: string, { tail }: { readonly tail?: string }) => {
+    .description("print a daemon's log, one JSON object per line")
+    .option('-f, --follow', 'keep printing new lines')
+    .option('--tail <lines>', 'start with the last <lines> lines')
+    .action(async (name: string, { follow, tail }: { readonly follow?: true; readonly tail?: string }) => {
       if (tail !== undefined && !/^\d+$/.test(tail)) throw new Failure(`--tail is "${tail}", must be a whole number`);
       const { log } = cluster.process(name);
-      for (const line of log.lines(tail === undefined ? 0 : log.count - Number(tail))) terminal.out(line);
+      for (let from = tail === undefined ? 0 : log.count - Number(tail); ; await clock.sleep(FOLLOW_MS, signal)) {
+        for (const line of log.lines(from)) terminal.out(line);
+        if (!follow) return;
+        from = log.count;
+      }
     });
   group
     .command('kill <daemon>')
-    .option('--lose-data')
+    .description('kill a daemon, as SIGKILL does; it is not restarted automatically')
+    .option('--lose-data', 'for a store member: also lose its disk')
     .action((name: string, { loseData }: { readonly loseData?: true }) => {
       const process = running(name);
       if (loseData && process.spec.kind !== 'store')
@@ -69,27 +82,35 @@ export function daemonCommand(parent: Command, { terminal }: Context, cluster: S
       if (loseData) cluster.store.loseData(process.name);
       terminal.out(`${process.name} killed${loseData ? '; its data is lost' : ''}`);
     });
+  const summaries = { pause: 'freeze a daemon; its connections stay open', resume: 'resume a paused daemon' };
   for (const verb of ['pause', 'resume'] as const) {
-    group.command(`${verb} <daemon>`).action((name: string) => {
-      running(name)[verb]();
-      terminal.out(`${running(name).name} ${verb}d`);
-    });
+    group
+      .command(`${verb} <daemon>`)
+      .description(summaries[verb])
+      .action((name: string) => {
+        running(name)[verb]();
+        terminal.out(`${running(name).name} ${verb}d`);
+      });
   }
-  group.command('start <daemon>').action(async (name: string) => {
-    const process = cluster.process(name);
-    const wasGone = process.state === 'gone';
-    process.start();
-    if (wasGone) await cluster.untilReady([process]);
-    terminal.out(`${process.name} ${wasGone ? 'started' : 'runs already'}`);
-  });
+  group
+    .command('start <daemon>')
+    .description('start a stopped daemon with its previous flags')
+    .action(async (name: string) => {
+      const process = cluster.process(name);
+      const wasGone = process.state === 'gone';
+      process.start();
+      if (wasGone) await cluster.untilReady([process]);
+      terminal.out(`${process.name} ${wasGone ? 'started' : 'runs already'}`);
+    });
 }
 
 /** The flags of `wherry up` that a simulated cluster has. */
 type UpFlags = ExtraFlagChanges & { readonly bug?: readonly string[] };
 
 function upOptions(command: Command): Command {
-  for (const { option } of extraFlagOptions) command.option(`--${option} <flag=value>`, '', collectArray);
-  return command.option('--bug <name>', '', collectArray);
+  for (const { option } of extraFlagOptions)
+    command.option(`--${option} <flag=value>`, 'a flag for that daemon; may be repeated', collectArray);
+  return command.option('--bug <name>', 'turn on a deliberate bug in a daemon; may be repeated', collectArray);
 }
 
 function changeSettings<T extends Pick<ClusterSettings, 'args' | 'bugs'>>(settings: T, flags: UpFlags): T {
@@ -113,12 +134,15 @@ export function parseUpArgs(args: readonly string[]): Pick<ClusterSettings, 'arg
   return changeSettings({ args: {}, bugs: [] }, parsed.opts());
 }
 
-export function upCommand(parent: Command, _context: Context, cluster: SimulatedCluster): void {
-  upOptions(parent.command('up')).action((flags: UpFlags) =>
-    cluster.reconfigure(changeSettings(cluster.settings, flags)),
-  );
+export function upCommand(parent: Command, _context: Context, { cluster }: CommandSite): void {
+  upOptions(parent.command('up'))
+    .description('Start the daemons that do not run, and restart those whose flags change')
+    .action((flags: UpFlags) => cluster.reconfigure(changeSettings(cluster.settings, flags)));
 }
 
-export function downCommand(parent: Command, _context: Context, cluster: SimulatedCluster): void {
-  parent.command('down').action(() => cluster.down());
+export function downCommand(parent: Command, _context: Context, { cluster }: CommandSite): void {
+  parent
+    .command('down')
+    .description('Stop all daemons, and keep their data')
+    .action(() => cluster.down());
 }

@@ -1,20 +1,24 @@
-import { ownValue } from '@wherry/formats';
-import * as kubectl from '@wherry/kubectl';
-import type { Command } from 'commander';
-import type { SimulatedCluster } from '../cluster/cluster.ts';
+import * as kubectl from '@wherry/kubectl/portable';
 import { daemonCommand, downCommand, statusCommand, upCommand } from './daemons.ts';
 import { faultCommand } from './fault.ts';
+import type { CommandName } from './names.ts';
+import { NeedsRealCluster } from './needs-real.ts';
+import type { Definition } from './site.ts';
 import { storeCommand } from './store.ts';
+import { versionCommand } from './version.ts';
+import { whyCommand } from './why.ts';
 
-/** Those that need nothing but the API. */
-const kubectlCommands: Readonly<Record<string, kubectl.CommandDefinition>> = {
+const noAttach = () => Promise.reject(new NeedsRealCluster('A simulated container has no process to attach to'));
+
+/** These load their code and may read files, so time passes only while they wait for a connection or a timer. */
+export const kubectlCommands = {
   get: kubectl.getCommand,
   describe: kubectl.describeCommand,
   explain: kubectl.explainCommand,
   apply: kubectl.applyCommand,
   diff: kubectl.diffCommand,
   create: kubectl.createCommand,
-  run: kubectl.runCommand,
+  run: (parent, context) => kubectl.defineRun(parent, context, noAttach),
   expose: kubectl.exposeCommand,
   patch: kubectl.patchCommand,
   replace: kubectl.replaceCommand,
@@ -28,6 +32,7 @@ const kubectlCommands: Readonly<Record<string, kubectl.CommandDefinition>> = {
   logs: kubectl.logsCommand,
   wait: kubectl.waitCommand,
   events: kubectl.eventsCommand,
+  why: whyCommand,
   top: kubectl.topCommand,
   cordon: kubectl.cordonCommand,
   uncordon: kubectl.uncordonCommand,
@@ -37,12 +42,12 @@ const kubectlCommands: Readonly<Record<string, kubectl.CommandDefinition>> = {
   certificate: kubectl.certificateCommand,
   'api-resources': kubectl.apiResourcesCommand,
   'api-versions': kubectl.apiVersionsCommand,
-};
+  'cluster-info': kubectl.clusterInfoCommand,
+} satisfies Partial<Record<CommandName, Definition>>;
 
-/** These act on the simulation itself, with the flags and the output of the real ones. */
-const ownCommands: Readonly<
-  Record<string, (parent: Command, context: kubectl.Context, cluster: SimulatedCluster) => void>
-> = {
+/** These act on the simulation itself, with the flags and the output of the real ones. They only wait for the cluster. */
+export const ownCommands: Readonly<Record<Exclude<CommandName, keyof typeof kubectlCommands>, Definition>> = {
+  version: versionCommand,
   status: statusCommand,
   daemon: daemonCommand,
   fault: faultCommand,
@@ -50,19 +55,3 @@ const ownCommands: Readonly<
   up: upCommand,
   down: downCommand,
 };
-
-export const commandNames: readonly string[] = Object.keys({ ...kubectlCommands, ...ownCommands });
-
-export const isOwnCommand = (name: string): boolean => Object.hasOwn(ownCommands, name);
-
-/** Adds one command to a program. @returns false if a simulated cluster does not have it */
-export function defineCommand(
-  name: string,
-  program: Command,
-  context: kubectl.Context,
-  cluster: SimulatedCluster,
-): boolean {
-  const define = ownValue(ownCommands, name) ?? ownValue(kubectlCommands, name);
-  define?.(program, context, cluster);
-  return define !== undefined;
-}

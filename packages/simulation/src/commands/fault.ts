@@ -1,32 +1,62 @@
 import { formatDuration } from '@wherry/formats';
-import { type Context, table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { describeFault, type FaultFlags, parseFaultFlags } from '@wherry/lab';
+import { type Context, table } from '@wherry/kubectl/portable';
+import { describeFault, describeFaultKinds, type FaultFlags, parseFaultFlags } from '@wherry/lab';
 import { faultOptions } from '@wherry/presets';
 import type { Command } from 'commander';
-import type { SimulatedCluster } from '../cluster/cluster.ts';
+import { whyNotSimulatedFault } from '../cluster/faults.ts';
+import { NeedsRealCluster } from './needs-real.ts';
+import type { CommandSite } from './site.ts';
 
-export function faultCommand(parent: Command, { terminal, clock }: Context, cluster: SimulatedCluster): void {
+const TARGETS = `
+Targets:
+  store-2, kubelet-node-1         one daemon, as "status" names it
+  store, apiserver                all daemons of a kind
+  node-1                          a node: its kubelet and proxy
+  store-leader, store-followers   by current role; store-follower picks one; also for schedulers and controller-managers
+  pods/default/web                one pod, for pause and unplug
+  a,b                             several targets
+
+Examples:
+  fault add pause scheduler-leader --for 20s
+  fault add cut store-leader store-followers --for 30s
+  fault add delay apiserver store --delay 200ms --jitter 50ms
+  fault add kill-node node-2 --for 10m`;
+
+export function faultCommand(parent: Command, { terminal, clock }: Context, { cluster }: CommandSite): void {
   const { faults } = cluster;
-  const group = parent.command('fault');
-  const add = group.command('add <kind> <targets...>');
+  const group = parent.command('fault').description('Inject faults into the cluster, and clear them');
+  const add = group
+    .command('add <kind> <targets...>')
+    .description('inject a fault for a limited time; "fault kinds" lists the kinds')
+    .addHelpText('after', TARGETS);
   for (const [flag, help, initial] of faultOptions) add.option(flag, help, initial);
   add.action(async (kind: string, targets: readonly string[], flags: FaultFlags) => {
     const request = parseFaultFlags(kind, targets, flags);
+    const reason = whyNotSimulatedFault(request);
+    if (reason !== undefined) throw new NeedsRealCluster(`This fault needs a real cluster: ${reason}`);
     const { id } = await faults.begin(request);
     terminal.out(`${id}: ${describeFault(request)}; ends in ${formatDuration(request.forMs)} of virtual time`);
   });
-  group.command('list').action(() => {
-    const rows = [...faults.active].map(([id, { request, endsAtMs }]) => [
-      id,
-      describeFault(request),
-      `${Math.ceil((endsAtMs - clock.now()) / 1000)}s`,
-    ]);
-    terminal.out(rows.length === 0 ? 'No faults' : table(['ID', 'FAULT', 'ENDS IN'], rows));
-  });
+  group
+    .command('kinds')
+    .description('list the kinds of faults')
+    .action(() => terminal.out(table(['KIND', 'WHAT HAPPENS'], describeFaultKinds())));
+  group
+    .command('list')
+    .description('list the active faults')
+    .action(() => {
+      const rows = [...faults.active].map(([id, { request, endsAtMs }]) => [
+        id,
+        describeFault(request),
+        `${Math.ceil((endsAtMs - clock.now()) / 1000)}s`,
+      ]);
+      terminal.out(rows.length === 0 ? 'No faults' : table(['ID', 'FAULT', 'ENDS IN'], rows));
+    });
   group
     .command('clear [id]')
-    .option('--all')
+    .description('end a fault, or all of them with --all')
+    .option('--all', 'end all faults')
     .action(async (given: string | undefined, { all }: { readonly all?: true }) => {
       if (given === undefined && all === undefined) throw new Failure('Name a fault, or end all with --all');
       if (given !== undefined && !faults.active.has(given)) throw new Failure(`There is no fault "${given}"`);

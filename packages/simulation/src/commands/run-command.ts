@@ -1,13 +1,19 @@
-import * as kubectl from '@wherry/kubectl';
+import type { Transport } from '@wherry/client';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
-import { Command, CommanderError } from 'commander';
+import * as kubectl from '@wherry/kubectl/portable';
+import { CommanderError } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { apiAddress } from '../daemons/settings.ts';
-import { commandNames, defineCommand, isOwnCommand } from './definitions.ts';
+import { kubectlCommands } from './definitions.ts';
+import { NeedsRealCluster } from './needs-real.ts';
+import { createProgram, type ProgramOptions, type Write } from './program.ts';
+import { textFiles } from './text-files.ts';
 import { Waits } from './waits.ts';
 
-/** A command that writes more fails. */
+/** A command whose output is kept fails if it writes more. */
 const OUTPUT_CHARACTERS_MAX = 64 << 20;
+/** The conventional exit code after SIGINT. */
+export const INTERRUPTED = 130;
 
 export interface CommandResult {
   readonly code: number;
@@ -17,51 +23,86 @@ export interface CommandResult {
   readonly output: string;
 }
 
+export interface CommandOptions extends ProgramOptions {
+  readonly files: kubectl.Files;
+  /** Ends the command, which writes nothing more. */
+  readonly signal: AbortSignal;
+  /** Follows the message of a command that needs a real cluster. */
+  readonly realHint?: string;
+}
+
 /** Runs `wherry <words>` inside the simulation. It completes only while time passes: see `SimulatedCluster.run`. */
 export async function runCommand(
   cluster: SimulatedCluster,
   words: readonly string[],
   signal: AbortSignal,
+  files = textFiles({}),
 ): Promise<CommandResult> {
   const written = { stdout: '', stderr: '', output: '' };
-  const write = (stream: 'stdout' | 'stderr', text: string): void => {
-    if (written.output.length > OUTPUT_CHARACTERS_MAX) throw new Failure('the command wrote more than 64 MiB');
+  const write: Write = (text, stream) => {
+    if (stream === 'stdout') checkLength(written.output);
     written[stream] += text;
     written.output += text;
   };
-  const waits = new Waits(cluster.world.timeline);
-  const simulated: kubectl.Simulated = {
-    server: `https://${apiAddress(cluster.settings)}`,
-    connect: () => waits.transport(cluster.transport()),
+  const code = await streamCommand(cluster, words, { files, signal, write });
+  return { code, ...written };
+}
+
+/** @throws Failure if no more output can be kept */
+export function checkLength(output: string): void {
+  if (output.length > OUTPUT_CHARACTERS_MAX) throw new Failure('the command wrote more than 64 MiB');
+}
+
+/** Like `runCommand`, but writes while it runs. @returns the exit code */
+export async function streamCommand(
+  cluster: SimulatedCluster,
+  words: readonly string[],
+  options: CommandOptions,
+): Promise<number> {
+  const { signal } = options;
+  const { timeline, clock } = cluster.world;
+  // In an event of its own, it does not matter how many microtasks an engine takes for an `import()`.
+  await new Promise<void>((resolve) => timeline.after(0, resolve));
+  if (signal.aborted) return INTERRUPTED;
+  const write: Write = (text, stream) => void (signal.aborted || options.write(text, stream));
+  const waits = new Waits(timeline);
+  const connect = (address?: string): Transport => {
+    const transport = waits.transport(cluster.transport(address));
+    return { ...transport, request: (request) => transport.request({ ...request, signal: request.signal ?? signal }) };
   };
   const context: kubectl.Context = {
     home: '',
     environment: {},
-    terminal: kubectl.textTerminal(write),
-    clock: waits.clock(cluster.world.clock),
+    terminal: kubectl.textTerminal((stream, text) => write(text, stream)),
+    clock: waits.clock(clock),
     signal,
     checkClusterFormat: () => undefined,
-    simulated,
+    machine: kubectl.simulatedMachine(options.files, `https://${apiAddress(cluster.settings)}`, connect),
   };
   try {
-    const program = new Command('wherry').exitOverride().configureOutput({
-      writeOut: (text) => write('stdout', text),
-      writeErr: (text) => write('stderr', text.replace(/^error: /, 'wherry: ')),
-    });
-    const [name = ''] = words;
-    if (!defineCommand(name, program, context, cluster))
-      throw new Failure(`A simulated cluster has no command "${name}": it has ${commandNames.join(', ')}`);
-    // kubectl's commands load their code and read files. The others do nothing but wait for the cluster.
-    const parsing = program.parseAsync(kubectl.normalizeArguments(words, program), { from: 'user' });
-    await (isOwnCommand(name) ? waits.on(parsing) : parsing);
-    return { code: simulated.exitCode ?? 0, ...written };
+    const program = createProgram(words[0], context, { cluster, connect }, { ...options, write });
+    const normalized = kubectl.normalizeArguments(words, program);
+    if (Object.hasOwn(kubectlCommands, normalized[0] ?? '')) await program.parseAsync(normalized, { from: 'user' });
+    else await waits.on(untilAborted(program.parseAsync(normalized, { from: 'user' }), signal));
+    return signal.aborted ? INTERRUPTED : Number(context.machine.outcome.exitCode ?? 0);
   } catch (error) {
-    if (error instanceof Exit) return { code: error.code, ...written };
-    if (error instanceof CommanderError) return { code: error.exitCode, ...written };
+    if (signal.aborted) return INTERRUPTED;
+    if (error instanceof Exit) return error.code;
+    if (error instanceof CommanderError) return error.exitCode;
     const isKubectls = kubectl.isServerError(error) || error instanceof kubectl.CommandError;
-    const text = `${isKubectls ? kubectl.errorText(error) : `wherry: ${describeError(error)}`}\n`;
-    return { code: 1, ...written, stderr: written.stderr + text, output: written.output + text };
+    const hint = error instanceof NeedsRealCluster ? (options.realHint ?? '') : '';
+    context.terminal.err(isKubectls ? kubectl.errorText(error) : `wherry: ${describeError(error)}${hint}`);
+    return 1;
   } finally {
     waits.end();
   }
+}
+
+/** What `work` has begun in the cluster goes on. */
+function untilAborted(work: Promise<unknown>, signal: AbortSignal): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    if (signal.aborted) resolve(undefined);
+    signal.addEventListener('abort', resolve, { once: true });
+    void work.then(resolve, reject).finally(() => signal.removeEventListener('abort', resolve));
+  });
 }

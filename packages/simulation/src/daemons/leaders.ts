@@ -17,16 +17,19 @@ export function schedulerSpecs(settings: ClusterSettings): readonly DaemonSpec[]
     kind: 'scheduler',
     addresses: [`10.0.2.${number}:10259`],
     args: ['--kubeconfig=scheduler.conf', ...timings[settings.profile].leaderElection],
-    run: (args, host) =>
-      runScheduler(parseFlags(schedulerFlags, args), host, {
+    run(args, host) {
+      const pages = new Map<string, Page>();
+      return runScheduler(parseFlags(schedulerFlags, args), host, {
         ...simulatedPlatform(host, apiAddress(settings), identity),
-        serveOps: healthServer(host, `10.0.2.${number}`),
+        serveOps: healthServer(host, `10.0.2.${number}`, pages),
+        serveAttempts: (answer) => pages.set('/attempts', (query) => answer(query.get('pod') ?? '')),
         loaded: (module) => loaded(host, module),
         async connectExtenders(configured) {
           if (configured.length > 0) throw new Error('A simulated scheduler cannot call extenders');
           return [];
         },
-      }),
+      });
+    },
   }));
 }
 
@@ -60,12 +63,17 @@ export function controllerManagerSpecs(settings: ClusterSettings): readonly Daem
   }));
 }
 
-/** The API server asks it for `kubectl get componentstatuses`. */
-function healthServer(host: SimulatedHost, ip: string): Platform['serveOps'] {
+type Page = (query: URLSearchParams) => object;
+
+/** The API server asks it for `kubectl get componentstatuses`. @param pages more paths, which answer with JSON */
+function healthServer(host: SimulatedHost, ip: string, pages?: ReadonlyMap<string, Page>): Platform['serveOps'] {
   return async ({ health, port }) => {
     host.health = health;
     const service: HttpService = async ({ path }) => {
-      const { status = 404, body = '' } = (await health.answer(path, false)) ?? {};
+      const [name = '', query] = path.split('?');
+      const page = pages?.get(name)?.(new URLSearchParams(query));
+      const answer = page ? { status: 200, body: JSON.stringify(page) } : await health.answer(path, false);
+      const { status = 404, body = '' } = answer ?? {};
       return { status, headers: {}, body: new WholeBody(Buffer.from(body)) };
     };
     host.world.network.listen(host, `${ip}:${port}`, service);

@@ -49,6 +49,7 @@ export function checkSettings(settings: ClusterSettings): ClusterSettings {
 }
 
 export const SERVICE_CIDR = '10.96.0.0/12';
+export const CLUSTER_DNS = '10.96.0.10';
 export const CLUSTER_CIDR = '10.244.0.0/16';
 const BALANCER_ADDRESS = '10.0.1.100:6443';
 

@@ -1,14 +1,15 @@
+import type { Files } from '@wherry/kubectl/portable';
 import { type ExperimentCluster, nodePortUrl } from '@wherry/lab';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
-import { runCommand } from '../commands/run-command.ts';
+import { runCommand } from './lazy-commands.ts';
 
-/** A simulated cluster as experiments see it. */
-export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal): ExperimentCluster {
+/** A simulated cluster as experiments see it. @param files what its commands can read; by default nothing */
+export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal, files?: Files): ExperimentCluster {
   const { store, nodes } = cluster;
   return {
     folder: '/simulated',
     members: () => cluster.members(),
-    command: (words) => runCommand(cluster, words, signal),
+    command: (words) => runCommand(cluster, words, signal, files),
     connect: async ({ server } = {}) => cluster.transport(server?.addresses[0]),
     async metrics(member) {
       const { host, state } = cluster.process(member);

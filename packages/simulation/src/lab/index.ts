@@ -1,9 +1,10 @@
-// Experiments and commands on a simulated cluster. Unlike the main entry point, this brings kubectl's commands.
+// Experiments and commands on a simulated cluster, also in a browser. The commands' code is loaded with the first one.
 export { SimulatedCluster } from '../cluster/cluster.ts';
 export { untilNoProblem } from '../cluster/readiness.ts';
-export { parseUpArgs } from '../commands/daemons.ts';
-export { runCommand } from '../commands/run-command.ts';
 export type { ClusterSettings } from '../daemons/settings.ts';
+export type { KnownNames } from '../shell/complete.ts';
+export type { LineOptions } from '../shell/run-line.ts';
 export { experimentCluster } from './experiment-cluster.ts';
+export { completeLine, onlyReads, runCommand, runLine } from './lazy-commands.ts';
 export { whyNotSimulated } from './needs-real.ts';
 export { playOn, simulate } from './simulate.ts';

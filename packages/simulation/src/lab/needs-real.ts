@@ -1,15 +1,9 @@
-import { ownValue } from '@wherry/formats';
 import { allSteps, type Experiment, splitArguments } from '@wherry/lab';
 import { whyNotSimulatedFault } from '../cluster/faults.ts';
-import { commandNames } from '../commands/definitions.ts';
+import { whyNotSimulatedCommand } from '../commands/names.ts';
 
 /** More clients than this measure how the API server copes with load. */
 const CLIENTS_MAX = 8;
-
-const commandReasons: Readonly<Record<string, string>> = {
-  pki: 'simulated connections have no TLS, so no certificate can expire',
-  exec: 'a simulated container has no process to run a command in',
-};
 
 /** Why an experiment needs real processes, as the end of a sentence; undefined if it can be simulated. */
 export function whyNotSimulated({ steps }: Pick<Experiment, 'steps'>): string | undefined {
@@ -46,6 +40,5 @@ function reasonOf(step: Experiment['steps'][number]): string | undefined {
 
 function commandReason(command: string): string | undefined {
   const [name = ''] = splitArguments(command);
-  if (commandNames.includes(name)) return undefined;
-  return ownValue(commandReasons, name) ?? `a simulated cluster has no command "${name}"`;
+  return whyNotSimulatedCommand(name);
 }

@@ -1,10 +1,14 @@
 import { seededRandom } from '@wherry/daemon';
+import type { Files } from '@wherry/kubectl/portable';
 import { type Experiment, playExperiment, type RunOptions, type RunResult } from '@wherry/lab';
 import { type ClusterOptions, SimulatedCluster } from '../cluster/cluster.ts';
 import { experimentCluster } from './experiment-cluster.ts';
 import { whyNotSimulated } from './needs-real.ts';
 
-type PlayOptions = Pick<RunOptions, 'seed' | 'profile' | 'command' | 'node' | 'signal' | 'onStep'>;
+type PlayOptions = Pick<RunOptions, 'seed' | 'profile' | 'command' | 'node' | 'signal' | 'onStep'> & {
+  /** What its commands can read; by default nothing. */
+  readonly files?: Files;
+};
 export type SimulateOptions = PlayOptions & Pick<ClusterOptions, 'nextTurn' | 'print' | 'bugs'>;
 
 /**
@@ -21,11 +25,15 @@ export async function simulate(experiment: Experiment, options: SimulateOptions)
 }
 
 /** Plays an experiment on a cluster that is up. It completes only while time passes. */
-export async function playOn(cluster: SimulatedCluster, experiment: Experiment, options: PlayOptions): Promise<RunResult> {
+export async function playOn(
+  cluster: SimulatedCluster,
+  experiment: Experiment,
+  options: PlayOptions,
+): Promise<RunResult> {
   const { clock, trace } = cluster.world;
   const result = await playExperiment(experiment, {
     ...options,
-    cluster: experimentCluster(cluster, options.signal),
+    cluster: experimentCluster(cluster, options.signal, options.files),
     faults: cluster.faults,
     clock,
     slowsDown: true,

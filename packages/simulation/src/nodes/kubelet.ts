@@ -3,7 +3,7 @@ import { ApiClient } from '@wherry/client';
 import { parseFlags } from '@wherry/daemon';
 import { checkFlags, configOf, hollowFlags, kubeletFlags, runHollowNodes, runKubelet } from '@wherry/kubelet';
 import { hollowUser, timings } from '@wherry/presets';
-import { apiAddress, CLUSTER_CIDR, type ClusterSettings } from '../daemons/settings.ts';
+import { apiAddress, CLUSTER_CIDR, CLUSTER_DNS, type ClusterSettings } from '../daemons/settings.ts';
 import { simulatedTransport } from '../process/platform.ts';
 import type { DaemonSpec } from '../process/process.ts';
 import { serveKubeletPort } from './kubelet-port.ts';
@@ -24,7 +24,7 @@ export function kubeletSpec(settings: ClusterSettings, node: SimulatedNode, rout
       `--node-ip=${node.ip}`,
       '--runtime=hollow',
       `--cluster-cidr=${CLUSTER_CIDR}`,
-      '--cluster-dns=10.96.0.10',
+      `--cluster-dns=${CLUSTER_DNS}`,
       '--client-ca-file=ca.crt',
       ...timings[settings.profile].kubelet,
     ],

@@ -2,7 +2,7 @@ import { isConditionTrue, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { hollowAddress } from '@wherry/kubelet';
 import type { ContainerRun } from '@wherry/lab';
-import { type ClusterSettings, numbers } from '../daemons/settings.ts';
+import { CLUSTER_DNS, type ClusterSettings, numbers } from '../daemons/settings.ts';
 import type { DaemonSpec } from '../process/process.ts';
 import type { World } from '../process/world.ts';
 import { localPathSpec, metricsServerSpec } from './addon-daemons.ts';
@@ -15,8 +15,11 @@ import { dnsSpec, proxySpec } from './traffic-daemons.ts';
 
 export interface PodRequest {
   readonly url: string;
-  /** `namespace/name` of a running pod. By default the request comes from outside, where no name resolves. */
-  readonly from?: string;
+  /**
+   * `namespace/name` of a running pod, or a client on the first connected node that resolves names as the pods of a
+   * namespace do. By default the request comes from outside, where no name resolves.
+   */
+  readonly from?: string | { readonly namespace: string };
   /** By default the request is given up after ten seconds. */
   readonly signal?: AbortSignal;
 }
@@ -104,9 +107,17 @@ export class SimulatedNodes {
     if (found !== undefined) found.sandbox.isUnplugged = isUnplugged;
   }
 
-  #originOf(pod: string | undefined): Origin {
+  #originOf(pod: PodRequest['from']): Origin {
     const life = this.#world.clock;
     if (pod === undefined) return { host: { life, machine: 'outside' }, ip: OUTSIDE_IP };
+    if (typeof pod === 'object') {
+      const node = this.machines.find(({ name }) => this.#world.network.isReachable(name));
+      if (node === undefined) throw new Error('Cannot send a request from inside: no node with a machine is connected');
+      const search = `search ${pod.namespace}.svc.cluster.local svc.cluster.local cluster.local`;
+      const resolvConf = `nameserver ${CLUSTER_DNS}\n${search}\noptions ndots:5\n`;
+      const resolver = { etcHosts: '127.0.0.1\tlocalhost\n', resolvConf };
+      return { node, host: { life, machine: node.name }, ip: node.ip, resolver };
+    }
     const found = this.#find(isNamed(pod));
     if (found === undefined) throw new Error(`Cannot send a request from pod ${pod}: it runs on no simulated node`);
     return { ...found, host: { life, machine: found.node.name }, ip: found.sandbox.ip };

@@ -15,6 +15,8 @@ export interface Origin {
   readonly ip: string;
   readonly node?: SimulatedNode;
   readonly sandbox?: Sandbox;
+  /** For a client that resolves names without being a pod. */
+  readonly resolver?: ResolverFiles;
 }
 
 export interface Route {
@@ -58,7 +60,10 @@ export class Routes {
     const ask = (server: string) => this.#find(origin, { protocol: 'udp', ip: server, port: 53, sourceIp: origin.ip });
     const found = parseIp(name)
       ? name
-      : await Promise.race([lookUp(name, filesOf(origin), this.#network, origin.host, ask), aborted()]);
+      : await Promise.race([
+          lookUp(name, origin.resolver ?? filesOf(origin), this.#network, origin.host, ask),
+          aborted(),
+        ]);
     const ip = found.startsWith('127.') ? origin.ip : found;
     const route = this.#find(origin, { protocol: 'tcp', ip, port, sourceIp: origin.ip });
     if (typeof route === 'string') throw systemError(route, formatHostPort(found, port));
@@ -94,7 +99,7 @@ function hostPortOf({ ip: nodeIp, hostPorts }: SimulatedNode, { protocol, ip, po
   return found && ip === nodeIp ? { ip: found.podIp, port: found.containerPort } : undefined;
 }
 
-/** Only pods have a resolver. */
+/** Empty for anything but a pod. */
 function filesOf({ node, sandbox }: Origin): ResolverFiles {
   const read = (file: string) => node?.files.get(`${sandbox?.spec.pod.uid}/${file}`) ?? '';
   return { etcHosts: read('etcHosts'), resolvConf: read('resolvConf') };

@@ -32,14 +32,15 @@ export const FIELD_MANAGER = 'wherry-client-side-apply';
 export async function apply(context: Context, flags: ApplyFlags): Promise<void> {
   checkServerSide(flags);
   checkPrune(flags);
-  const selected = await selectManifests(flags);
+  const selected = await selectManifests(context, flags);
   if (selected.length === 0) throw new CommandError('no objects passed to apply');
   await withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);
     const results: PrintedObject[] = [];
     const kept: MappedObject[] = [];
     const pruned = flags.prune === true ? await prunedResources(session, flags.pruneAllowlist) : [];
-    const printsAsList = !['table', 'name'].includes(parseOutput(flags.output).kind) && selected.length > 1;
+    const printsAsList =
+      !['table', 'name'].includes(parseOutput(flags.output, context.machine).kind) && selected.length > 1;
     for (const mapped of await mapManifests(session, selected)) {
       let stage = 'applying';
       const applied = await errors.attempt(
@@ -54,7 +55,7 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
       if (printsAsList) results.push({ resource: mapped.resource, object: applied.object });
       else await report(context, flags, mapped.resource, applied.object, applied.done);
     }
-    const format = parseOutput(flags.output);
+    const format = parseOutput(flags.output, context.machine);
     if (results.length > 0 && format.kind !== 'table')
       await context.terminal.write(
         printObjects(format, results, false, { managedFields: flags.showManagedFields === true }),

@@ -103,7 +103,7 @@ async function listRules(session: Session, flags: CanIFlags): Promise<void> {
 export function whoAmI(context: Context, flags: WhoAmIFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
     const response = await createSelfSubjectReview(session);
-    const format = parseOutput(flags.output);
+    const format = parseOutput(flags.output, context.machine);
     if (format.kind !== 'table')
       return report(session, { ...flags, dryRun: 'none' }, await session.discovery.ofObject(response), response, '');
     const { username = '', uid = '', groups = [], extra = {} } = response.status?.userInfo ?? {};

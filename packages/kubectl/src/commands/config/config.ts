@@ -37,7 +37,7 @@ export async function view(context: Context, flags: ViewFlags): Promise<void> {
       users: (shown.users ?? []).map(({ name, user }) => ({ name, user: flat('users', name, user) })),
     };
   } else if (flags.raw !== true) shown = redacted(shown);
-  const format = parseOutput(flags.output);
+  const format = parseOutput(flags.output, context.machine);
   if (format.kind === 'table' || format.kind === 'name' || format.kind === 'custom-columns')
     throw new CommandError(`--output must be yaml, json or a template, not "${flags.output}"`);
   await context.terminal.write(printDocument(format, canonical(shown)));

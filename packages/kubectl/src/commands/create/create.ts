@@ -18,7 +18,7 @@ export async function createFromFiles(context: Context, flags: CreateFlags): Pro
     if (flags.dryRun !== 'none') throw new CommandError('--raw does not take --dry-run');
     return withSession(context, flags, (session) => sendRaw(session, 'POST', raw, flags));
   }
-  const manifests = await selectManifests(flags);
+  const manifests = await selectManifests(context, flags);
   if (manifests.length === 0) throw new CommandError('no objects passed to create');
   await withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);

@@ -12,5 +12,7 @@ it('reads an env file from Windows, keeps what follows "=", and takes a bare nam
 });
 
 it('appends the hash that kubectl appends', () => {
-  expect(configMap('c', { fromLiteral: ['a=<1>'], appendHash: true }).metadata.name).toBe('c-6k846h9k62');
+  expect(configMap('c', { fromLiteral: ['a=<1>'], appendHash: true, commandContext: {} }).metadata.name).toBe(
+    'c-6k846h9k62',
+  );
 });

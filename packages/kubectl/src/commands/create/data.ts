@@ -1,14 +1,9 @@
 // ConfigMaps and Secrets. Upstream: k8s.io/kubectl/pkg/cmd/create/create_configmap.go and create_secret.go.
-import { isUtf8 } from 'node:buffer';
-import { createHash } from 'node:crypto';
-import { readdirSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
 import type { ApiObject } from '@wherry/api';
 import { configMapKeyProblems } from '@wherry/api';
-import { goEscaped, goJson, messageOf, ownValue, parseKeyPair } from '@wherry/formats';
+import { goEscaped, goJson, messageOf, ownValue, parseKeyPair, sha256 } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { splitPair } from '../../command-line/label-pairs.ts';
-import { readFlagFile } from '../../command-line/read-file.ts';
 import { CommandError } from '../../errors/command-error.ts';
 
 type Entry = readonly [key: string, content: Buffer];
@@ -19,8 +14,11 @@ interface DataFlags {
   readonly fromEnvFile?: readonly string[];
   readonly appendHash?: boolean;
   readonly type?: string;
-  readonly environment?: Context['environment'];
+  /** Not `context`, which is a flag. */
+  readonly commandContext: Pick<Context, 'environment' | 'machine'>;
 }
+
+const isUtf8 = (bytes: Buffer): boolean => Buffer.from(bytes.toString('utf8')).equals(bytes);
 
 const encoded = (entries: readonly Entry[], encoding: BufferEncoding) =>
   Object.fromEntries(entries.map(([key, bytes]) => [key, bytes.toString(encoding)]));
@@ -40,7 +38,8 @@ export function secret(name: string, flags: DataFlags): ApiObject {
 }
 
 export function tlsSecret(name: string, flags: DataFlags & { readonly cert: string; readonly key: string }): ApiObject {
-  const [cert, key] = [readFlagFile(flags.cert), readFlagFile(flags.key)];
+  const { machine } = flags.commandContext;
+  const [cert, key] = [machine.readFile(flags.cert), machine.readFile(flags.key)];
   try {
     parseKeyPair(cert.toString('utf8'), key.toString('utf8'));
   } catch (cause) {
@@ -63,7 +62,8 @@ export function registrySecret(
   const { dockerServer = '', dockerUsername: username, dockerPassword: password, dockerEmail: email } = flags;
   const type = 'kubernetes.io/dockerconfigjson';
   const fromFile = flags.fromFile?.map((source) => (source.includes('=') ? source : `.dockerconfigjson=${source}`));
-  if (fromFile !== undefined) return newSecret(name, collectData({ fromFile }), { ...flags, type });
+  if (fromFile !== undefined)
+    return newSecret(name, collectData({ fromFile, commandContext: flags.commandContext }), { ...flags, type });
   if (!username || !password)
     throw new CommandError(
       'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
@@ -84,10 +84,7 @@ function newSecret(name: string, entries: readonly Entry[], flags: DataFlags): A
 
 /** Upstream: k8s.io/kubectl/pkg/util/hash/hash.go, whose letters cannot form words. */
 function named(name: string, content: object, { appendHash }: DataFlags): ApiObject {
-  const hash = createHash('sha256')
-    .update(goJson({ ...content, name }))
-    .digest('hex')
-    .slice(0, 10);
+  const hash = sha256(goJson({ ...content, name })).toString('hex', 0, 5);
   const suffix =
     appendHash === true ? `-${hash.replace(/[013ae]/g, (digit) => 'ghkmt'.charAt('013ae'.indexOf(digit)))}` : '';
   return { apiVersion: 'v1', ...content, metadata: { name: name + suffix } };
@@ -98,17 +95,17 @@ function collectData({
   fromLiteral = [],
   fromFile = [],
   fromEnvFile = [],
-  environment = {},
+  commandContext: { environment, machine },
 }: DataFlags): readonly Entry[] {
   const invalid = fromLiteral.find((text) => text.indexOf('=') < 1);
   if (invalid !== undefined) throw new CommandError(`invalid literal source ${invalid}, expected key=value`);
   const pairs = [
     ...fromLiteral.map(splitPair),
-    ...fromEnvFile.flatMap((path) => parseEnvFile(readFlagFile(path), environment)),
+    ...fromEnvFile.flatMap((path) => parseEnvFile(machine.readFile(path), environment)),
   ];
   const entries = [
     ...pairs.map(([key, value]): Entry => [key, Buffer.from(value)]),
-    ...fromFile.flatMap(readFileSource),
+    ...fromFile.flatMap((text) => readFileSource(machine, text)),
   ];
   const keys = new Set<string>();
   for (const [key] of entries) {
@@ -120,14 +117,12 @@ function collectData({
   return entries;
 }
 
-function readFileSource(text: string): readonly Entry[] {
+function readFileSource(machine: Context['machine'], text: string): readonly Entry[] {
   const [key, path] = text.includes('=') ? splitPair(text) : [undefined, text];
-  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true)
-    return [[key ?? basename(path), readFlagFile(path)]];
+  const files = machine.filesIn(path);
+  if (files === undefined) return [[key ?? path.slice(path.lastIndexOf('/') + 1), machine.readFile(path)]];
   if (key !== undefined) throw new CommandError('cannot give a key name for a directory path');
-  return readdirSync(path, { withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ name }) => [name, readFlagFile(join(path, name))]);
+  return files.map((file) => [file.name, machine.readFile(file.path)]);
 }
 
 /** A value is the rest of its line, with quotes and spaces. A line without `=` takes it from the environment. */

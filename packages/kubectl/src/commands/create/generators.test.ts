@@ -2,9 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { nodeMachine } from '../../machine/node-machine.ts';
 import { configMap, registrySecret, secret } from './data.ts';
 import { containerName, deployment, disruptionBudget } from './generators.ts';
 import { clusterIp, ingress, nodePort } from './services.ts';
+
+const commandContext = { environment: {}, machine: nodeMachine };
 
 let folder: string;
 beforeAll(() => {
@@ -23,16 +26,23 @@ describe('create', () => {
   ])('names a container of %s %s', (image, name) => expect(containerName(image)).toBe(name));
 
   it('a config map of literals and files, text and bytes apart', () => {
-    const object = configMap('m', { fromLiteral: ['a=b=c'], fromFile: [`${folder}/text`, `k=${folder}/bytes`] });
+    const object = configMap('m', {
+      commandContext,
+      fromLiteral: ['a=b=c'],
+      fromFile: [`${folder}/text`, `k=${folder}/bytes`],
+    });
     expect(object).toMatchObject({ data: { a: 'b=c', text: 'ü' }, binaryData: { k: '/wA=' } });
-    expect(configMap('m', { fromEnvFile: [`${folder}/env`] })).toMatchObject({ data: { A: '1', B: 'x=y' } });
+    expect(configMap('m', { commandContext, fromEnvFile: [`${folder}/env`] })).toMatchObject({
+      data: { A: '1', B: 'x=y' },
+    });
   });
 
   it.each([
     [{ fromLiteral: ['a'] }, 'invalid literal source a, expected key=value'],
     [{ fromLiteral: ['a=1', 'a=2'] }, 'cannot add key a, another key by that name already exists'],
     [{ fromFile: ['/nowhere'] }, 'error reading /nowhere: no such file or directory'],
-  ])('refuses a secret of %j', (flags, message) => expect(() => secret('s', flags)).toThrow(message));
+  ])('refuses a secret of %j', (flags, message) =>
+    expect(() => secret('s', { ...flags, commandContext })).toThrow(message));
 
   it('a registry secret', () => {
     const object = registrySecret('r', { dockerServer: 's', dockerUsername: 'u', dockerPassword: 'p' });

@@ -62,7 +62,7 @@ export function generatorsOf<Module>(parent: Command, context: Context, load: ()
       await createOne(
         context,
         flags,
-        generate(name, { ...flags, environment: context.environment } as never, Array.isArray(next) ? next : []),
+        generate(name, { ...flags, commandContext: context } as never, Array.isArray(next) ? next : []),
       );
     });
   };

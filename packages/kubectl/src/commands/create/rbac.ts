@@ -136,7 +136,7 @@ export function createToken(context: Context, name: string, flags: TokenFlags): 
     } as ApiObject;
     const options = { namespace, name, subresource: 'token' };
     const response = await client.create<ApiObject>(resources.serviceaccounts, request, options);
-    const format = parseOutput(flags.output);
+    const format = parseOutput(flags.output, context.machine);
     const resource = await discovery.find('serviceaccounts');
     if (format.kind === 'table') context.terminal.out((response as TokenRequest).status?.token ?? '');
     else await context.terminal.write(printObjects(format, [{ resource, object: response }], true));

@@ -1,5 +1,4 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/delete/delete.go.
-import { createInterface } from 'node:readline';
 import { isNotFound } from '@wherry/api';
 import type { DeleteOptions } from '@wherry/client';
 import { type Context, outcomeOf } from '../../command-line/context.ts';
@@ -54,12 +53,11 @@ export function remove(context: Context, args: readonly string[], flags: DeleteF
   });
 }
 
-async function isConfirmed({ terminal }: Context, targets: readonly Target[]): Promise<boolean> {
+async function isConfirmed({ terminal, machine }: Context, targets: readonly Target[]): Promise<boolean> {
   terminal.out(`You are about to delete the following ${targets.length} resource(s):`);
   for (const { resource, name } of targets) terminal.out(displayName(resource, name));
   await terminal.write('Do you want to continue? (y/N): ');
-  for await (const line of createInterface({ input: process.stdin })) return line.trim().toLowerCase() === 'y';
-  return false;
+  return (await machine.readLine())?.trim().toLowerCase() === 'y';
 }
 
 function deletedText(target: Target, flags: DeleteFlags, options: DeleteOptions, strategy: DryRun): string {

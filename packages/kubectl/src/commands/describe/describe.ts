@@ -1,5 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/describe/describe.go.
+
 import { type ApiObject, type Event, groupVersion, isNotFound, qualified, resources } from '@wherry/api';
+import { byBytes } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { describeGeneric } from '../../describers/generic.ts';
@@ -86,7 +88,7 @@ async function listEvents(
     fieldSelector: fields.join(','),
   });
   // Sorted by lastTimestamp alone, as in kubectl. The scheduler's events have none and come first.
-  return items.toSorted((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? ''));
+  return items.toSorted((a, b) => byBytes(a.lastTimestamp ?? '', b.lastTimestamp ?? ''));
 }
 
 function describeEvents(outline: Outline, events: readonly Event[], nowMs: number): void {

@@ -1,14 +1,10 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/diff/diff.go.
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+
 import type { ApiObject } from '@wherry/api';
 import { unlessNotFound, withoutManagedFields } from '@wherry/client';
-import { findProgram } from '@wherry/daemon';
 import { structuredPatch } from 'diff';
 import { type Context, outcomeOf } from '../../command-line/context.ts';
-import { CommandError } from '../../errors/command-error.ts';
+import type { Comparison } from '../../command-line/machine.ts';
 import { errorText } from '../../errors/error-text.ts';
 import { LAST_APPLIED, lastAppliedOf, withLastApplied, withoutNullFields } from '../../objects/last-applied.ts';
 import { type MappedObject, mapManifest, nameOf, scopeOf, selectManifests } from '../../objects/manifest-mapping.ts';
@@ -27,17 +23,11 @@ const ATTEMPTS_MAX = 4;
 /** The live object and the merged one. Either may not exist. */
 type Versions = readonly [ApiObject | undefined, ApiObject | undefined];
 
-interface Comparison {
-  readonly name: string;
-  readonly live: string;
-  readonly merged: string;
-}
-
 export async function diff(context: Context, flags: DiffFlags): Promise<void> {
   try {
     const comparisons = await compare(context, flags);
     const external = context.environment['KUBECTL_EXTERNAL_DIFF']?.trim();
-    if (external) outcomeOf(context).exitCode = runExternal(external, comparisons);
+    if (external) outcomeOf(context).exitCode = await context.machine.externalDiff(external, comparisons);
     else {
       const changed = comparisons.filter(({ live, merged }) => live !== merged);
       await context.terminal.write(changed.map(unified).join(''));
@@ -52,7 +42,7 @@ export async function diff(context: Context, flags: DiffFlags): Promise<void> {
 
 async function compare(context: Context, flags: DiffFlags): Promise<readonly Comparison[]> {
   checkServerSide({ ...flags, dryRun: 'server' });
-  const manifests = await selectManifests(flags);
+  const manifests = await selectManifests(context, flags);
   return withSession(context, flags, async (session) => {
     const comparisons: Comparison[] = [];
     const add = ({ resource, namespace = '', object }: MappedObject, versions: Versions): void => {
@@ -125,25 +115,4 @@ function unified({ name, live, merged }: Comparison): string {
     ...hunk.lines,
   ]);
   return [`diff -u -N LIVE/${name} MERGED/${name}`, `--- LIVE/${name}`, `+++ MERGED/${name}`, ...hunks, ''].join('\n');
-}
-
-/** Runs the user's program on two folders. @returns its exit code */
-function runExternal(commandLine: string, comparisons: readonly Comparison[]): number {
-  const [program = '', ...args] = commandLine.split(/\s+/);
-  const file = findProgram(program);
-  if (file === undefined) throw new CommandError(`failed to run "${program}": executable file not found in $PATH`);
-  const root = mkdtempSync(join(tmpdir(), 'wherry-diff-'));
-  try {
-    const folders = (['live', 'merged'] as const).map((side) => {
-      const folder = join(root, side.toUpperCase());
-      mkdirSync(folder);
-      for (const one of comparisons) writeFileSync(join(folder, one.name.replaceAll('/', '_')), one[side]);
-      return folder;
-    });
-    const { status, error } = spawnSync(file, [...args, ...folders], { stdio: 'inherit' });
-    if (error !== undefined) throw new CommandError(`failed to run "${program}": ${error.message}`, { cause: error });
-    return status ?? 2;
-  } finally {
-    rmSync(root, { recursive: true, force: true });
-  }
 }

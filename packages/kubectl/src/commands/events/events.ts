@@ -21,7 +21,7 @@ async function show(session: Session, flags: EventFlags): Promise<void> {
   };
   const list = await session.client.list(resources.events, scope);
   const selected = list.items.filter((event) => matchesTypes(event, flags)).sort((a, b) => lastMs(a) - lastMs(b));
-  const format = parseOutput(flags.output);
+  const format = parseOutput(flags.output, session.machine);
   if (format.kind !== 'table') {
     const resource = await session.discovery.find('events');
     const objects = selected.map((object) => ({ resource, object: { apiVersion: 'v1', kind: 'Event', ...object } }));

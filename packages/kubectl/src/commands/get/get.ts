@@ -28,7 +28,7 @@ export function get(context: Context, args: readonly string[], flags: GetFlags):
     if (flags.raw !== undefined) return sendRaw(session, 'GET', flags.raw, {});
     if (args.length === 0 && flags.filename === undefined) throw new CommandError(NO_RESOURCE_MESSAGE, { plain: true });
     const selections = await resolveSelections(session, args, flags);
-    const format = parseOutput(flags.output);
+    const format = parseOutput(flags.output, context.machine);
     const isWatch = flags.watch === true || flags.watchOnly === true;
     if (isWatch && new Set(selections.map(({ resource }) => resource.resource)).size > 1) {
       throw new CommandError('you may only specify a single resource type');

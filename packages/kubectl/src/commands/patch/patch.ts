@@ -4,7 +4,6 @@ import { decodeText } from '@wherry/client';
 import type { Json } from '@wherry/formats';
 import { jsonEqual, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { readFlagFile } from '../../command-line/read-file.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import type { Patch } from '../../objects/patches.ts';
 import { parsePatch, patchBetween, patchLocally } from '../../objects/patches.ts';
@@ -18,7 +17,7 @@ import type { PatchFlags } from './command.ts';
 export function patch(context: Context, args: readonly string[], flags: PatchFlags): Promise<void> {
   if (flags.patch !== undefined && flags.patchFile !== undefined)
     throw new CommandError('cannot specify --patch and --patch-file together');
-  const text = flags.patchFile === undefined ? flags.patch : decodeText(readFlagFile(flags.patchFile));
+  const text = flags.patchFile === undefined ? flags.patch : decodeText(context.machine.readFile(flags.patchFile));
   if (!text) throw new CommandError('must specify --patch or --patch-file containing the contents of the patch');
   const changes = parsePatch('--type', flags.type, text);
   return forEachTarget(context, args, flags, (session, target) => patchOne(session, target, changes, flags));

@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers';
 import { Command } from 'commander';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
+import { nodeMachine } from '../../machine/node-machine.ts';
 import { proxyCommand } from './command.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-proxy-'));
@@ -28,7 +29,12 @@ beforeAll(async () => {
   );
   const line = await new Promise((out, reject) => {
     const program = new Command();
-    proxyCommand(program, { environment: { KUBECONFIG }, terminal: { out }, signal: stop.signal });
+    proxyCommand(program, {
+      environment: { KUBECONFIG },
+      machine: nodeMachine,
+      terminal: { out },
+      signal: stop.signal,
+    });
     running = program
       .parseAsync(['proxy', '--port=0', '--token=t', '--reject-methods=PUT'], { from: 'user' })
       .catch(reject);

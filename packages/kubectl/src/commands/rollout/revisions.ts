@@ -78,7 +78,7 @@ export async function history(session: Session, target: Target, flags: RolloutFl
   const requested = parseInteger('--revision', flags.revision);
   const chosen = requested === 0 ? revisions : revisions.filter(({ number }) => number === requested);
   if (requested !== 0 && chosen.length === 0) throw new CommandError(`unable to find the specified revision`);
-  const format = parseOutput(flags.output);
+  const format = parseOutput(flags.output, session.machine);
   if (format.kind !== 'table') {
     const type = await session.discovery.find(resource.kind === 'Deployment' ? 'replicasets' : 'controllerrevisions');
     const holders = chosen.map(({ holder }) => ({

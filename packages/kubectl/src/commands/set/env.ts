@@ -1,5 +1,4 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/set/set_env.go.
-import { text } from 'node:stream/consumers';
 import type { ConfigMap, Container, EnvVar } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
@@ -15,7 +14,8 @@ export async function setEnv(context: Context, args: readonly string[], flags: S
   const names = args.filter((arg) => !isVariable(arg));
   const given = [...(flags.env ?? []), ...args.filter(isVariable)];
   const lines = given.includes('-')
-    ? (await text(process.stdin))
+    ? new TextDecoder()
+        .decode(await context.machine.readStdin())
         .split('\n')
         .map((line) => line.replace(/#.*/, '').trim())
         .filter((line) => line.includes('='))

@@ -1,5 +1,4 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/set/set_image.go, set_resources.go, set_serviceaccount.go and set_subject.go.
-import { posix } from 'node:path';
 import type { ApiObject, Container, PodSpec, RoleBinding, Subject } from '@wherry/api';
 import type { Json, JsonObject } from '@wherry/formats';
 import { isList, isObject, jsonEqual, ownValue, withoutUndefined } from '@wherry/formats';
@@ -124,8 +123,17 @@ export function podSpecOf(object: ApiObject): PodSpec {
 
 /** @param patterns names separated by commas, in which `*` stands for any text */
 export function selectContainers(spec: PodSpec, patterns: string): readonly Container[] {
-  const matches = (name: string) => patterns.split(',').some((pattern) => posix.matchesGlob(name, pattern));
+  const matches = (name: string) => patterns.split(',').some((pattern) => globPattern(pattern).test(name));
   return [...spec.containers, ...(spec.initContainers ?? [])].filter(({ name }) => matches(name));
+}
+
+/** Knows `*`, `?` and classes such as `[a-c]`. */
+function globPattern(glob: string): RegExp {
+  const source = glob.replace(/\[[!^]?[\w-]+\]|\W/g, (part) => {
+    if (part.length > 1) return part.replace('!', '^');
+    return part === '*' ? '.*' : part === '?' ? '.' : `\\${part}`;
+  });
+  return new RegExp(`^${source}$`);
 }
 
 export function changeContainers(

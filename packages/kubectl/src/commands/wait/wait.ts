@@ -33,7 +33,7 @@ export function wait(context: Context, args: readonly string[], flags: WaitFlags
         if (isDeletion && before === undefined) return;
         for (const condition of conditions)
           object = await waitUntilMet(session, target, condition, untilMs, before?.metadata?.uid);
-        const format = parseOutput(flags.output);
+        const format = parseOutput(flags.output, context.machine);
         const shown = object ?? before;
         if (format.kind === 'table' || shown === undefined) {
           context.terminal.out(`${displayName(target.resource, target.name)} condition met`);

@@ -1,27 +1,17 @@
 import { getCondition, type Pod } from '@wherry/api';
-import { readBody, undiciTransport } from '@wherry/client';
+import { readBody } from '@wherry/client';
 import { humanDuration, messageOf } from '@wherry/formats';
-import type { ConnectionFlags } from '@wherry/kubectl';
-import { CommandError } from '@wherry/kubectl';
-import { kubeconfigFile, parseSelection, type Session, withSession } from '@wherry/kubectl/lazy';
-import type { Context } from '../context/context.ts';
-import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
-import { officialVersions } from '../state/official.ts';
-import { isOwnCluster, readConfig } from '../state/stored-config.ts';
+import type { Context } from '../../command-line/context.ts';
+import { CommandError } from '../../errors/command-error.ts';
+import { parseSelection } from '../../objects/selection.ts';
+import { type Session, withSession } from '../../session/session.ts';
 import { attemptText, type PlacementAttempt } from './attempt-text.ts';
-import { historyText, objectHistory } from './object-history.ts';
-
-export interface WhyFlags extends ConnectionFlags {
-  readonly scheduler?: readonly string[];
-  readonly all?: boolean;
-  readonly output?: string;
-}
+import type { OpenWhySite, WhyFlags, WhySite } from './command.ts';
 
 const NO_RECORD =
   'No scheduler has a record of choosing this node. Either the pod named it, or the record is gone: a scheduler keeps only its latest attempts, and none after a restart.';
 
-export function why(context: Context, words: readonly string[], flags: WhyFlags): Promise<void> {
+export function why(context: Context, words: readonly string[], flags: WhyFlags, open: OpenWhySite): Promise<void> {
   if (flags.output !== undefined && flags.output !== 'json') throw new CommandError('why knows only -o json');
   return withSession(context, flags, async (session) => {
     const [target, ...more] = await parseSelection(isPodName(words) ? ['pods', ...words] : words, session.discovery);
@@ -30,16 +20,11 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags)
     const scope = resource.namespaced ? { namespace: session.namespace } : {};
     const object = await session.client.get(resource, name, scope);
     const isPod = resource.resource === 'pods' && resource.group === '';
-    const layout = localCluster(context, flags);
-    const official = (layout && readConfig(layout)?.official) ?? {};
-    const programs = Object.keys(officialVersions(official)).filter((program) => program !== 'etcd');
-    if (programs.length > 0)
-      context.terminal.err(
-        `Warning: causes and decisions are missing here, because ${programs.join(', ')} ${programs.length === 1 ? 'logs' : 'log'} no plans and no revisions`,
-      );
-    const hasAttempts = isPod && (official.scheduler === undefined || flags.scheduler !== undefined);
-    const attempts = hasAttempts ? await fetchAttempts(context, session, object, flags) : [];
-    const history = await objectHistory(layout, resource, object);
+    const site = await open(flags);
+    const schedulers = flags.scheduler ?? site.schedulers;
+    const hasAttempts = isPod && schedulers !== undefined;
+    const attempts = hasAttempts ? await fetchAttempts(session, site, schedulers, object) : [];
+    const { changes: history, lines } = await site.history(resource, object, flags.all === true);
     if (flags.output === 'json') return context.terminal.out(JSON.stringify({ attempts, history }, undefined, 2));
     if (isPod) {
       context.terminal.out(describeScheduling(object));
@@ -47,7 +32,7 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags)
       printAttempts(context, attempts, flags);
       context.terminal.out('');
     }
-    for (const line of historyText(history, flags.all === true)) context.terminal.out(line);
+    for (const line of lines) context.terminal.out(line);
   });
 }
 
@@ -76,21 +61,20 @@ function describeScheduling({ metadata, spec, status }: Pod): string {
 
 /** Only the leading scheduler has attempts. They are matched by UID, to exclude an earlier pod of the same name. */
 async function fetchAttempts(
-  context: Context,
   session: Session,
+  site: WhySite,
+  schedulers: readonly string[],
   pod: Pod,
-  flags: WhyFlags,
 ): Promise<readonly PlacementAttempt[]> {
   const { name = '', namespace = '', uid } = pod.metadata ?? {};
-  const schedulers = flags.scheduler ?? localSchedulers(context, flags);
   if (schedulers.length === 0) {
-    context.terminal.err('Warning: no scheduler of this cluster runs on this machine; name one with --scheduler');
+    session.terminal.err('Warning: no scheduler of this cluster runs on this machine; name one with --scheduler');
   }
   for (const server of schedulers) {
-    const transport = undiciTransport({ ...(await session.authenticate()), headers: {}, server });
+    const transport = await site.connect(server, session);
     try {
       const path = `/attempts?pod=${encodeURIComponent(`${namespace}/${name}`)}`;
-      const response = await transport.request({ method: 'GET', path, signal: context.signal });
+      const response = await transport.request({ method: 'GET', path, signal: session.signal });
       const text = (await readBody(response)).toString('utf8');
       const body = JSON.parse(text) as { attempts?: readonly PlacementAttempt[]; message?: string };
       if (body.attempts === undefined) throw new Error(body.message ?? `it answers ${response.status}`);
@@ -98,21 +82,10 @@ async function fetchAttempts(
       if (attempts.length > 0) return attempts;
     } catch (error) {
       const cause = messageOf(error);
-      context.terminal.err(`Warning: scheduler ${server} returned no attempts: ${cause}`);
+      session.terminal.err(`Warning: scheduler ${server} returned no attempts: ${cause}`);
     } finally {
       await transport.close();
     }
   }
   return [];
-}
-
-function localSchedulers(context: Context, flags: WhyFlags): readonly string[] {
-  const cluster = localCluster(context, flags);
-  const config = cluster === undefined ? undefined : readConfig(cluster);
-  return (config?.ports.schedulers ?? []).map((port) => `https://127.0.0.1:${port}`);
-}
-
-function localCluster(context: Context, flags: WhyFlags): ClusterLayout | undefined {
-  const layout = layoutOfKubeconfig(kubeconfigFile(context, flags));
-  return layout !== undefined && isOwnCluster(layout) ? layout : undefined;
 }

@@ -17,13 +17,13 @@ export function buildKustomization(target: string): Buffer {
   return built;
 }
 
-/** For a check before a command writes anything. */
-export function requireKubectl(): void {
+export function goTemplate(template: string): (document: object) => string {
   if (findProgram('kubectl') === undefined) throw new CommandError(NO_KUBECTL);
+  return (document) => fillGoTemplate(template, document);
 }
 
 /** Prints a document with `kubectl patch --local`. That would split a list, so the patch puts the items in place. */
-export function fillGoTemplate(template: string, document: object): string {
+function fillGoTemplate(template: string, document: object): string {
   const { items, ...rest } = document as { readonly items?: unknown };
   const patch = items === undefined ? [] : [{ op: 'move', from: '/listItems', path: '/items' }];
   const args = ['patch', '--local', '--filename=-', '--type=json', `--patch=${JSON.stringify(patch)}`];

@@ -1,33 +1,33 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import { causalChain, readLogs, type TimelineEvent, withCauses } from '@wherry/lab';
-import { listLogs } from '../lab/sites/lab-cluster.ts';
-import type { ClusterLayout } from '../state/layout.ts';
+import { causalChain, withCauses } from './causes.ts';
+import type { TimelineEvent } from './event.ts';
 
 /** A change to an object followed by its causes, nearest first. */
-export type Change = readonly TimelineEvent[];
+type Change = readonly TimelineEvent[];
+
+export interface ObjectHistory {
+  /** Oldest first. */
+  readonly changes: readonly Change[];
+}
 
 const SHOWN = 5;
 
-/**
- * The changes to an object, oldest first, from the logs of this machine's daemons.
- * @param layout undefined for a cluster whose daemons run elsewhere
- */
-export async function objectHistory(
-  layout: ClusterLayout | undefined,
+/** @param logged the events of all daemons' logs, after `withoutOwnRequests` */
+export function objectHistory(
+  logged: readonly TimelineEvent[],
   { resource }: Pick<Resource, 'resource'>,
   { metadata }: ApiObject,
-): Promise<readonly Change[]> {
-  if (layout === undefined) return [];
-  const events = withCauses(await readLogs(listLogs(layout)));
+): ObjectHistory {
+  const events = withCauses(logged);
   const key = [resource, metadata?.namespace, metadata?.name].filter((part) => part !== undefined).join('/');
   // Exclude an earlier object of the same name, even if it was deleted within the same second.
   const createdMs = Math.floor(Date.parse(metadata?.creationTimestamp ?? '') / 1000) * 1000;
   const changes = events.filter(({ objects = [], atMs }) => objects.includes(key) && atMs >= createdMs);
   const creation = changes.findLast((change) => isCreation(change, key));
-  if (creation === undefined) return changes.map((event) => causalChain(events, event));
+  if (creation === undefined) return { changes: changes.map((event) => causalChain(events, event)) };
   // Compare revisions, not times: a plan is logged when it completes, possibly after reactions to its writes.
   const later = changes.filter((change) => change !== creation && revisionOf(change) > revisionOf(creation));
-  return [creation, ...later].map((event) => causalChain(events, event));
+  return { changes: [creation, ...later].map((event) => causalChain(events, event)) };
 }
 
 const isCreation = ({ kind, text, details = [] }: TimelineEvent, key: string): boolean =>
@@ -38,8 +38,8 @@ const revisionOf = ({ wrote: [revision] = [] }: TimelineEvent): number =>
   revision === undefined ? Number.MAX_SAFE_INTEGER : Number(revision);
 
 /** Shows the creation with its full chain of causes, then the most recent changes. */
-export function historyText(history: readonly Change[], all: boolean): readonly string[] {
-  const [first, ...later] = history;
+export function historyText({ changes }: ObjectHistory, all: boolean): readonly string[] {
+  const [first, ...later] = changes;
   if (first === undefined) return ['The logs on this machine record no changes to it'];
   const shown = all ? later : later.slice(-SHOWN);
   const skipped = later.length - shown.length;

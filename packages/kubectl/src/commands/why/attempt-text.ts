@@ -1,4 +1,4 @@
-import { alignColumns } from '@wherry/kubectl';
+import { alignColumns } from '../../printers/columns.ts';
 
 /** One scheduling attempt, as served by the scheduler's `/attempts`. */
 export interface PlacementAttempt {

@@ -1,8 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { clusterLayout } from '../state/layout.ts';
+import { eventsOfLogs } from './log-event.ts';
 import { historyText, objectHistory } from './object-history.ts';
 
 const at = (ms: number) => `2026-01-01T12:00:00.${ms}Z`;
@@ -29,26 +26,26 @@ const asked = (ms: number, verb: string, name: string, revision: string) => ({
   annotations: { 'wherry.io/resource-version': revision },
 });
 
-test('the history starts at the object’s creation, not with an earlier object of the same name', async () => {
-  const home = mkdtempSync(join(tmpdir(), 'wherry-history-'));
-  const layout = clusterLayout(home, 'lab');
-  mkdirSync(layout.logs, { recursive: true });
-  const write = (file: string, lines: readonly object[]) =>
-    writeFileSync(join(layout.logs, file), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-  write('apiserver-1.audit.log', [
+test('the history starts at the object’s creation, not with an earlier object of the same name', () => {
+  const log = (member: string, lines: readonly object[]) => ({
+    member,
+    lines: lines.map((line) => JSON.stringify(line)),
+  });
+  const audit = log('apiserver-1', [
     asked(100, 'patch', 'pods/db-0', '8'),
     asked(200, 'patch', 'statefulsets/db', '9'),
     // Logged before the plan that created the pod, because a plan is logged when it completes.
     asked(250, 'patch', 'pods/db-0', '11'),
   ]);
-  write('controller-manager-1.jsonl', [plan(300, 'pod 0 is missing', '9', 'create', 'pods/default/db-0', '10')]);
+  const manager = log('controller-manager-1', [
+    plan(300, 'pod 0 is missing', '9', 'create', 'pods/default/db-0', '10'),
+  ]);
   const metadata = { name: 'db-0', namespace: 'default', creationTimestamp: '2026-01-01T12:00:00Z' };
-  const history = await objectHistory(layout, { resource: 'pods' }, { metadata });
+  const history = objectHistory(eventsOfLogs([audit, manager]), { resource: 'pods' }, { metadata });
   expect(historyText(history, false)).toEqual([
     'Changes:',
     '  12:00:00.300  controller-manager-1: c default/db: pod 0 is missing',
     '  12:00:00.200  └─ because ann (kubectl): patch statefulsets/default/db',
     '  12:00:00.250  ann (kubectl): patch pods/default/db-0',
   ]);
-  rmSync(home, { recursive: true });
 });

@@ -1,0 +1,49 @@
+import type { ServerConnection, Source, Transport } from '@wherry/client';
+import type { Context } from './context.ts';
+import type { ConnectionFlags, ManifestSource } from './flags.ts';
+
+/**
+ * The only way in which a command that can be simulated reaches its platform. Node.js has one implementation
+ * (`machine/`), and a simulation has another.
+ */
+export interface Machine extends Files {
+  /** Where a command puts its exit code when it fails without an error. */
+  readonly outcome: { exitCode?: number | string | null | undefined };
+  /** Finds the cluster that the flags and the kubeconfig name. */
+  connect(context: Context, flags: ConnectionFlags): Promise<Connection>;
+}
+
+export interface Connection {
+  /** Without the credentials of an exec plugin, and with the headers of impersonation. */
+  readonly connection: ServerConnection;
+  readonly transport: Transport;
+  /** The server and the current credentials, for requests that `transport` does not send. May run an exec plugin. */
+  readonly authenticate: () => Promise<ServerConnection>;
+  /** That of the kubeconfig's context. */
+  readonly namespace: string | undefined;
+  /** Gives the phrase of an HTTP status, for the log of requests. */
+  readonly statusText: (code: number) => string | undefined;
+}
+
+/** Files, standard input and other programs. Each function throws a CommandError if it cannot do its job. */
+export interface Files {
+  readFile(path: string): Buffer;
+  /** Each regular file of a directory, with its path. Undefined for anything but a directory. */
+  filesIn(path: string): readonly { readonly name: string; readonly path: string }[] | undefined;
+  /** The contents of a file, directory, glob, URL, kustomization or `-`, each with its name for messages. */
+  readSource(source: ManifestSource, recursive: boolean): Promise<readonly (readonly [string, Source])[]>;
+  readStdin(): Promise<Buffer>;
+  /** The answer to a prompt. Undefined at the end of standard input. */
+  readLine(): Promise<string | undefined>;
+  /** @returns a function that prints a document with the template */
+  goTemplate(template: string): (document: object) => string;
+  /** Runs the program of KUBECTL_EXTERNAL_DIFF on two folders. @returns its exit code */
+  externalDiff(commandLine: string, comparisons: readonly Comparison[]): Promise<number>;
+}
+
+/** An object as YAML, as it is and as `apply` would leave it. */
+export interface Comparison {
+  readonly name: string;
+  readonly live: string;
+  readonly merged: string;
+}

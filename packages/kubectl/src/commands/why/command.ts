@@ -1,0 +1,39 @@
+import type { ApiObject, Resource } from '@wherry/api';
+import type { Transport } from '@wherry/client';
+import type { Command } from 'commander';
+import type { Context } from '../../command-line/context.ts';
+import { type ConnectionFlags, collectArray, withConnectionFlags } from '../../command-line/flags.ts';
+import type { Session } from '../../session/session.ts';
+
+export interface WhyFlags extends ConnectionFlags {
+  readonly scheduler?: readonly string[];
+  readonly all?: boolean;
+  readonly output?: string;
+}
+
+/** What `why` reads besides the API: the daemons' logs, and the schedulers' attempts. */
+export interface WhySite {
+  /** The URLs of the cluster's schedulers. Undefined if they are of a kind that records no attempts. */
+  readonly schedulers: readonly string[] | undefined;
+  connect(scheduler: string, session: Session): Promise<Transport>;
+  /** @returns the changes for `-o json`, and the lines for a reader */
+  history(
+    resource: Resource,
+    object: ApiObject,
+    all: boolean,
+  ): Promise<{ readonly changes: readonly object[]; readonly lines: readonly string[] }>;
+}
+
+export type OpenWhySite = (flags: WhyFlags) => Promise<WhySite>;
+
+export function whyCommand(parent: Command, context: Context, open: OpenWhySite): void {
+  withConnectionFlags(parent.command('why'))
+    .description('Show who changed an object and why; for a pod, also explain the scheduling decision')
+    .argument('<object...>', 'kind/name, kind name, or the name of a pod')
+    .option('--all', 'show all nodes, scheduling attempts and changes')
+    .option('-o, --output <format>', 'output format: json')
+    .option('--scheduler <url>', "scheduler to ask (default: this machine's); may be repeated", collectArray)
+    .action(async (words: readonly string[], flags: WhyFlags) =>
+      (await import('./why.ts')).why(context, words, flags, open),
+    );
+}

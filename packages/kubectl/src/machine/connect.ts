@@ -1,0 +1,31 @@
+import { STATUS_CODES } from 'node:http';
+import { type ServerConnection, undiciTransport } from '@wherry/client';
+import type { Context } from '../command-line/context.ts';
+import type { ConnectionFlags } from '../command-line/flags.ts';
+import type { Connection } from '../command-line/machine.ts';
+import { impersonation } from '../session/impersonation.ts';
+import { resolveKubeconfig } from '../session/kubeconfig.ts';
+
+/** Connects to the server of the kubeconfig. */
+export async function connect(context: Context, flags: ConnectionFlags): Promise<Connection> {
+  const configured = resolveKubeconfig(context, flags);
+  const { token } = flags;
+  const connection = {
+    ...configured.connection,
+    // --token replaces the client certificate, which the server would otherwise prefer.
+    ...(token === undefined ? {} : { token, cert: undefined, key: undefined }),
+    headers: impersonation({ ...configured.impersonates, ...flags }),
+  } as ServerConnection;
+  // As in client-go, a token or a certificate takes precedence over an exec plugin.
+  const plugin =
+    configured.plugin === undefined || connection.token || connection.cert
+      ? undefined
+      : new (await import('../session/exec-plugin.ts')).ExecPluginTransport(context, connection, configured.plugin);
+  return {
+    connection,
+    transport: plugin ?? undiciTransport(connection),
+    authenticate: async () => plugin?.authenticate() ?? connection,
+    namespace: configured.namespace,
+    statusText: (code) => STATUS_CODES[code],
+  };
+}

@@ -1,0 +1,16 @@
+import type { Transport } from '@wherry/client';
+import type { Context } from '@wherry/kubectl/portable';
+import type { Command } from 'commander';
+import type { SimulatedCluster } from '../cluster/cluster.ts';
+
+/** What a command has besides kubectl's context. */
+export interface CommandSite {
+  readonly cluster: SimulatedCluster;
+  /** Time passes while a command waits for this transport. @param address by default that of the API */
+  readonly connect: (address?: string) => Transport;
+}
+
+/** Adds one command to its parent. Only its action may use the context and the site. */
+export type Definition = (parent: Command, context: Context, site: CommandSite) => void;
+
+export type Definitions = Readonly<Record<string, Definition>>;

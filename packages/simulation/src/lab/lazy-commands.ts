@@ -1,0 +1,32 @@
+// The commands bring kubectl and commander, which a page should not load before its cluster runs.
+import { messageOf } from '@wherry/formats';
+import type { SimulatedCluster } from '../cluster/cluster.ts';
+import type * as shell from '../shell/index.ts';
+
+const load = (): Promise<typeof shell> => import('../shell/index.ts');
+
+/** The caller goes on in an event that is scheduled at once: how many microtasks an `import()` takes differs. */
+async function loadFor({ world: { timeline } }: SimulatedCluster): Promise<typeof shell> {
+  const nextEvent = new Promise<void>((resolve) => timeline.after(0, resolve));
+  const [loaded] = await Promise.all([timeline.held(load()), nextEvent]);
+  return loaded;
+}
+
+export const runCommand: typeof shell.runCommand = async (cluster, ...rest) =>
+  (await loadFor(cluster)).runCommand(cluster, ...rest);
+
+export const runLine: typeof shell.runLine = (cluster, line, options) =>
+  loadFor(cluster).then(
+    (loaded) => loaded.runLine(cluster, line, options),
+    (error: unknown) => {
+      options.write(`wherry: Cannot load the commands: ${messageOf(error)}\n`, 'stderr');
+      return 1;
+    },
+  );
+
+/** The words that may take the place of the line's last word, sorted. It does not touch a cluster. */
+export const completeLine = async (line: string, known: shell.KnownNames): Promise<readonly string[]> =>
+  (await load()).completeLine(line, known);
+
+/** Whether the line changes nothing in a cluster. False for a command that the caller of `runLine` adds. */
+export const onlyReads = async (line: string): Promise<boolean> => (await load()).onlyReads(line);

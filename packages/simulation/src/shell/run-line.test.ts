@@ -1,0 +1,152 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { SimulatedCluster } from '../cluster/cluster.ts';
+import { realCommands } from '../commands/names.ts';
+import { commandTree } from './builtins.ts';
+import { completeLine, onlyReads, runLine } from './index.ts';
+import { INSTALL_COMMAND } from './run-line.ts';
+
+const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, nodes: 1 });
+const files = { 'ns.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n', lines: 'a\nB\nc\nd\ne\nb+\n' };
+const commands = {
+  lab: { summary: 'experiments', run: async (words, write) => write(words.join('|')) ?? words.length },
+};
+
+async function type(line: string, interruptMs = 60_000) {
+  const interrupt = new AbortController();
+  const timer = cluster.world.clock.setTimer(interruptMs, () => interrupt.abort());
+  let output = '';
+  const write = (text) => (output += text);
+  const code = await cluster.run(runLine(cluster, line, { files, commands, write, signal: interrupt.signal }));
+  timer.cancel();
+  return { code, output };
+}
+
+describe('runLine', () => {
+  beforeAll(async () => {
+    await cluster.run(cluster.up());
+    await type('run web --image wherry/echo:1 --port 8080 --expose && wait pod/web --for condition=Ready; sleep 1.5');
+  });
+
+  it.each([
+    ['kubectl -n default get pod web -o name; k get ns default -o name', 'pod/web\nnamespace/default\n'],
+    [
+      'cat ns.yaml | wherry apply -f - && delete -f ./ns.yaml --dry-run=client -o name',
+      'namespace/shop created\nnamespace/shop\n',
+    ],
+    ['create configmap c --from-file lines --dry-run=client -o jsonpath={.data.lines} | head -1', 'a\n'],
+    ['get pods -w | head -n 2 | wc -l', '2\n'],
+    ['cat lines | grep -i -A1 b', 'B\nc\n--\nb+\n'],
+    ['cat lines | grep -B 1 -e B -e d', 'a\nB\nc\nd\n'],
+    [String.raw`cat lines | grep 'a\|b+'`, 'a\nb+\n'],
+    ["cat lines | grep -vcE 'a|c'", '4\n'],
+    ['cat lines | tail -2; cat lines | tail -n +6', 'e\nb+\nb+\n'],
+    ['get pod missing -o name --ignore-not-found; echo \x1b[2J', '^[[2J\n'],
+    ['curl web:8080/healthz && curl -n kube-system web.default:8080/healthz', 'ok\nok\n'],
+  ])('runs %s', async (line, output) => expect(await type(line)).toEqual({ code: 0, output }));
+
+  it.each([
+    ['get pod missing && echo next', 1, /not found\n$/],
+    ['cat lines | grep x', 1, /^$/],
+    ['apply -f package.json', 1, /does not exist; the files here are: lines, ns.yaml/],
+    ['apply -f http://127.0.0.1:1/a.yaml', 1, /there is no network; the files here are/],
+    ['apply -f -', 1, /nothing is piped/],
+    ['delete pod web -i', 1, /no answer can be typed/],
+    ['label pod web a=b -o go-template={{.kind}}', 1, /^error: Go templates need kubectl/],
+    ['-n default exec web -- ls', 1, /no process to run a command in\n.*\n.*npm install/],
+    ['run -it shell --image busybox', 1, /no process to attach to\n.*\n.*npm install/],
+    ['fault add kill docker', 1, /no Docker engine\n.*\n.*npm install/],
+    ['kubectl edit pod web', 2, /the page's editor/],
+    ['echo first; get pods | sort', 2, /^wherry: Cannot pipe into "sort"/],
+    ['kubectl gte pods', 1, /did you mean "get"/],
+    ['curl -n kube-system web:8080', 6, /Could not resolve host: web/],
+    ['curl web:81', 7, /Connection refused/],
+    ['curl -m 2 web:8080?delay=5000', 28, /timed out after 2000/],
+    ['curl 10.0.0.1:2379', 56, /reset by peer/],
+    ['lab run --help', 2, /^run\|--help$/],
+  ])('fails %s', async (line, code, text) =>
+    expect(await type(line)).toEqual({ code, output: expect.stringMatching(text) }));
+
+  it.each([
+    'get pods -w',
+    'logs -f web',
+    'daemon logs scheduler -f --tail 1',
+    'echo a; sleep 1h',
+  ])('writes the output of %s until it is interrupted, and runs nothing after it', async (line) => {
+    const fromMs = cluster.world.clock.now();
+    const { code, output } = await type(`${line}; create namespace never`, 500);
+    expect([code, output === '', output.includes('never')]).toEqual([130, false, false]);
+    expect(cluster.world.clock.now() - fromMs).toBe(500);
+  });
+
+  it('interrupts a request that gets no answer', async () => {
+    cluster.process('apiserver').pause();
+    expect(await type('get pods', 500)).toEqual({ code: 130, output: '' });
+    cluster.process('apiserver').resume();
+  });
+
+  it("explains a pod with the scheduler's attempt", async () => {
+    expect((await type('why web')).output).toMatch(/node-1, the only node that fits.*create pods\/default\/web/s);
+  });
+
+  it('describes every command, and names the command that the README installs with', async () => {
+    const all = (command) => [command, ...command.commands.flatMap(all)];
+    const commands = commandTree()
+      .commands.filter((command) => !(command.name() in realCommands))
+      .flatMap(all);
+    expect(commands.filter((command) => command.description() === '').map((command) => command.name())).toEqual([]);
+    expect((await type('help')).output).toMatch(/ lab +experiments/);
+    expect((await type('help fault add')).output).toContain('store-leader');
+    expect(readFileSync('README.md', 'utf8')).toContain(INSTALL_COMMAND);
+  });
+});
+
+const objects = {
+  'pods default': ['web-1'],
+  'pods shop': ['cart'],
+  'namespaces ': ['default', 'shop'],
+  'nodes ': ['node-1'],
+};
+const known = {
+  names: (resource, namespace) => objects[`${resource} ${namespace}`] ?? [],
+  daemons: ['store-1', 'kubelet-node-1'],
+  files: ['web.yaml'],
+  commands: ['lab'],
+};
+
+it.each([
+  ['la', ['lab', 'label']],
+  ['get pods && kubectl rollout re', ['restart', 'resume']],
+  ['k get dep', ['deployments']],
+  ['get sv', ['svc']],
+  ['get po ', ['web-1']],
+  ['-n shop describe pod/', ['pod/cart']],
+  ['logs --namespace=shop -f ', ['cart']],
+  ['get pods -n s', ['shop']],
+  ['get pods --output=y', ['--output=yaml']],
+  ['get pods --show-l', ['--show-labels']],
+  ['apply -f ', ['web.yaml']],
+  ['drain ', ['node-1']],
+  ['fault add kill-', ['kill-node']],
+  ['fault add cut store-1 store-f', ['store-follower', 'store-followers']],
+  ['fault add pause pods/s', ['pods/shop/cart']],
+  ['daemon kill k', ['kubelet-node-1']],
+  ['get pods | g', ['grep']],
+  ['unknown ', []],
+])('completes "%s"', (line, words) => expect(completeLine(line, known)).toEqual(words));
+
+it.each([
+  ['kubectl -n shop get pods | grep web; why web && curl web', true],
+  ['help', true],
+  ['delete --help', true],
+  ['fault list', true],
+  ['store member list', true],
+  ['apply -f web.yaml --dry-run=server', true],
+  ['get pods; delete pod web', false],
+  ['get pod web -o yaml | apply -f -', false],
+  ['apply -f web.yaml --dry-run=none', false],
+  ['run web --image a -- --help', false],
+  ['rollout undo deploy/web', false],
+  ['fault clear --all', false],
+  ['lab run leader', false],
+])('onlyReads("%s") is %s', (line, expected) => expect(onlyReads(line)).toBe(expected));
