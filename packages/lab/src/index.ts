@@ -62,3 +62,4 @@ export type { Faults } from './run/step-runner.ts';
 export { listed } from './story/bands.ts';
 export { tellObserved } from './story/observed.ts';
 export { overlapping } from './story/story.ts';
+export { tellStory } from './story/story.ts';

@@ -23,7 +23,6 @@ import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
-import type { ClusterConfig } from '../state/config.ts';
 import { holdsCluster, namesIn } from '../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
 import { chosenComponents, type OfficialFlags, officialVersions } from '../state/official.ts';

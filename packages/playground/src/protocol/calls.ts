@@ -27,9 +27,10 @@ export interface Calls {
 }
 
 /** What the terminal shows: a command's line, its text, and its end. After `restart` it is another run's. */
-export type Output =
-  | { readonly kind: 'line' | 'stdout' | 'stderr'; readonly text: string }
-  | { readonly kind: 'end' | 'restart'; readonly text: '' };
+export interface Output {
+  readonly kind: 'line' | 'stdout' | 'stderr' | 'end' | 'restart';
+  readonly text: string;
+}
 
 export interface Call {
   readonly id: number;

@@ -36,7 +36,7 @@ function write(added: Output): void {
   characters = 0;
   for (const each of kept) {
     if (characters >= OUTPUT_CHARACTERS_MAX) break;
-    output.push(each.kind === 'end' ? each : { ...each, text: each.text.slice(-OUTPUT_CHARACTERS_MAX) });
+    output.push({ ...each, text: each.text.slice(-OUTPUT_CHARACTERS_MAX) });
     characters += Math.min(each.text.length, OUTPUT_CHARACTERS_MAX);
   }
   output = [{ kind: 'stderr', text: '[earlier output is not shown]\n' }, ...output.reverse()];
