@@ -19,8 +19,7 @@ const test: readonly Queue[] = [
   [unit],
   [
     { name: 'types', program: ['node_modules/.bin/tsc', '-p', '.'] },
-    { name: 'page-types', program: ['node_modules/.bin/tsc', '-p', 'packages/console/page'] },
-    { name: 'playground-types', program: ['node_modules/.bin/tsc', '-p', 'packages/playground/page'] },
+    { name: 'page-types', program: ['node_modules/.bin/tsc', '-p', 'packages/playground/page'] },
     { name: 'lint', program: ['node_modules/.bin/biome', 'check', '--error-on-warnings'] },
     { name: 'dead-code', program: [process.execPath, 'node_modules/knip/bin/knip.js'] },
     { name: 'processes' },

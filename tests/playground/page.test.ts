@@ -43,7 +43,7 @@ test('a link opens on the same cluster in another browser, with its files and it
   const { link, trace } = await share();
 
   const other = await visit(link.slice(link.indexOf('#')));
-  await other.shows('main', 'Time is paused');
+  await other.shows('.time-notice', 'Time is paused');
   await other.shows('.xterm-rows', 'configmap/hello created');
   await other.shows('.fault', 'node-2');
   expect(await other.share()).toEqual({ link, trace });
@@ -105,7 +105,7 @@ test('the Worker cannot connect to anything', async () => {
 test('going back replays the run up to there, and what followed happens again', async () => {
   const actions = [[30e6, { kind: 'command', line: 'scale deployment echo --replicas 1' }]];
   const { page, shows, press } = await visit(await linkTo({ actions, untilUs: 60e6 }));
-  await shows('main', 'Time is paused');
+  await shows('.time-notice', 'Time is paused');
   await shows('.service', /echo.*1\/1 ready/);
   const slider = page.getByRole('slider');
   await slider.fill(String(Number(await slider.getAttribute('max')) - 40_000));

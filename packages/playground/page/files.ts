@@ -1,4 +1,4 @@
-import { text as examples } from '../src/files/examples.build-time.ts';
+import { text as examples } from '#built/files/examples';
 import type { Recording } from '../src/protocol/recording.ts';
 
 const STORAGE_KEY = 'wherry-playground-files';

@@ -33,14 +33,25 @@ const Editor = lazy(() => import('./editor.tsx'));
 const Terminal = lazy(() => import('./terminal.tsx'));
 
 function Hint() {
-  const { scene, phase, speed, nowUs, isCommandRunning } = usePlayground().status;
-  if (phase === 'starting') return 'A new cluster is starting…';
-  if (phase === 'replaying') return `Replaying the run: ${Math.floor((100 * nowUs) / session.replayUntilUs)} %`;
-  if (speed === 0)
-    return isCommandRunning ? 'Time is paused, so the command waits. Step through its messages, or play.' : 'Time is paused.';
-  return scene.kind === 'application'
-    ? 'This cluster runs in your tab. Select the store’s leader, kill it, and watch the others elect a new one.'
-    : 'Select anything to look into it, or to break it.';
+  const { scene } = usePlayground().status;
+  if (scene.kind !== 'application') return 'Select anything to look into it, or to break it.';
+  return <b class="invitation">This cluster runs in your tab. Select the store’s leader, kill it, and watch the election.</b>;
+}
+
+/** Says why the cluster does not move as usual. */
+function TimeNotice() {
+  const { phase, speed, nowUs, isCommandRunning, isSkipping } = usePlayground().status;
+  const paused = isCommandRunning ? 'Time is paused, so the command waits. Step, or play.' : 'Time is paused.';
+  const text = {
+    starting: 'A new cluster is starting…',
+    replaying: `Replaying the run: ${Math.floor((100 * nowUs) / session.replayUntilUs)} %`,
+    ready: isSkipping ? 'Running ahead…' : speed === 0 ? paused : '',
+  }[phase];
+  return (
+    <div class="time-notice" role="status">
+      {text !== '' && <span class="chip dot busy">{text}</span>}
+    </div>
+  );
 }
 
 /** The inspector covers the tabs, so it closes when a tab is asked for. */
@@ -55,6 +66,7 @@ function App() {
   const [, redraw] = useState({});
   const [tab, setTab] = useState({ name: 'Course' });
   const [pane, setPane] = useState<(typeof panes)[number]>('Map');
+  const [isWide, setWide] = useState(false);
   const [file, edit] = useState('echo.yaml');
   const [message, openMessage] = useState<number>();
   const [report, setReport] = useState<string>();
@@ -118,10 +130,14 @@ function App() {
         dock={
           <section class="terminal" aria-label="Terminal">
             <Terminal isWanted session={session} />
+            <button type="button" class="action widen" onClick={() => setWide(!isWide)}>
+              {isWide ? 'Smaller' : 'Larger'}
+            </button>
           </section>
         }
         footer={
           <>
+            <TimeNotice />
             <TimeControls />
             <Deselect on={tab} />
             <div class="panes">
@@ -135,13 +151,13 @@ function App() {
         }
       />
     ),
-    [changes, tab, pane],
+    [changes, tab, pane, isWide],
   );
   useDrop(addFiles);
   return (
     <LayoutContext.Provider value={layout}>
       <PlaygroundContext.Provider value={{ ...controls, status: status as RunStatus }}>
-        <div class={`playground shows-${pane.toLowerCase()}`}>{isRunning ? page : <Splash />}</div>
+        <div class={`playground shows-${pane.toLowerCase()} ${isWide ? 'wide' : ''} ${status?.speed === 0 ? 'paused' : ''}`}>{isRunning ? page : <Splash />}</div>
         {report !== undefined && <Report html={report} onClose={() => setReport(undefined)} />}
         <div role={toast?.tone === 'bad' ? 'alert' : 'status'}>
           {toast !== undefined && (

@@ -16,7 +16,7 @@ export function MessageList() {
     <div class="messages">
       <p class="soft">
         {speed > 0.01
-          ? 'Step, or play at 1/100, to see single Raft messages and watch events on their way. Each can be opened and dropped.'
+          ? 'Step, or play at 1/100, to see single Raft messages and watch events on their way. Each can be opened and dropped. Try it: pause, kill the store’s leader, and step through the election.'
           : messages.length === 0
             ? 'No message is on its way. Step goes to the next one.'
             : 'These are on their way. Step goes on until the next one is sent.'}
@@ -29,7 +29,7 @@ export function MessageList() {
             session.skipsRoutine = currentTarget.checked;
           }}
         />{' '}
-        Step passes over heartbeats, reads and Leases
+        Step passes over heartbeats and reads
       </label>
       {messages.map((message) => (
         <MessageRow key={message.id} message={message} />

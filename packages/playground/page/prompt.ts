@@ -7,7 +7,7 @@ const PROMPT = '\x1b[1;34m$\x1b[0m ';
 const PROMPT_COLUMNS = 2;
 const CANDIDATES_MAX = 100;
 const KEYS_AHEAD_MAX = 10_000;
-const GREETING = '\x1b[2mThis is kubectl, and more. Try “get pods -o wide”, or “help”. Tab completes.\x1b[0m\n';
+const GREETING = 'Try “kubectl get pods”, or “help”.\n';
 
 /** Connects a terminal to the run's commands. The Worker echoes each line, so a replay shows the same text. */
 export class Prompt {

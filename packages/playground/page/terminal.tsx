@@ -5,8 +5,8 @@ import type { Session } from './session.ts';
 import { Prompt } from './prompt.ts';
 
 const SCROLLBACK_ROWS = 5_000;
-/** kubectl's tables need this width. A narrower panel scrolls sideways. */
-const COLUMNS_MIN = 50;
+/** Most of kubectl's tables need this width. A narrower panel scrolls sideways. */
+const COLUMNS_MIN = 70;
 
 /** xterm.js takes no CSS variables, so the page's colours are read from an element. */
 function themeOf(element: HTMLElement): ITheme {

@@ -1,15 +1,25 @@
-import type { Challenge, Experiment } from '@wherry/lab';
-import { text } from './catalog.build-time.ts';
+import { text } from '#built/course/catalog';
 
 interface Entry {
+  readonly name: string;
+  readonly title: string;
   /** Why it needs real processes, as the end of a sentence. */
   readonly whyNot?: string;
 }
 
-export type ExperimentEntry = Entry & Pick<Experiment, 'name' | 'title' | 'learn' | 'cluster'>;
-export type ChallengeEntry = Entry &
-  Pick<Challenge, 'name' | 'title' | 'difficulty' | 'complaint' | 'hints'> &
-  Pick<Challenge['solution'], 'cause'>;
+export interface ExperimentEntry extends Entry {
+  readonly learn: string;
+  readonly cluster: Readonly<
+    Record<'stores' | 'apiservers' | 'schedulers' | 'controllerManagers' | 'nodes' | 'hollowNodes', number>
+  >;
+}
+
+export interface ChallengeEntry extends Entry {
+  readonly difficulty: string;
+  readonly complaint: string;
+  readonly hints: readonly string[];
+  readonly cause: string;
+}
 
 const catalog = JSON.parse(text);
 

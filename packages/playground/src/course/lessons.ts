@@ -1,4 +1,4 @@
 import type { Lesson } from './lesson.ts';
-import { text } from './lessons.build-time.ts';
+import { text } from '#built/course/lessons';
 
 export const lessons: readonly Lesson[] = JSON.parse(text);

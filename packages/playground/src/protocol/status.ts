@@ -9,7 +9,7 @@ export interface MessageView {
   readonly from: string;
   readonly to: string;
   readonly summary: string;
-  /** Whether it only shows that its sender is alive. */
+  /** Whether it changes nothing, like a heartbeat. */
   readonly isRoutine: boolean;
   /** How much of its way it has behind it, from 0 to 1. */
   readonly progress: number;

@@ -18,7 +18,7 @@ export interface InFlightMessage {
   readonly from: string;
   readonly to: string;
   readonly summary: string;
-  /** Whether it only shows that its sender is alive: a heartbeat, a bookmark, or a Lease's renewal. */
+  /** Whether it changes nothing: a heartbeat, a part of a read, or a bookmark. */
   readonly isRoutine: boolean;
   readonly fields: object;
 }
@@ -123,7 +123,7 @@ export class InFlight {
       from: named('balancer') ?? named('apiserver') ?? '',
       to: daemons.find((daemon) => daemon.host?.life === host.life)?.name ?? host.machine,
       summary: `${event.type} ${subject}${resourceVersion === undefined ? '' : `, revision ${resourceVersion}`}`,
-      isRoutine: event.type === 'BOOKMARK' || kind === 'Lease',
+      isRoutine: event.type === 'BOOKMARK',
       fields: event,
     };
   }
