@@ -14,7 +14,7 @@ import { Refused } from '../cluster/console-cluster.ts';
 import { RevisionTimes } from '../history/revision-times.ts';
 import { makeRoom } from '../history/sorted.ts';
 import { type Change, hasHistory, Journal } from '../objects/journal.ts';
-import { mapChange } from '../objects/map.ts';
+import { mapChange, mapped } from '../objects/map.ts';
 import { type ObjectRecord, type Objects, toRecord } from '../objects/record.ts';
 import type { Watching } from './watching.ts';
 
@@ -22,6 +22,8 @@ const PROBE_EVERY_MS = 1_000;
 const PROBE_MS_MAX = 4_000;
 const LIST_MS_MAX = 60_000;
 const WATCH_SECONDS = 300;
+/** For the resources on the map. A watch that does not end on time is known to be stuck. */
+const MAP_WATCH_SECONDS = 5;
 /** The length of a watch that is to show whether it has caught up. */
 const CHECK_SECONDS = 1;
 /** A change is overdue if a probe this many probes ago already found its revision. */
@@ -39,6 +41,15 @@ export interface ApiOutage {
   reason: string;
   readonly fromMs: number;
   toMs: number;
+}
+
+/** How far a resource has been followed. */
+interface Cursor {
+  readonly resource: Resource;
+  /** Undefined if it must be listed. */
+  revision: number | undefined;
+  /** Whether the next watch is a short one. */
+  isCheck: boolean;
 }
 
 /** Keeps a journal of all objects, from the oldest revision that the cluster still has. */
@@ -241,71 +252,77 @@ export class ObjectWatcher {
     }
   }
 
-  /**
-   * Lists at a past revision and watches from there, until the resource is no longer served. A watch does not tell when
-   * it has replayed the past. So its first watches are short, until one reaches the newest revision or has nothing to tell.
-   */
+  /** Lists at a past revision and watches from there, until the resource is no longer served. */
   async #follow(resource: Resource, signal: AbortSignal): Promise<void> {
-    const { journal, behind } = this;
+    const { journal, behind, failures } = this;
     const type = qualified(resource);
+    const cursor: Cursor = { resource, revision: undefined, isCheck: true };
     let listAt = hasHistory(resource) ? this.#storeOldest : undefined;
-    let revision: number | undefined;
-    let isCheck = true;
     behind.add(type);
     while (!signal.aborted) {
-      const [startedMs, newest, check] = [this.#clock.monotonicMs(), this.revision, this.#check.begin.signal];
+      const startedMs = this.#clock.monotonicMs();
       try {
-        if (revision === undefined) {
+        if (cursor.revision === undefined) {
           const list = await this.#list(resource, listAt, [signal]);
           journal.replace(type, list.revision, list.records);
           this.#served.set(type, resource);
-          revision = list.revision;
+          cursor.revision = list.revision;
         }
-        const timeoutSeconds = isCheck ? CHECK_SECONDS : WATCH_SECONDS;
-        const options = { resourceVersion: String(revision), allowWatchBookmarks: true, timeoutSeconds };
-        let hasCaughtUp = true;
-        await this.#within(
-          timeoutSeconds * 1000 + PROBE_MS_MAX,
-          isCheck ? [signal] : [signal, check],
-          async (limit) => {
-            for await (const { type: change, object } of this.#client.watch(resource, { ...options, signal: limit })) {
-              revision = Number(object.metadata?.resourceVersion);
-              hasCaughtUp = revision >= newest;
-              if (change === 'BOOKMARK') continue;
-              const record = toRecord(resource, object);
-              journal.record(record.item.key, revision, change === 'DELETED' ? undefined : record);
-              if (revision > this.#overdue) continue;
-              behind.add(type);
-              if (!isCheck) return;
-            }
-          },
-        );
-        this.failures.delete(type);
-        if (isCheck) behind[hasCaughtUp ? 'delete' : 'add'](type);
-        isCheck = behind.has(type);
+        await this.#watch(cursor, signal);
+        failures.delete(type);
         if (this.#clock.monotonicMs() - startedMs >= PROBE_EVERY_MS / 2) continue;
       } catch (error) {
-        const isInterrupted = !isCheck && check.aborted;
-        isCheck = true;
-        if (isInterrupted) continue;
         if (isNotFound(error)) {
           journal.replace(type, journal.head, []);
-          for (const each of [this.#served, this.failures, behind]) each.delete(type);
+          for (const each of [this.#served, failures, behind]) each.delete(type);
           return;
         }
         behind.add(type);
+        cursor.isCheck = true;
         if (isExpired(error)) {
           // "too old resource version: 5 (90)" names the oldest revision that the watch cache has.
           const oldest = /\((\d+)\)$/.exec(messageOf(error))?.[1];
           listAt = oldest === undefined ? undefined : Number(oldest);
-          revision = undefined;
+          cursor.revision = undefined;
           continue;
         }
-        if (!signal.aborted && this.outage === undefined) this.failures.set(type, messageOf(error));
+        if (!signal.aborted) failures.set(type, messageOf(error));
       }
-      while ((await pause(this.#clock, PROBE_EVERY_MS, signal)) && this.outage !== undefined)
-        this.failures.delete(type);
+      while ((await pause(this.#clock, PROBE_EVERY_MS, signal)) && this.outage !== undefined) failures.delete(type);
     }
+  }
+
+  /**
+   * One watch. A watch does not tell when it has replayed the past. So while that is in doubt the watches are short,
+   * until one reaches the revision that was the newest at its start, or has nothing to tell.
+   */
+  async #watch(cursor: Cursor, signal: AbortSignal): Promise<void> {
+    const { journal, behind, revision: newest } = this;
+    const { resource, isCheck } = cursor;
+    const type = qualified(resource);
+    const timeoutSeconds = isCheck ? CHECK_SECONDS : mapped.includes(type) ? MAP_WATCH_SECONDS : WATCH_SECONDS;
+    const options = { resourceVersion: String(cursor.revision), allowWatchBookmarks: true, timeoutSeconds };
+    const interrupt = isCheck ? signal : this.#check.begin.signal;
+    let hasCaughtUp = true;
+    await this.#within(timeoutSeconds * 1000 + PROBE_MS_MAX, [signal, interrupt], async (limit) => {
+      try {
+        for await (const event of this.#client.watch(resource, { ...options, signal: limit })) {
+          cursor.revision = Number(event.object.metadata?.resourceVersion);
+          hasCaughtUp = cursor.revision >= newest;
+          if (event.type === 'BOOKMARK') continue;
+          const record = toRecord(resource, event.object);
+          journal.record(record.item.key, cursor.revision, event.type === 'DELETED' ? undefined : record);
+          if (cursor.revision > this.#overdue) continue;
+          behind.add(type);
+          if (!isCheck) return;
+        }
+        if (isCheck) behind[hasCaughtUp ? 'delete' : 'add'](type);
+      } catch (error) {
+        if (!limit.aborted) throw error;
+        if (!interrupt.aborted) behind.add(type);
+      }
+    });
+    cursor.isCheck = behind.has(type) || interrupt.aborted;
   }
 
   #within<T>(ms: number, signals: readonly AbortSignal[], work: (signal: AbortSignal) => Promise<T>): Promise<T> {

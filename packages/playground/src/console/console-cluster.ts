@@ -11,8 +11,7 @@ import {
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { parseFaultFlags, parseLogEvent, type TimelineEvent, withoutOwnRequests } from '@wherry/lab';
-import { type SimulatedCluster, type SimulatedProcess, whyNotSimulatedFault } from '@wherry/simulation';
-import { experimentCluster } from '@wherry/simulation/lab';
+import { reach, type SimulatedCluster, type SimulatedProcess, whyNotSimulatedFault } from '@wherry/simulation';
 import { SimulatedDaemons } from './simulated-daemons.ts';
 
 const LOG_LINES = 300;
@@ -58,7 +57,7 @@ export function simulatedConsole(
     },
     revive: async (name) => faults.target[requireDaemon(name).state === 'paused' ? 'resume' : 'start'](name),
     events: (signal, onRead) => followLogs(cluster, signal, onRead),
-    reach: (service) => experimentCluster(cluster, new AbortController().signal).reach(service, cluster.client),
+    reach: (service) => reach(cluster, service, cluster.client),
     podTraffic: () => ratesOf(podRequests),
     podLog: (pod, container, lines) => podLog(cluster, pod, container, lines),
     async daemonLog(name) {

@@ -1,6 +1,7 @@
 import type { Files } from '@wherry/kubectl/portable';
-import { type ExperimentCluster, nodePortUrl } from '@wherry/lab';
+import type { ExperimentCluster } from '@wherry/lab';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
+import { reach } from '../cluster/reach.ts';
 import { runCommand } from './lazy-commands.ts';
 
 /** A simulated cluster as experiments see it. @param files what its commands can read; by default nothing */
@@ -26,14 +27,7 @@ export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal
         end: async () => log.count,
         read: async (from) => ({ lines: log.lines(from), next: log.count }),
       })),
-    async reach(service, client) {
-      const url = await nodePortUrl(client, service);
-      return (signal) =>
-        nodes.request({ url, signal }).then(
-          ({ status, body }) => (status === 200 ? body : undefined),
-          () => undefined,
-        );
-    },
+    reach: (service, client) => reach(cluster, service, client),
     observeContainers: () =>
       cluster.settings.nodes === 0 ? undefined : { start() {}, async stop() {}, runs: nodes.runs },
     certificate: () => Promise.reject(new Error('A simulated cluster has no TLS')),
