@@ -47,7 +47,6 @@ export { followLogs } from './record/follow-logs.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';
 export { eventsOfLogs, parseLogEvent } from './record/log-event.ts';
 export { historyText, type ObjectHistory, objectHistory } from './record/object-history.ts';
-export { withoutOwnRequests } from './record/own-requests.ts';
 export { readLogs } from './record/read-logs.ts';
 export { compareRuns, describePrograms } from './report/compare.ts';
 export { type PageAssets, renderComparison, renderLive, renderReport } from './report/render-report.ts';

@@ -10,7 +10,7 @@ import {
 } from '@wherry/console';
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { parseFaultFlags, parseLogEvent, type TimelineEvent, withoutOwnRequests } from '@wherry/lab';
+import { eventsOfLogs, historyText, objectHistory, parseFaultFlags } from '@wherry/lab';
 import { reach, type SimulatedCluster, type SimulatedProcess, whyNotSimulatedFault } from '@wherry/simulation';
 import { SimulatedDaemons } from './simulated-daemons.ts';
 
@@ -64,30 +64,28 @@ export function simulatedConsole(
       const { log } = requireDaemon(name);
       return log.lines(log.count - LOG_LINES).join('\n');
     },
-    why: () => Promise.reject(new Refused(501, 'Use the command why in the terminal.')),
+    async why(resource, object) {
+      const events = eventsOfLogs(
+        [...processes.values()].map(({ name, log }) => ({ member: name, lines: log.lines() })),
+      );
+      return historyText(objectHistory(events, resource, object), false).join('\n');
+    },
     experiments: () => experiments.experiments(),
     runExperiment: (...given) => experiments.runExperiment(...given),
   };
-}
-
-/** @param read how many lines of each log to skip; it is moved to their ends */
-function newEvents({ processes }: SimulatedCluster, read: Map<string, number>): readonly TimelineEvent[] {
-  const events: TimelineEvent[] = [];
-  for (const { name, log } of processes.values()) {
-    for (const line of log.lines(read.get(name))) {
-      const event = parseLogEvent(name, line);
-      if (event !== undefined) events.push(event);
-    }
-    read.set(name, log.count);
-  }
-  return events.length === 0 ? events : withoutOwnRequests(events).toSorted((a, b) => a.atMs - b.atMs);
 }
 
 async function* followLogs(cluster: SimulatedCluster, signal: AbortSignal, onRead: (untilMs: number) => void) {
   const { clock } = cluster.world;
   const read = new Map<string, number>();
   do {
-    for (const event of newEvents(cluster, read)) yield event;
+    const logs: { member: string; lines: readonly string[] }[] = [];
+    for (const { name, log } of cluster.processes.values()) {
+      if (log.count === read.get(name)) continue;
+      logs.push({ member: name, lines: log.lines(read.get(name)) });
+      read.set(name, log.count);
+    }
+    if (logs.length > 0) yield* eventsOfLogs(logs).toSorted((a, b) => a.atMs - b.atMs);
     onRead(clock.now());
   } while (await pause(clock, LOGS_EVERY_MS, signal));
 }

@@ -1,0 +1,185 @@
+import { resources } from '@wherry/api';
+import { ApiClient } from '@wherry/client';
+import { consoleApi, Monitor } from '@wherry/console';
+import { SimulatedCluster } from '@wherry/simulation';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { simulatedConsole } from './console-cluster.ts';
+
+const namespace = 'default';
+const labels = { app: 'web' };
+const pod = (name) => ({
+  metadata: { name, namespace, labels },
+  spec: { containers: [{ name: 'echo', image: 'wherry/echo:1' }] },
+});
+
+/** A cluster whose pod `web` is behind a Service, and whose pod `gone` was deleted, all before the console starts. */
+async function start(settings, adjust = (parts) => parts) {
+  const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, nodes: 1, ...settings });
+  const { client, world } = cluster;
+  await cluster.run(cluster.up());
+  for (const name of ['web', 'gone']) await cluster.run(client.create(resources.pods, pod(name)));
+  const spec = { type: 'NodePort', selector: labels, ports: [{ port: 8080 }] };
+  await cluster.run(client.create(resources.services, { metadata: { name: 'web', namespace }, spec }));
+  await cluster.run(client.delete(resources.pods, 'gone', { namespace, gracePeriodSeconds: 0 }));
+  await cluster.advance(1_000);
+  const parts = adjust({ ...simulatedConsole(cluster, { experiments: () => [] }), transport: cluster.transport() });
+  const monitor = new Monitor(parts, new ApiClient(parts.transport), world.clock);
+  monitor.run(new AbortController().signal).catch((error) => world.timeline.fail(error));
+  const { get, post } = consoleApi(monitor);
+  return { cluster, monitor, get, post: (path, body) => cluster.run(post(path, body)) };
+}
+
+const podsOn = ({ map }) => map.nodes.flatMap(({ pods }) => pods.items.map(({ name, status }) => `${name} ${status}`));
+const told = ({ stories }) => stories[0].lines.map(({ phase, text }) => `${phase}: ${text}`).join('\n');
+
+it('answers every GET while time is paused, and runs the same whether or not it is asked', async () => {
+  const keys = ['search?key=web', 'daemon-log?key=store-1', 'experiments', 'view', 'view?atMs=0'];
+  const paths = [...keys, ...['object', 'logs', 'why'].map((path) => `${path}?key=pods/default/web`)];
+  const run = async (asked) => {
+    const { cluster, monitor, get, post } = await start();
+    await post('traffic', { key: 'services/default/web' });
+    await post('fault', { kind: 'kill', targets: ['scheduler-1'], for: '2s' });
+    for (let second = 0; second < 5; second++) {
+      await cluster.advance(1_000);
+      for (const path of asked) await get(path);
+    }
+    return { get, outcome: [cluster.world.trace.hash, cluster.world.random.next(), monitor.news] };
+  };
+  const { get, outcome } = await run(paths);
+  expect(outcome).toEqual((await run([])).outcome);
+  expect((await get('logs?key=pods/default/web'))[0].text).toContain('"msg":"listening"');
+  expect((await get('why?key=pods/default/web'))[0].text).toContain('create pods/default/web');
+  await expect(get('view?revision=99999')).rejects.toMatchObject({ statusCode: 404 });
+});
+
+describe('on three store members', () => {
+  const shared = {};
+  beforeAll(async () => Object.assign(shared, await start({ stores: 3 })));
+
+  it('calls no state current while its watches still replay', async () => {
+    const { cluster, get } = shared;
+    const states = new Set();
+    for (let step = 0; step < 400; step++) {
+      await cluster.advance(step < 380 ? 0.1 : 100);
+      const view = await get('view');
+      states.add(view.stale ? 'stale' : podsOn(view).join());
+    }
+    expect([...states]).toEqual(['stale', 'web Running']);
+    expect((await get('view')).delays).toEqual([]);
+  });
+
+  it("counts the probe's requests, and has no news while nothing happens", async () => {
+    const { cluster, monitor, get, post } = shared;
+    await post('traffic', { key: 'services/default/web' });
+    const { count } = monitor.news;
+    await cluster.advance(10_010);
+    expect(await get('view')).toMatchObject({
+      probe: { answered: 40, failed: 0, total: { answered: 200, failed: 0 }, pods: ['pods/default/web'] },
+      podTraffic: { 'pods/default/web': 20 },
+    });
+    expect(monitor.news.count).toBe(count);
+  });
+
+  it('breaks a pod, and refuses what it cannot do', async () => {
+    const { cluster, monitor, get, post } = shared;
+    const fault = { targets: ['pods/default/web'], for: '1m' };
+    await post('fault', { ...fault, kind: 'unplug' });
+    await cluster.advance(4_000);
+    expect(monitor.news.text).toBe('Requests to default/web fail');
+    await post('undo', { id: (await get('view')).faults[0].id });
+    await cluster.advance(6_000);
+    expect(told(await get('view'))).toMatch(
+      /impact: \d+ of \d+ requests .* failed.*recovery: The application answers/s,
+    );
+    await post('traffic', {});
+    expect((await get('view')).simulation.lacks).toEqual({ 'slow-cpu': 'computing takes no virtual time' });
+    for (const [path, body, statusCode, message] of [
+      ['fault', { ...fault, kind: 'slow-cpu', percent: '5' }, 400, 'needs a real cluster'],
+      ['fault', { kind: 'kill' }, 400, "body must have required property 'targets'"],
+      ['revive', { daemon: 'nobody' }, 404, 'There is no daemon "nobody"'],
+      ['constructor', {}, 404, 'no route'],
+    ])
+      await expect(post(path, body)).rejects.toMatchObject({ statusCode, message: expect.stringContaining(message) });
+  });
+
+  it("tells the story of an outage, folds its retries, and keeps people's changes", async () => {
+    const { cluster, get, post } = shared;
+    await post('fault', { kind: 'kill', targets: ['store-1,store-2'], for: '50s' });
+    expect((await get('view')).problems[0]).toContain('no quorum');
+    await cluster.advance(60_000);
+    const view = await get('view');
+    expect(told(view)).toMatch(
+      /^fault: store-1, store-2 are killed.*detection: Knows no leader.*reaction: Wins the election.*impact: The API served no consistent read for (49|5\d).*recovery: The API serves reads again/s,
+    );
+    const retries = view.activity.filter(({ text }) => text.startsWith('list or watch failed'));
+    expect(retries).toHaveLength(1);
+    expect(retries[0].repeats.items.length).toBeGreaterThan(5);
+    expect(view.activity.some(({ text }) => text.endsWith('create pods/default/web'))).toBe(true);
+  });
+
+  it('gives that outage a length, and shows the daemons and faults of a time within it', async () => {
+    const { get } = shared;
+    const { bands } = await get('view');
+    const { fromMs, toMs } = bands.find(({ text }) => text === 'kill store-1,store-2');
+    expect(toMs - fromMs).toBe(50_000);
+    expect(bands.at(-1)).toMatchObject({ kind: 'outage', toMs: expect.closeTo(toMs, -4) });
+    const [before, within] = [await get(`view?atMs=${fromMs - 1}`), await get(`view?atMs=${fromMs + 30_000}`)];
+    expect(before).toMatchObject({ faults: [], problems: [] });
+    expect(within).toMatchObject({ past: { atMs: fromMs + 30_000 }, faults: [{ targets: ['store-1', 'store-2'] }] });
+    expect(within.problems.join(' ')).toMatch(/no quorum.*Not running: store-1, store-2.*has not served a read/);
+    expect(told(within)).not.toContain('recovery');
+    expect(podsOn(await get(`view?revision=${within.past.revision}`))).toEqual(['web Running']);
+  });
+
+  it('tells of a daemon that is down without a fault, and starts it', async () => {
+    const { cluster, get, post } = shared;
+    cluster.process('dns').kill();
+    await cluster.advance(3_000);
+    await post('revive', { daemon: 'dns' });
+    await cluster.advance(3_000);
+    expect(told(await get('view'))).toMatch(/^fault: dns is not running.*recovery: .* ends, having lasted 3s/s);
+  });
+});
+
+it('says when its watches, its samples or its logs are behind, and when the machine is overloaded', async () => {
+  let [slow, held] = [/^$/, Promise.resolve()];
+  const late = async function* (chunks, { path, signal }) {
+    const aborted = new Promise((resolve) => signal.addEventListener('abort', resolve));
+    for await (const chunk of chunks) {
+      if (slow.test(path)) await Promise.race([held, aborted]);
+      signal.throwIfAborted();
+      yield chunk;
+    }
+  };
+  const { cluster, get } = await start({}, ({ transport, daemons, events, ...parts }) => ({
+    ...parts,
+    cpus: { cores: 2, runnable: () => (slow.test('host') ? 9 : 1) },
+    daemons: async () => (slow.test('host') ? held.then(daemons) : daemons()),
+    events: (signal, onRead) => events(signal, (untilMs) => slow.test('host') || onRead(untilMs)),
+    transport: {
+      async request(request) {
+        const response = await transport.request(request);
+        return request.path.includes('watch=') ? { ...response, body: late(response.body, request) } : response;
+      },
+    },
+  }));
+  const hold = (what, ms) => {
+    [slow, held] = [what, cluster.world.clock.sleep(ms)];
+  };
+  await cluster.advance(3_000);
+  expect(await get('view')).toMatchObject({ stale: false, delays: [] });
+
+  hold(/\/pods\?/, 10_000);
+  await cluster.run(cluster.client.create(resources.pods, pod('second')));
+  await cluster.advance(9_500);
+  expect(await get('view')).toMatchObject({ stale: true, delays: ['The watches of pods are catching up.'] });
+  expect((await get('object?key=pods/default/web')).stale).toBe(true);
+  await cluster.advance(5_000);
+  expect([(await get('view')).stale, podsOn(await get('view'))]).toEqual([false, ['second Running', 'web Running']]);
+
+  hold(/host/, 12_000);
+  await cluster.advance(11_500);
+  const { delays, overload } = await get('view');
+  expect(delays.join(' ')).toMatch(/^The daemons’ states are 1\ds behind\. Activity is 11s behind\.$/);
+  expect(overload).toContain('9 threads want its 2 cores');
+});
