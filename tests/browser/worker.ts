@@ -1,4 +1,5 @@
 import { play } from './failover-scenario.ts';
+import { playSession } from './session-scenario.ts';
 
 // A browser has no setImmediate, and its timers wait at least 4 ms.
 const turns: (() => void)[] = [];
@@ -9,4 +10,5 @@ const nextTurn = (fn: () => void): void => {
   port2.postMessage(undefined);
 };
 
-self.onmessage = ({ data: seed }) => play(seed, nextTurn).then(postMessage, reportError);
+const scenarios = { play, playSession };
+self.onmessage = ({ data: [name, seed] }) => scenarios[name](seed, nextTurn).then(postMessage, reportError);

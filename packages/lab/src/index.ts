@@ -32,6 +32,8 @@ export {
   standardFaultName,
   targetedPod,
 } from './faults/request.ts';
+export { historyText } from './history/history-text.ts';
+export { type ObjectHistory, objectHistory } from './history/object-history.ts';
 export { checkLinearizable, type Verdict } from './linearizability/check.ts';
 export type { Limits, Model, Operation } from './linearizability/model.ts';
 export { nodePortUrl } from './load/node-port-url.ts';
@@ -46,7 +48,6 @@ export { isNotable, type TimelineEvent } from './record/event.ts';
 export { followLogs } from './record/follow-logs.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';
 export { eventsOfLogs, parseLogEvent } from './record/log-event.ts';
-export { historyText, type ObjectHistory, objectHistory } from './record/object-history.ts';
 export { readLogs } from './record/read-logs.ts';
 export { compareRuns, describePrograms } from './report/compare.ts';
 export { type PageAssets, renderComparison, renderLive, renderReport } from './report/render-report.ts';

@@ -243,6 +243,11 @@ function finish(
     revision,
     events: [],
     requeueAfterMs: deadlineCheckMs(input.deployment, status, input.nowMs),
-    why: draft.why.join('; ') || 'status changed',
+    why: draft.why.join('; ') || `status changed: ${describeReplicas(input.deployment, status)}`,
   };
+}
+
+function describeReplicas({ spec }: DeploymentInput['deployment'], status: DeploymentStatus): string {
+  const { availableReplicas = 0, updatedReplicas = 0, unavailableReplicas = 0 } = status;
+  return `${spec?.replicas ?? 1} desired, ${updatedReplicas} updated, ${availableReplicas} available, ${unavailableReplicas} unavailable`;
 }

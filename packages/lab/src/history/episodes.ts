@@ -1,0 +1,128 @@
+// Groups what happened to an object, and to the objects that it owns, by first cause.
+import type { TimelineEvent } from '../record/event.ts';
+
+/** A change, by a client or by a daemon on its own, and what followed from it. */
+export interface Episode {
+  readonly first: TimelineEvent;
+  /** Causes come before their effects. */
+  readonly followed: readonly TimelineEvent[];
+}
+
+type OpenEpisode = Episode & { readonly followed: TimelineEvent[] };
+
+export interface Action {
+  readonly verb: string;
+  /** `resource/namespace/name`, and for a kubelet also `/container`. */
+  readonly key: string;
+}
+
+/** A controller that meets its own write later than this has acted on a timer. */
+const REACTION_MS_MAX = 1_000;
+
+export const actionsOf = ({ kind, details = [] }: TimelineEvent): readonly Action[] =>
+  (kind === 'plan' ? details : [])
+    .map((line) => line.split(' '))
+    .flatMap(([verb = '', key = '']) => (verb === 'saw' ? [] : { verb, key }));
+
+/** The controller and its key, or the user and the program. */
+export const actorOf = ({ text }: TimelineEvent): string => text.slice(0, text.indexOf(': '));
+
+/** Whether a daemon only reports a state: a write of a status, or a kubelet's removal of a pod that has ended. */
+export const isStatusChange = (event: TimelineEvent): boolean =>
+  event.kind === 'request'
+    ? /^system:(.*\/status$|node:.*: delete pods\/)/.test(event.text)
+    : actionsOf(event).every(({ verb }) => verb === 'update-status');
+
+const objectsOf = ({ objects = [] }: TimelineEvent): readonly string[] =>
+  objects.map((key) => key.split('/', 3).join('/'));
+
+/**
+ * @param events as returned by `withCauses`
+ * @param changes those of the events that wrote the object
+ * @returns oldest first
+ */
+export function episodesOf(
+  events: readonly TimelineEvent[],
+  key: string,
+  changes: readonly TimelineEvent[],
+): readonly Episode[] {
+  const causes = directCauses(events);
+  const episodes: OpenEpisode[] = [];
+  const episodeOf = new Map<TimelineEvent, OpenEpisode | undefined>();
+  /** The causes of an event that have not been visited, the earliest first, and the episode before them. */
+  const newCauses = (event: TimelineEvent): [readonly TimelineEvent[], OpenEpisode | undefined] => {
+    const chain = new Set<TimelineEvent>();
+    let next: TimelineEvent | undefined = event;
+    for (; next !== undefined && !episodeOf.has(next) && !chain.has(next); next = causes.get(next)) chain.add(next);
+    return [[...chain].reverse(), next && episodeOf.get(next)];
+  };
+  const related = relatedEvents(events, key, changes);
+  for (const event of related.filter((each) => !isStatusChange(each))) {
+    let [chain, episode] = newCauses(event);
+    for (const each of chain) {
+      if (!isStatusChange(each)) {
+        episode?.followed.push(each);
+        episode ??= { first: each, followed: [] };
+        if (episode.first === each) episodes.push(episode);
+      }
+      episodeOf.set(each, episode);
+    }
+  }
+  episodes.sort((a, b) => a.first.atMs - b.first.atMs);
+  // A status sums up all that has happened, so it belongs to the latest episode: the one that caused it, or a later one.
+  for (const event of related.filter(isStatusChange)) {
+    const [chain, cause] = newCauses(event);
+    for (const each of chain) episodeOf.set(each, cause);
+    const latest = episodes.findLast((episode) => episode === cause || episode.first.atMs <= event.atMs);
+    if (latest === undefined) episodes.unshift({ first: event, followed: [] });
+    else latest.followed.push(event);
+  }
+  return episodes;
+}
+
+/** The changes of the object and of all that its controller created; if that is nothing, their effects on other objects. */
+function relatedEvents(
+  events: readonly TimelineEvent[],
+  key: string,
+  changes: readonly TimelineEvent[],
+): readonly TimelineEvent[] {
+  const related = new Set(changes);
+  const sinceMs = changes.reduce((earliest, { atMs }) => Math.min(earliest, atMs), Number.POSITIVE_INFINITY);
+  const plans = events.filter(({ kind, atMs }) => kind === 'plan' && atMs >= sinceMs);
+  // "deployment-controller default/web" is about deployments/default/web.
+  const plansAbout = Map.groupBy(plans, (plan) => actorOf(plan).replace('-controller ', 's/'));
+  const owned = new Set([key]);
+  for (const owner of owned)
+    for (const action of (plansAbout.get(owner) ?? []).flatMap(actionsOf))
+      if (action.verb === 'create') owned.add(action.key);
+  if (owned.size === 1) {
+    const effects = Map.groupBy(plans, ({ cause = -1 }) => events[cause]);
+    for (const event of related)
+      for (const effect of isStatusChange(event) ? [] : (effects.get(event) ?? []))
+        if (!isStatusChange(effect)) related.add(effect);
+  }
+  // The object's own changes are known already, but not those of its containers.
+  const touches = (event: TimelineEvent): boolean =>
+    objectsOf(event).some((each) => owned.has(each) && (each !== key || !event.objects?.includes(key)));
+  return events.filter((event) => related.has(event) || (event.atMs >= sinceMs && touches(event)));
+}
+
+function directCauses(events: readonly TimelineEvent[]): ReadonlyMap<TimelineEvent, TimelineEvent | undefined> {
+  const causes = new Map<TimelineEvent, TimelineEvent | undefined>();
+  const latest = new Map<string, TimelineEvent>();
+  for (const event of events) {
+    const pods = objectsOf(event).filter((key) => key.startsWith('pods/'));
+    const isStatus = isStatusChange(event);
+    // A request names no cause. A kubelet's report follows from what was last done to the pod.
+    causes.set(event, isStatus && event.kind === 'request' ? latest.get(pods[0] ?? '') : causeOf(events, event));
+    for (const pod of isStatus ? [] : pods) latest.set(pod, event);
+  }
+  return causes;
+}
+
+/** A timer is a cause of its own, though the plan has read earlier writes. */
+function causeOf(events: readonly TimelineEvent[], event: TimelineEvent): TimelineEvent | undefined {
+  const cause = events[event.cause ?? -1];
+  if (cause === undefined || event.text.includes(': no heartbeat')) return undefined;
+  return actorOf(cause) === actorOf(event) && event.atMs - cause.atMs > REACTION_MS_MAX ? undefined : cause;
+}

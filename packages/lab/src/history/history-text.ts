@@ -1,0 +1,110 @@
+import { formatDuration } from '@wherry/formats';
+import type { TimelineEvent } from '../record/event.ts';
+import { actionsOf, actorOf, type Episode, isStatusChange } from './episodes.ts';
+import type { ObjectHistory } from './object-history.ts';
+
+/** Shown besides the first episode: the latest that a client began, and the latest that a daemon began. */
+const CLIENTS_SHOWN = 4;
+const DAEMONS_SHOWN = 2;
+/** Of a long episode, the rows at its start and at its end. */
+const ROWS_SHOWN = [10, 4] as const;
+const NAMES_SHOWN = 3;
+
+/** Each change with what followed from it. Unless `all` is set, status changes and repetitions are folded. */
+export function historyText({ key, episodes }: ObjectHistory, all: boolean): readonly string[] {
+  if (episodes.length === 0) return ['The logs on this machine record no changes to it'];
+  const { clients = [], daemons = [] } = Object.groupBy(episodes.slice(1), ({ first }) =>
+    first.kind === 'request' && !first.text.startsWith('system:') ? 'clients' : 'daemons',
+  );
+  const shown = new Set([episodes[0], ...clients.slice(-CLIENTS_SHOWN), ...daemons.slice(-DAEMONS_SHOWN)]);
+  const lines = ['Changes, and what followed from them:'];
+  let skipped = 0;
+  for (const episode of episodes) {
+    if (!all && !shown.has(episode)) {
+      skipped++;
+      continue;
+    }
+    if (skipped > 0) lines.push('', `  … ${skipped} more (--all shows them)`);
+    skipped = 0;
+    lines.push('', ...episodeText(episode, key, all));
+  }
+  return lines;
+}
+
+/** A row's time is that since the episode began. */
+type Row = readonly [time: string, text: string];
+
+function episodeText(episode: Episode, key: string, all: boolean): readonly string[] {
+  const { first, followed } = episode;
+  const rows = all
+    ? inOrderOfTime(followed).map((event): Row => [since(first, event), describe(event, key, all)])
+    : foldedRows(episode, key);
+  let shownTime = since(first, first);
+  return [
+    `  ${new Date(first.atMs).toISOString().slice(11, 23)}  ${describe(first, key, all)}`,
+    ...rows.map(([time, text]) => {
+      const isNew = time !== '' && time !== shownTime;
+      if (isNew) shownTime = time;
+      return `  ${(isNew ? time : '').padStart(12)}    ${text}`;
+    }),
+  ];
+}
+
+function since(first: TimelineEvent, { atMs }: TimelineEvent): string {
+  const tenths = Math.max(0, Math.round((atMs - first.atMs) / 100));
+  return `+${tenths < 600 ? `${(tenths / 10).toFixed(1)}s` : formatDuration(Math.round(tenths / 10) * 1000)}`;
+}
+
+function foldedRows({ first, followed }: Episode, key: string): readonly Row[] {
+  const steps = followed.filter((event) => !isStatusChange(event));
+  const rows = [...Map.groupBy(steps, (event) => describe(event, key, false))].map(([text, events]): Row => {
+    const [from = '', until] = [events[0], events.at(-1)].map((event) => since(first, event ?? first));
+    return [
+      from,
+      events.length === 1 ? text : `${text} (${events.length} times${until === from ? '' : `, until ${until}`})`,
+    ];
+  });
+  const [atStart, atEnd] = ROWS_SHOWN;
+  const hidden = rows.length - atStart - atEnd;
+  if (hidden > 1) rows.splice(atStart, hidden, ['', `… ${hidden} more (--all shows them)`]);
+  const statuses = followed.filter(isStatusChange);
+  const last = statuses.at(-1);
+  if (last === undefined) return rows;
+  const outcome = statuses.findLast(({ kind, objects }) => kind === 'plan' && objects?.includes(key));
+  const state = outcome?.text.replace(/^.*?: (status changed(: |$))?/, '');
+  const count = statuses.length === 1 ? '1 status change' : `${statuses.length} status changes`;
+  return [...rows, [since(first, last), state ? `${count}, ending with: ${state}` : count]];
+}
+
+/** Puts status changes between the other events. Those keep their order, since a plan may be logged after its effects. */
+function inOrderOfTime(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
+  const [statuses, steps] = [events.filter(isStatusChange), events.filter((event) => !isStatusChange(event))];
+  const ordered: TimelineEvent[] = [];
+  let next = 0;
+  for (const step of steps) {
+    for (; (statuses[next]?.atMs ?? step.atMs) < step.atMs; next++) ordered.push(statuses[next] as TimelineEvent);
+    ordered.push(step);
+  }
+  return [...ordered, ...statuses.slice(next)];
+}
+
+/** Who, why, and what a plan did if its reason does not say so. @param about the object that is being explained */
+function describe(event: TimelineEvent, about: string, all: boolean): string {
+  if (event.kind === 'request') return event.text;
+  const actor = actorOf(event);
+  const reason = event.text.slice(actor.length);
+  const nameOf = (key: string): string => key.slice(Math.max(key.lastIndexOf('/'), key.lastIndexOf(' ')) + 1);
+  const actions = actor.startsWith('proxy ') ? [] : actionsOf(event);
+  const startsPod = actions.some(({ verb }) => verb === 'create-sandbox');
+  const told = actions.filter(({ verb, key }) => {
+    if (verb === 'update-status' || (startsPod && ['kill-pod', 'create-sandbox'].includes(verb))) return false;
+    return !(['create', 'scale', 'update'].includes(verb) && reason.split(/[ ;,:]/).includes(nameOf(key)));
+  });
+  const done = [...Map.groupBy(told, ({ verb }) => verb)].map(([verb, each]) => {
+    const names = each.map(({ key }) => nameOf(key)).filter((name) => name !== nameOf(actor));
+    const more = all || names.length <= NAMES_SHOWN ? '' : ` and ${names.splice(NAMES_SHOWN).length} more`;
+    return `${verb} ${names.join(', ')}${more}`.trim();
+  });
+  const who = all ? `${event.lane}: ${actor}` : actor.replace(` ${about.split('/')[1]}/`, ' ');
+  return `${who}${reason}${done.length === 0 ? '' : ` ⇒ ${done.join('; ')}`}`;
+}
