@@ -7,7 +7,7 @@ test('a visitor kills the leader, scales, and drops a message; the link replays 
   onTestFinished(() => site.close());
   const { page, press, shows, enter, share } = await site.open();
   await shows('.service', '3/3 ready');
-  await shows('.probe', /[1-9]\d* answered/);
+  await shows('.service', /[1-9]\d* answered/);
 
   await page.locator('.stores .card:has(.leader)').click();
   await press('Kill');
