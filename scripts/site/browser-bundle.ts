@@ -17,8 +17,8 @@ export interface BrowserBundle {
 const nodeModules: Plugin = {
   name: 'node-modules',
   setup(build) {
-    build.onResolve({ filter: /^[\w:/]+$/ }, ({ path }) => {
-      if (path === 'buffer') return { path: join(root, 'node_modules/buffer/index.js'), sideEffects: false };
+    build.onResolve({ filter: /^[\w:/]+$|^buffer/ }, ({ path }) => {
+      if (/^buffer(\/|$)/.test(path)) return { path: join(root, 'node_modules/buffer/index.js'), sideEffects: false };
       return isBuiltin(path) ? { external: true, sideEffects: false } : undefined;
     });
   },
@@ -60,7 +60,11 @@ export async function browserBundle(name: string, entry: string, version: string
   const files = outputFiles.map(({ path, contents }) => [relative(root, path), contents] as const);
   return {
     files: new Map(files.filter(([path]) => used.has(path))),
-    inputs: [...used.values()].flatMap(({ inputs }) => Object.keys(inputs)),
+    inputs: [
+      ...[...used.values()].flatMap(({ inputs }) => Object.keys(inputs)),
+      // The `library` of a build-time module.
+      ...Object.keys(metafile.inputs).filter((path) => path.endsWith('/package.json')),
+    ],
   };
 }
 
