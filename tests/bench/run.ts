@@ -14,6 +14,7 @@ const benches: Readonly<Record<string, () => Promise<Bench>>> = {
   protobuf: () => import('./protobuf.ts'),
   failover: () => import('./failover.ts'),
   fill: () => import('./fill.ts'),
+  playground: () => import('./playground.ts'),
   recording: () => import('./recording.ts'),
   scale: () => import('./scale.ts'),
   scheduler: () => import('./scheduler.ts'),

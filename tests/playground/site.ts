@@ -25,6 +25,8 @@ export async function startSite(version = VERSION) {
   const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--disable-gpu'] });
   return {
     url,
+    files,
+    browser,
     mishaps,
     /** Each has a browser profile of its own. */
     async open(link = url, options = {}) {
