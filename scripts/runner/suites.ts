@@ -68,7 +68,7 @@ const full: Queue = [
   { name: 'recovery' },
   { name: 'clients', needsKubectl: true },
   { name: 'kubectl-oracle', needsKubectl: true },
-  { name: 'library', ...among('package', ['library']) },
+  { name: 'library', ...among('package', ['library', 'playground']) },
   { name: 'controller-changes', ...among('controller-oracle', ['changes']) },
   { name: 'lab-faults', ...among('lab', ['faults']) },
   { name: 'explore' },

@@ -71,7 +71,8 @@ describe('boundaries', () => {
 
   it("keeps the simulation out of the CLI's bundle", () => {
     const ofCli = production.filter(({ path }) => packageOf(path) === 'cli');
-    const asValue = /^import (?!type )[^;]*'@wherry\/simulation|import\('@wherry\/simulation/gm;
+    const asValue =
+      /^import (?!type )[^;]*'@wherry\/(simulation|playground)|import\('@wherry\/(simulation|playground)/gm;
     expect(offences(ofCli, ({ text }) => text.match(asValue) ?? [])).toEqual([]);
   });
 

@@ -1,5 +1,5 @@
 import { pathToFileURL } from 'node:url';
-import type * as simulation from '@wherry/simulation/cli';
+import type * as simulation from '@wherry/playground/main';
 import { programFile } from './programs.ts';
 
 export type Simulation = typeof simulation;

@@ -1,3 +1,4 @@
+import { Option } from 'commander';
 import type { PlaygroundFlags } from '../console/run-playground.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { parsePort } from './options.ts';
@@ -8,7 +9,15 @@ export const playgroundCommand: CommandDefinition = (parent, context) => {
     .description('serve a page that runs a simulated cluster in the browser, with the course and the manual')
     .option('--port <port>', "the page's port on 127.0.0.1 (default: 8470, or a free one)", parsePort)
     .option('--open', 'open the page in a browser')
-    .action(async (flags: PlaygroundFlags) =>
-      (await import('../console/run-playground.ts')).runPlayground(context, flags),
+    .addOption(
+      new Option('--replay <link>', "play a link's run in this process, and print its terminal and trace").conflicts([
+        'port',
+        'open',
+      ]),
+    )
+    .action(async ({ replay, ...flags }: PlaygroundFlags & { readonly replay?: string }) =>
+      replay === undefined
+        ? (await import('../console/run-playground.ts')).runPlayground(context, flags)
+        : (await import('../console/replay-link.ts')).replayLink(context, replay),
     );
 };

@@ -8,3 +8,4 @@ export { Discovery } from '../session/discovery.ts';
 export { kubeconfigFile } from '../session/kubeconfig.ts';
 export { type Session, withSession } from '../session/session.ts';
 export { whenReady } from '../session/when-ready.ts';
+export { escapeControls } from '../terminal/escape.ts';

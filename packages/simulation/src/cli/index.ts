@@ -1,4 +1,4 @@
-// The entry of the bundle that the CLI loads. It has a machine of its own, since the CLI's errors are of other classes.
+// What the CLI loads, from a bundle of its own. It has its own machine, since the CLI's errors are of other classes.
 export { nodeMachine as nodeFiles } from '@wherry/kubectl';
 export { parseUpArgs } from '../commands/daemons.ts';
 export * from '../lab/index.ts';
