@@ -156,6 +156,13 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   await shows('.inspector pre', 'nodeName: hollow-node-1');
   for (const fault of ['cut', 'kill']) await press('Undo', page.locator('header .fault', { hasText: fault }));
   await shows('main .notice', 'Select anything');
+  await page.keyboard.press('Escape');
+  await press('Activity');
+  await shows('.fault-story', /store-2 is killed.*no consistent read.*The API serves reads again/s);
+  await page.locator('.band-outage').last().click();
+  await shows('main.past .notice', 'has not served a read');
+  await press('Live');
+  await select('pods/default/web');
   await cluster.wherryOk(['up', ...longTimers]);
   await client.delete(resources.pods, 'web', { namespace, gracePeriodSeconds: 0 });
   await shows('.inspector', 'It has been deleted');

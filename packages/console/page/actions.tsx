@@ -168,7 +168,7 @@ function PodActions({ pod: { key, name }, node }: { pod: Item; node: Item | unde
 
 export function ObjectActions({ item, related }: { item: Item; related: readonly Item[] }) {
   const { key, name, status } = item;
-  const { daemons, probe } = usePage().view;
+  const { daemons, probe, probeRate } = usePage().view;
   if (key.startsWith('nodes/')) {
     const kubelet = daemons.find(({ kind, node }) => kind === 'kubelet' && node === name);
     if (kubelet !== undefined) return <DaemonActions daemon={kubelet} node={name} />;
@@ -192,7 +192,9 @@ export function ObjectActions({ item, related }: { item: Item; related: readonly
         <Act path="traffic" body={isProbed ? {} : { key }} disabled={!hasNodePort && !isProbed}>
           {isProbed ? 'Stop requests' : 'Send requests'}
         </Act>
-        <span class="soft">{hasNodePort ? '20 a second, to the first node’s NodePort' : 'needs a NodePort'}</span>
+        <span class="soft">
+          {hasNodePort ? `${probeRate} a second, to the first node’s NodePort` : 'needs a NodePort'}
+        </span>
       </div>
     </div>
   );

@@ -14,15 +14,50 @@ export function ActivityList({ children }: { children: ComponentChildren }) {
       {children}
       {past ? <h3>Logged up to then</h3> : stories.length > 0 && <h3>Changes and decisions</h3>}
       <ol class="activity">
-        {activity.map((row) => (
-          <li key={`${row.atMs} ${row.lane} ${row.text}`} class={`logged-${row.kind}`}>
-            <Logged {...row} />
-            <Repeats {...row} />
-          </li>
+        {withWarningsJoined(activity).map((rows) => (
+          <Rows key={keyOf(rows.at(-1) as Activity)} rows={rows} />
         ))}
         {activity.length === 0 && <li class="soft">The daemons’ logs have nothing up to this time.</li>}
       </ol>
     </>
+  );
+}
+
+const keyOf = ({ atMs, lane, text }: Activity): string => `${atMs} ${lane} ${text}`;
+
+function withWarningsJoined(rows: readonly ActivityRow[]): readonly (readonly ActivityRow[])[] {
+  const groups: ActivityRow[][] = [];
+  for (const row of rows) {
+    const last = groups.at(-1);
+    if (row.kind === 'problem' && last?.[0]?.kind === 'problem') last.push(row);
+    else groups.push([row]);
+  }
+  return groups;
+}
+
+/** One row, or warnings that follow each other. */
+function Rows({ rows }: { rows: readonly ActivityRow[] }) {
+  const oldest = rows.at(-1) as ActivityRow;
+  const total = rows.reduce((sum, { repeats }) => sum + 1 + (repeats?.total ?? 0), 0);
+  const all = rows.map((row) => (
+    <div key={keyOf(row)}>
+      <Logged {...row} />
+      <Repeats {...row} />
+    </div>
+  ));
+  return (
+    <li class={`logged-${oldest.kind}`}>
+      {rows.length === 1 ? (
+        all
+      ) : (
+        <details class="repeats">
+          <summary>
+            {counted(total, 'warning')} since {clockTime(oldest.atMs)}
+          </summary>
+          {all}
+        </details>
+      )}
+    </li>
   );
 }
 
@@ -35,20 +70,26 @@ const Logged = ({ atMs, lane, text }: Activity) => (
   </>
 );
 
-const Repeats = ({ repeats }: ActivityRow) =>
-  repeats && (
+function Repeats({ repeats }: ActivityRow) {
+  if (repeats === undefined) return null;
+  const summary = `${counted(repeats.total, 'more time')}, until ${clockTime(repeats.lastMs)}`;
+  if (repeats.items.length === 0) return <span class="soft figures">{summary}</span>;
+  return (
     <details class="repeats">
-      <summary class="soft figures">
-        {counted(repeats.total, 'more time')}, until {clockTime(repeats.lastMs)}
-      </summary>
-      {repeats.items.map((repeat, index) => (
-        <p key={index}>
+      <summary class="soft figures">{summary}</summary>
+      {repeats.items.map((repeat) => (
+        <div key={keyOf(repeat)}>
           <Logged {...repeat} />
-        </p>
+        </div>
       ))}
       <More of={repeats} />
     </details>
   );
+}
+
+/** A sentence about a fault or its impact has its own subject. */
+const hasSubject = (phase: string, text: string): boolean =>
+  phase === 'fault' || phase === 'impact' || /^(The (fault|API|application)|Ready again)/.test(text);
 
 function Story({ story: { title, fromMs, lines }, isNewest }: { story: StoryView; isNewest: boolean }) {
   return (
@@ -62,7 +103,7 @@ function Story({ story: { title, fromMs, lines }, isNewest }: { story: StoryView
           {own.map(({ atMs, lane, text }) => (
             <p key={`${atMs} ${text}`}>
               <span class="soft figures">
-                +{duration(Math.max(0, atMs - fromMs))} <b>{lane}</b>
+                +{duration(Math.max(0, atMs - fromMs))} {!hasSubject(phase, text) && <b>{lane}</b>}
               </span>{' '}
               {text}
             </p>

@@ -71,14 +71,12 @@ export function ClusterMap({ overlay }: { overlay: ComponentChildren }) {
 }
 
 const Probe = ({ answered, failed, total }: ProbeView) => (
-  <>
-    <span class="figures">
-      Requests: {count(total.answered)} answered, {count(total.failed)} failed
-    </span>
-    <span class={`figures probe ${failed > 0 ? 'bad' : 'good'}`}>
+  <span class="figures probe">
+    Requests: {count(total.answered)} answered, {count(total.failed)} failed{' '}
+    <b class={failed > 0 ? 'bad' : 'good'}>
       {failed === 0 ? 'None' : failed} of the last {answered + failed} failed
-    </span>
-  </>
+    </b>
+  </span>
 );
 
 function NodeCard({ node }: { node: NodeView }) {

@@ -30,7 +30,7 @@ export class ActivityLog {
     this.#max = eventsMax;
   }
 
-  /** @returns its row, if it has one of its own */
+  /** @returns its row, unless it has none or the page folds it with the warning before */
   add(event: TimelineEvent): Activity | undefined {
     const { atMs, lane, kind, text, details } = event;
     if (kind === 'watch' || text === 'fault injection is enabled') return undefined;
@@ -44,6 +44,7 @@ export class ActivityLog {
       details === undefined ? event : { ...event, details: details.filter((line) => !line.startsWith('saw ')) };
     insert(this.#events, kept, this.#max);
     if (isRepeat || !isNotable(event)) return undefined;
+    const followsWarning = this.#rows.at(-1)?.kind === 'problem';
     const row = { ...activity, repeats: [], total: 0, lastMs: atMs };
     insert(this.#rows, row, this.#max);
     if (kind === 'request') {
@@ -54,7 +55,7 @@ export class ActivityLog {
       if (this.#folds.size >= FOLDS_MAX) this.endFolds();
       this.#folds.set(key, row);
     }
-    return activity;
+    return kind === 'problem' && followsWarning ? undefined : activity;
   }
 
   /** What is logged from now on repeats nothing earlier. */
@@ -100,7 +101,7 @@ function fold(row: Row, repeat: Activity): boolean {
   row.total++;
   row.lastMs = Math.max(row.lastMs, repeat.atMs);
   const isSame = ({ lane, text }: Activity) => lane === repeat.lane && text === repeat.text;
-  if (row.repeats.length >= REPEATS_KEPT || row.repeats.some(isSame)) return false;
+  if (row.repeats.length >= REPEATS_KEPT || isSame(row) || row.repeats.some(isSame)) return false;
   row.repeats.push(repeat);
   return true;
 }

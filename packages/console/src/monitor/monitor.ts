@@ -75,6 +75,7 @@ export class Monitor {
       cluster: name,
       revision: this.objects.revision,
       oldest: this.objects.oldest,
+      probeRate: this.traffic.settings.rate,
       ...this.#timeline(),
       ...(simulation && { simulation: { lacks: simulation.lacks } }),
       ...(run && { run }),

@@ -10,10 +10,11 @@ import type { TrafficWatcher } from './traffic-watcher.ts';
 const STORIES_MAX = 5;
 /** A story goes on for this long after its last fault has ended. */
 const RECOVERY_MS = 120_000;
-/** Of more events or changes, a story is told from the first and the last. */
-const ITEMS_MAX = 2_000;
+/** Of more events, or more changes to pods or nodes, a story is told from the first and the last. */
+const EVENTS_MAX = 1_000;
+const CHANGES_MAX = 200;
 
-const bothEnds = <T>(all: readonly T[]): readonly T[] => all.toSpliced(ITEMS_MAX / 2, all.length - ITEMS_MAX);
+const bothEnds = <T>(all: readonly T[], max: number): readonly T[] => all.toSpliced(max / 2, all.length - max);
 
 interface Watchers {
   readonly objects: ObjectWatcher;
@@ -59,7 +60,7 @@ export class Stories {
       startedMs,
       endedMs,
       outages,
-      events: [...leaders, ...bothEnds(daemons.activity.between(startedMs, endedMs))],
+      events: [...leaders, ...bothEnds(daemons.activity.between(startedMs, endedMs), EVENTS_MAX)],
       failedReads: objects.outages,
       traffic: traffic.outcomes,
       pods: this.#versions('pods/', startedMs, endedMs),
@@ -69,15 +70,16 @@ export class Stories {
     return { title: listed(outages.map(({ what }) => what)), fromMs, lines };
   }
 
-  /** The changes to some objects in a time, each object's first after the version that it had before. */
+  /** The changes of some objects' status in a time, each object's first after the version that it had before. */
   #versions(prefix: string, startedMs: number, endedMs: number) {
     const { journal, times } = this.#watchers.objects;
     const indexAt = (atMs: number) => countWhile(journal.changes, ({ revision }) => revision <= times.revisionAt(atMs));
     const changes = journal.changes
       .slice(indexAt(startedMs), indexAt(endedMs))
+      .filter(({ before, after }) => before?.item.status !== after?.item.status)
       .filter((change) => subjectOf(change).item.key.startsWith(prefix));
     const seen = new Set<string>();
-    return bothEnds(changes).flatMap((change) => {
+    return bothEnds(changes, CHANGES_MAX).flatMap((change) => {
       const { before, after, revision } = change;
       const { item, json } = subjectOf(change);
       const type = after === undefined ? ('DELETED' as const) : ('MODIFIED' as const);

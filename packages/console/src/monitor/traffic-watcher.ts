@@ -1,13 +1,11 @@
 import type { Clock } from '@wherry/daemon';
-import { Traffic } from '@wherry/lab';
+import { Traffic, type Visit } from '@wherry/lab';
 import type { ConsoleCluster } from '../cluster/console-cluster.ts';
 import { makeRoom } from '../history/sorted.ts';
 import type { ObjectMap, ProbeView } from '../view/view.ts';
 import type { Watching } from './watching.ts';
 
-/** Two seconds of requests. */
-const REQUESTS_SHOWN = 40;
-/** An hour of requests. */
+/** An hour of requests to a real cluster. */
 const OUTCOMES_MAX = 72_000;
 
 interface Probe {
@@ -23,12 +21,14 @@ export class TrafficWatcher {
     acknowledgedMs: [],
     failedMs: [],
   };
+  readonly settings: Watching['limits']['probe'];
   readonly #cluster: ConsoleCluster;
   readonly #clock: Clock;
   readonly #tell: Watching['tell'];
   #probe: Probe | undefined;
 
-  constructor(cluster: ConsoleCluster, { clock, tell }: Watching) {
+  constructor(cluster: ConsoleCluster, { clock, tell, limits }: Watching) {
+    this.settings = limits.probe;
     this.#cluster = cluster;
     this.#clock = clock;
     this.#tell = tell;
@@ -47,26 +47,27 @@ export class TrafficWatcher {
     const visit = await this.#cluster.reach(name);
     const total = { answered: 0, failed: 0 };
     let wasFailing = false;
-    const traffic: Traffic = new Traffic(async (signal) => {
+    const send: Visit = async (signal) => {
       const sentMs = this.#clock.now();
       const answer = await visit(signal);
       total[answer === undefined ? 'failed' : 'answered']++;
       const times = answer === undefined ? this.outcomes.failedMs : this.outcomes.acknowledgedMs;
       makeRoom(times, OUTCOMES_MAX);
       times.push(sentMs);
-      if (traffic.visits.length >= REQUESTS_SHOWN) traffic.visits.shift();
+      if (traffic.visits.length >= this.settings.recent) traffic.visits.shift();
       const isFailing = answer === undefined || traffic.visits.some((each) => each.answer === undefined);
       if (isFailing !== wasFailing) this.#tell(`Requests to ${name} ${isFailing ? 'fail' : 'are answered again'}`);
       wasFailing = isFailing;
       return answer;
-    }, this.#clock);
+    };
+    const traffic: Traffic = new Traffic(send, this.#clock, 1000 / this.settings.rate);
     return { service, traffic, total };
   }
 
   probe({ services }: ObjectMap): ProbeView | undefined {
     if (this.#probe === undefined) return undefined;
     const { service, traffic, total } = this.#probe;
-    const requests = traffic.visits.slice(-REQUESTS_SHOWN);
+    const requests = traffic.visits.slice(-this.settings.recent);
     const answers = requests.flatMap(({ answer }) => answer ?? []);
     const words = new Set(answers.flatMap((answer) => answer.split(/[^\w.-]+/)));
     const endpoints = services.items.find(({ key }) => key === service)?.endpoints.items ?? [];

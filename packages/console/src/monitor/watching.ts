@@ -1,6 +1,6 @@
 import type { Clock } from '@wherry/daemon';
 
-/** How much history is kept. */
+/** How much history is kept, and how much the console asks of the cluster. */
 interface Limits {
   /** Of the JSON of changed objects. */
   readonly characters: number;
@@ -9,11 +9,25 @@ interface Limits {
   readonly samples: number;
   /** Whether a revision that the console does not have is read from the store. */
   readonly asksStore: boolean;
+  /** The requests to a Service: how many a second, and how many of them count as recent. */
+  readonly probe: { readonly rate: number; readonly recent: number };
 }
 
-export const realLimits: Limits = { characters: 100_000_000, events: 50_000, samples: 3_600, asksStore: true };
-/** A simulation shares a browser's tab with the console, and a page's request must not reach its store. */
-export const simulatedLimits: Limits = { characters: 12_000_000, events: 10_000, samples: 1_200, asksStore: false };
+export const realLimits: Limits = {
+  characters: 100_000_000,
+  events: 50_000,
+  samples: 3_600,
+  asksStore: true,
+  probe: { rate: 20, recent: 40 },
+};
+/** A simulation shares its memory and its one thread with the console, and a page's request must not reach its store. */
+export const simulatedLimits: Limits = {
+  characters: 12_000_000,
+  events: 10_000,
+  samples: 1_200,
+  asksStore: false,
+  probe: { rate: 5, recent: 20 },
+};
 
 /** What the monitor gives each of its watchers. */
 export interface Watching {

@@ -106,7 +106,7 @@ export interface Activity {
 
 /** An event, with its repeats folded into it. */
 export interface ActivityRow extends Activity {
-  /** `items` are the first that differ from each other. */
+  /** `items` are the first that differ from it and from each other. */
   readonly repeats?: Some<Activity> & { readonly lastMs: number };
 }
 
@@ -150,7 +150,7 @@ export interface PastView {
 /** The requests that the console sends to a Service. */
 export interface ProbeView {
   readonly service: string;
-  /** Of the last 40 requests, which are two seconds' worth. */
+  /** Of the last few seconds. */
   readonly answered: number;
   readonly failed: number;
   /** Of all requests since the first. */
@@ -203,6 +203,8 @@ export interface View {
   /** Set for a simulated cluster. `lacks` has the kinds of faults that it cannot make, with the reasons. */
   readonly simulation?: { readonly lacks: Readonly<Record<string, string>> };
   readonly probe?: ProbeView;
+  /** The requests a second that a probe sends. */
+  readonly probeRate: number;
   /** Newest first. */
   readonly activity: readonly ActivityRow[];
   /** Newest first. */

@@ -2,7 +2,7 @@ import { withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 
 const INTERVAL_MS = 50;
-/** Together with `INTERVAL_MS`, this bounds the requests in flight. */
+/** Together with the interval, this bounds the requests in flight. */
 const REQUEST_TIMEOUT_MS = 3_000;
 /** How many requests make up the current state: one second's worth. */
 const RECENT = 20;
@@ -19,7 +19,7 @@ export interface TrafficRequest {
   readonly tookMs?: number;
 }
 
-/** Sends twenty requests a second to an application. */
+/** Sends requests to an application, by default twenty a second. */
 export class Traffic {
   /** In order of completion. */
   readonly visits: TrafficRequest[] = [];
@@ -28,9 +28,9 @@ export class Traffic {
   readonly #done: Promise<void>;
 
   /** Starts sending immediately. */
-  constructor(send: Visit, clock: Clock) {
+  constructor(send: Visit, clock: Clock, intervalMs = INTERVAL_MS) {
     this.#clock = clock;
-    this.#done = this.#sendRequests(send);
+    this.#done = this.#sendRequests(send, intervalMs);
   }
 
   async stop(): Promise<void> {
@@ -44,9 +44,9 @@ export class Traffic {
     return this.visits.slice(-RECENT).filter(({ answer }) => answer === undefined).length;
   }
 
-  async #sendRequests(send: Visit): Promise<void> {
+  async #sendRequests(send: Visit, intervalMs: number): Promise<void> {
     const inFlight = new Set<Promise<unknown>>();
-    while (await pause(this.#clock, INTERVAL_MS, this.#stop.signal)) {
+    while (await pause(this.#clock, intervalMs, this.#stop.signal)) {
       const sentMs = this.#clock.now();
       const visit: Promise<unknown> = withTimeout(this.#clock, REQUEST_TIMEOUT_MS, send).then((answer) => {
         this.visits.push(answer === undefined ? { sentMs } : { sentMs, answer, tookMs: this.#clock.now() - sentMs });

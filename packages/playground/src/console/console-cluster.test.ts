@@ -74,8 +74,8 @@ describe('on three store members', () => {
     const { count } = monitor.news;
     await cluster.advance(10_010);
     expect(await get('view')).toMatchObject({
-      probe: { answered: 40, failed: 0, total: { answered: 200, failed: 0 }, pods: ['pods/default/web'] },
-      podTraffic: { 'pods/default/web': 20 },
+      probe: { answered: 20, failed: 0, total: { answered: 50, failed: 0 }, pods: ['pods/default/web'] },
+      podTraffic: { 'pods/default/web': 5 },
     });
     expect(monitor.news.count).toBe(count);
   });
@@ -87,7 +87,7 @@ describe('on three store members', () => {
     await cluster.advance(4_000);
     expect(monitor.news.text).toBe('Requests to default/web fail');
     await post('undo', { id: (await get('view')).faults[0].id });
-    await cluster.advance(6_000);
+    await cluster.advance(8_000);
     expect(told(await get('view'))).toMatch(
       /impact: \d+ of \d+ requests .* failed.*recovery: The application answers/s,
     );

@@ -16,6 +16,7 @@ import { SimulatedDaemons } from './simulated-daemons.ts';
 
 const LOG_LINES = 300;
 const LOGS_EVERY_MS = 200;
+const POD_RATES_EVERY_MS = 3_000;
 
 /** Implements `ConsoleCluster` for a simulated cluster. What a page asks for is read from memory, also while time is paused. */
 export function simulatedConsole(
@@ -95,7 +96,8 @@ function countRequests({ nodes, world }: SimulatedCluster, last: ReadonlyMap<str
   return new Map(
     sandboxes.map(({ spec: { pod }, requests }) => {
       const key = keyOf('pods', pod.namespace, pod.name);
-      return [key, nextCount(last.get(key), requests, world.clock.now())];
+      const [count, nowMs] = [last.get(key), world.clock.now()];
+      return [key, count && nowMs - count.atMs < POD_RATES_EVERY_MS ? count : nextCount(count, requests, nowMs)];
     }),
   );
 }

@@ -1,11 +1,21 @@
 import { type Count, type DaemonView, nextCount, type RaftView, requestCounters } from '@wherry/console';
 import type { SimulatedCluster, SimulatedProcess } from '@wherry/simulation';
 
+/** An API server's check asks the store, which costs as much as a request. */
+const CHECK_EVERY_MS = 3_000;
+
+interface Probe {
+  isHealthy: boolean;
+  isAsked: boolean;
+  askedMs: number;
+  count?: Count;
+}
+
 /** The daemons of a simulated cluster as the console shows them. */
 export class SimulatedDaemons {
   readonly #cluster: SimulatedCluster;
   /** By lifetime, so that a restarted daemon has none of its predecessor's. */
-  readonly #probes = new WeakMap<object, { isHealthy: boolean; isAsked: boolean; count?: Count }>();
+  readonly #probes = new WeakMap<object, Probe>();
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
@@ -47,18 +57,19 @@ export class SimulatedDaemons {
 
   async #probe({ host, spec }: SimulatedProcess, raft: RaftView | undefined): Promise<void> {
     if (host?.hasStarted === undefined) return;
-    const probe = this.#probes.get(host) ?? { isHealthy: true, isAsked: false };
+    const nowMs = this.#cluster.world.clock.now();
+    const probe = this.#probes.get(host) ?? { isHealthy: true, isAsked: false, askedMs: 0 };
     this.#probes.set(host, probe);
     // As for a real daemon, no answer within a second is a failure.
     if (probe.isAsked) probe.isHealthy = false;
-    else if (host.health !== undefined) {
-      probe.isAsked = true;
+    else if (host.health !== undefined && (!probe.isHealthy || nowMs - probe.askedMs >= CHECK_EVERY_MS)) {
+      Object.assign(probe, { isAsked: true, askedMs: nowMs });
       void host.health
         .answer('/healthz', false)
         .then((answer) => Object.assign(probe, { isAsked: false, isHealthy: answer?.status === 200 }));
     }
     const metric = await host.metrics.registry.getSingleMetric(requestCounters[spec.kind] ?? '')?.get();
     const requests = raft?.committed ?? metric?.values.reduce((sum, { value }) => sum + value, 0);
-    if (requests !== undefined) probe.count = nextCount(probe.count, requests, this.#cluster.world.clock.now());
+    if (requests !== undefined) probe.count = nextCount(probe.count, requests, nowMs);
   }
 }

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { ActivityLog } from './activity-log.ts';
+import { DaemonSamples } from './daemon-samples.ts';
+import { RevisionTimes } from './revision-times.ts';
+
+test('gives each revision the earliest time known, whatever the order of the notes', () => {
+  const times = new RevisionTimes();
+  for (const [revision, atMs] of [
+    [30, 900],
+    [10, 900],
+    [20, 200],
+    [10, 100],
+    [20, 500],
+  ])
+    times.note(revision, atMs);
+  expect([9, 10, 15, 20, 30].map((revision) => times.timeOf(revision))).toEqual([undefined, 100, 200, 200, 900]);
+  expect([99, 100, 899, 900].map((atMs) => times.revisionAt(atMs))).toEqual([0, 10, 20, 30]);
+  // A restore.
+  times.noteNewest(15, 1_000);
+  times.note(15, 1_001);
+  expect([times.revisionAt(900), times.revisionAt(2_000)]).toEqual([0, 15]);
+});
+
+test('keeps of old samples the changes of state, without figures that were true only then', () => {
+  const samples = new DaemonSamples(20);
+  const store = (second) => ({
+    name: 's',
+    state: second < 5 ? 'gone' : 'running',
+    raft: { role: 'leader', committed: second },
+  });
+  for (let second = 0; second < 1_000; second++) samples.add(second * 1_000, [store(second)]);
+  expect(samples.at(4_000)[0].state).toBe('gone');
+  expect(samples.at(500_000)).toEqual([{ name: 's', state: 'running', raft: { role: 'leader' } }]);
+  expect(samples.at(998_000)[0].raft.committed).toBe(998);
+});
+
+test("reports only the first of several warnings, and keeps a person's change behind any number of rows", () => {
+  const log = new ActivityLog(1_000);
+  const add = (kind, text, atMs) => log.add({ atMs, lane: 'a', kind, text }) !== undefined;
+  const plan = (atMs) => add('plan', 'scales', atMs);
+  expect([plan(1), plan(2), add('request', 'alice: patch', 3), plan(4)]).toEqual([true, false, true, true]);
+  expect([add('problem', 'x', 5), add('problem', 'y', 6), add('problem', 'x', 7)]).toEqual([true, false, false]);
+  for (let atMs = 10; atMs < 300; atMs++) add('plan', `plan ${atMs}`, atMs);
+  expect(log.rows(Infinity).at(-1).text).toBe('alice: patch');
+  expect(log.rows(7)[1]).toMatchObject({ text: 'x', repeats: { total: 1, lastMs: 7 } });
+  expect(log.rows(6)[1]).not.toHaveProperty('repeats');
+});
