@@ -57,7 +57,7 @@ export class ObjectWatcher {
   journal: Journal;
   readonly times = new RevisionTimes();
   readonly outages: ApiOutage[] = [];
-  /** Resources whose last list or watch failed although the API answers, with the error. */
+  /** Resources whose last lists or watches failed although the API answers, with the error. */
   readonly failures = new Map<string, string>();
   /** Resources of which the journal may lack changes: their watch still replays, has failed, or delivers late. */
   readonly behind = new Set<string>();
@@ -258,6 +258,7 @@ export class ObjectWatcher {
     const type = qualified(resource);
     const cursor: Cursor = { resource, revision: undefined, isCheck: true };
     let listAt = hasHistory(resource) ? this.#storeOldest : undefined;
+    let failuresInRow = 0;
     behind.add(type);
     while (!signal.aborted) {
       const startedMs = this.#clock.monotonicMs();
@@ -270,6 +271,7 @@ export class ObjectWatcher {
         }
         await this.#watch(cursor, signal);
         failures.delete(type);
+        failuresInRow = 0;
         if (this.#clock.monotonicMs() - startedMs >= PROBE_EVERY_MS / 2) continue;
       } catch (error) {
         if (isNotFound(error)) {
@@ -286,7 +288,8 @@ export class ObjectWatcher {
           cursor.revision = undefined;
           continue;
         }
-        if (!signal.aborted) failures.set(type, messageOf(error));
+        // After one failure, `behind` says enough.
+        if (++failuresInRow > 1 && !signal.aborted) failures.set(type, messageOf(error));
       }
       while ((await pause(this.#clock, PROBE_EVERY_MS, signal)) && this.outage !== undefined) failures.delete(type);
     }

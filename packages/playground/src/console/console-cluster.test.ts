@@ -54,7 +54,31 @@ it('answers every GET while time is paused, and runs the same whether or not it 
 
 describe('on three store members', () => {
   const shared = {};
-  beforeAll(async () => Object.assign(shared, await start({ stores: 3 })));
+  let [slow, held] = [/^$/, Promise.resolve()];
+  const late = async function* (chunks, { path, signal }) {
+    const aborted = new Promise((resolve) => signal.addEventListener('abort', resolve));
+    for await (const chunk of chunks) {
+      if (slow.test(path)) await Promise.race([held, aborted]);
+      signal.throwIfAborted();
+      yield chunk;
+    }
+  };
+  const withDelays = ({ transport, daemons, events, ...parts }) => ({
+    ...parts,
+    cpus: { cores: 2, runnable: () => (slow.test('host') ? 9 : 1) },
+    daemons: async () => (slow.test('host') ? held.then(daemons) : daemons()),
+    events: (signal, onRead) => events(signal, (untilMs) => slow.test('host') || onRead(untilMs)),
+    transport: {
+      async request(request) {
+        const response = await transport.request(request);
+        return request.path.includes('watch=') ? { ...response, body: late(response.body, request) } : response;
+      },
+    },
+  });
+  const hold = (what, ms) => {
+    [slow, held] = [what, shared.cluster.world.clock.sleep(ms)];
+  };
+  beforeAll(async () => Object.assign(shared, await start({ stores: 3 }, withDelays)));
 
   it('calls no state current while its watches still replay', async () => {
     const { cluster, get } = shared;
@@ -139,47 +163,24 @@ describe('on three store members', () => {
     await cluster.advance(3_000);
     expect(told(await get('view'))).toMatch(/^fault: dns is not running.*recovery: .* ends, having lasted 3s/s);
   });
-});
 
-it('says when its watches, its samples or its logs are behind, and when the machine is overloaded', async () => {
-  let [slow, held] = [/^$/, Promise.resolve()];
-  const late = async function* (chunks, { path, signal }) {
-    const aborted = new Promise((resolve) => signal.addEventListener('abort', resolve));
-    for await (const chunk of chunks) {
-      if (slow.test(path)) await Promise.race([held, aborted]);
-      signal.throwIfAborted();
-      yield chunk;
-    }
-  };
-  const { cluster, get } = await start({}, ({ transport, daemons, events, ...parts }) => ({
-    ...parts,
-    cpus: { cores: 2, runnable: () => (slow.test('host') ? 9 : 1) },
-    daemons: async () => (slow.test('host') ? held.then(daemons) : daemons()),
-    events: (signal, onRead) => events(signal, (untilMs) => slow.test('host') || onRead(untilMs)),
-    transport: {
-      async request(request) {
-        const response = await transport.request(request);
-        return request.path.includes('watch=') ? { ...response, body: late(response.body, request) } : response;
-      },
-    },
-  }));
-  const hold = (what, ms) => {
-    [slow, held] = [what, cluster.world.clock.sleep(ms)];
-  };
-  await cluster.advance(3_000);
-  expect(await get('view')).toMatchObject({ stale: false, delays: [] });
+  it('says when its watches, its samples or its logs are behind, and when the machine is overloaded', async () => {
+    const { cluster, get } = shared;
+    await cluster.advance(3_000);
+    expect(await get('view')).toMatchObject({ stale: false, delays: [] });
 
-  hold(/\/pods\?/, 10_000);
-  await cluster.run(cluster.client.create(resources.pods, pod('second')));
-  await cluster.advance(9_500);
-  expect(await get('view')).toMatchObject({ stale: true, delays: ['The watches of pods are catching up.'] });
-  expect((await get('object?key=pods/default/web')).stale).toBe(true);
-  await cluster.advance(5_000);
-  expect([(await get('view')).stale, podsOn(await get('view'))]).toEqual([false, ['second Running', 'web Running']]);
+    hold(/\/pods\?/, 10_000);
+    await cluster.run(cluster.client.create(resources.pods, pod('second')));
+    await cluster.advance(9_500);
+    expect(await get('view')).toMatchObject({ stale: true, delays: ['The watches of pods are catching up.'] });
+    expect((await get('object?key=pods/default/web')).stale).toBe(true);
+    await cluster.advance(5_000);
+    expect([(await get('view')).stale, podsOn(await get('view'))]).toEqual([false, ['second Running', 'web Running']]);
 
-  hold(/host/, 12_000);
-  await cluster.advance(11_500);
-  const { delays, overload } = await get('view');
-  expect(delays.join(' ')).toMatch(/^The daemons’ states are 1\ds behind\. Activity is 11s behind\.$/);
-  expect(overload).toContain('9 threads want its 2 cores');
+    hold(/host/, 12_000);
+    await cluster.advance(11_500);
+    const { delays, overload } = await get('view');
+    expect(delays.join(' ')).toMatch(/^The daemons’ states are 1\ds behind\. Activity is 11s behind\.$/);
+    expect(overload).toContain('9 threads want its 2 cores');
+  });
 });
