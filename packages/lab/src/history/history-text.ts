@@ -31,42 +31,44 @@ export function historyText({ key, episodes }: ObjectHistory, all: boolean): rea
   return lines;
 }
 
-/** A row's time is that since the episode began. */
-type Row = readonly [time: string, text: string];
+/** A row's time is that since the episode began, in tenths of a second. */
+type Row = readonly [tenths: number | undefined, text: string];
 
 function episodeText(episode: Episode, key: string, all: boolean): readonly string[] {
   const { first, followed } = episode;
   const rows = all
     ? inOrderOfTime(followed).map((event): Row => [since(first, event), describe(event, key, all)])
     : foldedRows(episode, key);
-  let shownTime = since(first, first);
+  let shown = 0;
   return [
     `  ${new Date(first.atMs).toISOString().slice(11, 23)}  ${describe(first, key, all)}`,
-    ...rows.map(([time, text]) => {
-      const isNew = time !== '' && time !== shownTime;
-      if (isNew) shownTime = time;
-      return `  ${(isNew ? time : '').padStart(12)}    ${text}`;
+    ...rows.map(([tenths = shown, text]) => {
+      // An effect may be logged shortly before its cause.
+      const isNew = tenths > shown || tenths < shown - 10;
+      if (isNew) shown = tenths;
+      return `  ${(isNew ? timeText(tenths) : '').padStart(12)}    ${text}`;
     }),
   ];
 }
 
-function since(first: TimelineEvent, { atMs }: TimelineEvent): string {
-  const tenths = Math.max(0, Math.round((atMs - first.atMs) / 100));
-  return `+${tenths < 600 ? `${(tenths / 10).toFixed(1)}s` : formatDuration(Math.round(tenths / 10) * 1000)}`;
-}
+const since = (first: TimelineEvent, { atMs }: TimelineEvent): number =>
+  Math.max(0, Math.round((atMs - first.atMs) / 100));
+
+const timeText = (tenths: number): string =>
+  `+${tenths < 600 ? `${(tenths / 10).toFixed(1)}s` : formatDuration(Math.round(tenths / 10) * 1000)}`;
 
 function foldedRows({ first, followed }: Episode, key: string): readonly Row[] {
   const steps = followed.filter((event) => !isStatusChange(event));
   const rows = [...Map.groupBy(steps, (event) => describe(event, key, false))].map(([text, events]): Row => {
-    const [from = '', until] = [events[0], events.at(-1)].map((event) => since(first, event ?? first));
+    const [from = 0, until = 0] = [events[0], events.at(-1)].map((event) => since(first, event ?? first));
     return [
       from,
-      events.length === 1 ? text : `${text} (${events.length} times${until === from ? '' : `, until ${until}`})`,
+      events.length === 1 ? text : `${text} (${events.length} times${until === from ? '' : `, until ${timeText(until)}`})`,
     ];
   });
   const [atStart, atEnd] = ROWS_SHOWN;
   const hidden = rows.length - atStart - atEnd;
-  if (hidden > 1) rows.splice(atStart, hidden, ['', `… ${hidden} more (--all shows them)`]);
+  if (hidden > 1) rows.splice(atStart, hidden, [undefined, `… ${hidden} more (--all shows them)`]);
   const statuses = followed.filter(isStatusChange);
   const last = statuses.at(-1);
   if (last === undefined) return rows;

@@ -7,8 +7,8 @@ import { RE2JS } from 're2js';
 import { newProgram, type ProgramOptions } from '../commands/program.ts';
 
 export interface Filter {
-  /** @returns false if it wants no more lines */
-  line(text: string): boolean;
+  /** @param isCut the input has ended without a newline @returns false if it wants no more lines */
+  line(text: string, isCut?: true): boolean;
   /** @returns the exit code */
   end(): number;
 }
@@ -75,7 +75,10 @@ function wc(command: Command, args: readonly string[], print: Print): Filter {
   command.requiredOption('-l, --lines', 'count lines').parse(args, { from: 'user' });
   let lines = 0;
   return {
-    line: () => ++lines > 0,
+    line(_, isCut) {
+      if (!isCut) lines++;
+      return true;
+    },
     end() {
       print(String(lines));
       return 0;

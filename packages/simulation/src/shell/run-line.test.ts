@@ -35,6 +35,7 @@ describe('runLine', () => {
       'namespace/shop created\nnamespace/shop\n',
     ],
     ['create configmap c --from-file lines --dry-run=client -o jsonpath={.data.lines} | head -1', 'a\n'],
+    ['get pod web -o jsonpath={.kind} | wc -l; get pod web -o jsonpath={.kind} | grep P', '0\nPod\n'],
     ['get pods -w | head -n 2 | wc -l', '2\n'],
     ['cat lines | grep -i -A1 b', 'B\nc\n--\nb+\n'],
     ['cat lines | grep -B 1 -e B -e d', 'a\nB\nc\nd\n'],

@@ -139,7 +139,7 @@ function filterChain(pipeline: Pipeline, output: { write: Write }, write: (text:
     },
     /** @returns the exit code of the last filter */
     end(): number | undefined {
-      if (partial !== '') feed(0, partial);
+      if (partial !== '') filters[0]?.line(partial, true);
       return filters.map((filter) => filter.end()).at(-1);
     },
   };
