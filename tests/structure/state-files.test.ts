@@ -23,7 +23,7 @@ const exceptions = {
   'kubelet/src/volumes/mount': 'mount points',
   'cli/src/nodes/containerd.ts': 'a temporary file',
   'kubectl/src/commands/cp': "the user's files, as tar writes them",
-  'kubectl/src/commands/diff': 'temporary files',
+  'kubectl/src/machine/external-diff.ts': 'temporary files',
   'kubectl/src/commands/edit': 'a temporary file',
 };
 

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemRandom } from '@wherry/daemon';
+import { nodeMachine } from '@wherry/kubectl';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readContainerRecord, writeContainerRecord } from '../container/record.ts';
 import { createProgram } from '../program.ts';
@@ -47,6 +48,7 @@ describe.each([
       random: systemRandom,
       environment: {},
       pid: process.pid,
+      machine: nodeMachine,
       checkClusterFormat: checkFormat,
     });
 

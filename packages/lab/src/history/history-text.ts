@@ -63,7 +63,9 @@ function foldedRows({ first, followed }: Episode, key: string): readonly Row[] {
     const [from = 0, until = 0] = [events[0], events.at(-1)].map((event) => since(first, event ?? first));
     return [
       from,
-      events.length === 1 ? text : `${text} (${events.length} times${until === from ? '' : `, until ${timeText(until)}`})`,
+      events.length === 1
+        ? text
+        : `${text} (${events.length} times${until === from ? '' : `, until ${timeText(until)}`})`,
     ];
   });
   const [atStart, atEnd] = ROWS_SHOWN;
