@@ -15,6 +15,8 @@ export interface Playground {
   readonly setSpeed: (speed: number) => void;
   /** Shows the terminal, and puts a line at its prompt. */
   readonly type: (line: string) => void;
+  /** For a narrow window, which has room for only one of the two. */
+  readonly showPane: (pane: 'Map' | 'Panel') => void;
   /** Shows the report of the last experiment. */
   readonly openReport: () => void;
 }

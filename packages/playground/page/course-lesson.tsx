@@ -15,7 +15,7 @@ export function LessonPage(props: {
   next: ComponentChildren;
 }) {
   const { lesson } = props;
-  const { status, act, openReport } = usePlayground();
+  const { status, act, openReport, showPane } = usePlayground();
   const [choice, setChoice] = useState<number>();
   const run = props.isRunning && status.experiment?.name === lesson.experiment ? status.experiment : undefined;
   const outcome = run?.outcome;
@@ -25,15 +25,21 @@ export function LessonPage(props: {
   const takePace = usePace(run !== undefined && outcome === undefined, run?.steps.length, hasNodes ? 1 : 0.5);
   const notice = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
-    if (hasPassed && choice !== undefined) props.onDone(choice === lesson.right ? 'right' : 'wrong');
-  }, [hasPassed]);
+    if (run === undefined || choice === undefined) return;
+    notice.current?.scrollIntoView({ block: 'start' });
+    showPane(outcome === undefined ? 'Map' : 'Panel');
+    if (hasPassed) props.onDone(choice === lesson.right ? 'right' : 'wrong');
+  }, [run === undefined, outcome === undefined]);
 
   const isReady = props.isRunning && status.phase === 'ready';
   const mayRun = isReady && choice !== undefined && run === undefined;
+  // A link can open in the middle of the run, and one can still predict then.
+  const isDecided = outcome !== undefined || (run !== undefined && choice !== undefined);
   const [tone, message] = ((): readonly [string, string] => {
     if (!isReady) return ['quiet', 'The cluster is starting…'];
     if (run === undefined) return ['quiet', choice === undefined ? 'Choose an answer first.' : ''];
-    if (outcome === undefined) return ['busy', 'The experiment is running. Watch the map.'];
+    if (outcome === undefined)
+      return ['busy', status.speed === 0 ? 'The experiment is paused.' : 'The experiment is running. Watch the map.'];
     if (!hasPassed) return ['bad', `This run did not go as the lesson expects (${outcome.verdict}). Start again.`];
     const answer = `The answer is ${choiceLetters[lesson.right]}.`;
     if (choice === undefined) return ['idle', answer];
@@ -62,7 +68,7 @@ export function LessonPage(props: {
                 type="radio"
                 name="prediction"
                 checked={choice === index}
-                disabled={run !== undefined && choice !== index}
+                disabled={isDecided && choice !== index}
                 onChange={() => setChoice(index)}
               />
               <span>

@@ -25,15 +25,11 @@ export function usePace(isRunning: boolean, steps = 0, slowest = 1): () => void 
   }, [status.speed]);
   useEffect(() => {
     if (isRunning && own.current?.add(speed)) setSpeed(speed);
+    if (isRunning || !own.current?.size) return;
+    own.current = undefined;
+    // A new cluster has a speed of its own.
+    if (status.phase === 'ready') setSpeed(1);
   }, [isRunning, speed]);
-  useEffect(
-    () => () => {
-      if (!isRunning || own.current === undefined) return;
-      own.current = undefined;
-      setSpeed(1);
-    },
-    [isRunning],
-  );
   return () => {
     own.current = new Set();
   };

@@ -69,7 +69,7 @@ export default function Course() {
   const next = part && parts[parts.indexOf(part) + 1];
   const common = {
     key: `${name} ${attempt}`,
-    isRunning: part === running,
+    isRunning: part === running && status.phase !== 'starting',
     next: next && (
       <button type="button" class="action primary next" onClick={() => start(next.scene)}>
         {next.scene.kind === 'challenge' ? 'Next challenge' : 'Next lesson'}: {next.title}

@@ -103,6 +103,7 @@ function App() {
       act: async (action) => void (await session.act(action).catch(complain)),
       setSpeed: (speed) => void session.call('setSpeed', speed).catch(complain),
       type,
+      showPane: setPane,
       openReport,
     }),
     [],

@@ -25,4 +25,4 @@ export interface Lesson {
   readonly source: Prose;
 }
 
-export const choiceLetters = ['A', 'B', 'C'] as const;
+export const choiceLetters = 'ABC';

@@ -41,7 +41,7 @@ function parse(markdown: string, experiments: readonly string[]): Lesson {
     introduction: readProse(introduction),
     question: readProse(question),
     choices: labelled.map((choice) => readProse(choice.slice(label.length)).flatMap(childrenOf)),
-    right: choiceLetters.findIndex((each) => each === letter),
+    right: choiceLetters.indexOf(letter),
     explanation: readProse(answer.replace(label, '')),
     exercises: readProse(exercises),
     questions: readProse(questions).map(splitQuestion),
