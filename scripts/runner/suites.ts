@@ -62,6 +62,7 @@ const full: Queue = [
   { name: 'x509-oracle', ...among('identity-oracle', ['go']) },
   { name: 'browser', packages: ['chromium'] },
   { name: 'playground', ...among('playground', ['page']), packages: ['chromium'] },
+  { name: 'course', packages: ['chromium'] },
   { name: 'integration', needsKubectl: true },
   { name: 'hollow', ...among('integration', ['hollow']), needsKubectl: true },
   { name: 'robustness' },
