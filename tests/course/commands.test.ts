@@ -31,16 +31,16 @@ async function startPlay(name) {
 const exercises = {
   'leader-kill': [
     [0, /pause/],
-    [5, /leader +2 /],
+    [5, /leader +\d+ +2 /],
   ],
   'leader-cut-off': [
     [0, /→/],
-    [5, /leader +2 /],
+    [5, /leader +\d+ +2 /],
   ],
   'follower-returns': [
     [0, /^/],
     [5, /partition/],
-    [15, /leader +([5-9]|\d\d) /],
+    [15, /leader +\d+ +([5-9]|\d\d) /],
   ],
   'apiserver-kill': [
     [0, /pause/],
@@ -106,11 +106,9 @@ test('only the challenge about a certificate needs real processes', () => {
 test.each(playable)('the hints of $name name only commands that the terminal has', async ({ name, hints }) => {
   const { type } = await startPlay(name);
   const lines = [...hints.join(' ').matchAll(/"(wherry [^"]*)"/g)].map(([, line]) => line);
-  for (const line of lines) {
-    const { code, output } = await type(line);
-    console.log(`${name}: ${line} -> ${code}\n${output.slice(0, 700)}`);
-    expect(output, line).not.toMatch(/^$|simulated|unknown (command|option|flag)|needs real/);
-  }
+  expect(lines).not.toEqual([]);
+  for (const line of lines)
+    expect((await type(line)).output, line).not.toMatch(/^$|simulated|unknown (command|option|flag)|needs real/);
 });
 
 const budget = 'pdb payments -n payments';

@@ -31,7 +31,7 @@ check:
       - { until: { leader: scheduler }, within: 30s }
       - { until: { object: deployments/blog/blog, contains: { status: { readyReplicas: 3 } } }, within: 15s }
 hints:
-  - Run "wherry describe pod" and "wherry why" on a Pending pod. A pod that fits on no node has a FailedScheduling event. Does this one?
+  - Run "wherry describe pods -n blog". A pod that fits on no node has a FailedScheduling event. Do the Pending ones?
   - No event means that nothing has tried to place the pod. Which component does that, and what does "wherry status" say about it?
   - The scheduler's process is gone, and nothing restarts a dead daemon. See "wherry daemon --help".
 solution:
