@@ -38,7 +38,6 @@ solution:
     that is lost for good.
   commands:
     - wherry daemon start store-2
-    - for try in 1 2 3 4 5 6; do wherry get configmap stock -n warehouse && break; sleep 2; done
     - wherry store member remove store-3
     - wherry store member add {{url}}
     - wherry daemon start store-3

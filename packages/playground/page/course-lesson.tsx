@@ -69,7 +69,10 @@ export function LessonPage(props: {
                 name="prediction"
                 checked={choice === index}
                 disabled={isDecided && choice !== index}
-                onChange={() => setChoice(index)}
+                onChange={() => {
+ setChoice(index);
+ notice.current?.scrollIntoView({ block: 'nearest' });
+}}
               />
               <span>
                 <b>{choiceLetters[index]}.</b> <Text of={text} />
@@ -84,7 +87,7 @@ export function LessonPage(props: {
       <p class={`notice ${tone}`} role="status" ref={notice}>
         {message}
       </p>
-      {run !== undefined && !hasPassed && <Steps steps={run.steps} />}
+      {run !== undefined && !hasPassed && <Steps steps={run.steps} isLive />}
       {hasPassed && <Text of={lesson.explanation} />}
       {outcome !== undefined && (
         <>
@@ -122,9 +125,13 @@ export function LessonPage(props: {
   );
 }
 
-function Steps({ steps }: { steps: ExperimentStatus['steps'] }) {
+function Steps({ steps, isLive = false }: { steps: ExperimentStatus['steps']; isLive?: boolean }) {
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    list.current?.scrollTo({ top: list.current.scrollHeight });
+  }, [steps.length]);
   return (
-    <ol class="activity" aria-label="Steps">
+    <ol class={isLive ? 'activity live' : 'activity'} aria-label="Steps" ref={list}>
       {steps.map(({ what, note, problem }, index) => (
         <li key={index} class={problem === undefined ? 'good' : 'bad'}>
           {what}
@@ -139,11 +146,12 @@ const phaseTones = { fault: 'bad', detection: 'busy', reaction: 'term-1', impact
 
 const Story = ({ episodes, violations }: NonNullable<ExperimentStatus['outcome']>) => (
   <>
+    <h3>What happened</h3>
     {episodes.map((lines, episode) => (
-      <section key={episode}>
-        <h3>What happened{episodes.length > 1 && `, part ${episode + 1}`}</h3>
+      <details key={episode} open={episode === 0}>
+        <summary>{lines[0]?.text}</summary>
         <ol class="activity">
-          {lines.map(({ phase, afterMs, lane, text }, index) => (
+          {lines.slice(1).map(({ phase, afterMs, lane, text }, index) => (
             <li key={index} class={phaseTones[phase]}>
               <span class="soft figures">
                 {phase} · {(afterMs / 1000).toFixed(1)} s · {lane}
@@ -152,7 +160,7 @@ const Story = ({ episodes, violations }: NonNullable<ExperimentStatus['outcome']
             </li>
           ))}
         </ol>
-      </section>
+      </details>
     ))}
     {violations.map((violation) => (
       <p key={violation} class="notice bad">

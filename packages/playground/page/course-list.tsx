@@ -17,8 +17,7 @@ export function CourseList(props: {
     return (
       <li key={name}>
         <button type="button" class="entry" aria-current={isCurrent} onClick={() => props.choose({ kind, name })}>
-          <span class={`mark ${done === undefined ? '' : 'done'}`} />
-          <span>{title}</span> <span class="status">{done ?? note}</span>
+          <span>{title}</span> <span class={done ? 'status good' : 'status'}>{done ? `✓ ${done}` : note}</span>
         </button>
       </li>
     );
@@ -31,7 +30,7 @@ export function CourseList(props: {
       <h2 tabIndex={-1}>
         Lessons <Count done={lessonsDone} of={lessons.length} />
       </h2>
-      <p class="soft">Predict what a failure does, and watch it happen. Each one starts a new cluster.</p>
+      <p class="soft">Each starts a new cluster. Predict what a failure does, then watch.</p>
       <ul class="list">
         {lessons.map(({ experiment, title }) => {
           const result = progress.lessons[experiment];

@@ -29,12 +29,15 @@ export async function prepareScene(scene: Scene): Promise<PreparedScene> {
       return { settings: { stores: 3, nodes: 3 }, set: startApplication };
     case 'experiment': {
       const experiment = (await import('./lab.ts')).loadExperiment(scene.name, scene.text);
-      return { settings: experiment.cluster, experiment, set: async () => undefined };
+      return { settings: experiment.cluster, experiment, set: letConsoleFollow };
     }
     case 'challenge':
       return challengeScene(scene.name);
   }
 }
+
+/** So the first view is not one of watches that are catching up. */
+const letConsoleFollow = ({ cluster }: Stage): Promise<void> => cluster.world.clock.sleep(2_000);
 
 /** The Deployment and the Service `echo`. */
 export const applicationObjects = (): readonly ApiObject[] =>
@@ -75,8 +78,9 @@ async function challengeScene(name: string): Promise<PreparedScene> {
   return {
     settings: challengeSettings(name),
     challenge,
-    async set({ cluster }) {
-      started = await startChallenge(cluster, name, new AbortController().signal);
+    async set(stage) {
+      started = await startChallenge(stage.cluster, name, new AbortController().signal);
+      await letConsoleFollow(stage);
       challenge.status = { check: 'none', solution: started.solution };
     },
   };
