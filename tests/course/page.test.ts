@@ -81,7 +81,7 @@ test('a lesson by keyboard, with a wrong prediction; the progress outlasts the p
   await says('Choose an answer');
   expect(await focused()).toBe(lessons[0].title);
   for (const key of ['Tab', 'Space', 'Tab', 'Enter']) await page.keyboard.press(key);
-  await says('Not this time. The answer is B.');
+  await says('Not this time. The answer is B: A follower');
   expect(await focused()).toBe('Run the experiment');
   const source = page.getByRole('link', { name: 'The election' });
   expect(await source.getAttribute('href')).toBe('docs/source/packages/store/src/raft/election.ts.html');

@@ -41,7 +41,7 @@ export function LessonPage(props: {
     if (outcome === undefined)
       return ['busy', status.speed === 0 ? 'The experiment is paused.' : 'The experiment is running. Watch the map.'];
     if (!hasPassed) return ['bad', `This run did not go as the lesson expects (${outcome.verdict}). Start again.`];
-    const answer = `The answer is ${choiceLetters[lesson.right]}.`;
+    const answer = `The answer is ${choiceLetters[lesson.right]}: `;
     if (choice === undefined) return ['idle', answer];
     return choice === lesson.right ? ['good', `You predicted right. ${answer}`] : ['bad', `Not this time. ${answer}`];
   })();
@@ -86,6 +86,7 @@ export function LessonPage(props: {
       </form>
       <p class={`notice ${tone}`} role="status" ref={notice}>
         {message}
+        {hasPassed && <Text of={lesson.choices[lesson.right] ?? []} />}
       </p>
       {run !== undefined && !hasPassed && <Steps steps={run.steps} isLive />}
       {hasPassed && <Text of={lesson.explanation} />}

@@ -68,7 +68,6 @@ export default function Course() {
   const challenge = challengeCatalog.find((each) => kind === 'challenge' && each.name === name);
   const next = part && parts[parts.indexOf(part) + 1];
   const common = {
-    key: `${name} ${attempt}`,
     isRunning: part === running && status.phase !== 'starting',
     next: next && (
       <button type="button" class="action primary next" onClick={() => start(next.scene)}>
@@ -90,7 +89,7 @@ export default function Course() {
       )}
       {/* It stays mounted behind the list, to keep the prediction and the pace of its run. */}
       {part && (
-        <article hidden={showsList}>
+        <article key={`${name} ${attempt}`} hidden={showsList}>
           <div class="buttons">
             <button type="button" class="action" onClick={() => show(true)}>
               All lessons and challenges
