@@ -108,7 +108,7 @@ test('going back replays the run up to there, and what followed happens again', 
   await shows('.time-notice', 'Time is paused');
   await shows('.service', /echo.*1\/1 ready/);
   const slider = page.getByRole('slider');
-  await slider.fill(String(Number(await slider.getAttribute('max')) - 40_000));
+  await slider.fill(String(Number(await slider.getAttribute('max')) - 400));
   await press('Go back to here');
   await shows('.elapsed', /0:00:(19|20)/);
   await shows('.service', '3/3 ready');
@@ -120,7 +120,7 @@ test('a saved run is an experiment that passes', async () => {
   const { page, enter, shows, press } = await visit();
   await page.locator('.stores .card:has(.leader)').click();
   await press('Kill');
-  await enter('apply -f visits.yaml', 'statefulset.apps/visits created');
+  await enter('apply -f echo.yaml', 'service/echo');
   await press('Undo');
   await enter('get pods', 'NAME');
   await enter(`delete pod ${await page.locator('.pod .name').filter({ hasText: 'echo' }).first().textContent()}`, 'deleted');

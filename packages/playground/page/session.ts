@@ -70,8 +70,7 @@ export class Session {
   /** Replays the run up to a time of the cluster's clock. Later actions follow again, unless the user acts first. */
   async rewind(atMs: number): Promise<void> {
     const recording = await this.call('recording');
-    const { nowMs = 0, nowUs = 0 } = this.status ?? {};
-    const epochMs = Math.round((nowMs - nowUs / 1000) / 60_000) * 60_000;
+    const epochMs = this.status?.epochMs ?? 0;
     await this.#start({ ...recording, untilUs: Math.max(0, Math.round((atMs - epochMs) * 1000)) }, 0);
   }
 

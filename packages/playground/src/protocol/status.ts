@@ -58,8 +58,8 @@ export interface RunStatus {
   /** The user can act only when it is `ready`. */
   readonly phase: 'starting' | 'replaying' | 'ready';
   readonly nowUs: number;
-  /** The wall clock of the cluster. */
-  readonly nowMs: number;
+  /** The cluster's wall clock when `nowUs` was 0. */
+  readonly epochMs: number;
   /** Virtual seconds for each real one: as asked for (0 is paused), and as reached. */
   readonly speed: number;
   readonly reached: number;

@@ -1,3 +1,4 @@
+import { EPOCH_MS } from '@wherry/simulation';
 import { toYaml } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import type { Calls } from '../protocol/calls.ts';
@@ -46,16 +47,15 @@ export class Player implements Calls {
   get status(): RunStatus | undefined {
     if (this.#started === undefined) return undefined;
     const { run, recording } = this.#started;
-    const { clock, trace } = run.cluster.world;
     return {
       scene: recording.scene,
       seed: recording.seed,
       phase: this.#isReplaying ? 'replaying' : 'ready',
       nowUs: run.nowUs,
-      nowMs: clock.now(),
+      epochMs: EPOCH_MS,
       speed: this.#speed,
       reached: this.#measured.reached,
-      trace: trace.hash,
+      trace: run.cluster.world.trace.hash,
       messages: this.#speed > MESSAGES_SPEED_MAX || this.#isReplaying || this.#skip ? [] : messagesOf(run),
       isCommandRunning: run.shell.isRunning,
       isSkipping: this.#skip !== undefined,
