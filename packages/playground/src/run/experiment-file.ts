@@ -1,7 +1,7 @@
 import { readDocuments, toYaml } from '@wherry/client';
 import { formatDuration, ownValue, withoutUndefined } from '@wherry/formats';
-import { type FaultRequest, readExperiment, splitArguments, targetedPod } from '@wherry/lab';
-import { onlyReads } from '@wherry/simulation/lab';
+import { type FaultRequest, readExperiment, targetedPod } from '@wherry/lab';
+import { changesOf } from '@wherry/simulation/lab';
 import { builtInText } from '../course/files.ts';
 import type { Change } from './draft.ts';
 import type { Run } from './run.ts';
@@ -86,11 +86,10 @@ function faultSteps(id: string, request: FaultRequest, leader: string | undefine
 
 async function commandSteps(line: string, files: Readonly<Record<string, string>>): Promise<readonly Step[]> {
   const steps: Step[] = [];
-  for (const part of line.match(/(?:"[^"]*"|'[^']*'|[^;&"'])+/g) ?? []) {
-    const command = part.trim().replace(/^(kubectl|k|wherry)\s+/, '');
-    const [name = '', ...words] = splitArguments(command);
-    if (['fault', 'lab', 'sleep'].includes(name) || (await onlyReads(command))) continue;
-    if (words.includes('|')) throw new Error(`An experiment has no pipes, so "${command}" cannot be saved.`);
+  for (const [[name = '', ...words] = [], ...piped] of await changesOf(line)) {
+    if (name === 'fault' || name === 'lab') continue;
+    if (piped.length > 0) throw new Error(`An experiment has no pipes, so "${line}" cannot be saved.`);
+    const command = [name, ...words].map(quoted).join(' ');
     const texts = words.flatMap((word) => ownValue(files, word.replace(/^(-f|--filename)=?/, '')) ?? []);
     const namespace = /(?:-n|--namespace)[= ](\S+)/.exec(command)?.[1];
     const inNamespace = (object: unknown): unknown => {
@@ -102,6 +101,9 @@ async function commandSteps(line: string, files: Readonly<Record<string, string>
   }
   return steps;
 }
+
+/** As a step's `run` reads it. */
+const quoted = (word: string): string => (/^[^\s"']+$/.test(word) ? word : `'${word.replaceAll("'", `'"'"'`)}'`);
 
 /** The pods of a Deployment have other names in every run, so the command gets one of the same ReplicaSet. */
 function onAnyPod(command: string, namespace = /-n (\S+)/.exec(command)?.[1] ?? 'default'): readonly Step[] {

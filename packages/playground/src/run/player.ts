@@ -1,3 +1,5 @@
+import { complete } from './complete.ts';
+import { onlyReads } from '@wherry/simulation/lab';
 import { EPOCH_MS } from '@wherry/simulation';
 import { toYaml } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
@@ -73,12 +75,12 @@ export class Player implements Calls {
   }
 
   get(path: string): Promise<unknown> {
-    return this.#run.console.get(path);
+    return this.#run.api.get(path);
   }
 
   async act(action: Action): Promise<unknown> {
     const isRead =
-      action.kind === 'command' && this.#speed < 1 && (await (await import('./lines.ts')).onlyReads(action.line));
+      action.kind === 'command' && this.#speed < 1 && (await onlyReads(action.line));
     const { result } = await this.#inTurn(async (run) => {
       const begun = await run.act(action);
       if (isRead || action.kind === 'interrupt') await run.advanceUntil(run.shell.ended, run.nowUs + READ_US_MAX);
@@ -125,8 +127,8 @@ export class Player implements Calls {
     return toYaml(message.open().fields);
   }
 
-  async complete(line: string, files: readonly string[]): Promise<readonly string[]> {
-    return (await import('./lines.ts')).complete(this.#run, line, files);
+  complete(line: string, files: readonly string[]): Promise<readonly string[]> {
+    return complete(this.#run, line, files);
   }
 
   /** During a replay, the whole recording. */

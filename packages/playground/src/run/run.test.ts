@@ -29,10 +29,10 @@ test('a dropped event is lost; looking and the portions of time do not change th
   await command('run seen --image wherry/echo:1');
   for (let portionUs = 1; portionUs < 3e6; portionUs *= 7) {
     await run.advanceTo(run.nowUs + portionUs);
-    await run.console.get('view');
-    await run.console.get('search?key=pod');
+    await run.api.get('view');
+    await run.api.get('search?key=pod');
   }
-  for (const path of ['object', 'logs', 'why']) await run.console.get(`${path}?key=pods/default/seen`);
+  for (const path of ['object', 'logs', 'why']) await run.api.get(`${path}?key=pods/default/seen`);
   await run.advanceTo(run.nowUs + 3e6);
   const { result } = await run.act({ kind: 'console', path: 'fault', body: { kind: 'kill', targets: ['x'], for: '1s' } });
   await expect(result).rejects.toThrow('There is no "x"');

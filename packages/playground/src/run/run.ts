@@ -1,4 +1,4 @@
-import { consoleApi, Monitor } from '@wherry/console';
+import { consoleApi, Monitor, type ConsoleApi } from '@wherry/console';
 import { messageOf } from '@wherry/formats';
 import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
 import { simulatedConsole } from '../console/console-cluster.ts';
@@ -26,7 +26,8 @@ export class Run {
   readonly cluster: SimulatedCluster;
   readonly inFlight: InFlight;
   readonly monitor: Monitor;
-  readonly console: ReturnType<typeof consoleApi>;
+  /** The console's routes. */
+  readonly api: ConsoleApi;
   readonly experiments: Experiments;
   readonly shell: Shell;
   readonly draft: Draft;
@@ -57,7 +58,7 @@ export class Run {
     this.experiments = new Experiments(this.cluster, recording.seed, scene.experiment);
     const { client, world } = this.cluster;
     this.monitor = new Monitor(simulatedConsole(this.cluster, this.experiments), client, world.clock);
-    this.console = consoleApi(this.monitor);
+    this.api = consoleApi(this.monitor);
     this.shell = new Shell(this.cluster, this.experiments, this.draft, host.write);
   }
 
@@ -115,7 +116,7 @@ export class Run {
   async #perform(action: Action): Promise<unknown> {
     switch (action.kind) {
       case 'console':
-        return this.draft.during(action, this.console.post(action.path, action.body));
+        return this.draft.during(action, this.api.post(action.path, action.body));
       case 'command':
         return this.shell.start(action);
       case 'interrupt':

@@ -1,6 +1,7 @@
 import { ensureObjects } from '@wherry/presets/addons';
 import { type ApiObject, resources } from '@wherry/api';
 import { readDocuments } from '@wherry/client';
+import type { ConsoleApi } from '@wherry/console';
 import type { Experiment } from '@wherry/lab';
 import { type ClusterOptions, type SimulatedCluster, untilNoProblem } from '@wherry/simulation';
 import { text as examples } from '../files/examples.build-time.ts';
@@ -10,7 +11,7 @@ import type { ChallengeStatus } from '../protocol/status.ts';
 /** What a scene needs of its run. */
 interface Stage {
   readonly cluster: SimulatedCluster;
-  readonly console: { post(path: string, body: object): Promise<unknown> };
+  readonly api: ConsoleApi;
 }
 
 /** A scene whose files have been read. */
@@ -43,7 +44,7 @@ const letConsoleFollow = ({ cluster }: Stage): Promise<void> => cluster.world.cl
 export const applicationObjects = (): readonly ApiObject[] =>
   readDocuments(JSON.parse(examples)['echo.yaml']) as readonly ApiObject[];
 
-async function startApplication({ cluster, console }: Stage): Promise<void> {
+async function startApplication({ cluster, api }: Stage): Promise<void> {
   const { client, world, nodes } = cluster;
   const where = { namespace: 'default' };
   const objects = applicationObjects().map((each) => ({ ...each, metadata: { ...each.metadata, ...where } }));
@@ -54,7 +55,7 @@ async function startApplication({ cluster, console }: Stage): Promise<void> {
   });
   // The proxies and the console follow within this time, so the first requests succeed.
   await world.clock.sleep(1_500);
-  await console.post('traffic', { key: 'services/default/echo' });
+  await api.post('traffic', { key: 'services/default/echo' });
 }
 
 async function challengeScene(name: string): Promise<PreparedScene> {

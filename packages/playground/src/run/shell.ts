@@ -1,3 +1,4 @@
+import { runLine } from '@wherry/simulation/lab';
 import { messageOf, ownValue } from '@wherry/formats';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { Output } from '../protocol/calls.ts';
@@ -49,8 +50,7 @@ export class Shell {
     this.#running?.abort();
   }
 
-  async #run({ line, files = {} }: Command, signal: AbortSignal): Promise<number> {
-    const { runLine } = await this.#cluster.world.timeline.held(import('@wherry/simulation/lab'));
+  #run({ line, files = {} }: Command, signal: AbortSignal): Promise<number> {
     const lab = {
       summary: 'list the experiments of the failure lab, or run one on this cluster',
       run: (words: readonly string[], write: (text: string) => void) => this.#lab(words, files, write, signal),

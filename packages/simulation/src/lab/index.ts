@@ -5,6 +5,6 @@ export type { ClusterSettings } from '../daemons/settings.ts';
 export type { KnownNames } from '../shell/complete.ts';
 export type { LineOptions } from '../shell/run-line.ts';
 export { experimentCluster } from './experiment-cluster.ts';
-export { completeLine, onlyReads, runCommand, runLine } from './lazy-commands.ts';
+export { changesOf, completeLine, onlyReads, runCommand, runLine } from './lazy-commands.ts';
 export { whyNotSimulated } from './needs-real.ts';
 export { playOn, simulate } from './simulate.ts';

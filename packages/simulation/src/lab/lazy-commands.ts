@@ -5,12 +5,7 @@ import type * as shell from '../shell/index.ts';
 
 const load = (): Promise<typeof shell> => import('../shell/index.ts');
 
-/** The caller goes on in an event that is scheduled at once: how many microtasks an `import()` takes differs. */
-async function loadFor({ world: { timeline } }: SimulatedCluster): Promise<typeof shell> {
-  const nextEvent = new Promise<void>((resolve) => timeline.after(0, resolve));
-  const [loaded] = await Promise.all([timeline.held(load()), nextEvent]);
-  return loaded;
-}
+const loadFor = ({ world }: SimulatedCluster): Promise<typeof shell> => world.timeline.held(load());
 
 export const runCommand: typeof shell.runCommand = async (cluster, ...rest) =>
   (await loadFor(cluster)).runCommand(cluster, ...rest);
@@ -30,3 +25,7 @@ export const completeLine = async (line: string, known: shell.KnownNames): Promi
 
 /** Whether the line changes nothing in a cluster. False for a command that the caller of `runLine` adds. */
 export const onlyReads = async (line: string): Promise<boolean> => (await load()).onlyReads(line);
+
+/** The pipelines of a line that change a cluster, each command as its arguments. */
+export const changesOf = async (line: string): Promise<ReturnType<typeof shell.changesOf>> =>
+  (await load()).changesOf(line);

@@ -3,7 +3,7 @@ import { normalizeArguments } from '@wherry/kubectl/portable';
 import { commandNames } from '../commands/names.ts';
 import { builtins, commandTree } from './builtins.ts';
 import { filterNames } from './filters.ts';
-import { argumentsOf, parseLine } from './parse-line.ts';
+import { argumentsOf, parseLine, type Pipeline } from './parse-line.ts';
 
 const reading: readonly string[] = [
   ...'get describe explain diff logs wait events why top api-resources api-versions cluster-info version'.split(' '),
@@ -22,6 +22,13 @@ export function onlyReads(line: string): boolean {
     throw error;
   }
 }
+
+/** @throws Failure for a line that the shell refuses */
+export const changesOf = (line: string): readonly Pipeline[] =>
+  parseLine(line)
+    .flat()
+    .filter((pipeline) => !pipeline.every(isReading))
+    .map((pipeline) => pipeline.map(argumentsOf));
 
 function isReading(words: readonly string[]): boolean {
   const args = normalizeArguments(argumentsOf(words), commandTree());

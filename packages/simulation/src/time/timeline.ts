@@ -91,9 +91,15 @@ export class Timeline {
     };
   }
 
-  /** Holds time until `work` settles. What awaits the result goes on before the next event. */
-  held<T>(work: Promise<T>): Promise<T> {
-    return work.finally(this.hold());
+  /**
+   * Holds time until `work` settles. The caller goes on in an event that is scheduled at once, because engines take
+   * different numbers of microtasks for an `import()`.
+   */
+  async held<T>(work: Promise<T>): Promise<T> {
+    const release = this.hold();
+    work.then(release, release);
+    await new Promise<void>((resolve) => this.after(0, resolve));
+    return work;
   }
 
   get #mayRun(): boolean {

@@ -1,8 +1,5 @@
-// What the page asks about a line before it runs.
 import { completeLine } from '@wherry/simulation/lab';
 import type { Run } from './run.ts';
-
-export { onlyReads } from '@wherry/simulation/lab';
 
 /** Names come from the console's memory, so completing changes nothing. */
 export async function complete(run: Run, line: string, files: readonly string[]): Promise<readonly string[]> {
