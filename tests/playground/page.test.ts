@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vi
 import { newRecording, toFragment } from '../../packages/playground/src/link/link.ts';
 import { startSite, VERSION } from './site.ts';
 
-let site;
+let site: Awaited<ReturnType<typeof startSite>>;
 beforeAll(async () => {
   site = await startSite();
 });
@@ -19,14 +19,18 @@ async function visit(fragment = '', options = {}) {
   return user;
 }
 
-const linkTo = async (changes) => `#${await toFragment({ ...newRecording(VERSION, { kind: 'application' }), ...changes })}`;
+const linkTo = async (changes) =>
+  `#${await toFragment({ ...newRecording(VERSION, { kind: 'application' }), ...changes })}`;
 
 async function dropFile(page, name, bytes) {
-  const dataTransfer = await page.evaluateHandle(([name, bytes]) => {
-    const transfer = new DataTransfer();
-    transfer.items.add(new File([new Uint8Array(bytes)], name));
-    return transfer;
-  }, [name, [...bytes]]);
+  const dataTransfer = await page.evaluateHandle(
+    ([name, bytes]) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([new Uint8Array(bytes)], name));
+      return transfer;
+    },
+    [name, [...bytes]],
+  );
   await page.locator('.map').dispatchEvent('drop', { dataTransfer });
 }
 
@@ -76,7 +80,7 @@ test.each([
   await shows('.toast', message);
   await press('Dismiss');
   await enter('create namespace kept', 'created');
-  await page.evaluate((hash) => void (location.hash = `${hash}&again`), fragment());
+  await page.evaluate((hash) => location.assign(`${hash}&again`), fragment());
   await shows('.toast', message);
   await enter('get namespace kept', 'Active');
 });
@@ -97,7 +101,14 @@ test('text from a link stays text, and another version is named', async () => {
 
 test('the Worker cannot connect to anything', async () => {
   const { page } = await visit();
-  const outcome = await page.workers()[0].evaluate((url) => fetch(url).then(() => 'answered', () => 'refused'), site.url);
+  const outcome = await page.workers()[0].evaluate(
+    (url) =>
+      fetch(url).then(
+        () => 'answered',
+        () => 'refused',
+      ),
+    site.url,
+  );
   expect(outcome).toBe('refused');
   site.mishaps.splice(0, Infinity, ...site.mishaps.filter((text) => !/Content Security Policy/.test(text)));
 });
@@ -116,6 +127,22 @@ test('going back replays the run up to there, and what followed happens again', 
   await shows('.service', /echo.*1\/1 ready/);
 });
 
+test('Back keeps the run, and a reload replays it', async () => {
+  const { page, enter, shows, press } = await visit();
+  await enter('create namespace first', 'first created');
+  await page.waitForURL(/run=/);
+  const first = page.url();
+  await page.locator('.stores .card:has(.leader)').click();
+  await press('Kill');
+  await page.waitForURL(({ href }) => !href.startsWith(first));
+  const second = page.url().replace(/&show=.*/, '');
+  await page.goBack();
+  await page.waitForURL(second);
+  await page.reload();
+  await shows('.fault', 'kill store');
+  await shows('.xterm-rows', 'first created');
+});
+
 test('a saved run is an experiment that passes', async () => {
   const { page, enter, shows, press } = await visit();
   await page.locator('.stores .card:has(.leader)').click();
@@ -123,7 +150,10 @@ test('a saved run is an experiment that passes', async () => {
   await enter('apply -f echo.yaml', 'service/echo');
   await press('Undo');
   await enter('get pods', 'NAME');
-  await enter(`delete pod ${await page.locator('.pod .name').filter({ hasText: 'echo' }).first().textContent()}`, 'deleted');
+  await enter(
+    `delete pod ${await page.locator('.pod .name').filter({ hasText: 'echo' }).first().textContent()}`,
+    'deleted',
+  );
   await shows('.xterm-rows', /deleted.*\$\s*$/);
   await press('Share');
   const [download] = await Promise.all([page.waitForEvent('download'), press('Save as an experiment')]);
@@ -132,9 +162,16 @@ test('a saved run is an experiment that passes', async () => {
   const { held, steps } = await simulate(experiment, { ...options, command: '', node: '', onStep: () => undefined });
   expect(steps.filter(({ problem }) => problem !== undefined)).toEqual([]);
   expect(held).toBe(true);
-  expect(experiment.steps.filter(({ kind }) => kind !== 'wait').map(({ kind }) => kind)).toEqual(
-    ['apply', 'until', 'traffic', 'fault', 'apply', 'stop', 'run', 'run'],
-  );
+  expect(experiment.steps.filter(({ kind }) => kind !== 'wait').map(({ kind }) => kind)).toEqual([
+    'apply',
+    'until',
+    'traffic',
+    'fault',
+    'apply',
+    'stop',
+    'run',
+    'run',
+  ]);
 });
 
 test('the editor runs an experiment, whose report opens', async () => {

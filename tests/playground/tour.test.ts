@@ -25,10 +25,10 @@ test('a visitor kills the leader, scales, and drops a message; the link replays 
   await shows('.xterm-rows', 'labeled');
 
   const { link, trace } = await share();
-  let transcript = '';
-  const write = (text) => void (transcript += text);
+  const transcript = [];
+  const write = (text) => transcript.push(text);
   const options = { version: VERSION, nextTurn: setImmediate, write, signal: new AbortController().signal };
   expect(await replayLink(link, options)).toEqual({ version: VERSION, trace });
-  expect(transcript).toContain('$ kubectl scale deployment echo --replicas 4\ndeployment.apps/echo scaled\n');
+  expect(transcript.join('')).toContain('$ kubectl scale deployment echo --replicas 4\ndeployment.apps/echo scaled\n');
   expect(site.mishaps).toEqual([]);
 });

@@ -47,7 +47,7 @@ function useSelection(): readonly [string, (id: string) => void] {
     const url = new URL(location.href);
     const others = url.hash.split(/^#|&/).filter((part) => part !== '' && !part.startsWith('show='));
     url.hash = [...others, ...(id === '' ? [] : [new URLSearchParams({ show: id })])].join('&');
-    if (id !== selectedInUrl()) history.pushState(null, '', url);
+    if (id !== selectedInUrl()) history.pushState(history.state, '', url);
     setSelected(id);
   }, []);
   useEffect(() => {

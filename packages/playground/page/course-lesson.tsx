@@ -70,9 +70,9 @@ export function LessonPage(props: {
                 checked={choice === index}
                 disabled={isDecided && choice !== index}
                 onChange={() => {
- setChoice(index);
- notice.current?.scrollIntoView({ block: 'nearest' });
-}}
+                  setChoice(index);
+                  notice.current?.scrollIntoView({ block: 'nearest' });
+                }}
               />
               <span>
                 <b>{choiceLetters[index]}.</b> <Text of={text} />

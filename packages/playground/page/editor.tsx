@@ -5,7 +5,7 @@ import { EditorState } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { useEffect, useRef } from 'preact/hooks';
-import { usePlayground, useLayout } from './context.ts';
+import { useLayout, usePlayground } from './context.ts';
 import { download, FILE_CHARACTERS_MAX } from './files.ts';
 
 const colours = HighlightStyle.define([
@@ -34,7 +34,12 @@ export default function Editor() {
         history(),
         yaml(),
         syntaxHighlighting(colours),
-        keymap.of([{ key: 'Mod-Enter', run: () => !submit.current() }, indentWithTab, ...defaultKeymap, ...historyKeymap]),
+        keymap.of([
+          { key: 'Mod-Enter', run: () => !submit.current() },
+          indentWithTab,
+          ...defaultKeymap,
+          ...historyKeymap,
+        ]),
         EditorView.contentAttributes.of({ 'aria-label': file }),
         // The page takes a dropped file as a file of its own.
         EditorView.domEventHandlers({ drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0 }),

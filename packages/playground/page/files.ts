@@ -24,7 +24,11 @@ export class Files {
   /** Never replaces another text. @returns the name that the file got @throws Error beyond the limits */
   add(wanted: string, text: string): string {
     if (text.length > FILE_CHARACTERS_MAX) throw new Error(`${wanted} is larger than 256 KiB, the limit of a file.`);
-    const plain = wanted.replace(/[^\w.-]/g, '-').replace(/^[.-]+/, '').slice(-80) || 'file.yaml';
+    const plain =
+      wanted
+        .replace(/[^\w.-]/g, '-')
+        .replace(/^[.-]+/, '')
+        .slice(-80) || 'file.yaml';
     let name = plain;
     for (let number = 2; (this.texts.get(name) ?? text) !== text; number++)
       name = plain.replace(/(\.\w+)?$/, `-${number}$1`);
@@ -47,7 +51,9 @@ export class Files {
 
   /** Adds the last version of each file that a link has used, as far as there is room. */
   adopt({ scene, actions }: Recording): void {
-    const used = new Map(actions.flatMap(([, action]) => Object.entries((action.kind === 'command' && action.files) || {})));
+    const used = new Map(
+      actions.flatMap(([, action]) => Object.entries((action.kind === 'command' && action.files) || {})),
+    );
     if (scene.kind === 'experiment' && scene.text !== undefined) used.set(`${scene.name}.yaml`, scene.text);
     try {
       for (const [name, text] of used) this.add(name, text);

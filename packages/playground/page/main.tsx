@@ -35,7 +35,9 @@ const Terminal = lazy(() => import('./terminal.tsx'));
 function Hint() {
   const { scene } = usePlayground().status;
   if (scene.kind !== 'application') return 'Select anything to look into it, or to break it.';
-  return <b class="invitation">This cluster runs in your tab. Select the store’s leader, kill it, and watch the election.</b>;
+  return (
+    <b class="invitation">This cluster runs in your tab. Select the store’s leader, kill it, and watch the election.</b>
+  );
 }
 
 /** Says why the cluster does not move as usual. */
@@ -88,7 +90,10 @@ function App() {
     requestAnimationFrame(() => session.type(keys));
   };
   const addFiles = async (files: readonly File[]) => {
-    for (const each of files) await readText(each).then((text) => edit(session.files.add(each.name, text))).catch(complain);
+    for (const each of files)
+      await readText(each)
+        .then((text) => edit(session.files.add(each.name, text)))
+        .catch(complain);
     showTab('Editor');
     setPane('Panel');
   };
@@ -143,7 +148,13 @@ function App() {
             <Deselect on={tab} />
             <div class="panes">
               {panes.map((name) => (
-                <button key={name} type="button" class="action" aria-pressed={name === pane} onClick={() => setPane(name)}>
+                <button
+                  key={name}
+                  type="button"
+                  class="action"
+                  aria-pressed={name === pane}
+                  onClick={() => setPane(name)}
+                >
                   {name === 'Panel' ? tab.name : name}
                 </button>
               ))}
@@ -158,7 +169,11 @@ function App() {
   return (
     <LayoutContext.Provider value={layout}>
       <PlaygroundContext.Provider value={{ ...controls, status: status as RunStatus }}>
-        <div class={`playground shows-${pane.toLowerCase()} ${isWide ? 'wide' : ''} ${status?.speed === 0 ? 'paused' : ''}`}>{isRunning ? page : <Splash />}</div>
+        <div
+          class={`playground shows-${pane.toLowerCase()} ${isWide ? 'wide' : ''} ${status?.speed === 0 ? 'paused' : ''}`}
+        >
+          {isRunning ? page : <Splash />}
+        </div>
         {report !== undefined && <Report html={report} onClose={() => setReport(undefined)} />}
         <div role={toast?.tone === 'bad' ? 'alert' : 'status'}>
           {toast !== undefined && (

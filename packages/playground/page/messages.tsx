@@ -50,7 +50,8 @@ function MessageRow({ message: { id, kind, from, to, summary } }: { message: Mes
     setSpeed(0);
     openMessage(isOpen ? undefined : id);
   };
-  const drop = () => session.act({ kind: 'drop', message: id }).then(() => session.say(`Dropped. ${losses[kind]}`), session.complain);
+  const drop = () =>
+    session.act({ kind: 'drop', message: id }).then(() => session.say(`Dropped. ${losses[kind]}`), session.complain);
   return (
     <div class={`message ${kind}`}>
       <button type="button" aria-expanded={isOpen} onClick={toggle}>
@@ -100,7 +101,14 @@ export function MessageDots() {
   return (
     <div class="dots" ref={layer}>
       {messages.map(({ id, kind, from, to, summary }) => (
-        <button key={id} type="button" tabIndex={-1} class={kind} title={`${from} → ${to}: ${summary}`} onClick={() => open(id)}>
+        <button
+          key={id}
+          type="button"
+          tabIndex={-1}
+          class={kind}
+          title={`${from} → ${to}: ${summary}`}
+          onClick={() => open(id)}
+        >
           ➤
         </button>
       ))}

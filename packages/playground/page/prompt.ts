@@ -77,19 +77,23 @@ export class Prompt {
   #run(line: string): void {
     const files = this.#session.files.namedIn(line);
     this.#isBusy = true;
-    this.#session.act({ kind: 'command', line, ...(Object.keys(files).length > 0 && { files }) }).catch((error: Error) =>
-      this.show([
-        { kind: 'line', text: line },
-        { kind: 'stderr', text: `${error.message}\n` },
-        { kind: 'end', text: '' },
-      ]),
-    );
+    this.#session
+      .act({ kind: 'command', line, ...(Object.keys(files).length > 0 && { files }) })
+      .catch((error: Error) =>
+        this.show([
+          { kind: 'line', text: line },
+          { kind: 'stderr', text: `${error.message}\n` },
+          { kind: 'end', text: '' },
+        ]),
+      );
   }
 
   async #complete(): Promise<void> {
     const line = this.#line;
     this.#isBusy = true;
-    const asked = this.#session.call('complete', line.text.slice(0, line.cursor), [...this.#session.files.texts.keys()]);
+    const asked = this.#session.call('complete', line.text.slice(0, line.cursor), [
+      ...this.#session.files.texts.keys(),
+    ]);
     const candidates = (await asked.catch(this.#session.complain)) ?? [];
     this.#line = completed(line, candidates);
     if (this.#line === line && candidates.length > 1) {

@@ -42,16 +42,21 @@ export class Session {
   #starting: Connection | undefined;
   /** Settles when no cluster is starting. */
   #started: Promise<unknown> = Promise.resolve();
-  /** The fragment's run, as last read or written. */
-  #linked: string | undefined;
+  /** The part of the URL's fragment that names this run. */
+  #linked = '';
+  /** Marks the entries of the browser's history that belong to this run. */
+  #mark = 0;
 
-  /** Opens the run in the URL, if that has changed. After a bad link the cluster goes on, or a new one starts. */
+  /** Opens the run in the URL. After a bad link the cluster goes on, or a new one starts. */
   async followLink(): Promise<void> {
-    if (runInUrl() === this.#linked) return;
-    this.#linked = runInUrl();
+    // Back and Forward within a run change only the console's selection.
+    if (this.#current !== undefined && (history.state === this.#mark || runInUrl() === this.#linked))
+      return this.#writeUrl(this.#linked);
+    const linked = runInUrl();
     const recording = await fromLink(location.hash, WHERRY_VERSION).catch(this.complain);
     const isReplay = recording !== undefined && recording.untilUs > 0;
     if (recording !== undefined && (await this.#start(recording, isReplay ? 0 : 1))) {
+      this.#writeUrl(linked);
       this.files.adopt(recording);
       if (recording.version !== WHERRY_VERSION)
         this.say(`This link is from Wherry ${recording.version}. In ${WHERRY_VERSION} its run may differ.`, 'busy');
@@ -141,6 +146,7 @@ export class Session {
         this.#current?.close();
         [this.#current, this.#starting, this.replayUntilUs] = [next, undefined, recording.untilUs];
         this.generation++;
+        this.#mark = Math.random();
         this.#show([{ kind: 'restart', text: '' }]);
         for (const notice of early) this.#receive(notice);
         this.#changed();
@@ -160,7 +166,10 @@ export class Session {
   }
 
   #receive(notice: Notice): void {
-    if (notice.kind === 'failure') return this.say(`The cluster has stopped: ${notice.message}`, 'bad');
+    if (notice.kind === 'failure') {
+      this.say(`The cluster has stopped: ${notice.message}`, 'bad');
+      return;
+    }
     this.status = this.#starting === undefined ? notice.status : { ...notice.status, phase: 'starting' };
     if (notice.output.length > 0) this.#show(notice.output);
     this.#notify();
@@ -174,7 +183,7 @@ export class Session {
   #writeUrl(run: string): void {
     const show = new URLSearchParams(location.hash.slice(1)).get('show');
     const fragment = [run, show && new URLSearchParams({ show })].filter(Boolean).join('&');
-    history.replaceState(null, '', fragment === '' ? location.pathname + location.search : `#${fragment}`);
+    history.replaceState(this.#mark, '', fragment === '' ? location.pathname + location.search : `#${fragment}`);
     this.#linked = runInUrl();
   }
 

@@ -54,7 +54,14 @@ export function HeaderButtons() {
     setSpeed(resumeAt.current);
   };
   const copy = async (link: string) =>
-    setCopied(await Promise.resolve().then(() => navigator.clipboard.writeText(link)).then(() => 'Copied.', () => 'Select the link, and copy it.'));
+    setCopied(
+      await Promise.resolve()
+        .then(() => navigator.clipboard.writeText(link))
+        .then(
+          () => 'Copied.',
+          () => 'Select the link, and copy it.',
+        ),
+    );
   const save = async () => {
     close();
     const text = await session.call('experimentFile');
@@ -85,13 +92,19 @@ export function HeaderButtons() {
             <>
               <p>It replays all that you have done, with the files that you have used, up to this moment.</p>
               <div class="buttons">
-                <input readOnly aria-label="Link" value={shared.link} onFocus={({ currentTarget }) => currentTarget.select()} />
+                <input
+                  readOnly
+                  aria-label="Link"
+                  value={shared.link}
+                  onFocus={({ currentTarget }) => currentTarget.select()}
+                />
                 <button type="button" class="action primary" onClick={() => copy(shared.link ?? '')}>
                   Copy
                 </button>
               </div>
               <p class="soft figures" role="status">
-                {copied} Seed {status.seed}, trace <code>{shared.trace}</code>. <code>wherry playground --replay</code> takes it too.
+                {copied} Seed {status.seed}, trace <code>{shared.trace}</code>. <code>wherry playground --replay</code>{' '}
+                takes it too.
               </p>
             </>
           )}

@@ -1,8 +1,8 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Session } from './session.ts';
 import { Prompt } from './prompt.ts';
+import type { Session } from './session.ts';
 
 const SCROLLBACK_ROWS = 5_000;
 /** Most of kubectl's tables need this width. A narrower panel scrolls sideways. */
@@ -14,9 +14,23 @@ function themeOf(element: HTMLElement): ITheme {
     element.style.color = `var(--${name})`;
     return getComputedStyle(element).color;
   };
-  const [background, foreground, blue, red] = ['ground', 'ink', 'accent', 'bad'].map(colour) as [string, string, string, string];
+  const [background, foreground, blue, red] = ['ground', 'ink', 'accent', 'bad'].map(colour) as [
+    string,
+    string,
+    string,
+    string,
+  ];
   const selection = { selectionBackground: blue, selectionForeground: background };
-  return { background, foreground, cursor: foreground, cursorAccent: background, blue, brightBlue: blue, red, ...selection };
+  return {
+    background,
+    foreground,
+    cursor: foreground,
+    cursorAccent: background,
+    blue,
+    brightBlue: blue,
+    red,
+    ...selection,
+  };
 }
 
 export default function TerminalPanel({ session }: { session: Session }) {
@@ -44,7 +58,11 @@ export default function TerminalPanel({ session }: { session: Session }) {
       terminal.options.theme = themeOf(parent);
     });
     const prompt = new Prompt(terminal, session);
-    session.attachTerminal({ show: (output) => prompt.show(output), input: (data) => prompt.input(data), focus: () => terminal.focus() });
+    session.attachTerminal({
+      show: (output) => prompt.show(output),
+      input: (data) => prompt.input(data),
+      focus: () => terminal.focus(),
+    });
   }, [session]);
   return <div class="screen" ref={element} />;
 }

@@ -41,7 +41,12 @@ export function TimeControls() {
   const known = speeds.some(([each]) => each === playing.current);
   return (
     <fieldset class="time" aria-label="Virtual time">
-      <button type="button" class="action play" disabled={disabled} onClick={() => setSpeed(isPaused ? playing.current : 0)}>
+      <button
+        type="button"
+        class="action play"
+        disabled={disabled}
+        onClick={() => setSpeed(isPaused ? playing.current : 0)}
+      >
         {isPaused ? 'Play' : 'Pause'}
       </button>
       <button type="button" class="action" disabled={disabled} title="Until the next message is sent" onClick={step}>

@@ -14,11 +14,17 @@ test('a link holds the version, the seed, and the actions up to its end', async 
   ];
   const fragment = await toFragment({ ...start, seed: 9, actions: [...actions, [8, command('later')]], untilUs: 7 });
   expect(fragment).toMatch(/^version=0\.1\.0%2Babc&run=[\w-]+$/);
-  expect(await fromLink(`https://a.test/b/#${fragment}&show=x`, '2')).toEqual({ ...start, seed: 9, actions, untilUs: 7 });
+  expect(await fromLink(`https://a.test/b/#${fragment}&show=x`, '2')).toEqual({
+    ...start,
+    seed: 9,
+    actions,
+    untilUs: 7,
+  });
 });
 
 test('a link can name a scene, or nothing', async () => {
   expect(await fromLink('#challenge=a-b', '2')).toEqual(newRecording('2', { kind: 'challenge', name: 'a-b' }));
+  expect(await fromLink('#seed=7', '2')).toEqual(newRecording('2', { kind: 'application' }, 7));
   expect(await fromLink('#show=store-1', '2')).toBeUndefined();
   expect(await fromLink('', '2')).toBeUndefined();
 });
@@ -41,6 +47,7 @@ test.each([
   [changed({}).replace('version=1&', ''), 'no version'],
   [changed({ seed: 1.5 }), 'seed'],
   [changed({ scene: { kind: 'constructor' } }), 'scene'],
+  ['#seed=x', 'seed'],
   ['#experiment=<b>', 'scene'],
   [changed({ actions: [[1, { kind: 'command', line: 'a', files: { a: 1 } }]] }), 'action 1'],
   [changed({ actions: [null] }), 'action 1'],

@@ -29,7 +29,7 @@ export async function toFragment({ version, seed, scene, actions, untilUs }: Rec
 }
 
 /**
- * Also takes `experiment=<name>` and `challenge=<name>`, which people can write by hand.
+ * Also takes `experiment=<name>`, `challenge=<name>` and `seed=<number>`, which people can write by hand.
  * @param link a URL, or its fragment
  * @param version the one that runs now
  * @returns undefined if the link names no run
@@ -41,7 +41,9 @@ export async function fromLink(link: string, version: string): Promise<Recording
   const refusal = 'This link cannot be opened';
   if (run === null) {
     const kind = (['experiment', 'challenge'] as const).find((each) => values.has(each));
-    return kind && checkRecording(newRecording(version, { kind, name: values.get(kind) ?? '' }), refusal);
+    if (kind === undefined && !values.has('seed')) return undefined;
+    const scene: Scene = kind === undefined ? { kind: 'application' } : { kind, name: values.get(kind) ?? '' };
+    return checkRecording(newRecording(version, scene, Number(values.get('seed') ?? DEFAULT_SEED)), refusal);
   }
   if (run.length > LINK_CHARACTERS_MAX) throw new Error(`${refusal}: it has more than 32,000 characters.`);
   let parsed: object;

@@ -21,7 +21,9 @@ export class Draft {
     this.#cluster = cluster;
     cluster.faults.onChange = (id, request) => {
       const leader = cluster.store.slots.find(({ name }) => cluster.store.leads(name))?.name;
-      this.add(request === undefined ? { kind: 'undo', id } : { kind: 'fault', id, request, ...(leader && { leader }) });
+      this.add(
+        request === undefined ? { kind: 'undo', id } : { kind: 'fault', id, request, ...(leader && { leader }) },
+      );
     };
   }
 

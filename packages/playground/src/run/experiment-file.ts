@@ -75,12 +75,21 @@ async function stepsOf(change: Change, earlier: readonly Step[]): Promise<readon
 function faultSteps(id: string, request: FaultRequest, leader: string | undefined): readonly Step[] {
   const { kind, alias = kind, targets, forMs, delayMs, jitterMs, skewMs, percent, rate, oneWay, field } = request;
   const pod = targetedPod(request);
-  if (pod !== undefined) return onAnyPod(`fault add ${alias} ${targets[0]} --for ${formatDuration(forMs)}`, pod.namespace);
+  if (pod !== undefined)
+    return onAnyPod(`fault add ${alias} ${targets[0]} --for ${formatDuration(forMs)}`, pod.namespace);
   const byRole = (name: string): string => (name === leader ? 'store-leader' : 'store-follower');
   const isSingle = leader !== undefined && targets.join().match(/store-\d/g)?.length === 1;
   const duration = (ms: number | undefined) => (ms === undefined ? undefined : formatDuration(ms));
   const target = targets.map((each) => (isSingle ? each.replace(/store-\d/, byRole) : each));
-  const more = { delay: duration(delayMs), jitter: duration(jitterMs), skew: duration(skewMs), percent, rate, oneWay, field };
+  const more = {
+    delay: duration(delayMs),
+    jitter: duration(jitterMs),
+    skew: duration(skewMs),
+    percent,
+    rate,
+    oneWay,
+    field,
+  };
   return [{ fault: alias, target, for: formatDuration(forMs), name: `fault-${id}`, ...withoutUndefined(more) }];
 }
 

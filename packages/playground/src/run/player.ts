@@ -1,11 +1,11 @@
-import { complete } from './complete.ts';
-import { onlyReads } from '@wherry/simulation/lab';
-import { EPOCH_MS } from '@wherry/simulation';
 import { toYaml } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
+import { EPOCH_MS } from '@wherry/simulation';
+import { onlyReads } from '@wherry/simulation/lab';
 import type { Calls } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
 import type { MessageView, RunStatus } from '../protocol/status.ts';
+import { complete } from './complete.ts';
 import { Run, type RunHost } from './run.ts';
 
 const TICK_MS = 20;
@@ -79,8 +79,7 @@ export class Player implements Calls {
   }
 
   async act(action: Action): Promise<unknown> {
-    const isRead =
-      action.kind === 'command' && this.#speed < 1 && (await onlyReads(action.line));
+    const isRead = action.kind === 'command' && this.#speed < 1 && (await onlyReads(action.line));
     const { result } = await this.#inTurn(async (run) => {
       const begun = await run.act(action);
       if (isRead || action.kind === 'interrupt') await run.advanceUntil(run.shell.ended, run.nowUs + READ_US_MAX);

@@ -20,7 +20,8 @@ export async function replayLink(
   { version, nextTurn, write, signal }: ReplayOptions,
 ): Promise<{ readonly version: string; readonly trace: string }> {
   const recording = await fromLink(link, version);
-  if (recording === undefined) throw new Error('This link holds no run. The button "Link" of the playground makes one.');
+  if (recording === undefined)
+    throw new Error('This link holds no run. The button "Link" of the playground makes one.');
   const show = ({ kind, text }: Output): void => write(kind === 'line' ? `$ ${text}\n` : text);
   const run = await Run.start(recording, { nextTurn, write: show });
   do {

@@ -34,7 +34,11 @@ test('a dropped event is lost; looking and the portions of time do not change th
   }
   for (const path of ['object', 'logs', 'why']) await run.api.get(`${path}?key=pods/default/seen`);
   await run.advanceTo(run.nowUs + 3e6);
-  const { result } = await run.act({ kind: 'console', path: 'fault', body: { kind: 'kill', targets: ['x'], for: '1s' } });
+  const { result } = await run.act({
+    kind: 'console',
+    path: 'fault',
+    body: { kind: 'kill', targets: ['x'], for: '1s' },
+  });
   await expect(result).rejects.toThrow('There is no "x"');
   await command('get pods');
   await run.advanceTo(run.nowUs + 1e6);

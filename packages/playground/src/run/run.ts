@@ -1,4 +1,4 @@
-import { consoleApi, Monitor, type ConsoleApi } from '@wherry/console';
+import { type ConsoleApi, consoleApi, Monitor } from '@wherry/console';
 import { messageOf } from '@wherry/formats';
 import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
 import { simulatedConsole } from '../console/console-cluster.ts';

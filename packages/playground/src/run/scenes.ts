@@ -1,8 +1,8 @@
-import { ensureObjects } from '@wherry/presets/addons';
 import { type ApiObject, resources } from '@wherry/api';
 import { readDocuments } from '@wherry/client';
 import type { ConsoleApi } from '@wherry/console';
 import type { Experiment } from '@wherry/lab';
+import { ensureObjects } from '@wherry/presets/addons';
 import { type ClusterOptions, type SimulatedCluster, untilNoProblem } from '@wherry/simulation';
 import { text as examples } from '../files/examples.build-time.ts';
 import type { Scene } from '../protocol/recording.ts';

@@ -1,6 +1,6 @@
-import { runLine } from '@wherry/simulation/lab';
 import { messageOf, ownValue } from '@wherry/formats';
 import type { SimulatedCluster } from '@wherry/simulation';
+import { runLine } from '@wherry/simulation/lab';
 import type { Output } from '../protocol/calls.ts';
 import type { Action } from '../protocol/recording.ts';
 import type { Draft } from './draft.ts';
@@ -75,7 +75,12 @@ export class Shell {
       return verb === '--help' ? 0 : 1;
     }
     const text = ownValue(files, name);
-    const verdict = await this.#experiments.play(name.replace(/\.ya?ml$/, ''), text, (each) => write(`${each}\n`), signal);
+    const verdict = await this.#experiments.play(
+      name.replace(/\.ya?ml$/, ''),
+      text,
+      (each) => write(`${each}\n`),
+      signal,
+    );
     write(`${verdict}\n`);
     return verdict === 'passed' ? 0 : 2;
   }

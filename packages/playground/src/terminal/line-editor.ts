@@ -20,8 +20,9 @@ export const afterEnter = ({ text, history }: Line): Line =>
   emptyLine(text.trim() === '' || text === history.at(-1) ? history : [...history, text].slice(-HISTORY_MAX));
 
 /** Splits what a terminal sends into escape sequences, control characters and runs of text. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: they are what it looks for
-export const keysOf = (data: string): readonly string[] => data.match(/\x1b(\[[\d;]*.|O.|.)?|\r\n?|\p{Cc}|\P{Cc}+/gsu) ?? [];
+export const keysOf = (data: string): readonly string[] =>
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what it looks for
+  data.match(/\x1b(\[[\d;]*.|O.|.)?|\r\n?|\p{Cc}|\P{Cc}+/gsu) ?? [];
 
 /** Leaves no control character but line breaks and tabs, so that no text can command the terminal. */
 export const printable = (text: string): string => text.replaceAll('\r\n', '\n').replace(/[^\P{Cc}\n\t]/gu, '\ufffd');

@@ -3,7 +3,7 @@ import { normalizeArguments } from '@wherry/kubectl/portable';
 import { commandNames } from '../commands/names.ts';
 import { builtins, commandTree } from './builtins.ts';
 import { filterNames } from './filters.ts';
-import { argumentsOf, parseLine, type Pipeline } from './parse-line.ts';
+import { argumentsOf, type Pipeline, parseLine } from './parse-line.ts';
 
 const reading: readonly string[] = [
   ...'get describe explain diff logs wait events why top api-resources api-versions cluster-info version'.split(' '),

@@ -13,7 +13,9 @@ export function summarizeMessage(message: Message): string {
     case 'appendEntries': {
       const [first, ...more] = message.entries;
       if (first === undefined) return about(`no entries, commit ${message.commit}`);
-      return about(`entry ${first.index} (${describeEntry(first)})${more.length > 0 ? ` and ${more.length} more` : ''}`);
+      return about(
+        `entry ${first.index} (${describeEntry(first)})${more.length > 0 ? ` and ${more.length} more` : ''}`,
+      );
     }
     case 'appendEntriesReply':
       return about(`my log matches up to ${message.match}`);
