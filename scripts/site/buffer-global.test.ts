@@ -22,3 +22,10 @@ test("the browser's Buffer gives the results of Node's", () => {
     }),
   );
 });
+
+test.each([0, 5, 9_998])('long buffers that differ at byte %i are told apart', (at) => {
+  const [zeros, other] = [InBrowser.alloc(10_000).subarray(1), InBrowser.alloc(9_999)];
+  expect(zeros.equals(other)).toBe(true);
+  other[at] = 200;
+  expect(InBrowser.compare(zeros, other)).toBe(-1);
+});

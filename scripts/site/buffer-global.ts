@@ -13,6 +13,7 @@ function withFastPaths(Buffer: BufferConstructor): BufferConstructor {
   const isUtf8 = (encoding: unknown): boolean => encoding === undefined || encoding === 'utf8';
   const view = (memory: ArrayBufferLike, offset: number, length: number): Buffer =>
     Reflect.construct(Uint8Array, [memory, offset, length], Buffer);
+  const wordsOf = ({ buffer, byteOffset }: Uint8Array): DataView => new DataView(buffer, byteOffset);
   let [pool, used] = [new ArrayBuffer(0), 0];
 
   Object.assign(Buffer, {
@@ -37,6 +38,11 @@ function withFastPaths(Buffer: BufferConstructor): BufferConstructor {
     compare(one: Uint8Array, other: Uint8Array): number {
       const length = Math.min(one.length, other.length);
       let at = 0;
+      // The simulated disk compares whole segments of the store's log with zeros.
+      if (length >= POOL_BYTES) {
+        const [words, others] = [wordsOf(one), wordsOf(other)];
+        while (at + 4 <= length && words.getInt32(at, true) === others.getInt32(at, true)) at += 4;
+      }
       while (at < length && one[at] === other[at]) at++;
       return Math.sign(at < length ? (one[at] as number) - (other[at] as number) : one.length - other.length);
     },
