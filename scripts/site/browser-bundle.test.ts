@@ -19,6 +19,8 @@ test.each([
 ])('%s fails the build', (main, message) => expect(bundle(main)).rejects.toThrow(message));
 
 test('unused code may import modules of Node.js, and is left out', async () => {
-  const { files } = await bundle("import './imports.js'; const unused = () => import('./requires.js'); f(WHERRY_VERSION)");
+  const { files } = await bundle(
+    "import './imports.js'; const unused = () => import('./requires.js'); f(WHERRY_VERSION)",
+  );
   expect([...files.values()].map((bytes) => Buffer.from(bytes)).join('')).toContain('f("1+abc")');
 });
