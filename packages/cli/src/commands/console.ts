@@ -1,4 +1,6 @@
+import { Option } from 'commander';
 import type { ConsoleFlags } from '../console/run-console.ts';
+import type { PlaygroundFlags } from '../console/run-playground.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { clusterCommand, parsePort } from './options.ts';
 
@@ -8,4 +10,23 @@ export const consoleCommand: CommandDefinition = (parent, context) => {
     .option('--open', 'open the page in a browser')
     .addHelpText('after', "\nThe printed link gives an administrator's rights until the command ends.")
     .action(async (flags: ConsoleFlags) => (await import('../console/run-console.ts')).runConsole(context, flags));
+};
+
+export const playgroundCommand: CommandDefinition = (parent, context) => {
+  parent
+    .command('playground')
+    .description('serve a page that runs a simulated cluster in the browser, with the course and the manual')
+    .option('--port <port>', "the page's port on 127.0.0.1 (default: 8470, or a free one)", parsePort)
+    .option('--open', 'open the page in a browser')
+    .addOption(
+      new Option('--replay <link>', "play a link's run in this process, and print its terminal and trace").conflicts([
+        'port',
+        'open',
+      ]),
+    )
+    .action(async ({ replay, ...flags }: PlaygroundFlags & { readonly replay?: string }) =>
+      replay === undefined
+        ? (await import('../console/run-playground.ts')).runPlayground(context, flags)
+        : (await import('../console/replay-link.ts')).replayLink(context, replay),
+    );
 };

@@ -1,7 +1,7 @@
 import * as kubectl from '@wherry/kubectl';
 import type { CommandDefinition } from '../context/context.ts';
 import { addonsCommands } from './addons.ts';
-import { consoleCommand } from './console.ts';
+import { consoleCommand, playgroundCommand } from './console.ts';
 import { containerCommands } from './container.ts';
 import { daemonCommands } from './daemon.ts';
 import { doctorCommand } from './doctor.ts';
@@ -13,7 +13,6 @@ import { joinCommand } from './join.ts';
 import { labCommands } from './lab.ts';
 import { nodeCommands } from './node.ts';
 import { pkiCommands } from './pki.ts';
-import { playgroundCommand } from './playground.ts';
 import { resetCommand } from './reset.ts';
 import { secretsEncryptCommands } from './secrets-encrypt.ts';
 import { statusCommand } from './status.ts';
