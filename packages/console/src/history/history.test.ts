@@ -6,6 +6,7 @@ import { RevisionTimes } from './revision-times.ts';
 test('gives each revision the earliest time known, whatever the order of the notes', () => {
   const times = new RevisionTimes();
   for (const [revision, atMs] of [
+    [15, 600],
     [30, 900],
     [10, 900],
     [20, 200],
