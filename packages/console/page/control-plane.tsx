@@ -1,6 +1,6 @@
 import type { DaemonView, RaftView, Tone } from '../src/view/view.ts';
 import { usePage } from './api.ts';
-import { count, Pick } from './parts.tsx';
+import { counted, Pick } from './parts.tsx';
 
 const TERM_COLOURS = 4;
 
@@ -45,7 +45,12 @@ export function ControlPlane() {
   );
   return (
     <div class="control-plane">
-      {column('Store (Raft)', stores, 'stores', commits.length === 0 ? '' : `${count(Math.max(...commits))} commits/s`)}
+      {column(
+        'Store (Raft)',
+        stores,
+        'stores',
+        commits.length === 0 ? '' : `${counted(Math.max(...commits), 'commit')}/s`,
+      )}
       {column('API', servers, 'servers')}
       {column('Controllers and add-ons', clients, 'clients')}
     </div>
@@ -56,7 +61,7 @@ function Daemon({ daemon }: { daemon: DaemonView }) {
   const { name, kind, state, raft, rate } = daemon;
   const { status, tone } = daemonStatus(daemon);
   const leads = raft === undefined ? daemon.leader : raft.role === 'leader';
-  const load = rate === undefined ? '' : `${count(rate)} requests/s`;
+  const load = rate === undefined ? '' : `${counted(rate, 'request')}/s`;
   return (
     <Pick id={name} class={`card daemon ${tone} ${state}`}>
       <span class="line">
