@@ -186,7 +186,12 @@ test('the editor runs an experiment, whose report opens', async () => {
 
 test('the terminal has history, completion and Ctrl-C, and Tab leaves an empty line', async () => {
   const { page, enter, shows } = await visit();
-  await enter('sca\tdeploy ec\t--replicas 2', 'deployment.apps/echo scaled');
+  await page.locator('.xterm-helper-textarea').focus();
+  for (const start of ['sca', 'deploy ec']) {
+    await page.keyboard.type(start);
+    await page.keyboard.press('Tab');
+  }
+  await enter('--replicas 2', 'deployment.apps/echo scaled');
   await enter('get pods -w', 'NAME');
   await page.keyboard.press('Control+c');
   await page.keyboard.press('ArrowUp');

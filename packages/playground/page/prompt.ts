@@ -26,9 +26,13 @@ export class Prompt {
     this.#session = session;
     terminal.onData((data) => this.input(data));
     // On an empty line Tab leaves the terminal, so that the keyboard is not trapped.
-    terminal.attachCustomKeyEventHandler(({ key, shiftKey, ctrlKey }) => {
+    terminal.attachCustomKeyEventHandler((event) => {
+      const { key, shiftKey, ctrlKey } = event;
       if (ctrlKey && (key === 'v' || (key === 'c' && terminal.hasSelection()))) return false;
-      return key !== 'Tab' || (!shiftKey && this.#line.text !== '');
+      if (key !== 'Tab') return true;
+      if (shiftKey || this.#line.text === '') return false;
+      event.preventDefault();
+      return true;
     });
   }
 
