@@ -4,7 +4,7 @@ import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { useLayout, usePlayground } from './context.ts';
 import { download, FILE_CHARACTERS_MAX } from './files.ts';
 
@@ -20,6 +20,7 @@ export default function Editor() {
   const { session, file, edit, addFiles } = useLayout();
   const { files } = session;
   const text = files.texts.get(file) ?? '';
+  const [, redraw] = useState<unknown>();
   const element = useRef<HTMLDivElement>(null);
   const picker = useRef<HTMLInputElement>(null);
   const submit = useRef(() => undefined);
@@ -47,7 +48,11 @@ export default function Editor() {
           if (newDoc.length > FILE_CHARACTERS_MAX) session.say('A file has at most 256 KiB.', 'bad');
           return newDoc.length <= FILE_CHARACTERS_MAX;
         }),
-        EditorView.updateListener.of(({ docChanged, state }) => docChanged && files.save(file, String(state.doc))),
+        EditorView.updateListener.of(({ docChanged, state }) => {
+          if (!docChanged) return;
+          files.save(file, String(state.doc));
+          redraw(state.doc);
+        }),
       ],
     });
     return () => view.destroy();
@@ -74,7 +79,7 @@ export default function Editor() {
             <option key={name}>{name}</option>
           ))}
         </select>
-        <button type="button" class="action primary" disabled={text === ''} onClick={() => submit.current()}>
+        <button type="button" class="action primary" disabled={!files.texts.has(file)} onClick={() => submit.current()}>
           {isExperiment(text) ? 'Run on a new cluster' : 'Apply'}
         </button>
         {button('New', create, false)}

@@ -5,8 +5,6 @@ import { Prompt } from './prompt.ts';
 import type { Session } from './session.ts';
 
 const SCROLLBACK_ROWS = 5_000;
-/** Most of kubectl's tables need this width. A narrower panel scrolls sideways. */
-const COLUMNS_MIN = 70;
 
 /** xterm.js takes no CSS variables, so the page's colours are read from an element. */
 function themeOf(element: HTMLElement): ITheme {
@@ -39,7 +37,7 @@ export default function TerminalPanel({ session }: { session: Session }) {
     const parent = element.current as HTMLDivElement;
     const terminal = new Terminal({
       fontFamily: 'ui-monospace, monospace',
-      fontSize: 12,
+      fontSize: innerWidth < 700 ? 11 : 12,
       convertEol: true,
       scrollback: SCROLLBACK_ROWS,
       screenReaderMode: true,
@@ -50,7 +48,7 @@ export default function TerminalPanel({ session }: { session: Session }) {
     terminal.open(parent);
     const resize = (): void => {
       const size = fit.proposeDimensions();
-      if (size !== undefined && size.rows > 1) terminal.resize(Math.max(COLUMNS_MIN, size.cols), size.rows);
+      if (size !== undefined && size.rows > 1) terminal.resize(size.cols, size.rows);
     };
     resize();
     new ResizeObserver(resize).observe(parent);

@@ -36,7 +36,7 @@ export function simulatedMachine(files: Files, server: string, open: () => Trans
         connection: { server, headers },
         transport: {
           request: (request) =>
-            inner.request({ ...request, headers: { 'user-agent': 'wherry', ...headers, ...request.headers } }),
+            inner.request({ ...request, headers: { ...headers, ...request.headers } }),
           close: () => inner.close(),
         },
         authenticate: () =>

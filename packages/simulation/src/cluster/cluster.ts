@@ -59,12 +59,12 @@ export class SimulatedCluster {
 
   /** A new connection from outside. @param address one API server; by default the one that all clients use */
   transport(address = apiAddress(this.settings), identity: Identity | 'anonymous' = ADMIN): Transport {
-    return new HttpTransport(
-      this.world.network,
-      this.outside,
-      address,
-      identity === 'anonymous' ? undefined : identity,
-    );
+    const caller = identity === 'anonymous' ? undefined : identity;
+    const plain = new HttpTransport(this.world.network, this.outside, address, caller);
+    return {
+      request: (request) => plain.request({ ...request, headers: { 'user-agent': 'wherry', ...request.headers } }),
+      close: () => plain.close(),
+    };
   }
 
   /** @param name of a daemon, or of a kind that has only one @throws Error if there is no such daemon */
