@@ -12,12 +12,11 @@ afterAll(() => site?.close());
 afterEach(() => expect(site.mishaps.splice(0)).toEqual([]));
 
 async function visit(fragment = '', options = {}) {
-  const user = await site.open(site.url + fragment, options);
+  const user = await site.open(site.url + fragment, { reducedMotion: 'reduce', ...options });
   const { page, press, shows } = user;
   onTestFinished(() => page.context().close());
   return {
     ...user,
-    choose: (title) => page.locator('.course .entry').filter({ hasText: title }).click(),
     says: (text) => shows('.course [role=status]', text),
     focused: () => page.evaluate(() => document.activeElement.textContent),
     async predict(index) {
@@ -42,8 +41,7 @@ const evidence = {
 };
 
 test.each(lessons)('lesson $title', async ({ title, experiment, right }) => {
-  const { page, choose, predict, says, press, shows } = await visit();
-  await choose(title);
+  const { page, predict, says, press, shows } = await visit(`#experiment=${experiment}`);
   await predict(right);
   await says(/predicted right|did not go/);
   const text = await page.locator('.course').textContent();
@@ -113,15 +111,16 @@ test('a pause is not overruled, and the prediction outlasts other tabs', async (
   expect(await page.getByLabel('Speed').inputValue()).toBe('10');
 });
 
+const phone = { viewport: { width: 375, height: 700 } };
+
 test('a phone without storage shows the map during the run, and then the answer', async () => {
-  const { page, predict, says, press, shows } = await visit('', { viewport: { width: 375, height: 700 } });
+  const { page, predict, says, press, shows } = await visit('#experiment=leader-cut-off', phone);
   await page.addInitScript(() => {
     Storage.prototype.getItem = Storage.prototype.setItem = () => {
       throw new DOMException('denied', 'SecurityError');
     };
   });
-  await page.goto('about:blank');
-  await page.goto(`${site.url}#experiment=leader-cut-off`);
+  await page.reload();
   await predict(2);
   await shows('.stores .leader', 'term 2');
   await says('You predicted right');

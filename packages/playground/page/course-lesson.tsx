@@ -7,6 +7,8 @@ import { usePlayground } from './context.ts';
 import { usePace } from './course-pace.ts';
 import { Text } from './course-prose.tsx';
 
+const RUNNING = 'Watch the map. The pod “changing” is only part of the lab’s background load.';
+
 export function LessonPage(props: {
   lesson: Lesson;
   /** Whether the cluster is this lesson's. */
@@ -38,8 +40,7 @@ export function LessonPage(props: {
   const [tone, message] = ((): readonly [string, string] => {
     if (!isReady) return ['quiet', 'The cluster is starting…'];
     if (run === undefined) return ['quiet', choice === undefined ? 'Choose an answer first.' : ''];
-    if (outcome === undefined)
-      return ['busy', status.speed === 0 ? 'The experiment is paused.' : 'The experiment is running. Watch the map.'];
+    if (outcome === undefined) return ['busy', status.speed === 0 ? 'The experiment is paused.' : RUNNING];
     if (!hasPassed) return ['bad', `This run did not go as the lesson expects (${outcome.verdict}). Start again.`];
     const answer = `The answer is ${choiceLetters[lesson.right]}: `;
     if (choice === undefined) return ['idle', answer];

@@ -32,7 +32,7 @@ const partOf = (scene: Scene): Part | undefined =>
 
 /** The list of lessons and challenges, or the one whose scene is running. */
 export default function Course() {
-  const { status, open } = usePlayground();
+  const { status, open, showPane } = usePlayground();
   const running = partOf(status.scene);
   // Ahead of `running` from a click until the Worker answers.
   const [part, setPart] = useState(running);
@@ -42,6 +42,7 @@ export default function Course() {
   useEffect(() => {
     setPart(running);
     setShowsList(false);
+    if (running !== undefined) showPane('Panel');
   }, [running]);
 
   // Each of these clicks removes its own button, so the focus goes to the heading of what is shown next.

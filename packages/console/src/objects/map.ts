@@ -35,7 +35,9 @@ export function objectMap(objects: Objects): ObjectMap {
       items: services.items.map((service) => {
         const endpoints = endpointsOf(slices.get(service.key) ?? []);
         const ready = endpoints.filter((endpoint) => endpoint.ready).length;
-        const tone = ready > 0 ? 'good' : service.status.startsWith('ExternalName') ? 'idle' : 'bad';
+        // A Service with a selector always has a slice. Others, such as kube-dns without nodes, may need none.
+        const isIdle = !slices.has(service.key) || service.status.startsWith('ExternalName');
+        const tone = ready > 0 ? 'good' : isIdle ? 'idle' : 'bad';
         return { ...service, tone, ready, endpoints: some(endpoints, ENDPOINTS_MAX) };
       }),
     },
