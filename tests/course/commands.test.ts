@@ -99,7 +99,9 @@ test('only the challenge about a certificate needs real processes', () => {
   expect(challengeCatalog.filter((each) => !playable.includes(each)).map(({ name }) => name)).toEqual([
     'dead-after-restart',
   ]);
-  expect(() => challengeSettings('dead-after-restart')).toThrow(/no TLS.*wherry lab challenge start dead-after-restart/);
+  expect(() => challengeSettings('dead-after-restart')).toThrow(
+    /no TLS.*wherry lab challenge start dead-after-restart/,
+  );
   expect(() => challengeSettings('constructor')).toThrow('There is no challenge "constructor": there are connection-');
 });
 

@@ -150,7 +150,7 @@ const Story = ({ episodes, violations }: NonNullable<ExperimentStatus['outcome']
   <>
     <h3>What happened</h3>
     {episodes.map((lines, episode) => (
-      <details key={episode} open={episode === 0}>
+      <details key={episode} open>
         <summary>{lines[0]?.text}</summary>
         <ol class="activity">
           {lines.slice(1).map(({ phase, afterMs, lane, text }, index) => (
