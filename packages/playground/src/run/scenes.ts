@@ -8,6 +8,9 @@ import { text as examples } from '../files/examples.build-time.ts';
 import type { Scene } from '../protocol/recording.ts';
 import type { ChallengeStatus } from '../protocol/status.ts';
 
+/** This cluster may run for days of virtual time. By default each member would keep three hours of entries in memory. */
+const SHORT_RAFT_LOG = ['--snapshot-count=1000', '--snapshot-catchup-entries=1000'];
+
 /** What a scene needs of its run. */
 interface Stage {
   readonly cluster: SimulatedCluster;
@@ -27,7 +30,7 @@ export interface PreparedScene {
 export async function prepareScene(scene: Scene): Promise<PreparedScene> {
   switch (scene.kind) {
     case 'application':
-      return { settings: { stores: 3, nodes: 3 }, set: startApplication };
+      return { settings: { stores: 3, nodes: 3, args: { store: SHORT_RAFT_LOG } }, set: startApplication };
     case 'experiment': {
       const experiment = (await import('./lab.ts')).loadExperiment(scene.name, scene.text);
       return { settings: experiment.cluster, experiment, set: letConsoleFollow };
