@@ -20,8 +20,8 @@ test("the manual's search and sidebar work below a subpath, at a phone's width, 
 
   await page.goto(`${base}docs/`);
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('pre-vote');
-  await page.getByRole('dialog').getByRole('link', { name: '3. Pre-vote' }).first().click();
+  await page.locator('dialog input:focus').fill('pre-vote');
+  await page.locator('dialog a[href$="3-return.html"]').first().click();
   await page.waitForURL(`${base}docs/lab/3-return.html*`);
   await page.getByRole('button', { name: 'Pages' }).click();
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Challenges' }).click();
