@@ -8,7 +8,7 @@ import { text as examples } from '../files/examples.build-time.ts';
 import type { Scene } from '../protocol/recording.ts';
 import type { ChallengeStatus } from '../protocol/status.ts';
 
-/** This cluster may run for days of virtual time. By default each member would keep three hours of entries in memory. */
+/** This cluster may run for days of virtual time. Only a snapshot frees a member's entries and its full WAL segments. */
 const SHORT_RAFT_LOG = ['--snapshot-count=1000', '--snapshot-catchup-entries=1000'];
 
 /** What a scene needs of its run. */
