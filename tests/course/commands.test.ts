@@ -14,7 +14,9 @@ async function start(settings) {
   await cluster.run(cluster.up());
   async function type(line) {
     let output = '';
-    const write = (text) => void (output += text);
+    const write = (text) => {
+      output += text;
+    };
     const code = await cluster.run(runLine(cluster, line, { files: {}, write, signal }));
     return { code, output };
   }

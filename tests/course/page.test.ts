@@ -4,7 +4,7 @@ import { challengeCatalog } from '../../packages/playground/src/course/catalog.t
 import { lessons } from '../../packages/playground/src/course/lessons.ts';
 import { startSite } from '../playground/site.ts';
 
-let site;
+let site: Awaited<ReturnType<typeof startSite>>;
 beforeAll(async () => {
   site = await startSite();
 });
