@@ -1,6 +1,5 @@
 // npm run site:picture: records docs/playground.gif. It needs Debian's chromium and ffmpeg.
 import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +13,7 @@ const ELECTION_STEPS = 6;
 async function play(page: Page, frame: (seconds: number) => Promise<void>): Promise<void> {
   const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
   const shows = (selector: string, text: RegExp) => page.locator(selector).filter({ hasText: text }).first().waitFor();
-  await shows('.service', /last 40/);
+  await shows('.service', /None of the last/);
   await frame(2);
   await press('Pause');
   await page.locator('.stores .card:has(.leader)').click();
@@ -27,6 +26,9 @@ async function play(page: Page, frame: (seconds: number) => Promise<void>): Prom
   await press('Play');
   await press('Activity');
   await shows('.stores .leader', /term 2/);
+  await frame(1.5);
+  await press('Undo');
+  await shows('aside', /having lasted/);
   await frame(1.5);
   for (const word of ['fault ', 'add ', 'kill-node ', 'node-2 ', '--for ', '1h']) {
     await page.locator('.xterm-helper-textarea').pressSequentially(word);
@@ -47,7 +49,8 @@ const folder = await mkdtemp(join(tmpdir(), 'wherry-picture-'));
 const server = spawn('sh', [join(root, 'wherry'), 'playground'], { stdio: ['ignore', 'pipe', 'inherit'] });
 const browser = await chromium.launch({ executablePath: '/usr/bin/chromium' });
 try {
-  const [url] = await once(createInterface({ input: server.stdout }), 'line', { signal: AbortSignal.timeout(300_000) });
+  const { value: url } = await createInterface({ input: server.stdout })[Symbol.asyncIterator]().next();
+  if (url === undefined) throw new Error('"wherry playground" has failed');
   const page = await browser.newPage({ viewport: { width: 1320, height: 780 } });
   page.setDefaultTimeout(180_000);
   await page.goto(url);

@@ -4,6 +4,8 @@ import { counted, isWithin, type Period, roughly, type Statement, type StoryReco
 
 /** The lab writes about thirty times a second, so a gap this long is an outage. */
 const PAUSE_MS = 1_000;
+/** While one of several pods is dead, a few requests in a row succeed by chance. */
+const RECOVERY_ANSWERS = 20;
 
 /** A network fault delays writes only if both of its ends are on their way. */
 const delaysWrites = ({ members, sides }: Outage): boolean => (sides ?? [members]).every((names) => passWrites(names));
@@ -78,9 +80,9 @@ export function trafficStatements({ traffic }: StoryRecord, period: Period): rea
   }
   const sent = failed.length + answered.filter((atMs) => atMs >= firstMs && atMs <= lastMs).length;
   const text = `${failed.length} of ${counted(sent, 'request')} to the application failed, within ${roughly(lastMs - firstMs)}.`;
-  const atMs = answered.find((each) => each > lastMs);
+  const [atMs, ...later] = answered.filter((each) => each > lastMs);
   const felt = { ...impact, atMs: firstMs, text };
-  if (atMs === undefined) return [felt];
+  if (atMs === undefined || later.length + 1 < RECOVERY_ANSWERS) return [felt];
   return [felt, { phase: 'recovery', atMs, lane: 'traffic', text: 'The application answers every request again.' }];
 }
 

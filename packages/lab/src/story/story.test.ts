@@ -165,8 +165,18 @@ test.each([
     [fine, 'impact 1000 traffic: The application answered all of 2 requests.'],
   ],
   [
-    'requests that fail for a while',
+    'no recovery in one answer',
     { traffic: { acknowledgedMs: [1500, 4100, 3000], failedMs: [4000, 2000] } },
+    [fine, 'impact 2000 traffic: 2 of 3 requests to the application failed, within 2s.'],
+  ],
+  [
+    'requests that fail for a while',
+    {
+      traffic: {
+        acknowledgedMs: [1500, ...Array.from({ length: 20 }, (_, index) => 4100 + 50 * index), 3000],
+        failedMs: [4000, 2000],
+      },
+    },
     [
       fine,
       'impact 2000 traffic: 2 of 3 requests to the application failed, within 2s.',
