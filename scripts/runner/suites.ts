@@ -44,7 +44,7 @@ const system: readonly Queue[] = [
     { name: 'package' },
     { name: 'upgrade' },
     { name: 'lab-verdicts', ...among('lab', ['verdicts']) },
-    { name: 'oracle', needsKubectl: true },
+    { name: 'oracle', ...among('oracle', ['oracle', 'families']), needsKubectl: true },
     { name: 'controller-oracle', needsKubectl: true },
   ],
 ];
@@ -59,6 +59,7 @@ const full: Queue = [
   },
   { name: 'replay', ...among('control-plane', ['replay']) },
   identityOracle,
+  { name: 'oracle-extremes', ...among('oracle', ['extremes']), needsKubectl: true },
   { name: 'x509-oracle', ...among('identity-oracle', ['go']) },
   { name: 'browser', packages: ['chromium'] },
   { name: 'playground', ...among('playground', ['page']), packages: ['chromium'] },

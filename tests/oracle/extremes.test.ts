@@ -1,0 +1,3 @@
+import { testComparisons } from './comparison-tests.ts';
+
+testComparisons([['extremes', {}]]);
