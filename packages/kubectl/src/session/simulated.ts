@@ -35,8 +35,7 @@ export function simulatedMachine(files: Files, server: string, open: () => Trans
       return {
         connection: { server, headers },
         transport: {
-          request: (request) =>
-            inner.request({ ...request, headers: { ...headers, ...request.headers } }),
+          request: (request) => inner.request({ ...request, headers: { ...headers, ...request.headers } }),
           close: () => inner.close(),
         },
         authenticate: () =>
