@@ -67,6 +67,7 @@ test('a bad manifest, file or experiment gives a message, and the cluster goes o
   await press('Run on a new cluster');
   await shows('.toast', 'line 3');
   await enter('apply -f http://127.0.0.1:1/a.yaml', /URL/);
+  await enter('apply -f eco.yaml', /echo\.yaml/);
   await enter('exec deploy/echo -- sh', 'wherry up');
   await enter('get deploy echo', '3/3');
 });

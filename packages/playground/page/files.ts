@@ -52,7 +52,9 @@ export class Files {
   /** Adds the last version of each file that a link has used, as far as there is room. */
   adopt({ scene, actions }: Recording): void {
     const used = new Map(
-      actions.flatMap(([, action]) => Object.entries((action.kind === 'command' && action.files) || {})),
+      actions
+        .flatMap(([, action]) => Object.entries((action.kind === 'command' && action.files) || {}))
+        .filter(([, text]) => text !== ''),
     );
     if (scene.kind === 'experiment' && scene.text !== undefined) used.set(`${scene.name}.yaml`, scene.text);
     try {
@@ -62,9 +64,12 @@ export class Files {
     }
   }
 
-  /** A link holds only the files that its commands have named. */
+  /** A link holds only the files that its commands have named. A line that may have misspelt one gets all the names. */
   namedIn(line: string): Readonly<Record<string, string>> {
-    return Object.fromEntries([...this.texts].filter(([name]) => line.includes(name)));
+    const wantsFile = /(^|\s)(-f|--filename|--from-file|cat)\b/.test(line);
+    return Object.fromEntries(
+      [...this.texts].flatMap(([name, text]) => (line.includes(name) ? [[name, text]] : wantsFile ? [[name, '']] : [])),
+    );
   }
 }
 

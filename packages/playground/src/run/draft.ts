@@ -55,9 +55,14 @@ export class Draft {
     };
   }
 
-  async during<T>(change: Change, work: Promise<T>): Promise<T> {
-    const keep = this.reserve(change);
-    const result = await work;
+  /** Notes a POST of the console. It is called before the request has any effect. */
+  async during<T>(action: Extract<Action, { readonly kind: 'console' }>, post: () => Promise<T>): Promise<T> {
+    const { daemon } = action.body as { readonly daemon?: string };
+    const verb = this.#cluster.processes.get(daemon ?? '')?.state === 'paused' ? 'resume' : 'start';
+    const keep = this.reserve(
+      action.path === 'revive' ? { kind: 'command', line: `daemon ${verb} ${daemon}` } : action,
+    );
+    const result = await post();
     keep();
     return result;
   }

@@ -1,6 +1,6 @@
 import { readDocuments, toYaml } from '@wherry/client';
 import { formatDuration, ownValue, withoutUndefined } from '@wherry/formats';
-import { type FaultRequest, readExperiment, targetedPod } from '@wherry/lab';
+import { type FaultRequest, readExperiment, targetedPod, BadExperiment } from '@wherry/lab';
 import { changesOf } from '@wherry/simulation/lab';
 import { builtInText } from '../course/files.ts';
 import type { Change } from './draft.ts';
@@ -39,11 +39,17 @@ export async function experimentFile({ recording, draft, cluster, experiments }:
   if (steps.length > STEPS_MAX) throw new Error(`This run has ${steps.length} steps, and an experiment at most 200.`);
   const { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes } = cluster.settings;
   const size = { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes };
-  const head = [{ title: 'A run of the playground' }, { description: DESCRIPTION }, { cluster: size }, { steps }];
-  const text = head.map((part) => toYaml(part)).join('');
+  const items = steps.map((step) => `  - ${inOrder(step).trimEnd().replaceAll('\n', '\n    ')}\n`);
+  const text = `${inOrder({ title: 'A run of the playground', description: DESCRIPTION, cluster: size })}steps:\n${items.join('')}`;
   readExperiment('The saved experiment', text);
   return text;
 }
+
+/** `toYaml` sorts keys, and a step reads best with its kind first. */
+const inOrder = (fields: Step): string =>
+  Object.entries(fields)
+    .map(([key, value]) => toYaml({ [key]: value }))
+    .join('');
 
 const applicationSteps = (): Step[] => [
   { apply: applicationObjects() },
@@ -60,9 +66,8 @@ async function stepsOf(change: Change, earlier: readonly Step[]): Promise<readon
     case 'command':
       return commandSteps(change.line, change.files ?? {});
     case 'console': {
-      const { daemon, key = '', force } = change.body as { daemon?: string; key?: string; force?: boolean };
+      const { key = '', force } = change.body as { key?: string; force?: boolean };
       const [, namespace, name] = key.split('/');
-      if (change.path === 'revive') return [{ run: `daemon start ${daemon}` }];
       if (change.path !== 'delete') return [];
       return onAnyPod(`delete pod ${name} -n ${namespace} --wait=false${force ? ' --force --grace-period=0' : ''}`);
     }
@@ -105,10 +110,22 @@ async function commandSteps(line: string, files: Readonly<Record<string, string>
       const { metadata, ...rest } = object as { readonly metadata: object };
       return { ...rest, metadata: { ...withoutUndefined({ namespace }), ...metadata } };
     };
-    if (texts.length === 0 || !['apply', 'create'].includes(name)) steps.push(...onAnyPod(command, namespace));
-    else steps.push({ apply: texts.flatMap((text) => readDocuments(text)).map(inNamespace) });
+    const isApply = texts.length > 0 && ['apply', 'create'].includes(name);
+    const step = { apply: isApply ? texts.flatMap((text) => readDocuments(text)).map(inNamespace) : [] };
+    steps.push(...(isValid(step) ? [step] : onAnyPod(command, namespace)));
   }
   return steps;
+}
+
+/** An `apply` step takes only the built-in kinds. For others the command stays, and needs its file. */
+function isValid(step: Step): boolean {
+  try {
+    readExperiment('step', toYaml({ title: 'step', steps: [step] }));
+    return true;
+  } catch (error) {
+    if (error instanceof BadExperiment) return false;
+    throw error;
+  }
 }
 
 /** As a step's `run` reads it. */

@@ -116,14 +116,14 @@ export class Run {
   async #perform(action: Action): Promise<unknown> {
     switch (action.kind) {
       case 'console':
-        return this.draft.during(action, this.api.post(action.path, action.body));
+        return this.draft.during(action, () => this.api.post(action.path, action.body));
       case 'command':
         return this.shell.start(action);
       case 'interrupt':
         return this.shell.interrupt();
       case 'drop':
         if (!this.inFlight.drop(action.message)) throw new Error('That message has arrived.');
-        return this.draft.add(action);
+        return undefined;
       case 'experiment':
         if (this.scene.experiment === undefined) throw new Error('This cluster was not made for an experiment.');
         return this.monitor.experiments.start(this.scene.experiment.name, true);

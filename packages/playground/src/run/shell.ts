@@ -52,7 +52,7 @@ export class Shell {
 
   #run({ line, files = {} }: Command, signal: AbortSignal): Promise<number> {
     const lab = {
-      summary: 'list the experiments of the failure lab, or run one on this cluster',
+      summary: 'List the experiments of the failure lab, or run one on this cluster',
       run: (words: readonly string[], write: (text: string) => void) => this.#lab(words, files, write, signal),
     };
     const write = (text: string, kind: 'stdout' | 'stderr'): void => this.#write({ kind, text });

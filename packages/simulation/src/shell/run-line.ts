@@ -46,6 +46,7 @@ const refusals: Readonly<Record<string, string>> = {
     ['edit', 'vi', 'vim', 'nano'].map((name) => [name, `No editor runs in this terminal. ${NO_EDITOR}`]),
   ),
   ...Object.fromEntries(filterNames.map((name) => [name, `Here ${name} reads only from a pipe: get pods | ${name} …`])),
+  ls: "The page's editor has the files",
   watch: 'There is no "watch" here: use "get <type> -w"',
 };
 
