@@ -7,7 +7,7 @@ import { usePlayground } from './context.ts';
 import { usePace } from './course-pace.ts';
 import { Text } from './course-prose.tsx';
 
-const RUNNING = 'Watch the map. The pod “changing” is only part of the lab’s background load.';
+const RUNNING = 'Watch the map.';
 
 export function LessonPage(props: {
   lesson: Lesson;

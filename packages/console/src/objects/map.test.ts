@@ -45,3 +45,8 @@ test.each([
   }));
   expect(daemonProblems(members).join(' ')).toMatch(expected);
 });
+
+test("leaves out the pod of the lab's background load", () => {
+  const labs = toRecord(resources.pods, { metadata: { name: 'changing', namespace: 'wherry-lab' } });
+  expect(mapOf([labs, pod('changing')]).unscheduled.items.map(({ key }) => key)).toEqual(['pods/n/changing']);
+});

@@ -7,6 +7,8 @@ const NODE_CARDS_MAX = 12;
 const PODS_MAX = 110;
 const SERVICES_MAX = 24;
 const ENDPOINTS_MAX = 30;
+/** Part of every experiment's background load. It comes and goes all the time, and never runs. */
+const LABS_POD = 'pods/wherry-lab/changing';
 
 export const some = <T>(all: readonly T[], max: number): Some<T> => ({ items: all.slice(0, max), total: all.length });
 
@@ -17,7 +19,8 @@ export const byKey = (a: Item, b: Item): number => collator.compare(a.key, b.key
 export function objectMap(objects: Objects): ObjectMap {
   const byType = Map.groupBy(objects.values(), ({ resource }) => resource.group || resource.resource);
   const items = (records: readonly ObjectRecord[] = []) => records.map(({ item }) => item).sort(byKey);
-  const pods = Map.groupBy(byType.get('pods') ?? [], ({ node }) => node ?? '');
+  const shown = byType.get('pods')?.filter(({ item }) => item.key !== LABS_POD) ?? [];
+  const pods = Map.groupBy(shown, ({ node }) => node ?? '');
   const slices = Map.groupBy(byType.get('discovery.k8s.io') ?? [], ({ slice }) => slice?.service);
   const nodes = items(byType.get('nodes'));
   const dense = nodes.length > NODE_CARDS_MAX;
@@ -53,6 +56,7 @@ export function mapChange(change: Change): string | undefined {
   const { item, node, slice } = subjectOf(change);
   const look = (record?: ObjectRecord) => record && JSON.stringify([record.item.status, record.node, record.slice]);
   if (!mapped.some((type) => item.key.startsWith(`${type}/`)) || look(before) === look(after)) return undefined;
+  if (item.key === LABS_POD) return undefined;
   if (slice !== undefined) return `The endpoints of Service ${slice.service.split('/')[2]} have changed`;
   const state = after === undefined ? 'gone' : `${item.status}${node === undefined ? '' : ` on ${node}`}`;
   return `${item.kind} ${item.name} is ${state}`;

@@ -45,7 +45,7 @@ export function planNamespace(namespace: Namespace, result: DeletionResult, now:
     kind: 'wait',
     afterMs: failed ? 1_000 : Math.floor(estimate / 2 + 1) * 1_000,
     conditions,
-    why: failed ? 'some content could not be deleted' : `${left} objects are left`,
+    why: failed ? 'some content could not be deleted' : `${left} ${left === 1 ? 'object is' : 'objects are'} left`,
   };
 }
 
