@@ -211,6 +211,7 @@ test('a phone shows each part within its width', async () => {
   await press('Close');
   await shows('.stores .card', 'not running');
   await page.locator('.panes').getByText('Terminal').click();
-  await enter('get nodes', 'node-3');
+  await enter('fault add kill-node node-3', 'ends in');
+  await expect.poll(() => page.locator('.console > main').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(375);
 });

@@ -64,6 +64,16 @@ function Deselect({ on }: { on: unknown }) {
   return null;
 }
 
+/** On a small screen, what a new fault has hit may be out of view. */
+function FollowFaults() {
+  const newest = usePage().view.faults.at(-1);
+  useEffect(() => {
+    const tag = [...document.querySelectorAll('.map .tag')].find(({ textContent }) => textContent === newest?.kind);
+    tag?.closest('.card')?.scrollIntoView({ block: 'nearest' });
+  }, [newest?.id]);
+  return null;
+}
+
 function App() {
   const [, redraw] = useState({});
   const [tab, setTab] = useState({ name: 'Course' });
@@ -146,6 +156,7 @@ function App() {
             <TimeNotice />
             <TimeControls />
             <Deselect on={tab} />
+            <FollowFaults />
             <div class="panes">
               {panes.map((name) => (
                 <button
