@@ -19,7 +19,9 @@ test('a visitor kills the leader, scales, and drops a message; the link replays 
   await press('Pause');
   await enter('label pod --all seen=yes', 'seen=yes');
   await press('Step');
-  await page.locator('.message.raft').filter({ hasText: 'appendEntries' }).first().getByText('Drop').click();
+  // The dialog opens only when the step has ended. Which message it has reached depends on the moment of the pause.
+  await share();
+  await page.locator('.message').last().getByText('Drop', { exact: true }).click();
   await shows('.toast', 'Dropped');
   await press('Play');
   await shows('.xterm-rows', 'labeled');
