@@ -1,6 +1,6 @@
 import { readDocuments, toYaml } from '@wherry/client';
 import { formatDuration, ownValue, withoutUndefined } from '@wherry/formats';
-import { type FaultRequest, readExperiment, targetedPod, BadExperiment } from '@wherry/lab';
+import { BadExperiment, type FaultRequest, readExperiment, targetedPod } from '@wherry/lab';
 import { changesOf } from '@wherry/simulation/lab';
 import { builtInText } from '../course/files.ts';
 import type { Change } from './draft.ts';
