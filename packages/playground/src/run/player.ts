@@ -24,7 +24,7 @@ const READ_US_MAX = 1e6;
 const MESSAGES_SPEED_MAX = 0.01;
 const MESSAGES_MAX = 100;
 
-/** Lets a run's time pass as its user wishes. */
+/** Advances a run's virtual time at the chosen speed, by steps, or to the next event worth showing. */
 export class Player implements Calls {
   readonly #host: RunHost;
   /** The real one. */
