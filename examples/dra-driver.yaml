@@ -1,4 +1,4 @@
-# A driver for dynamic resource allocation that gives each node four imaginary GPUs: docs/devices.md.
+# A driver for dynamic resource allocation that gives each node four imaginary GPUs: docs/use/devices.md.
 # It runs on the sample image, which has Node.js, and uses no library.
 apiVersion: v1
 kind: ServiceAccount

@@ -1,4 +1,4 @@
-# Two pods with a GPU each, from examples/dra-driver.yaml or a hollow node: docs/devices.md.
+# Two pods with a GPU each, from examples/dra-driver.yaml or a hollow node: docs/use/devices.md.
 apiVersion: resource.k8s.io/v1
 kind: DeviceClass
 metadata: { name: example-device-class }

@@ -1,4 +1,4 @@
-// npm run reference: rewrites docs/reference.md.
+// npm run reference: rewrites docs/reference/commands.md.
 import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { referencePath, renderReference } from './render.ts';

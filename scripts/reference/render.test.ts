@@ -8,7 +8,7 @@ const root = resolve(import.meta.dirname, '../..');
 const TIMEOUT_MS = 180_000;
 
 test(
-  'docs/reference.md is current: "npm run reference" rewrites it',
+  'docs/reference/commands.md is current: "npm run reference" rewrites it',
   async () => expect(readFileSync(join(root, referencePath), 'utf8')).toBe(await renderReference(root)),
   TIMEOUT_MS,
 );

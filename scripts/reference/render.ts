@@ -1,4 +1,4 @@
-// Renders docs/reference.md from the definitions of wherry's commands and from each daemon's --help.
+// Renders docs/reference/commands.md from the definitions of wherry's commands and from each daemon's --help.
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { type Command, Help, type Option } from 'commander';
@@ -7,7 +7,7 @@ import type { Context } from '../../packages/cli/src/context/context.ts';
 import { createProgram } from '../../packages/cli/src/program.ts';
 import { daemonKinds } from '../../packages/cli/src/state/daemon-spec.ts';
 
-export const referencePath = 'docs/reference.md';
+export const referencePath = 'docs/reference/commands.md';
 
 export async function renderReference(root: string): Promise<string> {
   // Defining commands uses the context only to print paths, which are relative when the root is the working directory.

@@ -1,4 +1,4 @@
-// npm run site:picture: records docs/playground.gif. It needs Debian's chromium and ffmpeg.
+// npm run site:picture: records docs/learn/playground.gif. It needs Debian's chromium and ffmpeg.
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -64,7 +64,7 @@ try {
   await writeFile(join(folder, 'frames.txt'), `${frames.join('')}file ${frames.length - 1}.png\n`);
   const palette = 'split[a][b];[a]palettegen=max_colors=96[p];[b][p]paletteuse=dither=none';
   const input = ['-v', 'error', '-y', '-f', 'concat', '-i', join(folder, 'frames.txt')];
-  execFileSync('ffmpeg', [...input, '-vf', palette, '-fps_mode', 'vfr', join(root, 'docs/playground.gif')]);
+  execFileSync('ffmpeg', [...input, '-vf', palette, '-fps_mode', 'vfr', join(root, 'docs/learn/playground.gif')]);
 } finally {
   server.kill();
   await browser.close();

@@ -22,10 +22,10 @@ test("the manual's search and sidebar work below a subpath, at a phone's width, 
   await page.keyboard.press('Control+k');
   await page.locator('dialog input:focus').fill('pre-vote');
   await page.locator('dialog a[href$="3-return.html"]').first().click();
-  await page.waitForURL(`${base}docs/lab/3-return.html*`);
+  await page.waitForURL(`${base}docs/learn/lab/3-return.html*`);
   await page.getByRole('button', { name: 'Pages' }).click();
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Challenges' }).click();
-  await page.waitForURL(`${base}docs/lab/challenges.html`);
+  await page.waitForURL(`${base}docs/learn/lab/challenges.html`);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   expect(problems).toEqual([]);
 });

@@ -16,8 +16,8 @@ describe('admission policies', () => {
     await cluster.kubectl(['delete', 'deployment', 'small']);
   });
 
-  it('behave as docs/admission.md describes', async () => {
-    const page = readFileSync(join(repository, 'docs/admission.md'), 'utf8');
+  it('behave as docs/use/admission.md describes', async () => {
+    const page = readFileSync(join(repository, 'docs/use/admission.md'), 'utf8');
     const [, manifest = ''] = /```yaml\n(.*?)```/s.exec(page) ?? [];
     await cluster.apply(manifest);
     const create = (name: string, replicas: number) =>

@@ -73,7 +73,7 @@ export class Host {
     await this.#wherry(['image', 'samples']);
   }
 
-  /** Installs the environment files of these daemons once, as in docs/three-hosts.md. */
+  /** Installs the environment files of these daemons once, as in docs/operate/three-hosts.md. */
   async install(daemons: readonly DaemonKind[], hosts: readonly HostPlace[]): Promise<void> {
     await succeed('sh', [join(repository, 'deploy/systemd/install.sh'), this.place.name, ...daemons], {
       environment: {

@@ -40,7 +40,7 @@ interface StoreStatus {
 }
 
 /**
- * The cluster of docs/three-hosts.md: three stores and nodes, and the rest of the control plane on the first host. The
+ * The cluster of docs/operate/three-hosts.md: three stores and nodes, and the rest of the control plane on the first host. The
  * last host joins by token; the others are given certificates.
  */
 export class HostsCluster extends KubectlUser {

@@ -20,7 +20,7 @@ const incidents = readdirSync(folder)
   .filter(({ incident }) => incident !== undefined);
 
 test('the manual names each incident with its source', () => {
-  const manual = readFileSync(join(repository, 'docs/lab/incidents.md'), 'utf8');
+  const manual = readFileSync(join(repository, 'docs/learn/lab/incidents.md'), 'utf8');
   expect(incidents).toHaveLength(8);
   for (const { name, incident } of incidents)
     expect(manual).toContain(`| \`${name}\` | [${incident.where}](${incident.source})`);

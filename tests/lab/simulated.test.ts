@@ -10,7 +10,7 @@ import { testFolder } from '../harness/test-folder.ts';
 const home = testFolder('lab-simulated');
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-/** Those that say why they need real processes. docs/simulation.md has the reasons. */
+/** Those that say why they need real processes. docs/learn/simulation.md has the reasons. */
 const real = [
   'flood',
   'names-and-rules',
@@ -44,7 +44,7 @@ test.each(real)('%s says why it needs real processes', async (name) => {
 });
 
 test('no lesson needs real processes', () => {
-  const folder = join(repository, 'docs/lab');
+  const folder = join(repository, 'docs/learn/lab');
   const lessons = readdirSync(folder).filter((file) => /^\d+-/.test(file));
   const first = lessons.map((file) =>
     /^wherry lab run (\S+) --simulate/m.exec(readFileSync(join(folder, file), 'utf8')),

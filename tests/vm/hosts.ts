@@ -1,4 +1,4 @@
-// docs/three-hosts.md, with one host for the control plane and one that joins.
+// docs/operate/three-hosts.md, with one host for the control plane and one that joins.
 import assert from 'node:assert/strict';
 import { resources } from '@wherry/api';
 import { installed } from './disk.ts';

@@ -2,7 +2,7 @@ title: The store's disk is full
 description: |
   Before the store runs out of space it raises the NOSPACE alarm. Reads and deletes still work, since deletes eventually
   free space, but other writes are rejected. The alarm stays until an operator disarms it, however much space there is.
-  The usual cause is not the disk but the quota, filled by objects that are never deleted: docs/store.md explains how to
+  The usual cause is not the disk but the quota, filled by objects that are never deleted: docs/operate/store.md explains how to
   find them.
 steps:
   - apply:

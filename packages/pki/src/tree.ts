@@ -46,7 +46,7 @@ async function ensureCertificates(
       const check = checkCertificate(spec, found, undefined, nowMs, marginMs);
       if (!check.fits && found !== undefined)
         throw new Error(
-          `Cannot use ${join(folder, name)}.crt: ${check.reason}. See docs/certificates.md for the remedy`,
+          `Cannot use ${join(folder, name)}.crt: ${check.reason}. See docs/operate/certificates.md for the remedy`,
         );
       const pair = found ?? issue(spec, undefined, nowMs);
       issuers.set(name, pair);

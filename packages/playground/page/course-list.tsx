@@ -68,7 +68,7 @@ const Count = ({ done, of }: { done: number; of: number }) => (
 const RealOnly = ({ name, title, whyNot }: ChallengeEntry) => (
   <p class="notice">
     “{title}” needs real processes: {whyNot}. With{' '}
-    <a href="docs/lab/challenges.html" target="_blank" rel="noopener">
+    <a href="docs/learn/lab/challenges.html" target="_blank" rel="noopener">
       Wherry on your machine
     </a>
     , run <code>wherry lab challenge start {name}</code>.

@@ -80,7 +80,7 @@ export function HeaderButtons() {
       <button type="button" class="action" onClick={() => open({ kind: 'application' })}>
         New cluster
       </button>
-      <a class="action" href="docs/playground.html" target="_blank" rel="noreferrer">
+      <a class="action" href="docs/learn/playground.html" target="_blank" rel="noreferrer">
         Manual
       </a>
       {shared !== undefined && (

@@ -8,6 +8,8 @@ const isExternal = (url: string): boolean => /^([a-z]+:|\/\/)/i.test(url);
 
 /** Where the site has a file or folder of the repository. */
 export function siteFileOf(path: string): string {
+  // docs/README.md is the index.
+  if (path === 'README.md') return 'docs/about.html';
   const inDocs = `docs/${path.replace(/^docs\//, '')}`;
   if (path.endsWith('.md')) return inDocs.replace(/\bREADME\.md$/, 'index.md').replace(/md$/, 'html');
   return isPicture(path) ? inDocs : `docs/source/${path}.html`;

@@ -1,11 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { brokenLinks } from './links.ts';
 import { manualFiles } from './manual.ts';
 import { highlight, withAnchors } from './markup.ts';
-import { navigation } from './navigation.ts';
+import { INDEX, navigation } from './navigation.ts';
 
 test('links lead to pages of the site, and those that do not are found', async () => {
   const root = mkdtempSync(join(tmpdir(), 'wherry-manual-'));
@@ -13,6 +13,7 @@ test('links lead to pages of the site, and those that do not are found', async (
   const sources = {
     'README.md': '# Home\n[a](docs/lab/README.md#two-words) [b](src/a.ts#L2-L3) [c](src/) ![d](docs/d.png) `{{ .x }}`',
     'docs/lab/README.md': '# Lab\n## Two `words`\n[a](../../README.md#home) [b](https://example.com/)',
+    'docs/README.md': '# Index',
     'docs/bad.md': '# Bad\n[a](gone.md) [b](lab/README.md#gone) [c](../src/a.ts#L9) ![d](https://example.com/d.png)',
     'docs/d.png': 'picture',
     'src/a.ts': '// one\nconst two = "<script>";\n',
@@ -25,7 +26,7 @@ test('links lead to pages of the site, and those that do not are found', async (
   const files = await manualFiles(root, '1');
   for (const path of ['index.html', 'LICENSE.txt', 'THIRD-PARTY-NOTICES.txt']) files.set(path, '');
   for (const part of ['"lab/index.html#two-words"', '"source/src/a.ts.html#L2"', 'src="d.png"', '{{ .x }}'])
-    expect(files.get('docs/index.html')).toContain(part);
+    expect(files.get('docs/about.html')).toContain(part);
   expect(files.get('docs/source/src.html')).toContain('<a href="src/b.ts.html">');
   expect(files.get('docs/source/src/a.ts.html')).not.toContain('<script>');
   expect(brokenLinks(files)).toEqual([
@@ -41,11 +42,23 @@ test("headings get GitHub's anchors", () => {
   expect(headings.map(({ id }) => id)).toEqual(['1-a----b_c', 'été', 'été-1']);
 });
 
-test('every page is in the sidebar once, and lessons are in the order of their numbers', () =>
-  expect(navigation(['docs/new/page.md', 'docs/lab/10-b.md', 'docs/lab/2-a.md'])).toEqual([
-    { title: 'The course', pages: ['docs/lab/2-a.md', 'docs/lab/10-b.md'] },
-    { title: 'More', pages: ['docs/new/page.md'] },
-  ]));
+test('the sidebar follows the index, and has every page once', () => {
+  const index = '# Index\n[r](../README.md)\n## Learn\n[b](b.md#x) [a](a.md)\n## Use\n[a](a.md) [c](c.md)';
+  const pages = ['docs/a.md', 'docs/b.md', 'docs/c.md', 'docs/README.md', 'README.md', 'docs/d.md', 'tests/e.md'];
+  expect(navigation(index, pages)).toEqual([
+    { title: 'Start', pages: ['docs/README.md', 'README.md'] },
+    { title: 'Learn', pages: ['docs/b.md', 'docs/a.md'] },
+    { title: 'Use', pages: ['docs/c.md'] },
+    { title: 'Test suites', pages: ['tests/e.md'] },
+    { title: 'More', pages: ['docs/d.md'] },
+  ]);
+});
+
+test('the index lists every page of docs/', () => {
+  const root = join(import.meta.dirname, '../../..');
+  const topics = navigation(readFileSync(join(root, INDEX), 'utf8'), globSync('docs/**/*.md', { cwd: root }));
+  expect(topics.find(({ title }) => title === 'More')).toBeUndefined();
+});
 
 test('a comment mark in a string begins no comment', () =>
   expect(highlight("a ' #b' # c", 'sh')).toBe(`a <span class="string">' #b'</span> <span class="comment"># c</span>`));

@@ -5,7 +5,7 @@ import * as pagefind from 'pagefind';
 import { layout, type Page } from './layout.ts';
 import { type Files, isPicture, rewriteLinks, siteFileOf } from './links.ts';
 import { escapeHtml, highlight, withAnchors } from './markup.ts';
-import { navigation, sources } from './navigation.ts';
+import { INDEX, navigation, sources } from './navigation.ts';
 import { shownPaths, sourceHtml } from './source-pages.ts';
 
 /** The manual, at `docs/`: the Markdown files below `root`, what they link to, and the search. */
@@ -16,7 +16,7 @@ export async function manualFiles(root: string, version: string): Promise<Files>
     const { html, headings } = withAnchors(rewriteLinks(path, content, (target) => linked.add(target)));
     pages.set(path, { path, title: headings[0]?.html.replace('@wherry/', '') ?? escapeHtml(path), html, headings });
   }
-  const manual = { version, pages, topics: navigation([...pages.keys()]) };
+  const manual = { version, pages, topics: navigation(readFileSync(join(root, INDEX), 'utf8'), [...pages.keys()]) };
   const texts = new Map([...pages].map(([path, page]) => [siteFileOf(path), layout(manual, page)]));
   const files: Files = new Map([...texts, ...(await searchFiles(texts))]);
   const shown = shownPaths(root, linked);

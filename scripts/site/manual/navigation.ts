@@ -1,32 +1,12 @@
-import { matchesGlob } from 'node:path';
+import { matchesGlob, posix } from 'node:path';
 
 /** The Markdown files of the manual. */
 export const sources = ['*.md', '{docs,deploy,examples,tests}/**/*.md', 'packages/*/*.md'];
 
-/** The sidebar. A page is listed at the first pattern that matches it, and the last pattern matches every page. */
-const topics: Readonly<Record<string, readonly string[]>> = {
-  Start: ['README.md', ...docs('playground console troubleshooting')],
-  'The course': docs('lab/[0-9]* lab/challenges'),
-  'The failure lab': docs('lab/README simulation lab/*'),
-  Using: docs(
-    'command-line clients library nodes pods networking scheduling devices vertical-pod-autoscaling hollow-nodes',
-  ),
-  Extending: docs('custom-resources admission api-server'),
-  Running: [
-    ...docs('platforms security configuration runtimes containers official'),
-    'deploy/README.md',
-    ...docs('three-hosts upgrading store etcd certificates authentication encryption'),
-  ],
-  Reference: docs('reference limits performance'),
-  'The source': ['ARCHITECTURE.md', ...docs('reading-guide'), 'CONTRIBUTING.md'],
-  Packages: ['packages/**'],
-  'Test suites': ['tests/**'],
-  More: ['**'],
-};
+export const INDEX = 'docs/README.md';
 
-function docs(names: string): string[] {
-  return names.split(' ').map((name) => `docs/${name}.md`);
-}
+/** For the pages that the index does not list. */
+const otherTopics = { Packages: 'packages/**', 'Test suites': 'tests/**', More: '**' };
 
 export interface Topic {
   readonly title: string;
@@ -34,10 +14,22 @@ export interface Topic {
   readonly pages: readonly string[];
 }
 
-export function navigation(pages: readonly string[]): readonly Topic[] {
-  const unlisted = new Set(pages.toSorted(new Intl.Collator('en', { numeric: true }).compare));
-  const take = (pattern: string) => [...unlisted].filter((page) => matchesGlob(page, pattern) && unlisted.delete(page));
-  return Object.entries(topics)
-    .map(([title, patterns]) => ({ title, pages: patterns.flatMap(take) }))
-    .filter(({ pages }) => pages.length > 0);
+/**
+ * The sidebar. Each section of the index is a topic, and a page is listed at the first link to it.
+ * @param index the text of {@link INDEX}
+ */
+export function navigation(index: string, pages: readonly string[]): readonly Topic[] {
+  const unlisted = new Set(pages.toSorted());
+  const take = (paths: readonly string[]): string[] => paths.filter((path) => unlisted.delete(path));
+  const links = (text: string): string[] =>
+    [...text.matchAll(/\]\(([^)#]+)/g)].map(([, target = '']) => posix.join('docs', target));
+  const [introduction = '', ...sections] = index.split(/^## /m);
+  return [
+    { title: 'Start', pages: take([INDEX, ...links(introduction)]) },
+    ...sections.map((section) => ({ title: section.split(/\r?\n/, 1).join(), pages: take(links(section)) })),
+    ...Object.entries(otherTopics).map(([title, pattern]) => ({
+      title,
+      pages: take([...unlisted].filter((page) => matchesGlob(page, pattern))),
+    })),
+  ].filter((topic) => topic.pages.length > 0);
 }

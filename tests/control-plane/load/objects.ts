@@ -13,7 +13,7 @@ import type {
   StorageClass,
 } from '@wherry/api';
 
-/** How simulated containers behave (docs/hollow-nodes.md). */
+/** How simulated containers behave (docs/use/hollow-nodes.md). */
 export interface Behaviour {
   readonly runTime?: string;
   readonly readyAfter?: string;

@@ -1,4 +1,4 @@
-// The limits of docs/limits.md. Without its limit each request here takes more memory or time than the server is given.
+// The limits of docs/reference/limits.md. Without its limit each request here takes more memory or time than the server is given.
 import { afterAll, describe, expect, it } from 'vitest';
 import { CAPPED_MS_MAX, type CappedAnswer, CappedServer } from '../testing/capped-server.ts';
 

@@ -21,8 +21,9 @@ test('the command is named in a form that the user can run again', () => {
 });
 
 test.each([
-  ['/src/wherry', '/src/wherry', 'docs/etcd.md'],
-  ['/app/node_modules/wherry', '/app', 'node_modules/wherry/docs/etcd.md'],
-  ['/app2/wherry', '/app', '/app2/wherry/docs/etcd.md'],
-  ["/it's here", '/app', "'/it'\\''s here/docs/etcd.md'"],
-])('a file of %s, seen from %s', (root, cwd, path) => expect(shippedPath({ root }, 'docs/etcd.md', cwd)).toBe(path));
+  ['/src/wherry', '/src/wherry', 'docs/operate/etcd.md'],
+  ['/app/node_modules/wherry', '/app', 'node_modules/wherry/docs/operate/etcd.md'],
+  ['/app2/wherry', '/app', '/app2/wherry/docs/operate/etcd.md'],
+  ["/it's here", '/app', "'/it'\\''s here/docs/operate/etcd.md'"],
+])('a file of %s, seen from %s', (root, cwd, path) =>
+  expect(shippedPath({ root }, 'docs/operate/etcd.md', cwd)).toBe(path));

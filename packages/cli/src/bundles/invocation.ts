@@ -20,7 +20,7 @@ export function typedCommand({ root, environment }: Installation, cwd = process.
 
 /**
  * The path of a file that ships with Wherry, quoted for a shell.
- * @param path relative to the root, for example `examples/echo.yaml` or `docs/etcd.md`
+ * @param path relative to the root, for example `examples/echo.yaml` or `docs/operate/etcd.md`
  */
 export function shippedPath({ root }: Pick<Context, 'root'>, path: string, cwd = process.cwd()): string {
   const absolute = join(root, path);

@@ -56,7 +56,7 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
       (await import('../pki/renew.ts')).renewCertificates(context, names, flags),
     );
   clusterCommand(group, 'rotate-ca', 'replace the CAs of a cluster created by "wherry up"')
-    .addHelpText('after', () => `\nSee ${shippedPath(context, 'docs/certificates.md')}.`)
+    .addHelpText('after', () => `\nSee ${shippedPath(context, 'docs/operate/certificates.md')}.`)
     .addOption(new Option('--until <phase>', 'stop after this phase').choices(['trust', 'reissue']))
     .option('--force', 'continue even if nodes have joined from other hosts; they must join again')
     .action(async (flags: RotateOptions) => (await import('../pki/rotate.ts')).rotateAuthorities(context, flags));

@@ -157,7 +157,7 @@ async function checkEngine(context: Context, flags: JoinFlags): Promise<string> 
     );
   if ((await waitForEngineVersion(context, engine)) === undefined)
     throw new Failure(
-      `No Docker engine answers at ${engine}: ${shippedPath(context, 'docs/three-hosts.md')} says how to set one up`,
+      `No Docker engine answers at ${engine}: ${shippedPath(context, 'docs/operate/three-hosts.md')} says how to set one up`,
     );
   return engine;
 }

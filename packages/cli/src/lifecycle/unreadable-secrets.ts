@@ -3,7 +3,7 @@ import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
 
 export const missingKeyCure =
-  '"wherry up" tries the keys that this cluster has had; add any other to its encryption configuration (docs/encryption.md)';
+  '"wherry up" tries the keys that this cluster has had; add any other to its encryption configuration (docs/operate/encryption.md)';
 
 /** @returns the API server's message on the first Secret that it cannot decrypt; undefined if it can read all */
 export async function findUnreadableSecret(client: ApiClient, signal: AbortSignal): Promise<string | undefined> {

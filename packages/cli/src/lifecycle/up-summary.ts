@@ -37,7 +37,7 @@ export function showSummary(
   const published = config.ports.published ?? [];
   if (nodes.length > 0) out(`${table(['NAME', 'STATUS', 'INTERNAL-IP', 'VERSION', 'CONTAINER-RUNTIME'], nodes)}\n`);
   if (config.hollowNodes !== undefined)
-    out(`${config.hollowNodes} hollow nodes: ${shippedPath(context, 'docs/hollow-nodes.md')}\n`);
+    out(`${config.hollowNodes} hollow nodes: ${shippedPath(context, 'docs/use/hollow-nodes.md')}\n`);
   for (const { port, target } of published) out(`${LOOPBACK}:${port} leads to port ${target} of the cluster`);
   if (container !== undefined) {
     out(`The cluster runs inside container ${container}, and the addresses of nodes and pods are reached only there.`);

@@ -23,7 +23,7 @@ const ELECTION_POLL_MS = 1_000;
 
 const daemonCure = '"wherry up" starts and resumes daemons; see "wherry daemon logs <name>"';
 const alarmCure =
-  'the store is full: delete what filled it and run "wherry store compact", or raise its quota or free its disk, and run "wherry store alarm disarm" (docs/store.md)';
+  'the store is full: delete what filled it and run "wherry store compact", or raise its quota or free its disk, and run "wherry store alarm disarm" (docs/operate/store.md)';
 
 const summarize = (problems: readonly string[]): string =>
   problems.slice(0, NAMED_MAX).join('; ') +

@@ -37,7 +37,7 @@ export async function doctor(context: Context, { name, output }: DoctorFlags): P
   const layout = clusterLayout(context.home, name);
   const found = await runChecks(context, layout).catch((error: unknown) => {
     if (!(error instanceof Damaged)) throw error;
-    return [fail('cluster', error.message, 'see docs/troubleshooting.md')];
+    return [fail('cluster', error.message, 'see docs/use/troubleshooting.md')];
   });
   if (output === 'json') out(JSON.stringify({ checks: found }, undefined, 2));
   else for (const check of found) out(`${marks[check.verdict]} ${check.name.padEnd(9)} ${describeCheck(check)}`);

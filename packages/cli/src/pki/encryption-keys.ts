@@ -87,7 +87,8 @@ async function rewriteSecrets(client: ApiClient, signal: AbortSignal): Promise<n
 /** @returns undefined without encryption @throws Failure if a user's own configuration is in force */
 async function readKeys(layout: ClusterLayout): Promise<readonly EncryptionKey[] | undefined> {
   const { secretsEncryption = false } = requireConfig(layout);
-  const own = (what: string) => new Failure(`Cannot manage the keys: ${what}. See docs/encryption.md for the steps`);
+  const own = (what: string) =>
+    new Failure(`Cannot manage the keys: ${what}. See docs/operate/encryption.md for the steps`);
   if ((encryptionConfigInForce(layout) ?? layout.encryptionConfig) !== layout.encryptionConfig)
     throw own('the API server has an --encryption-provider-config of yours');
   if (!usesEncryption(layout, false, secretsEncryption)) return undefined;

@@ -130,7 +130,7 @@ function proxy(node: JoinedNode, layout: ClusterLayout): DaemonSpec {
 
 const primaryAddress = ({ address }: JoinedNode): string => address.split(',')[0] ?? '';
 
-/** The default pod CIDRs of `wherry up` and docs/three-hosts.md. --kubelet-arg and --proxy-arg override them. */
+/** The default pod CIDRs of `wherry up` and docs/operate/three-hosts.md. --kubelet-arg and --proxy-arg override them. */
 const podNetworks = ({ address }: JoinedNode): string =>
   clusterCidrFlag(address.includes(':') ? { ipv6: { clusterCidr: ipv6PodNetwork(clusterCidr) } } : {});
 

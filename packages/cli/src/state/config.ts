@@ -35,14 +35,14 @@ export interface ClusterConfig {
   readonly hollowReason?: string;
   /** How quickly failures are detected; see `timings`. */
   readonly profile: Profile;
-  /** Whether daemons accept injected faults; see docs/lab. */
+  /** Whether daemons accept injected faults; see docs/learn/lab. */
   readonly faultInjection?: boolean;
   readonly bugs?: readonly string[];
-  /** Upstream's programs that run in the place of Wherry's; see docs/official.md. */
+  /** Upstream's programs that run in the place of Wherry's; see docs/learn/official-programs.md. */
   readonly official?: OfficialPrograms;
-  /** Whether the vertical pod autoscaler runs; see docs/vertical-pod-autoscaling.md. */
+  /** Whether the vertical pod autoscaler runs; see docs/use/vertical-pod-autoscaling.md. */
   readonly verticalPodAutoscaler?: boolean;
-  /** Whether Secrets are encrypted at rest; see docs/encryption.md. */
+  /** Whether Secrets are encrypted at rest; see docs/operate/encryption.md. */
   readonly secretsEncryption?: boolean;
   /** Daemon flags that override those that `up` generates. */
   readonly extraFlags?: ExtraFlags;

@@ -43,7 +43,7 @@ export function chooseEtcd(
   }
   if (recorded !== undefined && before === undefined && running.has('store-1')) {
     throw new Failure(
-      `Cannot move cluster "${recorded.name}" to an etcd while its own store runs: docs/etcd.md says how its objects get there`,
+      `Cannot move cluster "${recorded.name}" to an etcd while its own store runs: docs/operate/etcd.md says how its objects get there`,
     );
   }
   const servers = etcdServers?.split(',').map((url) => url.trim()) ?? before?.servers;

@@ -7,7 +7,7 @@ import { hasShape, readJsonFile, type Shape } from './json-file.ts';
 
 /**
  * The format of a cluster's folder, recorded in its cluster.json, joined.json or container.json; a file without one has format 1.
- * Raise it when an older release would misread the folder, and add a row to the table in docs/upgrading.md.
+ * Raise it when an older release would misread the folder, and add a row to the table in docs/operate/upgrading.md.
  */
 export const FORMAT_VERSION = 1;
 /** That of a cluster that an older release cannot run: containerd, etcd's own data, encrypted Secrets, seven stores. */

@@ -30,7 +30,7 @@ export interface ConnectionFlags {
 
 const CONNECTION_GROUP = 'Cluster:';
 
-/** Left out of each command's help, as in kubectl. docs/command-line.md lists them. */
+/** Left out of each command's help, as in kubectl. docs/use/kubectl.md lists them. */
 const rareConnectionFlags = [
   '--as-uid <uid>',
   '--cluster <name>',

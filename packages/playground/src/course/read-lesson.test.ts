@@ -3,7 +3,7 @@ import { readLesson } from './read-lesson.ts';
 
 const whole = `# 1. A title
 
-See [the store](../store.md#backups) and
+See [the store](../../operate/store.md#backups) and
 \`<b>\`.
 
 ## Predict
@@ -42,14 +42,14 @@ wherry status
 
 ## Source
 
-- [Raft](../../packages/store/src/raft/raft.ts)
+- [Raft](../../../packages/store/src/raft/raft.ts)
 `;
 
 const element = (tag, ...children) => ({ tag, children });
 const link = (text, href) => ({ ...element('a', text), href });
 
 test.each(['\n', '\r\n'])('a lesson with the line end %j becomes a tree, with links into the site', (lineEnd) => {
-  const store = link('the store', 'docs/store.html#backups');
+  const store = link('the store', 'docs/operate/store.html#backups');
   expect(readLesson('1.md', whole.replaceAll('\n', lineEnd), ['mine'])).toEqual({
     title: '1. A title',
     experiment: 'mine',

@@ -16,7 +16,7 @@ import { leaderProbes } from './leader-probes.ts';
 import { type FaultSite, outsideFolder } from './site.ts';
 import { asUserError } from './user-error.ts';
 
-/** This machine as a standalone host (docs/three-hosts.md). Its daemons are named by their kind. */
+/** This machine as a standalone host (docs/operate/three-hosts.md). Its daemons are named by their kind. */
 export function hostSite(context: Context): FaultSite {
   if (context.platform !== 'linux') throw new Failure(`--host needs Linux, and this is ${context.platform}`);
   const folder = outsideFolder(context, 'host');
