@@ -70,7 +70,7 @@ const full: Queue = [
   { name: 'recovery' },
   { name: 'clients', needsKubectl: true },
   { name: 'kubectl-oracle', needsKubectl: true },
-  { name: 'library', ...among('package', ['library', 'playground']) },
+  { name: 'library', ...among('package', ['library', 'with-cluster', 'playground']) },
   { name: 'controller-changes', ...among('controller-oracle', ['changes']) },
   { name: 'lab-faults', ...among('lab', ['faults']) },
   { name: 'explore' },

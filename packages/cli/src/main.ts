@@ -13,12 +13,11 @@ import { checkFormat } from './state/format-version.ts';
 const INTERRUPTED = 130;
 
 const interruption = new AbortController();
-for (const name of ['SIGINT', 'SIGTERM'] as const) {
-  process.on(name, () => {
-    if (interruption.signal.aborted) process.exit(INTERRUPTED);
-    interruption.abort(new Failure('interrupted'));
-  });
+function interrupt(): void {
+  if (interruption.signal.aborted) process.exit(INTERRUPTED);
+  interruption.abort(new Failure('interrupted'));
 }
+for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, interrupt);
 
 const terminal = processTerminal();
 const context: Context = {
@@ -36,6 +35,10 @@ const context: Context = {
   platform: process.platform,
   pid: process.pid,
   node: process.execPath,
+  takeSignals(names, handler) {
+    interruption.signal.throwIfAborted();
+    for (const name of names) process.on(name, handler).off(name, interrupt);
+  },
 };
 
 // Such as a full disk under standard output. Standard error is where a failure would be reported, so its own cannot be.

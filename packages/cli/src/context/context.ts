@@ -13,6 +13,8 @@ export interface Context extends KubectlContext {
   readonly pid: number;
   /** The Node program that daemons run under. */
   readonly node: string;
+  /** From now on these signals go to `handler`, and no longer abort `signal` or end the process. */
+  readonly takeSignals: (names: readonly NodeJS.Signals[], handler: (name: NodeJS.Signals) => void) => void;
 }
 
 /** Registers a command on its parent. Its action imports the implementation lazily, to keep start-up fast. */

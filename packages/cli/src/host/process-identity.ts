@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { psEnvironment } from './process-list.ts';
+import { listProcesses, psEnvironment } from './process-list.ts';
 import { unlessCode } from './unless-code.ts';
 
 /** Identifies a process uniquely: PIDs are reused, and after a reboot even the start time can repeat. */
@@ -33,6 +33,25 @@ export function stateOf(identity: ProcessIdentity): ProcessState {
 export function signalProcess(identity: ProcessIdentity, signal: NodeJS.Signals): boolean {
   if (stateOf(identity) === 'gone') return false;
   return unlessCode(['ESRCH'], () => process.kill(identity.pid, signal)) ?? false;
+}
+
+/** Kills a process, if it still runs, and what it has started. */
+export function killWithDescendants(identity: ProcessIdentity): void {
+  if (stateOf(identity) === 'gone') return;
+  const parents = listParents();
+  const family = new Set([identity.pid]);
+  for (const member of family) for (const [pid, parent] of parents) if (parent === member) family.add(pid);
+  // What `sudo` has started is out of reach.
+  for (const pid of family) unlessCode(['ESRCH', 'EPERM'], () => process.kill(pid, 'SIGKILL'));
+}
+
+function listParents(): readonly (readonly [pid: number, parent: number])[] {
+  if (process.platform !== 'linux') {
+    const text = execFileSync('ps', ['-A', '-o', 'pid=', '-o', 'ppid='], { encoding: 'utf8', env: psEnvironment });
+    return [...text.matchAll(/(\d+) +(\d+)/g)].map(([, pid, parent]) => [Number(pid), Number(parent)]);
+  }
+  const parentOf = (pid: number) => Number(unlessCode(['EACCES', 'EPERM'], () => readStat(`/proc/${pid}`))?.[1]);
+  return listProcesses().map(({ pid }) => [pid, parentOf(pid)]);
 }
 
 export interface ProcessActivity {

@@ -10,10 +10,10 @@ test('a cluster is on loopback and has no real nodes by default', () => {
       hasRealNodes: true,
       upArgs: [
         '--bind-address=127.0.0.1',
+        '--runtime=docker',
         '--nodes=1',
         '--controller-managers=2',
         '--profile=upstream',
-        '--runtime=docker',
         '--dns=2',
       ],
     },

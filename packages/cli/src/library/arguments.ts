@@ -20,7 +20,7 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
   checkNames('startCluster', options, clusterOptions);
   const { nodes = 0, profile = 'upstream', manifests = [], upArgs = [], signal, clock = 'real', seed } = options;
   const countArgs = counts.flatMap((name) => {
-    const count = name === 'nodes' ? nodes : options[name];
+    const count = options[name];
     if (count === undefined) return [];
     if (!Number.isSafeInteger(count) || count < 0) throw badValue(name, 'a whole number, 0 or more', count);
     return [`${toFlag(name)}=${count}`];
@@ -41,13 +41,17 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
     );
     return { ...common, upArgs, hasRealNodes: false, simulation: { seed: seed ?? 1, profile, counts: given } };
   }
-  // Without --runtime, `up` would simulate the nodes where there is no engine.
-  const runtime = nodes > 0 ? ['--runtime=docker'] : [];
   return {
     ...common,
-    upArgs: ['--bind-address=127.0.0.1', ...countArgs, `--profile=${profile}`, ...runtime, ...upArgs],
+    upArgs: [...isolatingArgs(nodes), ...countArgs, `--profile=${profile}`, ...upArgs],
     hasRealNodes: nodes > 0,
   };
+}
+
+/** Where a cluster for tests differs from the defaults of `up`. Later arguments override these. */
+export function isolatingArgs(nodes: number): readonly string[] {
+  // Without --runtime, `up` would simulate the nodes where there is no engine.
+  return ['--bind-address=127.0.0.1', nodes > 0 ? '--runtime=docker' : '--nodes=0'];
 }
 
 /** @throws TypeError for a value that is neither a path nor an object */

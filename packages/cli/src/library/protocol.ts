@@ -21,6 +21,8 @@ export interface StartRequest {
   /** Set for a virtual clock. `upArgs` then has only the user's arguments. */
   readonly simulation?: SimulationSettings;
   readonly manifests: readonly ManifestSource[];
+  /** The daemons' logs are copied below this folder before the removal, unless `passed` was sent. */
+  readonly logsFolder?: string;
 }
 
 export interface SimulationSettings {
@@ -32,6 +34,9 @@ export interface SimulationSettings {
 export type Request =
   | StartRequest
   | { readonly kind: 'apply'; readonly manifests: readonly ManifestSource[] }
+  /** This process is killed with its descendants if it outlives the one that sent this. */
+  | { readonly kind: 'command'; readonly pid: number }
+  | { readonly kind: 'passed' }
   | { readonly kind: 'advance'; readonly duration: string }
   | { readonly kind: 'run'; readonly cwd: string; readonly args: readonly string[] };
 

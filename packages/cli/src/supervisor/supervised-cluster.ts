@@ -10,12 +10,13 @@ import { observeDaemons } from '../daemons/records.ts';
 import { killDaemon, killProcess } from '../daemons/stop.ts';
 import { waitWhileProgressing, watchedDaemons } from '../daemons/wait-for-progress.ts';
 import { reservePorts } from '../host/port-reservations.ts';
-import { identify } from '../host/process-identity.ts';
+import { identify, killWithDescendants, type ProcessIdentity } from '../host/process-identity.ts';
 import { listProcesses } from '../host/process-list.ts';
 import type { Request, StartRequest } from '../library/protocol.ts';
 import { faultSocket } from '../specs/specs.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
+import { keepLogs } from './keep-logs.ts';
 import { applyManifests, loadManifests } from './manifests.ts';
 import { runCommand } from './run-command.ts';
 
@@ -31,12 +32,14 @@ const REMOVAL_RETRY_MS = 500;
 /** `sun_path` holds 104 bytes on macOS, including the terminating zero. On Linux `shortSocketPath` lifts the limit. */
 const SOCKET_PATH_BYTES_MAX = 103;
 
-/** Manages a cluster for the library by running the same commands that a user would. */
+/** Manages a cluster for the library or for `with-cluster` by running the same commands that a user would. */
 export class SupervisedCluster {
   readonly #layout: ClusterLayout;
   #context: Context;
   #started: StartRequest | undefined;
   #isUp = false;
+  #command: ProcessIdentity | undefined;
+  #logsFolder: string | undefined;
 
   constructor(context: Context, name: string) {
     this.#layout = clusterLayout(context.home, name);
@@ -54,6 +57,12 @@ export class SupervisedCluster {
       case 'apply':
         await this.#apply(await loadManifests(request.manifests));
         return '';
+      case 'command':
+        this.#command = identify(request.pid);
+        return '';
+      case 'passed':
+        this.#logsFolder = undefined;
+        return '';
       case 'advance':
         throw new Failure("Only a cluster that was started with clock: 'virtual' can be advanced");
       case 'run':
@@ -63,6 +72,19 @@ export class SupervisedCluster {
 
   /** @throws Failure if the removal fails; the message gives the command to retry it */
   async remove(): Promise<void> {
+    try {
+      if (this.#command !== undefined) killWithDescendants(this.#command);
+      const [context, folder] = [{ ...this.#context, signal: new AbortController().signal }, this.#logsFolder];
+      if (folder === undefined) return;
+      await keepLogs(context, this.#layout, folder).catch((cause: unknown) => {
+        throw new Failure(`Cannot keep the logs in ${folder}`, { cause });
+      });
+    } finally {
+      await this.#removeCluster();
+    }
+  }
+
+  async #removeCluster(): Promise<void> {
     if (this.#started === undefined) return;
     const { name, folder } = this.#layout;
     // A failed `up` has rolled back. Only the Docker engine may still hold leftovers.
@@ -111,6 +133,7 @@ export class SupervisedCluster {
       throw new Failure(`Cannot make ${home} (set WHERRY_HOME to a folder that you can write to)`, { cause });
     });
     this.#started = request;
+    this.#logsFolder = request.logsFolder;
     if (!request.hasRealNodes) {
       // `down` would ask the user's engine for containers, and wait for one that hangs.
       const none = { DOCKER_HOST: 'unix:///nonexistent/docker.sock', DOCKER_CONTEXT: undefined };
@@ -146,7 +169,7 @@ export class SupervisedCluster {
       } catch (error) {
         if (starts === STARTS_MAX || !conflict.test(describeError(error))) throw error;
       }
-      await this.remove();
+      await this.#removeCluster();
     }
   }
 }

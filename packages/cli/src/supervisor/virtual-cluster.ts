@@ -54,6 +54,9 @@ export class VirtualCluster {
         await cluster.advance(ms);
         return String(cluster.world.clock.now());
       }
+      case 'command':
+      case 'passed':
+        throw new Failure('"with-cluster" has no virtual clock');
       case 'run': {
         // For relative paths of files.
         process.chdir(request.cwd);

@@ -2,7 +2,14 @@
 export { normalizeArguments } from '../command-line/arguments.ts';
 export type { CommandDefinition, Context } from '../command-line/context.ts';
 export { durationMs } from '../command-line/durations.ts';
-export { type ConnectionFlags, collect, collectArray, withConnectionFlags } from '../command-line/flags.ts';
+export {
+  type ConnectionFlags,
+  collect,
+  collectArray,
+  type FileFlags,
+  withConnectionFlags,
+  withFiles,
+} from '../command-line/flags.ts';
 export type { Files } from '../command-line/machine.ts';
 export { apiResourcesCommand, apiVersionsCommand } from '../commands/api-resources/command.ts';
 export { applyCommand } from '../commands/apply/command.ts';

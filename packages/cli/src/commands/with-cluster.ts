@@ -1,0 +1,58 @@
+import { type FileFlags, withFiles } from '@wherry/kubectl';
+import { Exit } from '@wherry/kubectl/failure';
+import { Option } from 'commander';
+import type { CommandDefinition } from '../context/context.ts';
+import type { UpFlags } from '../state/config.ts';
+import { type ClusterFlag, clusterCommand } from './options.ts';
+
+/** As `env`, `timeout` and `docker run` have it. */
+const OWN_FAILURE = 125;
+
+/** The flags of `up` that the help lists. */
+const described: Readonly<Record<string, string>> = {
+  'hollow-nodes': 'number of simulated nodes, on which pods get Ready and no container runs (default: 0)',
+  nodes: 'number of nodes that run containers; they need Docker (default: 0)',
+};
+
+/** Takes over the flags of `up`, which must be registered before it. */
+export const withClusterCommand: CommandDefinition = (parent, context) => {
+  const command = withFiles(parent.command('with-cluster'))
+    .description('run a command, such as a test suite, against a cluster that is removed afterwards')
+    .usage('[options] -- <command> [args...]')
+    .argument('[command...]')
+    .option('--keep-logs <folder>', "if anything fails, copy the daemons' logs to a new folder in this one")
+    .addHelpText('after', help)
+    .exitOverride(({ exitCode }) => {
+      throw new Exit(exitCode === 0 ? 0 : OWN_FAILURE);
+    });
+  const upArgs: string[] = [];
+  for (const option of parent.commands.find((each) => each.name() === 'up')?.options ?? []) {
+    if (option.name() === 'name') continue;
+    const description = described[option.name()];
+    command.addOption(
+      Object.assign(new Option(option.flags), option, description ? { description } : { hidden: true }),
+    );
+    command.on(`option:${option.name()}`, (value) => upArgs.push([option.long, value ?? []].flat().join('=')));
+  }
+  command.action(async (words: readonly string[], flags: UpFlags & FileFlags & { readonly keepLogs?: string }) => {
+    // Without the separator, flags of the command would be taken for ours, and a second file for the command.
+    const separator = parent.args.indexOf('--');
+    if (words.length === 0 || separator < 0 || parent.args.length - separator - 1 !== words.length)
+      command.error('error: give the command after "--", as in: wherry with-cluster -f config/crd -- go test ./...');
+    const { withCluster } = await import('../supervisor/with-cluster.ts');
+    throw new Exit((await withCluster(context, words, flags, upArgs)) ?? OWN_FAILURE);
+  });
+};
+
+const help = `
+Every other flag of "wherry up" works too, except --name. The command gets KUBECONFIG, WHERRY_CLUSTER and
+USE_EXISTING_CLUSTER=true, which makes controller-runtime's envtest use the cluster.
+
+The exit code is the command's, or 128 plus the number of the signal that ended it; 127 if there is no such command,
+126 if it cannot be run, and 125 if wherry itself failed.`;
+
+export const superviseCommand: CommandDefinition = (parent, context) => {
+  clusterCommand(parent, 'supervise', 'manage a cluster on behalf of "with-cluster" or startCluster()', {
+    hidden: true,
+  }).action(async (flags: ClusterFlag) => (await import('../supervisor/supervise.ts')).supervise(context, flags.name));
+};
