@@ -11,6 +11,7 @@ export * from './meta/resource.ts';
 export type * from './meta/stored.ts';
 export type * from './meta/table.ts';
 export * from './names/names.ts';
+export * from './nodes/cloud-provider.ts';
 export * from './nodes/kubelet-address.ts';
 export * from './nodes/node-selector.ts';
 export * from './nodes/tolerations.ts';

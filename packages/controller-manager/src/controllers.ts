@@ -6,6 +6,7 @@ import {
   startCertificateCleaning,
   startCertificateSigning,
 } from './controllers/certificates/controller.ts';
+import { startCloudNodeLifecycle, startCloudNodes } from './controllers/cloud-node/controller.ts';
 import { startClusterRoleAggregation } from './controllers/cluster-role-aggregation/controller.ts';
 import { startCronJobs } from './controllers/cron-job/controller.ts';
 import { startDaemonSets } from './controllers/daemon-set/controller.ts';
@@ -57,6 +58,8 @@ const controllers: ReadonlyMap<string, StartController> = new Map<string, StartC
   ['endpointslice-mirroring-controller', startEndpointSliceMirroring],
   ['service-lb-controller', startServiceLb],
   ['node-route-controller', startNodeRoutes],
+  ['cloud-node-controller', startCloudNodes],
+  ['cloud-node-lifecycle-controller', startCloudNodeLifecycle],
   ['replicaset-controller', startReplicaSets],
   ['replicationcontroller-controller', startReplicationControllers],
   ['deployment-controller', startDeployments],

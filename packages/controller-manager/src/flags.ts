@@ -121,6 +121,17 @@ export const flags = {
     default: 365 * 24 * 3_600_000,
     help: 'maximum lifetime of signed certificates; a request may specify less',
   },
+  'cloud-provider': {
+    kind: 'string',
+    optional: true,
+    help: '"external" leaves nodes and load balancers to a cloud controller of your own, despite --local-machines and --load-balancer-cidrs',
+  },
+  'cluster-name': { kind: 'string', default: 'kubernetes', help: "name of the cluster in its nodes' provider IDs" },
+  'local-machines': {
+    kind: 'string',
+    optional: true,
+    help: "where the local provider finds the nodes' machines: the Docker engine of virtual nodes, or a folder with a subfolder for each",
+  },
   'configure-cloud-routes': {
     kind: 'boolean',
     default: false,
@@ -229,6 +240,12 @@ export function parseOptions(values: Flags, files: Files): Options {
       problems.push(`--controllers names "${entry}", known are ${controllerNames().join(', ')}`);
     }
   }
+  const { 'cloud-provider': provider = '', 'local-machines': machines = '' } = values;
+  if (!['', 'external'].includes(provider))
+    problems.push(`--cloud-provider is "${provider}", must be external or empty`);
+  if (!/^(\/|unix:\/\/|tcp:\/\/|$)/.test(machines))
+    problems.push(`--local-machines is "${machines}", must begin with /, unix:// or tcp://`);
+  const isLocal = provider === '';
   const options: Options = {
     clusterCidr: values['cluster-cidr'],
     serviceCidr: values['service-cluster-ip-range'],
@@ -246,7 +263,9 @@ export function parseOptions(values: Flags, files: Files): Options {
     ...files,
     resourceQuotaSyncPeriodMs: values['resource-quota-sync-period'],
     namespaceDeletionDelayMs: values['namespace-deletion-delay'],
-    loadBalancerCidrs: values['load-balancer-cidrs'],
+    clusterName: values['cluster-name'],
+    localMachines: (isLocal && machines) || undefined,
+    loadBalancerCidrs: isLocal ? values['load-balancer-cidrs'] : [],
     autoscaling: {
       syncPeriodMs: values['horizontal-pod-autoscaler-sync-period'],
       downscaleStabilizationMs: values['horizontal-pod-autoscaler-downscale-stabilization'],

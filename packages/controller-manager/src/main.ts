@@ -4,6 +4,7 @@ import { flags } from './flags.ts';
 import { NAME, runControllerManager } from './run.ts';
 import { runHostCommand } from './runtime/host-commands.ts';
 import { nodeCryptography } from './runtime/node-cryptography.ts';
+import { listMachines } from './runtime/node-machines.ts';
 
 runDaemon({
   name: NAME,
@@ -11,5 +12,10 @@ runDaemon({
   featureGates: ['DynamicResourceAllocation'],
   cachesPods: true,
   start: (values, host) =>
-    runControllerManager(values, host, { ...nodePlatform(host), runHostCommand, cryptography: nodeCryptography }),
+    runControllerManager(values, host, {
+      ...nodePlatform(host),
+      runHostCommand,
+      listMachines,
+      cryptography: nodeCryptography,
+    }),
 });

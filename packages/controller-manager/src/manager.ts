@@ -6,7 +6,7 @@ import type { RunHostCommand } from './runtime/host-commands.ts';
 import type { Options } from './runtime/options.ts';
 import { ServedResources } from './runtime/served-resources.ts';
 
-export interface ManagerOptions extends Pick<ControllerContext, 'parts' | 'cryptography'> {
+export interface ManagerOptions extends Pick<ControllerContext, 'parts' | 'cryptography' | 'listMachines'> {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly random: Random;

@@ -14,10 +14,10 @@ const CONNECTIONS_MAX = 32;
 export async function runControllerManager(
   values: Flags,
   host: Host,
-  platform: Platform & Pick<ControllerContext, 'runHostCommand' | 'cryptography'>,
+  platform: Platform & Pick<ControllerContext, 'runHostCommand' | 'cryptography' | 'listMachines'>,
 ): Promise<void> {
   const { metrics } = host;
-  const { runHostCommand, cryptography } = platform;
+  const { runHostCommand, cryptography, listMachines } = platform;
   const options = parseOptions(values, readFiles(values, platform));
   const parts = bugParts(bugs, values.bug, host.faults);
   const client = platform.connect(values.kubeconfig, { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
@@ -36,7 +36,7 @@ export async function runControllerManager(
   const controllers = chosenControllers([...values.controllers, ...gated]);
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
-    startControllers({ ...host, parts, client, options, controllers, runHostCommand, cryptography });
+    startControllers({ ...host, parts, client, options, controllers, runHostCommand, cryptography, listMachines });
   };
   if (!values['leader-elect']) {
     lead();

@@ -26,6 +26,7 @@ export const kubeletConfigFormat: ConfigFormat = {
     'authentication.x509.clientCAFile': { flag: 'client-ca-file', isPath: true },
     rotateCertificates: { flag: 'rotate-certificates' },
     serverTLSBootstrap: { flag: 'rotate-server-certificates' },
+    providerID: { flag: 'provider-id' },
     registerNode: { flag: 'register-node' },
     registerWithTaints: {
       flag: 'register-with-taints',

@@ -47,6 +47,12 @@ export const kubeletFlags = {
     default: [],
     help: 'taints to register the node with, key=value:effect',
   },
+  'cloud-provider': {
+    kind: 'string',
+    optional: true,
+    help: '"external" registers the node as uninitialized, and leaves its addresses to a cloud controller',
+  },
+  'provider-id': { kind: 'string', optional: true, help: "ID of the node's machine at its provider, to register with" },
   'register-node': { kind: 'boolean', default: true, help: 'register the node with the API server' },
   'root-dir': {
     kind: 'string',
@@ -145,6 +151,11 @@ export const kubeletFlags = {
     kind: 'string',
     optional: true,
     help: 'file or folder with manifests of static pods, which run without the API server',
+  },
+  'suggest-image-load': {
+    kind: 'boolean',
+    default: false,
+    help: 'mention "wherry image load" in the events of a pod whose image is missing',
   },
   'image-gc-high-threshold': {
     kind: 'integer',

@@ -6,7 +6,7 @@ import { pick } from '@wherry/formats';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import type { KubeletConfig } from './config/kubelet-config.ts';
 import { configz } from './config/plan/configz.ts';
-import { listOf, parseLabels, parseNodeIps, parseTaint } from './config/plan/node-flags.ts';
+import { isExternalProvider, listOf, parseLabels, parseNodeIps, parseTaint } from './config/plan/node-flags.ts';
 import { configurationProblems } from './config/plan/validation.ts';
 import { parseReserved } from './config/reservation.ts';
 import { kubeletConfigFormat } from './config-format.ts';
@@ -55,6 +55,8 @@ export function configOf(flags: Flags): KubeletConfig {
     nodeIps: parseNodeIps(flags['node-ip']),
     labels: parseLabels(flags['node-labels']),
     taints: flags['register-with-taints'].map(parseTaint),
+    hasCloudProvider: isExternalProvider(flags['cloud-provider']),
+    providerId: flags['provider-id'] ?? '',
     register: flags['register-node'],
     rootDirectory: flags['root-dir'],
     resolvConf: flags['resolv-conf'],
@@ -73,6 +75,7 @@ export function configOf(flags: Flags): KubeletConfig {
     drainMs: flags['service-drain-period'],
     allowedUnsafeSysctls: flags['allowed-unsafe-sysctls'],
     manifestPath: flags['pod-manifest-path'],
+    suggestsImageLoad: flags['suggest-image-load'],
     imageGc: {
       high: flags['image-gc-high-threshold'] / 100,
       low: flags['image-gc-low-threshold'] / 100,

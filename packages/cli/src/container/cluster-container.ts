@@ -175,7 +175,7 @@ export class ClusterContainer {
         Image: image,
         Cmd: ['cluster'],
         Hostname: `wherry-${layout.name}`,
-        Env: [`WHERRY_HOME=${home}`, `WHERRY_CLUSTER=${layout.name}`],
+        Env: [`WHERRY_HOME=${home}`, `WHERRY_CLUSTER=${layout.name}`, 'WHERRY_IN_CONTAINER=true'],
         Labels: { ...labels, [digestLabel]: digest, [portLabel]: String(record.port) },
         ExposedPorts: byPort(() => ({})),
         StopTimeout: STOP_SECONDS,

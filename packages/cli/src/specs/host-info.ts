@@ -10,6 +10,8 @@ export interface HostInfo {
   readonly address: string | undefined;
   /** Whether all of 127.0.0.0/8 is local, as on Linux; macOS has only 127.0.0.1. */
   readonly hasLoopbackNetwork: boolean;
+  /** Whether this is the container of a cluster, whose engine is not the user's. */
+  readonly isInContainer: boolean;
 }
 
 export function readHostInfo(context: Context): HostInfo {
@@ -20,6 +22,7 @@ export function readHostInfo(context: Context): HostInfo {
     },
     address: hostAddresses()[0],
     hasLoopbackNetwork: context.platform === 'linux',
+    isInContainer: context.environment['WHERRY_IN_CONTAINER'] === 'true',
   };
 }
 

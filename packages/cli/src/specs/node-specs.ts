@@ -79,6 +79,7 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
       `--root-dir=${join(layout.data, node.name)}`,
       `--runtime=${isCri ? 'cri' : config.runtime}`,
       ...(isCri ? [`--pod-logs-dir=${join(layout.data, node.name, 'pod-logs')}`] : []),
+      ...(isCri || host.isInContainer ? ['--suggest-image-load=true'] : []),
       ...(node.isVirtual
         ? [
             `--container-runtime-endpoint=${isCri ? `unix://${containerdFiles(layout, node.name).socket}` : host.dockerHost}`,

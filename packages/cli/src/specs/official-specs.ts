@@ -8,7 +8,7 @@ import { LOOPBACK } from './addresses.ts';
 
 /** Flags of Wherry's daemons that upstream does not have, or has only for cloud providers. */
 const ownFlags =
-  /^--(pods-by-kubelet|(scheduler|controller-manager)-healthz-url|configure-cloud-routes|load-balancer-cidrs|namespace-deletion-delay)\b/;
+  /^--(pods-by-kubelet|(scheduler|controller-manager)-healthz-url|configure-cloud-routes|load-balancer-cidrs|local-machines|namespace-deletion-delay)\b/;
 
 /** The first certificate of ca.crt. While the CA is rotated that file has two, which upstream's signer refuses. */
 export const signerFile = (layout: ClusterLayout): string => join(layout.pki, 'ca-signer.pem');
@@ -108,15 +108,20 @@ function forwarder(spec: DaemonSpec, { ports }: ClusterConfig, layout: ClusterLa
 }
 
 /**
- * Upstream leaves routes to pods and LoadBalancer addresses to a cloud-controller-manager. Wherry's controller-manager
- * plays that part, with these two controllers only. It shares the first controller-manager's port number.
+ * Upstream leaves machines, routes to pods and LoadBalancer addresses to a cloud-controller-manager. Wherry's
+ * controller-manager plays that part, with these controllers only. It shares the first controller-manager's port number.
  */
 function cloudControllers(manager: DaemonSpec, config: ClusterConfig): readonly DaemonSpec[] {
   if (nodeNetwork(config) === undefined) return [];
   const probe = { scheme: 'http', host: '127.0.0.2', port: manager.probe.port } as const;
   const addresses = [`${probe.host}:${probe.port}`];
   const kind = 'cloud-controller-manager';
-  const flags = { controllers: 'node-route-controller,service-lb-controller', 'leader-elect': 'false' };
+  const provider = config.extraFlags?.['controller-manager']?.['cloud-provider'];
+  const flags = {
+    controllers: 'node-route-controller,service-lb-controller,cloud-node-controller,cloud-node-lifecycle-controller',
+    'leader-elect': 'false',
+    ...(provider && { 'cloud-provider': provider }),
+  };
   return [
     withFlags(
       { ...manager, name: kind, kind, order: 49.5, addresses, probe },

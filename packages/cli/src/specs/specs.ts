@@ -28,7 +28,7 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
   const specs = [
     ...serverSpecs(config, layout, host),
     ...schedulers.map((port, index) => scheduler(config, layout, port, index)),
-    ...controllerManagers.map((port, index) => controllerManager(config, layout, port, index)),
+    ...controllerManagers.map((port, index) => controllerManager(config, layout, host, port, index)),
     ...dns(config, layout),
     ...metricsServer(config, layout, host),
     ...localPath(config, layout),
@@ -82,7 +82,13 @@ function scheduler(config: ClusterConfig, layout: ClusterLayout, port: number, i
   };
 }
 
-function controllerManager(config: ClusterConfig, layout: ClusterLayout, port: number, index: number): DaemonSpec {
+function controllerManager(
+  config: ClusterConfig,
+  layout: ClusterLayout,
+  host: HostInfo,
+  port: number,
+  index: number,
+): DaemonSpec {
   const kubeconfig = kubeconfigFile(layout, 'controller-manager');
   const file = (name: string): string => join(layout.pki, name);
   const networks = nodeNetworks(config);
@@ -105,6 +111,8 @@ function controllerManager(config: ClusterConfig, layout: ClusterLayout, port: n
       ...(networks.length === 0
         ? []
         : ['--configure-cloud-routes=true', `--load-balancer-cidrs=${networks.flatMap(loadBalancerCidrs).join()}`]),
+      `--cluster-name=${config.name}`,
+      `--local-machines=${networks.length === 0 ? layout.data : host.dockerHost}`,
       `--root-ca-file=${file('ca.crt')}`,
       `--service-account-private-key-file=${file('sa.key')}`,
       `--cluster-signing-cert-file=${file('ca.crt')}`,

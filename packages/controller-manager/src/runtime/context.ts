@@ -5,6 +5,7 @@ import type { PlannedEvent } from '../status/events.ts';
 import type { Caches } from './caches.ts';
 import type { Cryptography } from './cryptography.ts';
 import type { RunHostCommand } from './host-commands.ts';
+import type { ListMachines } from './machines.ts';
 import type { Options } from './options.ts';
 import type { ServedResources } from './served-resources.ts';
 import type { Sync } from './sync.ts';
@@ -25,6 +26,7 @@ export interface ControllerContext {
   readonly parts?: ControllerParts | undefined;
   readonly cryptography: Cryptography;
   readonly runHostCommand: RunHostCommand;
+  readonly listMachines: ListMachines;
   /** The event recorder for one of upstream's component names, for example `deployment-controller`. */
   recorder(component: string): EventRecorder;
 }

@@ -27,6 +27,9 @@ export interface Options {
    * Delay before the content of a deleted namespace is deleted, so that clients that delete it themselves finish first.
    */
   readonly namespaceDeletionDelayMs: number;
+  readonly clusterName: string;
+  /** Where the local provider finds its machines; undefined disables its node controllers. */
+  readonly localMachines: string | undefined;
   readonly configureCloudRoutes: boolean;
   /** CIDRs for Services of type LoadBalancer; empty disables the built-in provider. */
   readonly loadBalancerCidrs: readonly string[];

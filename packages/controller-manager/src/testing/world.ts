@@ -5,6 +5,7 @@ import { createMetrics, type Logger, Scope, seededRandom, silentLogger, VirtualC
 import { rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
 import { startControllers } from '../manager.ts';
+import type { Machine } from '../runtime/machines.ts';
 import { nodeCryptography } from '../runtime/node-cryptography.ts';
 import type { Options } from '../runtime/options.ts';
 import { FakeApi } from './fake-api.ts';
@@ -30,6 +31,8 @@ export const testOptions: Options = {
   clusterSigningDurationMs: 365 * 24 * 3_600_000,
   resourceQuotaSyncPeriodMs: 300_000,
   namespaceDeletionDelayMs: 5_000,
+  clusterName: 'test',
+  localMachines: '/machines',
   configureCloudRoutes: true,
   loadBalancerCidrs: ['192.0.2.8/30'],
   autoscaling: {
@@ -74,6 +77,8 @@ export class World {
   });
   /** The output of host commands; none is really run. */
   hostCommand: (program: string, args: readonly string[], input?: string) => string = () => '';
+  /** The local provider's machines. */
+  machines: () => readonly Machine[] = () => [];
   /** Whether the fake kubelet starts and terminates pods. */
   kubeletsRun = true;
   /** How long the response to a write takes; its watch events arrive at once. */
@@ -127,6 +132,7 @@ export class World {
       options: testOptions,
       controllers: chosenControllers(this.#controllers),
       cryptography: nodeCryptography,
+      listMachines: async () => this.machines(),
       runHostCommand: async (program, args, input) => this.hostCommand(program, args, input),
     });
     return scope;

@@ -9,12 +9,12 @@ import { runtimeHandlers } from '../pods/runtime-handlers.ts';
 import { ServiceAccountTokens } from '../volumes/objects/service-account-tokens.ts';
 import type { NodeAdapters, ServiceParts } from './adapters.ts';
 
-/** @param imageKeys holds the `PullRecords` */
+/** @param images its `keys` hold the `PullRecords` */
 export function processServices(
   { client, runtime, clock, random }: Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random'>,
   { description, events, services }: ServiceParts,
   files: ContainerFiles,
-  imageKeys?: StateFile,
+  images: { readonly keys?: StateFile; readonly suggestsLoad?: boolean | undefined } = {},
 ) {
   const references = apiReferences(client, clock);
   const runtimeHandler = runtimeHandlers(client, clock);
@@ -23,7 +23,7 @@ export function processServices(
   return {
     /** For the contents of volumes. */
     sources: { ...node, tokens: new ServiceAccountTokens(client, clock, random) },
-    puller: new ImagePuller({ runtime, references, events, clock, keys: new PullRecords(imageKeys) }),
+    puller: new ImagePuller({ ...images, runtime, references, events, clock, keys: new PullRecords(images.keys) }),
     makeSpec: (inputs: ContainerInputs) => containerSpec(inputs, sources),
     runtimeHandler,
   };

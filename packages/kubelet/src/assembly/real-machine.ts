@@ -66,12 +66,8 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
     devices: (pod, container) => devices.allocate(pod, container),
     claimedDevices: (pod, container) => claimedDevices(claims.cdiDevices(pod, container), cdi),
   });
-  const { sources, ...services } = processServices(
-    base,
-    parts,
-    files,
-    stateFile(join(rootDirectory, 'image-keys.json')),
-  );
+  const images = { keys: stateFile(join(rootDirectory, 'image-keys.json')), suggestsLoad: config.suggestsImageLoad };
+  const { sources, ...services } = processServices(base, parts, files, images);
   return {
     ...services,
     volumes: await diskVolumes(config, base, sources, drivers, scope),

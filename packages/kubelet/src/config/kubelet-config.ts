@@ -1,6 +1,7 @@
 // The kubelet's settings.
 
 import { milliValue, quantityToNumber, type Taint } from '@wherry/api';
+import { pick } from '@wherry/formats';
 import type { Threshold } from '../eviction/plan/eviction.ts';
 import type { HostCapacity, MachineInfo } from '../host/plan/machine.ts';
 import type { ImageGcPolicy } from '../images/plan/image-gc.ts';
@@ -8,7 +9,7 @@ import type { NodeAmounts, NodeDescription } from '../node/plan/node-object.ts';
 import type { ShutdownGrace } from '../shutdown/plan/shutdown-order.ts';
 import { allocatableOf } from './reservation.ts';
 
-export interface KubeletConfig {
+export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' | 'providerId'> {
   readonly nodeName: string;
   /** One address, or one for each IP family with the primary first. */
   readonly nodeIps: readonly string[];
@@ -36,6 +37,7 @@ export interface KubeletConfig {
   readonly allowedUnsafeSysctls: readonly string[];
   /** File or folder with manifests of static pods. */
   readonly manifestPath: string | undefined;
+  readonly suggestsImageLoad?: boolean;
   readonly imageGc: ImageGcPolicy;
   readonly eviction: {
     readonly thresholds: readonly Threshold[];
@@ -64,6 +66,7 @@ export function describeNode(
     architecture: host.architecture,
     labels: config.labels,
     taints: config.taints,
+    ...pick(config, 'hasCloudProvider', 'providerId'),
     ...capacity,
     ...(reserved && { allocatable: allocatableOf(capacity, reserved.amounts, reserved.hardThresholds) }),
     podsMax: config.podsMax,

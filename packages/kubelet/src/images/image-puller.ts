@@ -10,6 +10,7 @@ import { Semaphore } from '../concurrency/semaphore.ts';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/backoff.ts';
 import type { StartFailure } from '../runtime/plan/runtime-state.ts';
 import { type ImageInfo, identityOf, type RegistryAuth, type Runtime } from '../runtime/runtime.ts';
+import { imageAdvice } from './plan/image-advice.ts';
 import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from './plan/image-reference.ts';
 import { credentialsIn, dockerConfigOf, lookUp, serverAddress } from './plan/keyring.ts';
 import { accessKeys, type PullRecords } from './pull-records.ts';
@@ -39,6 +40,8 @@ export interface ImagePullerOptions {
   readonly references: References;
   readonly events: PodEvents;
   readonly clock: Clock;
+  /** Whether to mention `wherry image load` when an image is missing. */
+  readonly suggestsLoad?: boolean | undefined;
 }
 
 /** Concurrent pulls; more would only share the same bandwidth. */
@@ -80,6 +83,7 @@ export class ImagePuller {
     if (policy === 'Never') {
       const message = `Container image "${name}" is not present with pull policy of Never`;
       this.#recordEvent(pod, request, 'Warning', 'ErrImageNeverPull', message);
+      await this.#advise(pod, request, reference);
       return { kind: 'failed', failure: { reason: 'ErrImageNeverPull', message }, retryAfterMs: neverPullRetryMs };
     }
     return this.#pull(pod, request, reference, signal);
@@ -132,8 +136,24 @@ export class ImagePuller {
       return { kind: 'present', image, reference: reference.text };
     } catch (error) {
       signal.throwIfAborted();
-      return this.#failed(pod, request, key, error);
+      const outcome = this.#failed(pod, request, key, error);
+      await this.#advise(pod, request, reference);
+      return outcome;
     }
+  }
+
+  /** Records advice as an event of its own, so that upstream's reasons and messages stay as they are. */
+  async #advise(pod: BoundPod, request: ImageRequest, reference: ImageReference): Promise<void> {
+    const { runtime, suggestsLoad: canLoad = false } = this.#options;
+    const onNode = await runtime
+      .image(reference.text)
+      .then(async (image) => (!image ? 'absent' : (await this.#mayUse(pod, image, reference)) ? 'usable' : 'forbidden'))
+      // The engine or the API is down, which the failed pull has reported.
+      .catch(() => undefined);
+    const policy = pullPolicy(request.image, request.pullPolicy);
+    const policyField = request.container === undefined ? 'pullPolicy' : 'imagePullPolicy';
+    const advice = onNode && imageAdvice({ reference, policy, policyField, onNode, canLoad });
+    if (advice !== undefined) this.#recordEvent(pod, request, 'Warning', 'LocalImage', advice);
   }
 
   #failed(pod: BoundPod, request: ImageRequest, key: string, error: unknown): ImageOutcome {

@@ -10,11 +10,12 @@ import {
   type NodeCondition,
   type NodeStatus,
   type NodeSystemInfo,
+  PROVIDED_NODE_IP,
   resources,
 } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import { jsonEqual } from '@wherry/formats';
+import { jsonEqual, omit } from '@wherry/formats';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { waitAtMost } from '../concurrency/deadline.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
@@ -22,7 +23,14 @@ import type { DeviceAmounts } from '../devices/device-manager.ts';
 import type { ImageInfo, Runtime } from '../runtime/runtime.ts';
 import { withExtendedResources } from './plan/extended-resources.ts';
 import { conditionEvents, type NodeHealth, nodeConditions, sameConditions } from './plan/node-conditions.ts';
-import { type NodeDescription, newNode, nodeLabels, nodeStatusBase, withDevices } from './plan/node-object.ts';
+import {
+  type NodeDescription,
+  newNode,
+  nodeLabels,
+  nodeStatusBase,
+  providedIps,
+  withDevices,
+} from './plan/node-object.ts';
 
 export interface NodeStatusManagerOptions {
   readonly client: ApiClient;
@@ -198,8 +206,14 @@ export class NodeStatusManager {
     // As upstream, these two are restored whenever they are removed or changed.
     const labels = { 'kubernetes.io/arch': description.architecture, 'kubernetes.io/os': 'linux' };
     const hasLabels = Object.entries(labels).every(([key, value]) => known?.metadata?.labels?.[key] === value);
+    const provided = providedIps(description);
+    const isAnnotated = known?.metadata?.annotations?.[PROVIDED_NODE_IP] === provided;
+    // With a cloud provider, the kubelet's own addresses only serve a node that has none.
+    const setsAddresses = !description.hasCloudProvider || (known?.status?.addresses ?? []).length === 0;
     const unchanged =
       hasLabels &&
+      isAnnotated &&
+      (!setsAddresses || jsonEqual(known?.status?.addresses, next.addresses)) &&
       sameConditions(
         known?.status?.conditions?.filter(({ type }) => conditions.some((condition) => condition.type === type)),
         conditions,
@@ -208,13 +222,15 @@ export class NodeStatusManager {
       jsonEqual(known?.status?.volumesInUse ?? [], next.volumesInUse ?? []) &&
       sameAmounts(known?.status?.capacity, next.capacity) &&
       sameAmounts(known?.status?.allocatable, next.allocatable) &&
-      (['addresses', 'nodeInfo', 'features'] as const).every((key) => jsonEqual(known?.status?.[key], next[key]));
+      (['nodeInfo', 'features'] as const).every((key) => jsonEqual(known?.status?.[key], next[key]));
     if (unchanged && !due) return;
     // A strategic merge would merge addresses by type, and a node may have two of one type.
     const addresses = [...(next.addresses ?? []), { $patch: 'replace' }];
     try {
       const options = { subresource: 'status', type: 'strategic' } as const;
-      const body = { ...(!hasLabels && { metadata: { labels } }), status: { ...patch, addresses } };
+      const metadata = { labels, annotations: { [PROVIDED_NODE_IP]: provided ?? null } };
+      const status = setsAddresses ? { ...patch, addresses } : omit(patch, 'addresses');
+      const body = { ...(!(hasLabels && isAnnotated) && { metadata }), status };
       this.#registered = await this.#limited(() => client.patch(resources.nodes, description.name, body, options));
     } catch (error) {
       if (!isNotFound(error) || !this.#options.register) throw error;

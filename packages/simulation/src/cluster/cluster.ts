@@ -152,7 +152,7 @@ export class SimulatedCluster {
       ...apiserverSpecs(settings),
       ...balancerSpecs(settings),
       ...schedulerSpecs(settings),
-      ...controllerManagerSpecs(settings),
+      ...controllerManagerSpecs(settings, () => this.nodes.machines),
       ...this.nodes.specs(settings),
     ];
     return specs.map((spec) => {

@@ -1,5 +1,5 @@
 import { type Platform, WholeBody } from '@wherry/client';
-import { flags as managerFlags, runControllerManager } from '@wherry/controller-manager';
+import { type Machine, flags as managerFlags, runControllerManager } from '@wherry/controller-manager';
 import { parseFlags } from '@wherry/daemon';
 import { timings } from '@wherry/presets';
 import { runScheduler, flags as schedulerFlags } from '@wherry/scheduler';
@@ -33,7 +33,10 @@ export function schedulerSpecs(settings: ClusterSettings): readonly DaemonSpec[]
   }));
 }
 
-export function controllerManagerSpecs(settings: ClusterSettings): readonly DaemonSpec[] {
+export function controllerManagerSpecs(
+  settings: ClusterSettings,
+  machines: () => readonly Machine[],
+): readonly DaemonSpec[] {
   const identity = { name: 'system:kube-controller-manager', groups: [] };
   const { leaderElection, controllerManager } = timings[settings.profile];
   return numbers(settings.controllerManagers).map((number) => ({
@@ -50,6 +53,8 @@ export function controllerManagerSpecs(settings: ClusterSettings): readonly Daem
       '--allocate-node-cidrs=true',
       `--cluster-cidr=${CLUSTER_CIDR}`,
       `--service-cluster-ip-range=${SERVICE_CIDR}`,
+      '--cluster-name=default',
+      '--local-machines=/machines',
       ...leaderElection,
       ...controllerManager,
     ],
@@ -58,6 +63,7 @@ export function controllerManagerSpecs(settings: ClusterSettings): readonly Daem
         ...simulatedPlatform(host, apiAddress(settings), identity),
         serveOps: healthServer(host, `10.0.3.${number}`),
         cryptography: { checkSignature, signerOf, tokenSigner: (key) => tokenKeys(key).sign },
+        listMachines: async () => machines(),
         runHostCommand: (program) => Promise.reject(new Error(`A simulated daemon cannot run ${program}`)),
       }),
   }));

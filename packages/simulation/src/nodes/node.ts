@@ -35,6 +35,14 @@ export class SimulatedNode {
     this.rules = new ServiceRules(world, this.ip);
   }
 
+  get addresses(): readonly string[] {
+    return [this.ip];
+  }
+
+  get isStopped(): boolean {
+    return this.#life.isDead;
+  }
+
   powerOff(): void {
     this.#life.end();
     this.runtime.killAll();

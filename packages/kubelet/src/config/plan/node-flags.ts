@@ -1,4 +1,4 @@
-// Parses the flags for labels, taints and addresses.
+// Parses the flags for labels, taints, addresses and the cloud provider.
 
 import type { Taint } from '@wherry/api';
 import { canonicalIp, familyOf, parseIp } from '@wherry/formats';
@@ -34,6 +34,14 @@ export function parseNodeIps(flag: string): readonly string[] {
   if (ips.length === 0 || families.size !== ips.length)
     throw new Error(`bad --node-ip "${flag}": must contain either a single IP or a dual-stack pair of IPs`);
   return addresses;
+}
+
+/** @param flag --cloud-provider @throws Error with upstream's message */
+export function isExternalProvider(flag = ''): boolean {
+  if (flag === '' || flag === 'external') return flag !== '';
+  throw new Error(
+    `cloud provider "${flag}" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider`,
+  );
 }
 
 /** Splits a comma-separated flag; empty if the flag is absent. */

@@ -1,5 +1,12 @@
 // Builds the Node object that this kubelet registers.
-import type { Node, NodeStatus, NodeSystemInfo, Taint } from '@wherry/api';
+import {
+  type Node,
+  type NodeStatus,
+  type NodeSystemInfo,
+  PROVIDED_NODE_IP,
+  type Taint,
+  uninitializedTaint,
+} from '@wherry/api';
 
 export interface NodeAmounts {
   readonly cpuMillis: number;
@@ -16,6 +23,10 @@ export interface NodeDescription extends NodeAmounts {
   readonly labels: Readonly<Record<string, string>>;
   /** Given at registration only. */
   readonly taints: readonly Taint[];
+  /** A cloud controller initializes the node and owns its addresses. */
+  readonly hasCloudProvider?: boolean;
+  /** Given at registration only. */
+  readonly providerId?: string;
   /** By default the capacity less upstream's default eviction thresholds. */
   readonly allocatable?: NodeAmounts;
   readonly podsMax: number;
@@ -67,16 +78,26 @@ export function nodeLabels(description: NodeDescription): Record<string, string>
   };
 }
 
+/** The value of the annotation by which a cloud controller chooses among the machine's addresses. */
+export const providedIps = ({ hasCloudProvider, ips }: NodeDescription): string | undefined =>
+  hasCloudProvider ? ips.join() : undefined;
+
 export function newNode(description: NodeDescription, status: NodeStatus): Node {
+  const { providerId: providerID } = description;
+  const provided = providedIps(description);
+  const taints = [...description.taints, ...(description.hasCloudProvider ? [uninitializedTaint] : [])];
   return {
     apiVersion: 'v1',
     kind: 'Node',
     metadata: {
       name: description.name,
       labels: nodeLabels(description),
-      annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
+      annotations: {
+        ...(provided && { [PROVIDED_NODE_IP]: provided }),
+        'volumes.kubernetes.io/controller-managed-attach-detach': 'true',
+      },
     },
-    spec: description.taints.length === 0 ? {} : { taints: description.taints },
+    spec: { ...(providerID && { providerID }), ...(taints.length > 0 && { taints }) },
     status,
   };
 }
