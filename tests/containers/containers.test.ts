@@ -110,8 +110,13 @@ describe('a member of group docker', () => {
     writeFileSync(join(folder, 'busybox'), readFileSync((await succeed('which', ['busybox'])).trim()), { mode: 0o755 });
     await succeed('sh', ['-c', 'tar -C "$1" -c . | docker import - "$2"', 'sh', folder, image]);
     onTestFinished(() => docker('rmi', image));
+    await wherry(
+      `run local --image=${image} --image-pull-policy=Never --restart=Never --command -- /busybox echo loaded`,
+    );
+    await eventually('the pod is told what to do', async () =>
+      expect(await wherry('describe pod local')).toContain(`run "wherry image load ${image}"`),
+    );
     expect(await member.ok(`image load ${image}`)).toContain(image);
-    await wherry(`run local --image=${image} --restart=Never --command -- /busybox echo loaded`);
     await eventually('the pod has run', async () => expect(await wherry('logs local')).toBe('loaded\n'));
     expect((await member.wherry(['image', 'load', 'no/such:image'], own)).stderr).toContain(
       'neither a file nor an image',

@@ -26,12 +26,14 @@ const sandboxImage = 'wherry/pause:1';
  * Starts the official kubelet on a containerd of its own, as a further node of the cluster. It has no default route.
  * @param peerAddress of the cluster's own node: the official one joins the same bridge
  * @param containerd2 use that of Debian testing in place of the machine's
+ * @param flags more flags of the kubelet
  * @returns what to put before a command to run it on the node
  */
 export async function startOfficialNode(
   cluster: Cluster,
   peerAddress: string,
   containerd2: boolean,
+  flags: readonly string[] = [],
 ): Promise<string[]> {
   const newer = containerd2 ? [join(await unpackedPackage('containerd', 'testing'), 'usr/bin')] : [];
   const [programs, plugins] = await Promise.all([
@@ -54,7 +56,16 @@ export async function startOfficialNode(
   await connect(gateway, address);
   const log = openSync(at('node.log'), 'w');
   const isolated = [`--net=/run/netns/${place.namespace}`, 'unshare', '--mount', '--uts', '--propagation=private'];
-  const args = [...isolated, 'sh', '-ec', nodeScript, 'sh', join(programs, 'kubelet'), address];
+  const args = [
+    ...isolated,
+    'sh',
+    '-ec',
+    nodeScript,
+    'sh',
+    join(programs, 'kubelet'),
+    `--node-ip=${address}`,
+    ...flags,
+  ];
   const env = { ...process.env, PATH: [...newer, process.env['PATH']].join(':') };
   const node = spawn('nsenter', args, { cwd: folder, env, stdio: ['ignore', log, log], detached: true });
   node.unref();
@@ -85,7 +96,7 @@ done
 containerd --config containerd.toml &
 for _ in $(seq 60); do [ -S containerd.sock ] || sleep 1; done
 ctr --address ${at('containerd.sock')} --connect-timeout 60s -n k8s.io images import images.tar
-exec "$1" --config kubelet.json --kubeconfig kubeconfig --node-ip "$2" --containerd ${at('containerd.sock')}
+exec "$@" --config kubelet.json --kubeconfig kubeconfig --containerd ${at('containerd.sock')}
 `;
 
 async function connect(gateway: string, address: string): Promise<void> {

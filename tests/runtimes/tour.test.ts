@@ -1,6 +1,6 @@
 // The README's tour in short, on `wherry up --runtime containerd`.
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 import { succeed } from '../harness/run.ts';
@@ -37,6 +37,45 @@ it('gives a pod with hostNetwork the name of its node, and runs a privileged deb
     expect(status.ephemeralContainerStatuses[0].state).toMatchObject({ terminated: { reason: 'Completed' } });
   });
   await cluster.kubectlOk(['delete', 'pod', 'host']);
+});
+
+it("tells a pod how to get an image of the user's engine, and that advice works", async () => {
+  // Nothing listens on this port, so no registry is asked.
+  const image = '127.0.0.1:1/wherry-test/local';
+  await succeed('sh', ['-c', 'tar -c -C "$(dirname "$(command -v busybox)")" busybox | docker import - "$0"', image]);
+  onTestFinished(() => succeed('docker', ['rmi', image]));
+  const start = (name, ...flags) =>
+    cluster.kubectlOk([
+      'run',
+      name,
+      `--image=${image}`,
+      '--restart=Never',
+      ...flags,
+      '--command',
+      '--',
+      '/busybox',
+      'true',
+    ]);
+  const described = (name, text) =>
+    eventually(`pod ${name} is told ${text}`, async () =>
+      expect(await cluster.kubectlOk(['describe', 'pod', name])).toContain(text),
+    );
+  const load = `run "wherry image load ${image}:latest"`;
+  await start('always');
+  await start('never', '--image-pull-policy=Never');
+  await start('if-not-present', '--image-pull-policy=IfNotPresent');
+  await described('always', `${load}, and set imagePullPolicy to IfNotPresent`);
+  for (const name of ['never', 'if-not-present']) await described(name, `${load}\n`);
+  await cluster.wherryOk(['image', 'load', `${image}:latest`]);
+  await cluster.kubectlOk([
+    'wait',
+    '--for=jsonpath={.status.phase}=Succeeded',
+    'pod/never',
+    'pod/if-not-present',
+    '--timeout=3m',
+  ]);
+  await described('always', `The node has image "${image}:latest". To use it, set imagePullPolicy to IfNotPresent`);
+  await cluster.kubectlOk(['delete', 'pod', 'always', 'never', 'if-not-present']);
 });
 
 it('runs a pod through the deaths of its kubelet, its containerd and its node, and leaves nothing behind', async () => {
