@@ -1,12 +1,22 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  symlinkSync,
+} from 'node:fs';
 import { connect } from 'node:net';
 import { basename, join } from 'node:path';
 import { ENGINE_IS_DOWN, logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { eventually } from '../harness/eventually.ts';
 import { repository } from '../harness/repository.ts';
 import { type Finished, run, succeed } from '../harness/run.ts';
+import { offline } from '../package/installed-package.ts';
 import { type HostPlace, onHost } from './lan.ts';
 import { controlGroup } from './leftovers.ts';
 
@@ -18,7 +28,11 @@ export class Host {
   readonly folder: string;
   /** Instead of /etc/wherry and /var/lib/wherry. */
   readonly etc: string;
+  /** The wherry of this host: the checkout, until a package is installed. */
+  root = repository;
   readonly #state: string;
+  /** The process that was last started under each name. */
+  readonly #processes = new Map<string, ChildProcess>();
 
   constructor(place: HostPlace, parent: string) {
     this.place = place;
@@ -32,10 +46,20 @@ export class Host {
     return `unix://${join(this.folder, 'docker.sock')}`;
   }
 
+  /** `npm install --global`, over the package that was installed before. */
+  async installPackage(tarball: string): Promise<void> {
+    const prefix = join(this.folder, 'npm');
+    await succeed('npm', ['install', '--global', `--prefix=${prefix}`, tarball, ...offline(this.folder)]);
+    this.root = join(prefix, 'lib/node_modules/wherry');
+    // In place of the optional dependency that npm would have fetched.
+    const programs = join(prefix, `node_modules/node-${process.platform}-${process.arch}/bin`);
+    if (mkdirSync(programs, { recursive: true })) symlinkSync(process.execPath, join(programs, 'node'));
+  }
+
   /** `dockerd` with the settings of the guide, and with folders, socket and control group of this host. */
   async startEngine(): Promise<void> {
     const runtime = (await this.#wherry(['engine', 'runtime'])).split('\n').filter((flag) => flag !== '');
-    await this.#spawn('dockerd', [
+    await this.spawn('dockerd', [
       'dockerd',
       `--config-file=${join(repository, 'deploy/systemd/docker-daemon.json')}`,
       `--data-root=${join(this.folder, 'docker')}`,
@@ -75,7 +99,7 @@ export class Host {
 
   /** Installs the environment files of these daemons once, as in docs/operate/three-hosts.md. */
   async install(daemons: readonly DaemonKind[], hosts: readonly HostPlace[]): Promise<void> {
-    await succeed('sh', [join(repository, 'deploy/systemd/install.sh'), this.place.name, ...daemons], {
+    await succeed('sh', [join(this.root, 'deploy/systemd/install.sh'), this.place.name, ...daemons], {
       environment: {
         ETC: this.etc,
         STATE: this.#state,
@@ -95,12 +119,20 @@ export class Host {
     );
     const engine = daemon === 'kubelet' ? [`--container-runtime-endpoint=${this.#socket}`] : [];
     const program = [...command, daemon, ...engine, ...flags];
-    await this.#spawn(daemon, program, environment);
+    await this.spawn(daemon, program, environment);
+  }
+
+  /** Signals a daemon, and waits for it to exit. @returns its exit code, or the signal that ended it */
+  async stop(daemon: DaemonKind, signal: NodeJS.Signals = 'SIGTERM'): Promise<number | string | null> {
+    const child = this.#processes.get(daemon);
+    if (!child?.kill(signal)) throw new Error(`The ${daemon} of ${this.place.name} does not run`);
+    await once(child, 'exit');
+    return child.exitCode ?? child.signalCode;
   }
 
   /** Runs `wherry` on this host, with state of its own and with the host's engine. */
   wherry(args: readonly string[]): Promise<Finished> {
-    const [program = '', ...command] = [...onHost(this.place), 'sh', join(repository, 'wherry'), ...args];
+    const [program = '', ...command] = [...onHost(this.place), 'sh', join(this.root, 'wherry'), ...args];
     return run(program, command, { environment: this.#environment, timeoutMs: 120_000 });
   }
 
@@ -112,7 +144,7 @@ export class Host {
 
   /** `wherry fault …` on this host. */
   fault(...words: readonly string[]): Promise<string> {
-    return this.run('sh', join(repository, 'wherry'), 'fault', ...words, '--host');
+    return this.run('sh', join(this.root, 'wherry'), 'fault', ...words, '--host');
   }
 
   /** The process that ends this host's faults. @throws while there is none */
@@ -184,10 +216,11 @@ export class Host {
   }
 
   #wherry(args: readonly string[]): Promise<string> {
-    return succeed('sh', [join(repository, 'wherry'), ...args], { environment: this.#environment });
+    return succeed('sh', [join(this.root, 'wherry'), ...args], { environment: this.#environment });
   }
 
-  async #spawn(name: string, command: readonly string[], environment: NodeJS.ProcessEnv = {}): Promise<void> {
+  /** Starts a program that keeps running, with a log of this name. */
+  async spawn(name: string, command: readonly string[], environment: NodeJS.ProcessEnv = {}): Promise<void> {
     const [program = '', ...args] = [...onHost(this.place), ...command];
     const log = openSync(join(this.folder, `${name}.log`), 'a');
     try {
@@ -198,6 +231,7 @@ export class Host {
       });
       await once(child, 'spawn');
       child.unref();
+      this.#processes.set(name, child);
     } finally {
       closeSync(log);
     }

@@ -1,13 +1,16 @@
 import { cpSync, mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { getCondition, resources } from '@wherry/api';
+import { expect } from 'vitest';
 import { ensureBusybox } from '../harness/debian.ts';
 import { eventually } from '../harness/eventually.ts';
 import { KubectlUser } from '../harness/kubectl-user.ts';
 import { repository } from '../harness/repository.ts';
 import { type Finished, succeed } from '../harness/run.ts';
+import { startHaproxy } from './haproxy.ts';
 import { type DaemonKind, Host } from './host.ts';
-import { buildLan, places } from './lan.ts';
+import { balancerPlace, buildLan, places } from './lan.ts';
 import { cutPower, removeEverything } from './leftovers.ts';
 
 /** Holds all files of the suite. The name is fixed, so that the leftovers of a killed run can be found. */
@@ -16,8 +19,10 @@ const folder = join(tmpdir(), 'wherry-hosts');
 const everywhere: readonly DaemonKind[] = ['store', 'kubelet', 'proxy'];
 const controlPlane: readonly DaemonKind[] = ['apiserver', 'scheduler', 'controller-manager', 'dns'];
 
+type Flags = Partial<Record<DaemonKind, readonly string[]>>;
+
 /** As `wherry up --profile fast` has them: a silent node is NotReady after 4 s, and its pods move 2 s later. */
-const fast: Partial<Record<DaemonKind, readonly string[]>> = {
+const fast: Flags = {
   apiserver: ['--default-not-ready-toleration-seconds=2', '--default-unreachable-toleration-seconds=2'],
   // Node certificates are backdated by five minutes and renewed after 70 to 90 % of their lifetime: with this duration,
   // 4 s to 91 s after they are issued.
@@ -29,6 +34,25 @@ const fast: Partial<Record<DaemonKind, readonly string[]>> = {
   // The three hosts are one machine.
   kubelet: ['--node-status-update-frequency=1s', '--node-lease-duration-seconds=4', '--capacity-divisor=3'],
 };
+
+/** Upstream's timings, which a busy machine does not trip. */
+export const defaultTimings: Flags = { kubelet: ['--capacity-divisor=3'] };
+
+/** What a further host of the control plane is given, below /etc/wherry. */
+const controlPlaneFiles = [
+  ...['kubeconfigs', 'pki/sa.key', 'pki/sa.pub', 'pki/front-proxy-ca.crt'],
+  ...['ca', 'apiserver', 'apiserver-etcd-client', 'apiserver-kubelet-client', 'front-proxy-client'].flatMap((name) => [
+    `pki/${name}.crt`,
+    `pki/${name}.key`,
+  ]),
+];
+
+interface Options {
+  /** More flags for each kind of daemon. @default those for short timings */
+  readonly flags?: Flags;
+  /** Every host has the whole control plane, and HAProxy stands before the API servers. */
+  readonly isBalanced?: boolean;
+}
 
 interface StoreStatus {
   readonly members: readonly {
@@ -46,6 +70,18 @@ interface StoreStatus {
 export class HostsCluster extends KubectlUser {
   override readonly home = folder;
   readonly hosts: readonly Host[] = [];
+  readonly #flags: Flags;
+  readonly #isBalanced: boolean;
+
+  constructor({ flags = fast, isBalanced = false }: Options = {}) {
+    super();
+    this.#flags = flags;
+    this.#isBalanced = isBalanced;
+  }
+
+  get balancer(): Host {
+    return new Host(balancerPlace, folder);
+  }
 
   override get kubeconfig(): string {
     return join(this.first.etc, 'kubeconfig');
@@ -61,17 +97,19 @@ export class HostsCluster extends KubectlUser {
     return host;
   }
 
-  async build(): Promise<void> {
+  /** @param tarball the package that the hosts install; by default they run the checkout */
+  async build(tarball?: string): Promise<void> {
     await ensureBusybox();
     // Sets up missing prerequisites (Docker, cgroups). The engine that this starts is not used.
-    await this.#wherry(['engine', 'start']);
+    await this.#wherry(['engine', 'start'], repository);
     await removeEverything(folder);
     mkdirSync(folder, { recursive: true });
     await buildLan();
     (this.hosts as Host[]).push(...places.map((place) => new Host(place, folder)));
+    if (tarball !== undefined) for (const host of this.hosts) await host.installPackage(tarball);
     await this.#makeCredentials();
     for (const host of this.hosts) {
-      await host.install(this.#daemonsOf(host), places);
+      await host.install(this.daemonsOf(host), places);
       await host.startEngine();
       await host.makeSamples();
     }
@@ -81,11 +119,13 @@ export class HostsCluster extends KubectlUser {
   async start(): Promise<void> {
     for (const host of this.hosts) await host.start('store');
     for (const host of this.hosts) await host.listens(2379);
-    await this.first.start('apiserver', fast.apiserver);
-    await this.first.listens(6443);
+    const servers = this.hosts.filter((host) => this.daemonsOf(host).includes('apiserver'));
+    for (const host of servers) await this.startDaemon(host, 'apiserver');
+    for (const host of servers) await host.listens(6443);
+    if (this.#isBalanced) await startHaproxy(this.balancer, join(this.first.etc, 'pki/ca.crt'));
     await eventually('the API server is ready', () => this.kubectlOk(['get', '--raw', '/readyz']));
     await this.wherry(['addons', 'apply']);
-    for (const daemon of controlPlane.slice(1)) await this.first.start(daemon, fast[daemon]);
+    for (const host of servers) for (const daemon of controlPlane.slice(1)) await this.startDaemon(host, daemon);
     for (const host of this.hosts) if (host !== this.joining) await this.startNode(host);
     await this.join(this.joining);
   }
@@ -95,9 +135,16 @@ export class HostsCluster extends KubectlUser {
     return this.host(places.length - 1);
   }
 
-  #daemonsOf(host: Host): readonly DaemonKind[] {
-    if (host === this.joining) return ['store'];
-    return host === this.first ? [...everywhere, ...controlPlane] : everywhere;
+  /** The daemons that systemd would run there. */
+  daemonsOf(host: Host): readonly DaemonKind[] {
+    return [
+      ...(host === this.joining ? (['store'] as const) : everywhere),
+      ...(host === this.first || this.#isBalanced ? controlPlane : []),
+    ];
+  }
+
+  startDaemon(host: Host, daemon: DaemonKind): Promise<void> {
+    return host.start(daemon, this.#flags[daemon]);
   }
 
   /** Runs an operator's commands for a join: on the first host, then on the joining one. */
@@ -109,7 +156,7 @@ export class HostsCluster extends KubectlUser {
 
   /** Runs `wherry join` with these arguments on a host. */
   tryToJoin(host: Host, node: string, args: readonly string[]): Promise<Finished> {
-    const flags = (fast.kubelet ?? []).flatMap((flag) => ['--kubelet-arg', flag.replace(/^--/, '')]);
+    const flags = (this.#flags.kubelet ?? []).flatMap((flag) => ['--kubelet-arg', flag.replace(/^--/, '')]);
     const { address, ipv6 } = host.place;
     return host.wherry(['join', ...args, '--node-name', node, '--node-ip', `${address},${ipv6}`, ...flags]);
   }
@@ -128,12 +175,26 @@ export class HostsCluster extends KubectlUser {
     return this.#wherry(['store', ...args, ...connection, ...identity]);
   }
 
+  /** The status of each node's Ready condition, by name. */
+  async readiness(): Promise<Record<string, string>> {
+    const { items } = await this.withClient((client) => client.list(resources.nodes));
+    return Object.fromEntries(
+      items.map(({ metadata, status }) => [metadata.name, getCondition(status?.conditions, 'Ready')?.status ?? 'none']),
+    );
+  }
+
+  allReady(): Promise<void> {
+    return eventually('all nodes are Ready', async () =>
+      expect(await this.readiness()).toEqual({ 'host-1': 'True', 'host-2': 'True', 'host-3': 'True' }),
+    );
+  }
+
   async storeStatus(): Promise<StoreStatus> {
     return JSON.parse(await this.store(['status', '-o', 'json'])) as StoreStatus;
   }
 
   async startNode(host: Host): Promise<void> {
-    for (const daemon of ['kubelet', 'proxy'] as const) await host.start(daemon, fast[daemon]);
+    for (const daemon of ['kubelet', 'proxy'] as const) await this.startDaemon(host, daemon);
   }
 
   async cutPower(host: Host): Promise<void> {
@@ -146,15 +207,16 @@ export class HostsCluster extends KubectlUser {
 
   async remove(): Promise<void> {
     await removeEverything(folder);
-    await this.#wherry(['engine', 'stop']);
+    await this.#wherry(['engine', 'stop'], repository);
   }
 
   /** Creates the credentials on the first host, which keeps the CAs. The other hosts get only their own. */
   async #makeCredentials(): Promise<void> {
     const { etc, place } = this.first;
-    const server = `https://${place.address}:6443`;
+    const addresses = (this.#isBalanced ? [balancerPlace, ...places] : [place]).map(({ address }) => address);
+    const server = `https://${addresses[0]}:6443`;
     const pki = (...args: string[]) => this.#wherry(['pki', ...args, '--out', etc]);
-    await pki('init', '--apiserver-address', place.address);
+    await pki('init', ...addresses.flatMap((address) => ['--apiserver-address', address]));
     for (const daemon of ['scheduler', 'controller-manager', 'dns'])
       await pki('kubeconfig', daemon, '--server', server, '--file', join(etc, 'kubeconfigs', `${daemon}.conf`));
     for (const { name, address, ipv6 } of places) {
@@ -164,16 +226,17 @@ export class HostsCluster extends KubectlUser {
     }
     for (const host of this.hosts.slice(1)) {
       const node = host === this.joining ? [] : [`nodes/${host.place.name}`];
-      for (const path of [...node, `pki/etcd/${host.place.name}`, 'pki/etcd/ca.crt']) {
+      const more = this.#isBalanced ? controlPlaneFiles : [];
+      for (const path of [...node, ...more, `pki/etcd/${host.place.name}`, 'pki/etcd/ca.crt']) {
         mkdirSync(dirname(join(host.etc, path)), { recursive: true });
         cpSync(join(etc, path), join(host.etc, path), { recursive: true });
       }
     }
   }
 
-  #wherry(args: readonly string[]): Promise<string> {
+  #wherry(args: readonly string[], root = this.first.root): Promise<string> {
     const environment = { WHERRY_HOME: join(folder, 'home') };
-    return succeed('sh', [join(repository, 'wherry'), ...args], { environment, timeoutMs: 300_000 });
+    return succeed('sh', [join(root, 'wherry'), ...args], { environment, timeoutMs: 300_000 });
   }
 }
 

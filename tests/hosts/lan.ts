@@ -31,6 +31,14 @@ export const places: readonly HostPlace[] = [1, 2, 3].map((number) => ({
   namespace: `wherry-host-${number}`,
 }));
 
+/** A fourth host, for a load balancer. */
+export const balancerPlace: HostPlace = {
+  name: 'balancer',
+  address: `${network}.10`,
+  ipv6: `${ipv6Network}10`,
+  namespace: 'wherry-balancer',
+};
+
 /** A command prefix that runs a program on a host. */
 export const onHost = ({ namespace }: HostPlace): readonly string[] => [
   'nsenter',
@@ -46,7 +54,7 @@ export async function buildLan(): Promise<void> {
   await ip(['-n', switchNamespace, 'link', 'set', 'own', 'master', 'lan', 'up']);
   await ip(['addr', 'add', `${network}.1/24`, 'dev', ownLink]);
   await ip(['link', 'set', ownLink, 'up']);
-  for (const place of places) await plugIn(place);
+  for (const place of [...places, balancerPlace]) await plugIn(place);
 }
 
 async function plugIn({ name, namespace, address, ipv6 }: HostPlace): Promise<void> {
@@ -78,7 +86,7 @@ function shippedSettings(): readonly (readonly [key: string, value: string])[] {
 export async function removeLan(): Promise<void> {
   if ((await run('ip', ['link', 'show', ownLink])).code === 0) await ip(['link', 'del', ownLink]);
   const present = (await succeed('ip', ['netns', 'list'])).split('\n').map((line) => line.split(' ')[0]);
-  for (const namespace of [switchNamespace, ...places.map((place) => place.namespace)])
+  for (const namespace of [switchNamespace, ...[...places, balancerPlace].map((place) => place.namespace)])
     if (present.includes(namespace)) await ip(['netns', 'del', namespace]);
 }
 

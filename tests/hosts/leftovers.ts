@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { endEverythingOf, removeControlGroup, unmountBelow } from '../harness/leftover-processes.ts';
-import { type HostPlace, places, removeLan } from './lan.ts';
+import { balancerPlace, type HostPlace, places, removeLan } from './lan.ts';
 
 const groupOfAll = '/wherry-hosts';
 
@@ -13,7 +13,7 @@ export const cutPower = (place: HostPlace): Promise<void> =>
 
 /** Removes hosts, network, mounts and files, also those of an earlier run that was killed half-way. */
 export async function removeEverything(folder: string): Promise<void> {
-  for (const place of places) await cutPower(place);
+  for (const place of [...places, balancerPlace]) await cutPower(place);
   await unmountBelow(folder);
   await removeLan();
   removeControlGroup(groupOfAll);

@@ -12,17 +12,7 @@ import { setCable } from './lan.ts';
 const namespace = 'hosts';
 const cluster = new HostsCluster();
 
-/** Ready condition of each node by name. */
-async function readiness(): Promise<Record<string, string>> {
-  const { items } = await cluster.get<NodeList>(['nodes']);
-  return Object.fromEntries(
-    items.map(({ metadata, status }) => [
-      metadata?.name ?? '',
-      status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'none',
-    ]),
-  );
-}
-
+const readiness = () => cluster.readiness();
 const readyPods = async () => (await echoPods(cluster, namespace)).filter(isReady);
 const nameOf = (pod: Awaited<ReturnType<typeof readyPods>>[number] | undefined): string => pod?.metadata?.name ?? '';
 
@@ -33,9 +23,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     try {
       await cluster.build();
       await cluster.start();
-      await eventually('all nodes are Ready', async () =>
-        expect(await readiness()).toEqual({ 'host-1': 'True', 'host-2': 'True', 'host-3': 'True' }),
-      );
+      await cluster.allReady();
       await deployEcho(cluster, { namespace, replicas: 3 });
       service = await cluster.get<Service>(['service', 'echo', '-n', namespace]);
     } catch (error) {
