@@ -5,6 +5,11 @@ import { cyclesOf } from './cycles.ts';
 import { boundaries, isTestSupport, readSources, root } from './sources.ts';
 
 const FILES_MAX = 25;
+/**
+ * Import cycles among the files of one folder. The core has none, and these numbers may only fall. In kubectl, most are
+ * a command's definition, which loads its code when it runs, and that code, which imports the type of its flags.
+ */
+const FILE_CYCLES = { cel: 5, cli: 2, dns: 1, kubectl: 50, kubelet: 1, simulation: 1 };
 
 /** The folder directly below `parent` that holds `path`; `.` for a file of `parent` itself. */
 function childOf(parent, path) {
@@ -33,6 +38,11 @@ describe.each(Object.keys(boundaries.packages))('folders of %s', (name) => {
       ),
     );
     expect(found).toEqual([]);
+  });
+
+  it('have just the recorded number of import cycles among their files', () => {
+    const found = cyclesOf(imports.map(({ from, to }) => ({ from, to, why: from })));
+    expect(found, found.join('\n')).toHaveLength(FILE_CYCLES[name] ?? 0);
   });
 
   it('import only from lower layers of boundaries.json', () => {

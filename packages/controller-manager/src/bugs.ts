@@ -1,6 +1,6 @@
 import type { Resource, Stored } from '@wherry/api';
 import { type DeleteOptions, OwnWrites } from '@wherry/client';
-import type { ControllerParts } from './runtime/context.ts';
+import type { ControllerParts } from './runtime/controller.ts';
 import { Sync } from './runtime/sync.ts';
 
 class ForgottenWrites extends OwnWrites {

@@ -1,6 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/admission/metrics/metrics.go.
+
 import { type Clock, type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
-import type { Operation } from './chain.ts';
+import type { Operation } from './operation.ts';
 
 export type AdmissionStep = 'admit' | 'validate';
 

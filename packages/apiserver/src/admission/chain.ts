@@ -1,13 +1,13 @@
 // Upstream: k8s.io/apiserver/pkg/admission/chain.go and k8s.io/apiserver/pkg/admission/interfaces.go.
+
 import type { ApiObject, DeleteOptions } from '@wherry/api';
-import type { AuditTrail } from '../audit/auditor.ts';
+import type { AuditContext } from '../audit/auditor.ts';
 import type { UserInfo } from '../auth/user.ts';
 import type { LatencyTracker } from '../request/latency-tracker.ts';
 import type { RequestInfo } from '../request/request-info.ts';
 import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 import type { AdmissionMetrics, AdmissionStep, Stopwatch } from './admission-metrics.ts';
-
-export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';
+import type { Operation } from './operation.ts';
 
 /** A request as admission sees it. */
 export interface RequestAttributes {
@@ -218,7 +218,7 @@ export interface AdmissionContext {
   readonly endsAtMs: number;
   readonly latency: LatencyTracker;
   /** Undefined when auditing is off. */
-  readonly trail: AuditTrail | undefined;
+  readonly audit: AuditContext | undefined;
   /** Absent when the request addresses the whole object. */
   readonly view?: SubresourceView;
 }

@@ -3,7 +3,7 @@
 import { dns1123SubdomainProblems } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { parseJson, rfc3339Micro, textOfHeader } from '@wherry/formats';
-import { apiUserInfo, type UserInfo } from '../auth/user.ts';
+import { apiUserInfo, nobody, type UserInfo } from '../auth/user.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import type { RequestInfo } from '../request/request-info.ts';
 import {
@@ -38,12 +38,12 @@ export class Auditor {
     this.#clock = clock;
   }
 
-  begin(auditId: string, request: ApiRequest, info: RequestInfo): AuditTrail {
-    return new AuditTrail({ auditId, request, info, clock: this.#clock, policy: this.#policy, sink: this.#sink });
+  begin(auditId: string, request: ApiRequest, info: RequestInfo): AuditContext {
+    return new AuditContext({ auditId, request, info, clock: this.#clock, policy: this.#policy, sink: this.#sink });
   }
 }
 
-interface TrailOptions {
+interface AuditContextOptions {
   readonly auditId: string;
   readonly request: ApiRequest;
   readonly info: RequestInfo;
@@ -52,22 +52,19 @@ interface TrailOptions {
   readonly sink: AuditSink;
 }
 
-/** The user of a request that failed authentication; rules that name users do not match it. */
-const unauthenticated: UserInfo = { name: '', uid: '', groups: [], extra: {} };
-
 /** Collects the audit events of one request. */
-export class AuditTrail {
-  readonly #options: TrailOptions;
+export class AuditContext {
+  readonly #options: AuditContextOptions;
   readonly #receivedAt: string;
   /** The delivery of the latest event, if the request has to wait for it. */
-  delivery: Promise<boolean> | undefined;
+  #delivery: Promise<boolean> | undefined;
   #decision: AuditDecision | undefined;
   #caller: UserInfo | undefined;
   #user: UserInfo | undefined;
   #request: RecordedRequest | undefined;
   readonly #annotations: Record<string, string> = {};
 
-  constructor(options: TrailOptions) {
+  constructor(options: AuditContextOptions) {
     this.#options = options;
     this.#receivedAt = rfc3339Micro(options.clock.now());
   }
@@ -104,6 +101,11 @@ export class AuditTrail {
     if (isValidKey && written >= auditLevels.indexOf(level)) this.#annotations[key] ??= value;
   }
 
+  /** Waits for the latest event, if the sink's mode asks for that. @returns false if the request must not be served */
+  async flushed(): Promise<boolean> {
+    return this.#delivery ?? true;
+  }
+
   /** Writes no further events for this request. */
   abandon(): void {
     if (this.#decision !== undefined) this.#decision = { ...this.#decision, level: 'None' };
@@ -112,7 +114,7 @@ export class AuditTrail {
   finish(response: ApiResponse): void {
     if (this.#decision === undefined) {
       // Authentication failed. Upstream logs that at this stage.
-      this.#decision = evaluatePolicy(this.#options.policy, unauthenticated, this.#options.info);
+      this.#decision = evaluatePolicy(this.#options.policy, nobody, this.#options.info);
       this.#write('ResponseStarted', response);
       return;
     }
@@ -131,7 +133,7 @@ export class AuditTrail {
     };
     const requestObject = this.#request?.object();
     const responseObject = decision.level === 'RequestResponse' ? responseJson(response) : undefined;
-    this.delivery = sink.write({
+    this.#delivery = sink.write({
       kind: 'Event',
       apiVersion: 'audit.k8s.io/v1',
       level: decision.level,

@@ -33,16 +33,17 @@ export interface Authorizer {
   authorize(attributes: AuthorizationAttributes): Decision;
   /** The user's rules in a namespace ('' for cluster scope only), as far as this authorizer can list them. */
   rulesFor?(user: UserInfo, namespace: string): EffectiveRules;
-  /** Present if the authorizer may have to wait for a webhook. See `settled`. */
-  settle?<T>(check: () => T): Promise<Awaited<T>>;
+  /** Only an authorizer with webhooks has it. Callers use the function of this name. */
+  retryUntilWebhooksAnswer?<T>(check: () => T): Promise<Awaited<T>>;
 }
 
 /**
- * Runs code that calls `authorize`. With webhooks it is interrupted and run again for each answer that it needs, so it
- * must ask before its first `await`, and change nothing until it has asked.
+ * Runs code that calls `authorize`, which is synchronous. If it needs an answer that a webhook has not given yet,
+ * `authorize` throws; this function waits for the answer and calls `check` again from its start. So `check` must ask
+ * before its first `await`, and change nothing until it has asked.
  */
-export function settled<T>(authorizer: Authorizer, check: () => T): T | Promise<Awaited<T>> {
-  return authorizer.settle === undefined ? check() : authorizer.settle(check);
+export function retryUntilWebhooksAnswer<T>(authorizer: Authorizer, check: () => T): T | Promise<Awaited<T>> {
+  return authorizer.retryUntilWebhooksAnswer === undefined ? check() : authorizer.retryUntilWebhooksAnswer(check);
 }
 
 export interface EffectiveRules {

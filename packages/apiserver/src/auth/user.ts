@@ -16,6 +16,9 @@ export const groups = {
   serviceAccounts: 'system:serviceaccounts',
 } as const;
 
+/** The user of a request that has not passed authentication. No rule that names users or groups matches it. */
+export const nobody: UserInfo = { name: '', uid: '', groups: [], extra: {} };
+
 export const anonymous: UserInfo = {
   name: 'system:anonymous',
   uid: '',

@@ -47,7 +47,7 @@ import { KindTable } from '../resources/served-kind.ts';
 import type { Storage } from '../storage/storage.ts';
 import { WebhookClient } from '../webhook-client/webhook-client.ts';
 import { componentProbes } from './component-probes.ts';
-import type { Login } from './login.ts';
+import type { Login } from './login-flags.ts';
 import type { CorePlatform } from './platform.ts';
 import { registerServerMetrics } from './server-metrics.ts';
 

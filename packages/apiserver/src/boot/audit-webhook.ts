@@ -1,9 +1,10 @@
 // Loaded only with --audit-webhook-config-file.
+
 import type { AuditSink } from '../audit/auditor.ts';
 import { AuditWebhook } from '../login/audit-webhook.ts';
 import { Endpoint } from '../webhook-client/endpoint.ts';
 import type { ApiserverFlags } from './flags.ts';
-import type { LoginHost } from './login.ts';
+import type { LoginHost } from './login-flags.ts';
 
 /** @throws Error for an invalid flag or kubeconfig */
 export function startAuditWebhook(

@@ -1,7 +1,7 @@
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy.ts';
 import type { ApiserverFlags } from './flags.ts';
-import type { LoginHost } from './login.ts';
+import type { LoginHost } from './login-flags.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
 /** @returns undefined when auditing is off; as upstream, it needs both a policy and a backend */

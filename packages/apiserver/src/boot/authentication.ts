@@ -1,4 +1,5 @@
 // Loaded only with --oidc-* or --authentication-*. Upstream: pkg/kubeapiserver/options/authentication.go.
+
 import { readFile } from 'node:fs/promises';
 import { quote } from '@wherry/api';
 import { aggregated } from '../auth/authorizer.ts';
@@ -14,7 +15,7 @@ import { tokenWebhook } from '../login/token-webhook.ts';
 import { Endpoint } from '../webhook-client/endpoint.ts';
 import { openConfiguration } from './configuration-file.ts';
 import type { ApiserverFlags } from './flags.ts';
-import type { Login, LoginHost } from './login.ts';
+import type { Login, LoginHost } from './login-flags.ts';
 
 const REASON_CHARACTERS_MAX = 1_000;
 

@@ -1,4 +1,5 @@
 // Loaded only with --authorization-config or the mode Webhook. Upstream: pkg/kubeapiserver/authorizer/reload.go.
+
 import { getOrInsert } from '@wherry/formats';
 import type { Authorizer } from '../auth/authorizer.ts';
 import { type AuthorizerEntry, readAuthorizationConfiguration } from '../login/authorization-configuration.ts';
@@ -6,7 +7,7 @@ import { ConfiguredAuthorizers } from '../login/configured-authorizers.ts';
 import { WEBHOOK_TIMEOUT_MS } from '../webhook-client/endpoint.ts';
 import { openConfiguration } from './configuration-file.ts';
 import type { ApiserverFlags } from './flags.ts';
-import type { Login, LoginHost } from './login.ts';
+import type { Login, LoginHost } from './login-flags.ts';
 
 /** @throws Error for an invalid file */
 export async function startAuthorization(flags: ApiserverFlags, host: LoginHost): Promise<Login> {

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { readYaml } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import type { LoginHost } from './login.ts';
+import type { LoginHost } from './login-flags.ts';
 
 const RELOAD_EVERY_MS = 1_000;
 

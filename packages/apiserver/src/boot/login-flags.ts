@@ -1,4 +1,18 @@
-import type { FlagSpec } from '@wherry/daemon';
+import type { FlagSpec, Host } from '@wherry/daemon';
+import type { AnonymousPaths } from '../auth/authenticate.ts';
+import type { Authorizer } from '../auth/authorizer.ts';
+import type { ExternalTokens } from '../auth/bearer-tokens.ts';
+
+/** What the flags add to the built-in authentication and authorization. */
+export interface Login {
+  readonly anonymous?: AnonymousPaths | undefined;
+  readonly externalTokens?: ExternalTokens;
+  readonly authorizationModes: readonly string[];
+  /** Builds the chain, if it has webhooks or comes from a file. */
+  readonly authorizers?: (builtIn: (mode: string) => Authorizer) => Authorizer;
+}
+
+export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope'>;
 
 const optional = (help: string) => ({ kind: 'string', optional: true, help }) as const;
 const duration = (ms: number, help: string) => ({ kind: 'duration', default: ms, help }) as const;

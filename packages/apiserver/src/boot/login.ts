@@ -1,22 +1,8 @@
 import { quote } from '@wherry/api';
-import type { FlagSpec, Host } from '@wherry/daemon';
-import type { AnonymousPaths } from '../auth/authenticate.ts';
-import type { Authorizer } from '../auth/authorizer.ts';
-import type { ExternalTokens } from '../auth/bearer-tokens.ts';
+import type { FlagSpec } from '@wherry/daemon';
 import type { ApiserverFlags } from './flags.ts';
-import { loginFlags } from './login-flags.ts';
+import { type Login, type LoginHost, loginFlags } from './login-flags.ts';
 import type { ApiserverPlatform } from './platform.ts';
-
-/** What the flags add to the built-in authentication and authorization. */
-export interface Login {
-  readonly anonymous?: AnonymousPaths | undefined;
-  readonly externalTokens?: ExternalTokens;
-  readonly authorizationModes: readonly string[];
-  /** Builds the chain, if it has webhooks or comes from a file. */
-  readonly authorizers?: (builtIn: (mode: string) => Authorizer) => Authorizer;
-}
-
-export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope'>;
 
 /** Loads only the code that the flags ask for. @throws Error for flags that contradict each other, or an invalid file */
 export async function loginFromFlags(

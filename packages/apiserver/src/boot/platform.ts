@@ -4,7 +4,7 @@ import type { StoreConnector, StoreTls } from '@wherry/store/client';
 import type { AuditLog, AuditLogOptions } from '../audit/audit-log.ts';
 import type { TokenKeys } from '../auth/service-account-tokens.ts';
 import type { Compression } from '../cache/packed-events.ts';
-import type { HandlerOptions } from '../handler/handler.ts';
+import type { HandlerOptions } from '../handler/call.ts';
 import type { Outbound } from '../proxying/outbound.ts';
 import type { TunnelOptions } from '../proxying/pod-tunnel.ts';
 import type { ServerOptions } from '../transport/server.ts';

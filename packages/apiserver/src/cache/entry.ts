@@ -1,6 +1,11 @@
 import type { ApiObject } from '@wherry/api';
 import { parseWithEntries } from '../managedfields/entries-json.ts';
-import type { CachedMessage } from './protobuf-messages.ts';
+
+/** An entry's protobuf encoding. The size stays known after the bytes are evicted. */
+export interface CachedMessage {
+  readonly size: number;
+  bytes: Buffer | undefined;
+}
 
 /** The labels and fields that selectors match, extracted once per revision. */
 export interface Attributes {

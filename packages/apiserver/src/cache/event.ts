@@ -1,8 +1,6 @@
 import { withOtherRevision } from './encoding.ts';
 import { Entry } from './entry.ts';
-import type { WatchEncoder } from './watch-encoder.ts';
-
-export type EventType = 'ADDED' | 'MODIFIED' | 'DELETED';
+import type { EventType, WatchEncoder } from './watch-encoder.ts';
 
 interface Frame {
   readonly type: EventType;

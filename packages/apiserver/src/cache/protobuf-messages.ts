@@ -1,14 +1,8 @@
 import { encodableMessage, encodeMessage } from '../codecs/protobuf/encode.ts';
-import type { Entry } from './entry.ts';
+import type { CachedMessage, Entry } from './entry.ts';
 
 /** Limit on all cached messages together, enough for about 40,000 Pods. */
 const PROTOBUF_BYTES_MAX = 64 * 1024 * 1024;
-
-/** An entry's protobuf encoding. The size stays known after the bytes are evicted. */
-export interface CachedMessage {
-  readonly size: number;
-  bytes: Buffer | undefined;
-}
 
 /**
  * Caches the protobuf encoding of entries for all watchers and lists. Entries are encoded on first use, so a cluster

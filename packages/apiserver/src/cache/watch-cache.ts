@@ -1,4 +1,19 @@
-// Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch per resource.
+// The API server's copy of the store, from which it serves reads and watches.
+//
+// The problem. Every kubelet and controller watches, and lists again after an outage. The store would have to send each
+// change thousands of times, and could not filter by label or node, since it knows only bytes.
+//
+// The idea. The server lists /registry/ once, and follows it with one watch. Each resource has a `ResourceCache` with
+// its objects and its recent events, and a client's watch is a position in those. Start reading at `start` and
+// `#follow`.
+//
+// The invariant. The caches are the store as it was at `revision`: they may be late, but never differ. A read that must
+// be current therefore asks the store only for its revision, and waits until the caches have reached it (`fresh`).
+//
+// Without that wait, a client that changes to another API server can list the past:
+// `wherry lab run apiserver-lags --simulate --bug list-from-stale-cache`.
+//
+// Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch for each resource.
 
 import { type Clock, type FaultRegistry, type Logger, pause, type Scope } from '@wherry/daemon';
 import { rethrowBrokenInvariant } from '@wherry/formats';
@@ -54,12 +69,12 @@ interface Waiter {
   resolve(reached: boolean): void;
 }
 
-/** One watch on all of /registry/, split into a cache per resource. All caches are at the same revision. */
 export class WatchCache {
   /** Shared by all resources, so that one limit applies. */
   readonly protobuf = new ProtobufMessages();
   readonly #options: WatchCacheOptions;
   readonly #byPrefix = new Map<string, ResourceCache>();
+  /** Reads that wait for a revision which the caches do not include yet. */
   readonly #waiters = new Set<Waiter>();
   readonly #touched = new Set<ResourceCache>();
   /** Events that arrived for caches that are being filled, by prefix. */
@@ -68,6 +83,7 @@ export class WatchCache {
   readonly #toRefill = new Set<ResourceCache>();
   /** Counts the reloads of all caches. */
   #reloads = 0;
+  /** Invariant: every event up to this revision is in the caches, so the watch on the store can resume after it. */
   #revision = 0;
   /** The store's revision at startup. Until the caches reach it they show the past, and reads wait. */
   #startRevision = Number.MAX_SAFE_INTEGER;

@@ -1,6 +1,7 @@
 import type { Status } from '@wherry/api';
 import type { Entry } from './entry.ts';
-import type { EventType } from './event.ts';
+
+export type EventType = 'ADDED' | 'MODIFIED' | 'DELETED';
 
 /** Encodes the events of a watch for one combination of media type, form (object, Table, metadata) and API version. */
 export interface WatchEncoder {

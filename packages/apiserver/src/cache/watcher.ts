@@ -1,7 +1,7 @@
 import type { Entry } from './entry.ts';
-import type { ChangeEvent, EventType } from './event.ts';
+import type { ChangeEvent } from './event.ts';
 import type { CacheWatcher, ResourceCache } from './resource-cache.ts';
-import type { WatchEncoder } from './watch-encoder.ts';
+import type { EventType, WatchEncoder } from './watch-encoder.ts';
 
 /** Bytes handed to a connection in one write. */
 const WRITE_BYTES_MAX = 256 * 1024;

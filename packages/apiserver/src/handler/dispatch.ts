@@ -1,3 +1,20 @@
+// From an authorized request on a resource to the code of its verb.
+//
+// The problem. There are about seventy built-in resources, and a CustomResourceDefinition adds one at any time. Each
+// needs get, list, watch, create, update, patch and delete, with the same options, conflicts and errors.
+//
+// The idea. Each verb is written once, in registry/verbs, and gets the kind as a parameter. So routing is a lookup in
+// the table of kinds and a switch on the verb. The exceptions are the subresources that are no plain write (scale,
+// binding, eviction, token, exec), and the kinds that are never stored, such as SubjectAccessReview.
+//
+// The invariant. A request runs the verb that it was authorized for, and only if discovery lists that verb for the
+// resource. Both read the same `RequestInfo`; nothing here parses the path again.
+//
+// Otherwise a path could be authorized as one thing and served as another: `/watch/…/pods/web/exec` needs only the
+// permission to watch, and would run a command.
+//
+// Upstream: k8s.io/apiserver/pkg/endpoints/installer.go, which registers a route for each resource and verb instead.
+
 import { methodNotSupported, notFound } from '@wherry/api';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import type { Bookmarks } from '../registry/bookmarks.ts';
@@ -46,9 +63,9 @@ export class Dispatcher {
     const warning = deprecationOf(kind);
     if (warning !== undefined) {
       context.warnings.push(warning);
-      context.trail?.annotate('k8s.io/deprecated', 'true');
+      context.audit?.annotate('k8s.io/deprecated', 'true');
       const release = removedRelease(warning);
-      if (release !== '') context.trail?.annotate('k8s.io/removed-release', release);
+      if (release !== '') context.audit?.annotate('k8s.io/removed-release', release);
     }
     if (connectSubresources.has(info.subresource)) {
       this.#checkSubresource(context);

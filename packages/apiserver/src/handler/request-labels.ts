@@ -4,6 +4,8 @@
 import { ownValue } from '@wherry/formats';
 import type { ApiRequest } from '../request/exchange.ts';
 import { connectSubresources, type RequestInfo } from '../request/request-info.ts';
+import { deprecationOf } from '../resources/deprecation.ts';
+import type { KindTable } from '../resources/served-kind.ts';
 
 export type RequestLabels = Readonly<
   Record<'verb' | 'group' | 'version' | 'resource' | 'subresource' | 'scope' | 'component', string>
@@ -44,4 +46,19 @@ function scopeOf({ isResourceRequest, namespace, name, verb }: RequestInfo): str
   if (!isResourceRequest) return '';
   if (!collectionVerbs.has(verb) && (name !== '' || verb === 'create')) return 'resource';
   return namespace === '' ? 'cluster' : 'namespace';
+}
+
+/** Drops unknown resources and subresources from the request info, so that clients cannot create metric labels. */
+export function forMetrics(
+  info: RequestInfo,
+  kinds: KindTable,
+): { readonly info: RequestInfo; readonly deprecation: string | undefined } {
+  const { group, version, resource, subresource } = info;
+  const kind = info.isResourceRequest ? kinds.find(group, version, resource) : undefined;
+  if (kind === undefined) {
+    const nothing = { isResourceRequest: false, group: '', version: '', resource: '', subresource: '' };
+    return { info: { ...info, ...nothing }, deprecation: undefined };
+  }
+  const isKnown = subresource === '' || kind.resource.subresources.some(({ name }) => name === subresource);
+  return { info: isKnown ? info : { ...info, subresource: '' }, deprecation: deprecationOf(kind) };
 }

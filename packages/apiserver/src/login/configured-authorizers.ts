@@ -5,7 +5,7 @@ import type { UserInfo } from '../auth/user.ts';
 import type { AuthorizerEntry } from './authorization-configuration.ts';
 import { type AskWebhook, webhookAuthorizer } from './webhook-authorizer.ts';
 
-/** Thrown through the caller's code, up to `settle`, when a webhook has yet to answer. */
+/** Thrown through the caller's code, up to `retryUntilWebhooksAnswer`, when a webhook has yet to answer. */
 class Unanswered extends Error {
   readonly answered: Promise<unknown>;
 
@@ -15,7 +15,7 @@ class Unanswered extends Error {
   }
 }
 
-/** The state of one `settle`. It keeps the chain too, so that a reload does not mix two configurations. */
+/** The state of one check. It keeps the chain too, so that a reload does not mix two configurations. */
 interface Attempt {
   readonly chain: AuthorizerChain;
   /** By the webhook's position and the attributes. They outlast the cache, which may not keep them at all. */
@@ -55,7 +55,7 @@ export class ConfiguredAuthorizers implements Authorizer {
     return this.#chain.rulesFor(user, namespace);
   }
 
-  async settle<T>(check: () => T): Promise<Awaited<T>> {
+  async retryUntilWebhooksAnswer<T>(check: () => T): Promise<Awaited<T>> {
     const attempt: Attempt = { chain: this.#chain, answers: new Map() };
     for (;;) {
       try {
@@ -81,7 +81,8 @@ export class ConfiguredAuthorizers implements Authorizer {
     return {
       authorize: (attributes) => {
         const answers = this.#attempt?.answers;
-        if (answers === undefined) throw new Error('Cannot ask an authorization webhook outside of settled()');
+        if (answers === undefined)
+          throw new Error('Cannot ask an authorization webhook outside of retryUntilWebhooksAnswer()');
         const key = JSON.stringify([index, attributes]);
         const answer = answers.get(key) ?? ask(attributes);
         if (answer instanceof Promise) throw new Unanswered(answer.then((decision) => answers.set(key, decision)));

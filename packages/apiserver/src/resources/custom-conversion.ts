@@ -4,19 +4,6 @@ import type { ApiObject } from '@wherry/api';
 import type { Entry } from '../cache/entry.ts';
 import type { ServedKind, StoredKind } from './served-kind.ts';
 
-export interface CustomConverter {
-  /** Returns a promise if `read` needs a conversion for any of the entries. It rejects with a StatusError. */
-  prepare(entries: Iterable<Entry>): Promise<void> | undefined;
-  /** Whether the entry's bytes are already in the served version. */
-  isStoredInVersion(entry: Entry): boolean;
-  /** The object in the served version. */
-  read(entry: Entry): ApiObject;
-  /** Converts an object that is not stored yet to the served version, for admission webhooks. */
-  fromStored(object: ApiObject): ApiObject | Promise<ApiObject>;
-  /** Converts an object of the served version to the storage version. @throws StatusError */
-  toStored(object: ApiObject): ApiObject | Promise<ApiObject>;
-}
-
 /** The object in the version that its strategy works on: the storage version, or for custom resources the request's. */
 export function strategyObject({ custom }: ServedKind, entry: Entry): ApiObject {
   return custom?.converter?.read(entry) ?? entry.object();

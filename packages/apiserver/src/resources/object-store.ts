@@ -1,3 +1,18 @@
+// How the API server writes an object to the store.
+//
+// The problem. Many clients change the same object, through several API servers that share no memory and no lock. A
+// server that read an object, changed it and wrote it back would undo whatever another had written meanwhile.
+//
+// The idea. Optimistic concurrency. Each write is a transaction that says "only if the key is still at the revision
+// that I read". If it is not, the store sends the newer object, and the change is computed again from that one.
+// That loop is `update`. It starts from the watch cache, which usually saves a read.
+//
+// The invariant. Every answer rests on an object that the store had during the request. The transaction proves that
+// for a write. A rejection or an update without effect writes nothing, so it is confirmed by a read.
+//
+// A client's own resourceVersion is checked inside this loop, against each object that it reads. Without that check a
+// stale PUT undoes newer writes: `wherry lab run leader-kill --simulate --bug ignore-resource-version`.
+//
 // Upstream: k8s.io/apiserver/pkg/storage/etcd3/store.go, GuaranteedUpdate.
 
 import {
@@ -43,6 +58,14 @@ export interface UpdateOptions {
   /** Creates the object if it does not exist. Without it, the update fails with 404. */
   readonly createMissing?: (() => Promise<Entry>) | undefined;
 }
+
+/** The result of one round of `update`. */
+type Attempt =
+  | { readonly kind: 'done'; readonly updated: Updated }
+  /** The key is at another revision. `stored` is its object now, or undefined if it was deleted. */
+  | { readonly kind: 'conflict'; readonly stored: Entry | undefined }
+  /** The store was not asked, because the change was rejected or had no effect. */
+  | { readonly kind: 'notWritten'; readonly rejection?: StatusError };
 
 /** Reads and compare-and-swap writes of single objects. All writes of API objects go through it. */
 export class ObjectStore {
@@ -94,8 +117,9 @@ export class ObjectStore {
   }
 
   /**
-   * Reads, changes and writes an object, retrying on conflict. `change` first sees the cached object. Since the cache
-   * may lag, a rejection or a no-op based on it is confirmed against the store.
+   * Reads, changes and writes an object, and starts over on a conflict.
+   * @param change called once in each round, with the newest object known
+   * @throws StatusError that of `change`, NotFound, or Conflict after `ATTEMPTS_MAX` rounds
    */
   async update(
     storedKind: StoredKind,
@@ -105,87 +129,66 @@ export class ObjectStore {
     change: (current: Entry) => Change | Promise<Change>,
   ): Promise<Updated> {
     const key = storedKind.cache.key(namespace, name);
-    let current = storedKind.cache.get(namespace, name);
-    let isCurrent = false;
-    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-      if (current === undefined && !isCurrent) {
-        current = await this.#read(storedKind, key);
-        isCurrent = true;
-      }
-      if (current === undefined) {
-        if (options.createMissing === undefined) {
-          throw notFound(storedKind, name);
-        }
+    const cached = storedKind.cache.get(namespace, name);
+    let entry = cached ?? (await this.#read(storedKind, key));
+    let isFromStore = cached === undefined;
+    for (let round = 0; round < ATTEMPTS_MAX; round += 1) {
+      if (entry === undefined) {
+        if (options.createMissing === undefined) throw notFound(storedKind, name);
         return { kind: 'created', entry: await options.createMissing() };
       }
-      const decision = await this.#decide(current, isCurrent, change);
-      const result =
-        decision instanceof StatusError
-          ? undefined
-          : await this.#commit(storedKind, current, isCurrent, decision, options);
-      if (result !== undefined && 'updated' in result) {
-        return result.updated;
-      }
-      const existing = result === undefined ? await this.#read(storedKind, key, current) : result.current;
-      if (existing === current && current !== undefined) {
-        // The cached object was current, so the decision stands and webhooks are not called twice.
-        if (decision instanceof StatusError) {
-          throw decision;
+      const attempt = await this.#attempt(storedKind, entry, change, options.dryRun);
+      switch (attempt.kind) {
+        case 'done':
+          return attempt.updated;
+        case 'conflict':
+          entry = attempt.stored;
+          break;
+        case 'notWritten': {
+          // The cache may lag. If it did not, the decision stands, and webhooks are not called a second time.
+          const stored: Entry | undefined = isFromStore ? entry : await this.#read(storedKind, key, entry);
+          if (stored === entry && attempt.rejection !== undefined) throw attempt.rejection;
+          if (stored === entry) return { kind: 'unchanged', entry };
+          entry = stored;
         }
-        return { kind: 'unchanged', entry: current };
       }
-      current = existing;
-      isCurrent = true;
+      isFromStore = true;
     }
     throw conflict(storedKind, name);
   }
 
-  /** Returns a StatusError instead of throwing it if it was based on an object that may be stale. */
-  async #decide(
+  async #attempt(
+    storedKind: StoredKind,
     current: Entry,
-    isCurrent: boolean,
     change: (current: Entry) => Change | Promise<Change>,
-  ): Promise<Change | StatusError> {
+    dryRun: boolean,
+  ): Promise<Attempt> {
+    let decision: Change;
     try {
-      return await change(current);
+      decision = await change(current);
     } catch (error) {
-      if (isCurrent || !(error instanceof StatusError)) {
-        throw error;
-      }
-      return error;
+      if (error instanceof StatusError) return { kind: 'notWritten', rejection: error };
+      throw error;
+    }
+    switch (decision.kind) {
+      case 'keep':
+        return { kind: 'notWritten' };
+      case 'remove':
+        return this.#remove(storedKind, current, decision.last, dryRun);
+      case 'write':
+        if (!current.isOutdated && sameContent(decision.object, current.object())) return { kind: 'notWritten' };
+        return this.#replace(storedKind, current, decision.object, dryRun);
     }
   }
 
-  /**
-   * Returns the result, the newer object after a conflict, or undefined if a no-op must be confirmed against the store.
-   */
-  async #commit(
-    storedKind: StoredKind,
-    current: Entry,
-    isCurrent: boolean,
-    decision: Change,
-    options: UpdateOptions,
-  ): Promise<{ readonly updated: Updated } | { readonly current: Entry | undefined } | undefined> {
-    const isSame = decision.kind === 'write' && !current.isOutdated && sameContent(decision.object, current.object());
-    if (decision.kind === 'keep' || isSame) {
-      return isCurrent ? { updated: { kind: 'unchanged', entry: current } } : undefined;
-    }
-    if (decision.kind === 'remove') {
-      return this.#remove(storedKind, current, decision.last, options.dryRun);
-    }
+  async #replace(storedKind: StoredKind, current: Entry, desired: ApiObject, dryRun: boolean): Promise<Attempt> {
+    const object = withFieldFault(storedKind, desired, this.#faults);
+    if (dryRun) return { kind: 'done', updated: { kind: 'written', entry: unstored(storedKind, current, object) } };
     const { cache } = storedKind;
-    const object = withFieldFault(storedKind, decision.object, this.#faults);
-    const bytes = cache.encode(object);
-    if (options.dryRun) {
-      const pending = { key: current.key, stored: bytes, object, entry: undefined };
-      return { updated: { kind: 'written', entry: cache.commitWrite(pending, current.revision) } };
-    }
-    const pending = cache.beginWrite(current.key, bytes, object);
+    const pending = cache.beginWrite(current.key, cache.encode(object), object);
     const outcome = await this.#write(storedKind, pending, current.revision);
-    if (outcome.done) {
-      return { updated: { kind: 'written', entry: cache.commitWrite(pending, outcome.revision) } };
-    }
-    return { current: decoded(storedKind, outcome.current) };
+    if (!outcome.done) return { kind: 'conflict', stored: decoded(storedKind, outcome.current) };
+    return { kind: 'done', updated: { kind: 'written', entry: cache.commitWrite(pending, outcome.revision) } };
   }
 
   async #remove(
@@ -193,27 +196,20 @@ export class ObjectStore {
     current: Entry,
     last: ApiObject | undefined,
     dryRun: boolean,
-  ): Promise<{ readonly updated: Updated } | { readonly current: Entry | undefined }> {
-    const { cache } = storedKind;
-    const entry =
-      last === undefined
-        ? current
-        : cache.commitWrite(
-            { key: current.key, stored: cache.encode(last), object: last, entry: undefined },
-            current.revision,
-          );
-    if (dryRun) {
-      return { updated: { kind: 'removed', entry } };
-    }
+  ): Promise<Attempt> {
+    const entry = last === undefined ? current : unstored(storedKind, current, last);
+    if (dryRun) return { kind: 'done', updated: { kind: 'removed', entry } };
     const outcome = await this.#storage.delete(current.key, current.revision).catch((error: unknown) => {
       throw toStatusError(error, `write of ${storedKind.resource} ${current.key}`);
     });
-    return outcome.done
-      ? { updated: { kind: 'removed', entry, revision: outcome.revision } }
-      : { current: decoded(storedKind, outcome.current) };
+    if (!outcome.done) return { kind: 'conflict', stored: decoded(storedKind, outcome.current) };
+    return { kind: 'done', updated: { kind: 'removed', entry, revision: outcome.revision } };
   }
 
-  /** @param known returned instead of decoding the value if the revision is the same, and the encryption key current */
+  /**
+   * Reads a key from the store. If it still has the revision of `known`, the result is `known` itself. A value under an
+   * old encryption key is decoded again even then, so that an update without effect rewrites it.
+   */
   async #read(storedKind: StoredKind, key: string, known?: Entry): Promise<Entry | undefined> {
     const found = await withStatusErrors(this.#storage.get(key));
     return found?.revision === known?.revision && !found?.isStale ? known : decoded(storedKind, found);
@@ -237,6 +233,14 @@ export class ObjectStore {
 
 function decoded(storedKind: StoredKind, value: StoredValue | undefined): Entry | undefined {
   return value === undefined ? undefined : storedKind.cache.decode(value);
+}
+
+/** An entry for a response that shows `object` in the place of `current`. The store never gets it. */
+function unstored({ cache }: StoredKind, current: Entry, object: ApiObject): Entry {
+  return cache.commitWrite(
+    { key: current.key, stored: cache.encode(object), object, entry: undefined },
+    current.revision,
+  );
 }
 
 function ttl(storedKind: StoredKind): { readonly ttlSeconds?: number } {

@@ -18,13 +18,25 @@ import {
   strategyFor,
 } from '@wherry/kinds';
 import { encodingOf } from '../cache/encoding.ts';
-import type { Attributes } from '../cache/entry.ts';
+import type { Attributes, Entry } from '../cache/entry.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { ResourceCache } from '../cache/resource-cache.ts';
 import { REGISTRY_PREFIX, type WatchCache } from '../cache/watch-cache.ts';
 import { storagePath } from '../storage/resource-paths.ts';
 import { type Conversion, conversionBetween } from './conversion.ts';
-import type { CustomConverter } from './custom-conversion.ts';
+
+export interface CustomConverter {
+  /** Returns a promise if `read` needs a conversion for any of the entries. It rejects with a StatusError. */
+  prepare(entries: Iterable<Entry>): Promise<void> | undefined;
+  /** Whether the entry's bytes are already in the served version. */
+  isStoredInVersion(entry: Entry): boolean;
+  /** The object in the served version. */
+  read(entry: Entry): ApiObject;
+  /** Converts an object that is not stored yet to the served version, for admission webhooks. */
+  fromStored(object: ApiObject): ApiObject | Promise<ApiObject>;
+  /** Converts an object of the served version to the storage version. @throws StatusError */
+  toStored(object: ApiObject): ApiObject | Promise<ApiObject>;
+}
 
 /** A resource in one served version. */
 export interface ServedKind {

@@ -14,7 +14,7 @@ import type { TokenOptions } from '../auth/service-account-tokens.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import { type Apiserver, assemble, loadFromStore } from '../boot/assemble.ts';
 import { bootstrap } from '../boot/bootstrap.ts';
-import type { Login } from '../boot/login.ts';
+import type { Login } from '../boot/login-flags.ts';
 import { nodePlatform } from '../boot/node-platform.ts';
 import type { KubeletOptions } from '../proxying/kubelets.ts';
 import type { ApiRequest, ApiResponse, PeerCertificate, StreamOutput } from '../request/exchange.ts';

@@ -1,4 +1,20 @@
+// Keeps a client's cache equal to the API server's objects of one resource.
+//
+// The problem. A controller reads the same objects again and again, and must hear of changes at once. Asking each time
+// would overload the server, and a connection that carries changes can break at any moment.
+//
+// The idea. List once, and watch from the list's resourceVersion. Each event advances that version, and so does a
+// bookmark, which has no other content. A watch that ends is resumed from there, on any API server. Only when the
+// server has dropped that part of the history (410 Gone) is everything listed again.
+//
+// The invariant. The cache never goes back in time. A resumed watch misses no event and repeats none, and a later list
+// asks for a version that is not older than the cache. Such a list skips the states in between, so code that uses the
+// cache must act on the state that it finds, and not count events.
+//
+// `wherry lab run slow-watcher` shows a 410, and `wherry lab run stale-cache` a restart against a server that lags.
+//
 // Upstream: k8s.io/client-go/tools/cache/reflector.go, ListAndWatch.
+
 import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, type Stored } from '@wherry/api';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import { rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
@@ -34,14 +50,7 @@ const WATCH_SECONDS_MIN = 300;
 /** Page size of a list. */
 const PAGE_LIMIT = 10_000;
 
-/**
- * Keeps a cache in sync with the server until the signal aborts. Errors are logged and retried, never thrown.
- *
- * The reflector lists all objects, replaces the cache's contents, and watches from the list's resourceVersion. Every
- * event, bookmarks included, advances that version. When a watch ends or fails, the next one resumes from it, so no
- * event is missed or repeated. Only 410 Gone causes a relist, which asks for a version not older than the cache's: the
- * cache never moves back in time, even when another API server responds.
- */
+/** Runs until the signal aborts. Errors are logged and retried, never thrown. */
 export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
   const { clock, random, logger, resource } = options;
   let backoffMs = BACKOFF_MS_MIN;

@@ -1,6 +1,22 @@
+// The queue between a controller's informers and its workers.
+//
+// The problem. Changes come faster than they can be handled: a rollout of 100 pods wakes its ReplicaSet hundreds of
+// times. Several workers must share the work, and two that handle the same object would both create its missing pods.
+//
+// The idea. Queue the object's key, not the event. A key that is already waiting is not added again, and a worker reads
+// the newest state when it gets to it. A key that is added while a worker has it is set aside until that worker is
+// done.
+//
+// The invariant. No two workers have the same key, and after every `add` a worker starts on that key. The queue is
+// never longer than the number of keys.
+//
+// If a key that is being processed were dropped instead of set aside, a change that came just after the worker had read
+// the cache would never be handled, since nothing here polls.
+//
 // Upstream: k8s.io/client-go/util/workqueue/queue.go, with its delaying and rate-limiting queues.
+
 import type { Clock, Timer } from '@wherry/daemon';
-import { exponentialBackoffMs, takerOfOldest } from '@wherry/formats';
+import { exponentialBackoffMs, Fifo } from '@wherry/formats';
 
 export interface BackoffLimits {
   /** Delay after a key's first failure; it doubles with each further failure. @default 5 */
@@ -13,16 +29,6 @@ export interface BackoffLimits {
 const SLICE_MS = 20;
 
 /**
- * A FIFO queue of keys that several workers can drain.
- *
- * A key that is added several times before a worker takes it is processed once, so the queue is bounded by the number
- * of keys. A key is never processed by two workers at once: if it is added while it is being processed, it is queued
- * again when the worker calls `done`. Every `add` is therefore followed by a `take` of that key, unless the queue is
- * closed first.
- *
- * As in client-go, three sets provide this: `queue` (waiting for a worker), `processing` (taken and not done) and
- * `dirty` (here only the keys that were added while processing).
- *
  * Workers that need no I/O would block the event loop until a backlog is gone, and a leader would miss its lease
  * renewals. So `take` waits for the next turn of the event loop every `SLICE_MS`.
  */
@@ -30,12 +36,15 @@ export class WorkQueue {
   readonly #clock: Clock;
   readonly #baseMs: number;
   readonly #maxMs: number;
-  readonly #queue = new Set<string>();
-  readonly #takeOldest = takerOfOldest(this.#queue);
+  /** The keys that wait for a worker. Invariant: none of them is in `#processing`. */
+  readonly #queue = new Fifo<string, string>();
+  /** The keys that were taken and are not done. */
   readonly #processing = new Set<string>();
+  /** The keys that were added again while they were processed. Invariant: all of them are in `#processing`. */
   readonly #dirty = new Set<string>();
   readonly #delayed = new Map<string, { readonly atMs: number; readonly timer: Timer }>();
   readonly #failures = new Map<string, number>();
+  /** Invariant: while there is one, `#queue` is empty. */
   readonly #idleWorkers: ((key: string | undefined) => void)[] = [];
   #closed = false;
   /** Undefined while there is no backlog. */
@@ -61,7 +70,7 @@ export class WorkQueue {
     }
     const worker = this.#idleWorkers.shift();
     if (worker === undefined) {
-      this.#queue.add(key);
+      this.#queue.set(key, key);
       return;
     }
     this.#processing.add(key);
@@ -110,7 +119,7 @@ export class WorkQueue {
   take(): Promise<string | undefined> {
     if (this.#closed) return Promise.resolve(undefined);
     if (this.#isSliceOver()) return this.#startSliceInNextTurn().then(() => this.take());
-    const key = this.#takeOldest();
+    const key = this.#queue.shift();
     if (this.#queue.size === 0) this.#sliceEndMs = undefined;
     if (key === undefined) return new Promise((resolve) => this.#idleWorkers.push(resolve));
     this.#processing.add(key);

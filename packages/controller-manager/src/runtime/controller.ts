@@ -1,3 +1,20 @@
+// The loop that every controller runs: informers → keys in a queue → a `Reconciler`.
+//
+// The problem. A controller can crash between any two writes, miss events, and read caches that lag. One that reacts to
+// events ("a pod was deleted, so create one") is wrong for good after the first that it misses.
+//
+// The idea. Events only say where to look. The reconciler compares the desired state with the actual one, and takes a
+// step to close the gap. A restart, a retry and an ordinary change are then all the same case. A controller is just:
+//
+//   const controller = new Controller(context, 'example-controller');
+//   controller.watchPrimary(sets);                                  // a set has changed: look at it
+//   controller.watch(pods, (change) => ownerKeys(change, …));       // a pod has changed: look at its set
+//   controller.run(workers, [sets, pods], async (key, sync) => { … });
+//
+// The invariant. A key is reconciled only when the caches are complete and show this controller's own writes for it.
+// Otherwise it would not see the pods that it has just created, and create them again:
+// `wherry lab run cache-lags --simulate --bug ignore-own-writes`.
+//
 // Upstream: controller-runtime's pkg/reconcile/reconcile.go and pkg/internal/controller/controller.go.
 
 import { type ApiObject, objectKey } from '@wherry/api';
@@ -12,8 +29,8 @@ import {
   WorkQueue,
 } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
-import type { RuntimeContext } from './context.ts';
 import { type Action, Sync } from './sync.ts';
+import type { SyncContext } from './sync-context.ts';
 
 /**
  * Moves the cluster towards the desired state of one key, usually an object's `namespace/name`. It reads the caches,
@@ -40,6 +57,16 @@ import { type Action, Sync } from './sync.ts';
  * - A thrown `TerminalError`: it is logged and not retried.
  */
 export type Reconciler = (key: string, sync: Sync) => Promise<Outcome | undefined>;
+
+export interface RuntimeContext extends SyncContext {
+  readonly parts?: ControllerParts | undefined;
+}
+
+/** Classes that `--bug` replaces. */
+export interface ControllerParts {
+  readonly OwnWrites?: typeof OwnWrites;
+  readonly Sync?: typeof Sync;
+}
 
 /** Limits the length of a log line for a very large workload. Callers list the owner first, so it is always kept. */
 const LOGGED_INPUTS_MAX = 100;

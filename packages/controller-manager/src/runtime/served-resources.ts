@@ -1,8 +1,7 @@
 import { type Resource, resources, resourceTable, type Stored } from '@wherry/api';
 import { type Change, type Informer, InformerCache, type InformerFactory } from '@wherry/client';
 import { metadataOnly } from './caches.ts';
-import type { RuntimeContext } from './context.ts';
-import { Controller } from './controller.ts';
+import { Controller, type RuntimeContext } from './controller.ts';
 import { type DiscoveredResource, discover, isCollectable } from './discovery.ts';
 
 /** The discovery period, as upstream. */

@@ -1,25 +1,31 @@
 import { type ApiObject, groupVersion, objectKey, type Resource, type Stored, splitKey } from '@wherry/api';
-import type { DeleteOptions, PatchOptions, PlanRecord, WriteOptions } from '@wherry/client';
-import type { RuntimeContext } from './context.ts';
-import type { Controller } from './controller.ts';
+import type { DeleteOptions, OwnWrites, PatchOptions, PlanRecord, WorkQueue, WriteOptions } from '@wherry/client';
+import type { SyncContext } from './sync-context.ts';
 
 /** A completed write, as the plan log records it. */
 export type Action = PlanRecord['actions'][number];
+
+/** What a reconcile uses of its `Controller`. */
+interface SyncOwner {
+  readonly queue: WorkQueue;
+  readonly ownWrites: OwnWrites;
+  logPlan(key: string, inputs: readonly ApiObject[], why: string, actions: readonly Action[]): void;
+}
 
 /**
  * One reconcile of one key. Each write made through it is recorded twice: in `OwnWrites`, so that the key is not
  * reconciled again before the caches show it, and in `done`, for the plan log. Errors are the API client's.
  */
 export class Sync {
-  readonly context: RuntimeContext;
-  readonly controller: Controller;
+  readonly context: SyncContext;
+  readonly controller: SyncOwner;
   readonly key: string;
   /** Aborts when the process stops leading. */
   readonly signal: AbortSignal;
   /** The completed writes that have not been logged yet. */
   readonly done: Action[] = [];
 
-  constructor(context: RuntimeContext, controller: Controller, key: string, signal: AbortSignal) {
+  constructor(context: SyncContext, controller: SyncOwner, key: string, signal: AbortSignal) {
     this.context = context;
     this.controller = controller;
     this.key = key;

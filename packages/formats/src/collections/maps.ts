@@ -20,27 +20,3 @@ export function setNewest<K, V>(map: Map<K, V>, key: K, value: V, sizeMax: numbe
   map.set(key, value);
   if (map.size > sizeMax) map.delete(map.keys().next().value as K);
 }
-
-/** A Map or a Set. */
-interface Ordered<K, V> {
-  entries(): Iterator<[K, V], undefined>;
-  delete(key: K): unknown;
-}
-
-/**
- * For a Map or Set that serves as a long queue: returns a function that removes its oldest value and returns it.
- * It keeps its iterator, because a new one walks past all deleted entries, which takes seconds for 150,000 values.
- * Entries that others delete can take memory until the next call, so it does not suit a queue that is seldom read.
- */
-export function takerOfOldest<K, V>(queue: Ordered<K, V>): () => V | undefined {
-  let entries = queue.entries();
-  return () => {
-    const { done, value } = entries.next();
-    if (done) {
-      entries = queue.entries();
-      return undefined;
-    }
-    queue.delete(value[0]);
-    return value[1];
-  };
-}

@@ -1,4 +1,17 @@
+// The strategies of Deployment and ReplicaSet: all that the API server knows about these kinds, besides their defaults.
+//
+// The problem. A controller cannot answer the user who wrote an object. A spec that it cannot act on would be stored,
+// and then fail without a word, or do harm.
+//
+// The idea. Reject such a spec at the write, with the path of the field. Nothing here creates a pod or reads another
+// object: the API server stores the desired state, and controllers act on it later.
+//
+// The invariant. The selector is not empty, matches the template's labels, and never changes. A ReplicaSet counts its
+// pods by that selector. If its own new pods did not match, it would count none and create more without end, which
+// `wherry lab run endless-pods` shows by corrupting a label behind the validation.
+//
 // Upstream: pkg/registry/apps/deployment/strategy.go; pkg/apis/apps/validation/validation.go, ValidateDeployment.
+
 import type { Deployment, DeploymentSpec, DeploymentStrategy, ReplicaSet } from '@wherry/api';
 import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';

@@ -1,13 +1,23 @@
-// The contract between the API server's generic registry and a kind.
+// The contract between the API server's generic verbs and a kind.
+//
+// The problem. Kinds differ in what is valid, what may change and how they are printed. They must not differ in how a
+// conflict, a dry run or a deletion works, because every client and controller relies on that.
+//
+// The idea. The verbs own everything that kinds share, and ask a `Strategy` for the rest. A built-in kind is one such
+// object, and so is a custom resource, whose strategy is made from its schema.
+//
+// The invariant. A strategy is pure: time, randomness and the user arrive as values, and no method changes its
+// arguments. An update calls it again after each conflict, a dry run calls it without writing, and `old` is the object
+// that the watch cache shares among all requests. A strategy with a side effect would act twice, or for a write that
+// never happens. Allocating a Service's address has such an effect, so the verbs do that, and undo it after a failure.
+//
 // Upstream: k8s.io/apiserver/pkg/registry/rest, RESTCreateStrategy, RESTUpdateStrategy, RESTGracefulDeleteStrategy.
+
 import type { ApiObject, FieldError, TableRowCondition } from '@wherry/api';
 import type { CheckSignature, IpFamily } from '@wherry/formats';
 
 /**
- * What is specific to a kind; the registry does everything that all kinds share. This is the only contract that the
- * registry knows. Built-in kinds do not implement it by hand but call `defineStrategy`, which fills in the defaults.
- *
- * A strategy is pure: time, randomness and the user arrive as values, and no method mutates its arguments.
+ * Built-in kinds do not implement it by hand but call `defineStrategy`, which fills in the defaults.
  *
  * Before it calls `prepareForCreate` or `prepareForUpdate`, the registry has:
  * - on create: decoded and defaulted the body, run mutating admission, set the name (from `generateName`), namespace,

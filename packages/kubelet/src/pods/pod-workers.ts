@@ -1,6 +1,21 @@
-// The pod workers. Each pod moves through running, terminating and terminated. The API, the PLEG, probes and timers
-// only wake a pod; its sync then reads the latest state.
+// The life cycle of each pod on a node. Start at `#sync`.
+//
+// The problem. News about a pod comes from the API server, the container runtime, probes, eviction and timers, at any
+// time and in any order. Starting or stopping a container takes seconds, so handlers of these would overlap.
+//
+// The idea. News only wakes the pod's worker. The worker runs one sync at a time, which reads the latest spec and the
+// runtime's state. A pod moves through three phases, each with its own kind of sync: running (make the containers match
+// the spec), terminating (stop them within the grace period) and terminated (remove volumes, address and containers).
+//
+// The invariant. A pod never goes back to an earlier phase, and the kubelet removes its API object only when no
+// container of it runs. So a pod that is gone from the API has ended, and a StatefulSet may use its name and volume
+// again.
+//
+// Deleting the object without the kubelet breaks that, and two pods of one name run at once:
+// `wherry lab run kubelet-frozen --simulate --bug force-delete-pods`.
+//
 // Upstream: pkg/kubelet/pod_workers.go.
+
 import { type BoundPod, getCondition, isPodActive } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
 import { assert, jsonEqual } from '@wherry/formats';
@@ -43,6 +58,7 @@ const predecessorCheckMs = 500;
 export class PodWorkers {
   readonly #options: PodWorkersOptions;
   readonly #environment: PodEnvironment;
+  /** By UID. Invariant: a pod stays here until its containers, volumes and address are removed. */
   readonly #states = new Map<string, PodState>();
   readonly #queue: SyncQueue;
   readonly #allocations: AllocationManager;

@@ -1,5 +1,20 @@
-// One sync of a pod that should be running: read the runtime, report the status, compute the actions, execute them.
+// One sync of a pod that should be running, in nine numbered steps.
+//
+// The problem. Starting a pod takes volumes, a sandbox, an address, images and containers, from several programs.
+// Each step can fail or take minutes, and the pod can be deleted in the middle of any.
+//
+// The idea. Read the runtime, report the status, compute the actions, and execute them in the order in which they
+// depend on each other. A step that cannot finish ends the sync and says when to try again. The next sync does not
+// continue this one: it starts from what exists then, so nothing needs to be undone.
+//
+// The invariant. The status tells what the runtime reported, not what the kubelet has asked for. Services send traffic
+// and rollouts proceed on that status, so a pod that was called ready too early would lose requests.
+//
+// While the runtime does not answer, no sync gets further, and the node becomes NotReady:
+// `wherry lab run engine-hangs`.
+//
 // Upstream: pkg/kubelet/kubelet.go and pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod.
+
 import { type BoundPod, type Container, isPodTerminal, isSidecar, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
 import { exponentialBackoffMs, messageOf, parseApiTime, rfc3339 } from '@wherry/formats';

@@ -1,7 +1,7 @@
 // The work queue of the pod workers. `wake` marks a pod as needing a sync. A pod is never synced twice at once: a wake
 // during a sync causes one more. Idle pods take no memory here, since a process may have many thousands.
 import type { Clock, Logger, Scope, Timer } from '@wherry/daemon';
-import { assert, exponentialBackoffMs, rethrowBrokenInvariant, takerOfOldest } from '@wherry/formats';
+import { assert, exponentialBackoffMs, Fifo, rethrowBrokenInvariant } from '@wherry/formats';
 
 export interface SyncQueueOptions {
   readonly clock: Clock;
@@ -30,8 +30,7 @@ const backoffMsMax = 10_000;
 export class SyncQueue {
   readonly #options: SyncQueueOptions;
   readonly #entries = new Map<string, QueueEntry>();
-  readonly #waiting = new Set<string>();
-  readonly #takeOldest = takerOfOldest(this.#waiting);
+  readonly #waiting = new Fifo<string, string>();
   #running = 0;
   #started = false;
 
@@ -53,14 +52,14 @@ export class SyncQueue {
     if (entry.state === 'syncing') entry.dirty = true;
     if (entry.state !== 'idle') return;
     entry.state = 'queued';
-    this.#waiting.add(podUid);
+    this.#waiting.set(podUid, podUid);
     this.#next();
   }
 
   #next(): void {
     if (!this.#started) return;
     while (this.#running < this.#options.concurrencyMax) {
-      const uid = this.#takeOldest();
+      const uid = this.#waiting.shift();
       if (uid === undefined) return;
       const entry = this.#entries.get(uid);
       assert(entry?.state === 'queued', () => `Pod ${uid} is next to be synced, but is ${entry?.state}`);

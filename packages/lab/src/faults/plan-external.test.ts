@@ -49,7 +49,7 @@ test.each([
   [
     { kind: 'delay', targets: ['store', 'worker'], delayMs: 1 },
     inCompose,
-    'Cannot make a fault "delay" in docker-compose',
+    'Cannot inject a fault "delay" in docker-compose',
   ],
   [{ kind: 'kill-node', targets: ['store'] }, inCompose, '"store" is not a node'],
   [{ kind: 'cut', targets: ['store', 'store-1'] }, inCompose, '"store-1" has no running daemon other than "store"'],

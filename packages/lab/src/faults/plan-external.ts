@@ -118,5 +118,5 @@ function lossStep({ percent }: FaultRequest, member: string, loss: PacketLoss): 
 
 const unsupportedFault = ({ kind }: FaultRequest, where: string, possible: string): Error =>
   new Error(
-    `Cannot make a fault "${kind}" ${where}: only ${possible} are supported. The others need a cluster of "wherry up --enable-fault-injection"`,
+    `Cannot inject a fault "${kind}" ${where}: only ${possible} are supported. The others need a cluster of "wherry up --enable-fault-injection"`,
   );

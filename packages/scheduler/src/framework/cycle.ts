@@ -1,4 +1,22 @@
+// Chooses the node for one pod. Start at `SchedulingCycle.attempt`.
+//
+// The problem. A pod has requirements (room, tolerations, volumes) and preferences (an empty node, another zone than
+// its siblings). There are many kinds of both, users configure them, and a cluster may have thousands of nodes.
+//
+// The idea. Two steps, each a list of plugins. Filters remove the nodes on which the pod cannot run. Scores rank the
+// others, each from 0 to 100 times its weight, and the highest sum wins. A plugin prepares once for each pod, and is
+// then asked about each node, which it knows as a row of the node table. A large cluster is searched only until enough
+// nodes fit.
+//
+// The invariant. No score outweighs a filter, and a pod is refused only after every node was. Each refusal names its
+// plugin: that gives the event "0/3 nodes are available: …", and tells the queue which changes are worth another
+// attempt.
+//
+// Filters count requests, not usage, and only now: nothing moves a pod when its node stops fitting. The lab checks each
+// binding as `pods-fit-nodes`, and `wherry lab run preemption` shows a pod for which no node is left.
+//
 // Upstream: pkg/scheduler/schedule_one.go, schedulePod.
+
 import type { Check, ClusterView, Explain, FilterPlugin, Numbers, Profile, Refusal } from './plugin.ts';
 import type { PodInfo } from './pod-info.ts';
 import { type Ranking, rank } from './ranking.ts';
@@ -107,13 +125,10 @@ export interface Search extends Diagnosis {
   readonly rows: Int32Array;
 }
 
-/**
- * Filters and scores nodes for one pod at a time. Each search starts where the last ended, so that all nodes are
- * considered.
- */
 export class SchedulingCycle {
   readonly profile: Profile;
   readonly #breakTie: (count: number) => number;
+  /** Each search starts where the last one ended, so that all nodes get their turn. */
   #nextStart = 0;
 
   /** @param breakTie picks one of `count` nodes with the best score */

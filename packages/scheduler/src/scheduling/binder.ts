@@ -18,7 +18,7 @@ import type { Extender } from '../extenders/extender.ts';
 import type { Placed } from '../framework/cycle.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 import type { QueuedPod, SchedulingQueue } from '../queue/scheduling-queue.ts';
-import type { FailureReporter } from './failure-reporter.ts';
+import { type FailureReporter, podReference } from './failure-reporter.ts';
 import type { SchedulerMetrics } from './scheduler-metrics.ts';
 
 /** Resources reserved for a pod on its node (upstream's Reserve), which must be ready before the pod is bound. */
@@ -184,8 +184,4 @@ async function runPreBind(reservation: Reservation, signal: AbortSignal): Promis
 
 function bindingErrorMessage(error: unknown): string {
   return error instanceof PreBindError ? error.message : `binding rejected: ${messageOf(error)}`;
-}
-
-export function podReference({ info }: Pick<QueuedPod, 'info'>) {
-  return { apiVersion: 'v1', kind: 'Pod', metadata: info.pod.metadata };
 }

@@ -1,10 +1,11 @@
 // Upstream: pkg/scheduler/schedule_one.go, handleSchedulingFailure.
+
 import { getCondition, isNotFound, type Pod, type PodCondition, resources } from '@wherry/api';
 import { type ApiClient, logPlan, type SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
-import { rfc3339, takerOfOldest } from '@wherry/formats';
+import { Fifo, rfc3339 } from '@wherry/formats';
 import type { PodInfo } from '../framework/pod-info.ts';
-import { podReference } from './binder.ts';
+import type { QueuedPod } from '../queue/scheduling-queue.ts';
 
 /** Most concurrent status writes. */
 const WRITERS = 8;
@@ -33,8 +34,7 @@ interface Report {
  */
 export class FailureReporter {
   readonly #options: FailureReporterOptions;
-  readonly #waiting = new Map<string, Report>();
-  readonly #take = takerOfOldest(this.#waiting);
+  readonly #waiting = new Fifo<string, Report>();
   /** The last report written for each pod, because the cache shows it only later. */
   readonly #written = new Map<string, string>();
   /** The last write of each pod that has not ended yet. */
@@ -87,7 +87,7 @@ export class FailureReporter {
   }
 
   async #write(signal: AbortSignal): Promise<void> {
-    for (let next = this.#take(); next !== undefined && !signal.aborted; next = this.#take()) {
+    for (let next = this.#waiting.shift(); next !== undefined && !signal.aborted; next = this.#waiting.shift()) {
       const { key } = next.info;
       const patch = this.#patchStatus.bind(this, next, signal);
       const writing = this.#writing.get(key)?.then(patch) ?? patch();
@@ -134,4 +134,8 @@ export class FailureReporter {
 function hasCondition(pod: Pod, condition: PodCondition): boolean {
   const known = getCondition(pod.status?.conditions, 'PodScheduled');
   return known?.status === 'False' && known.reason === condition.reason && known.message === condition.message;
+}
+
+export function podReference({ info }: Pick<QueuedPod, 'info'>) {
+  return { apiVersion: 'v1', kind: 'Pod', metadata: info.pod.metadata };
 }

@@ -22,7 +22,7 @@ import {
   type Preemption,
 } from '../framework/preemption.ts';
 import type { SchedulingQueue } from '../queue/scheduling-queue.ts';
-import { podReference } from './binder.ts';
+import { podReference } from './failure-reporter.ts';
 
 export interface PreemptorOptions {
   readonly client: ApiClient;

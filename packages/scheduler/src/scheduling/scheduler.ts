@@ -1,3 +1,18 @@
+// The scheduling loop: it takes one pod at a time from the queue, chooses a node, and binds in the background.
+//
+// The problem. Each decision changes the room that is left for the next, so they must be made one after another. But a
+// decision takes microseconds, and the write that records it takes milliseconds, and longer to come back in a watch.
+//
+// The idea. Assume that the write will succeed. `#place` adds the pod to its node in the scheduler's own cache, starts
+// the binding, and goes on. If the binding fails, the pod is taken off that node and queued again. A pod that fits
+// nowhere waits for an event that could help it, after preemption has tried to make room.
+//
+// The invariant. Each decision sees all earlier ones, confirmed or not. Otherwise a burst of pods would all get the
+// same free space, and the kubelet would reject those that do not fit.
+//
+// That holds within one scheduler. When two believe that they lead (`wherry lab run leader-frozen`), it is the API
+// server that binds each pod only once: `wherry lab run second-binding --simulate --bug rebind-pods`.
+//
 // Upstream: pkg/scheduler/schedule_one.go, ScheduleOne.
 
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
@@ -49,9 +64,9 @@ interface CycleState {
   readonly startMs: number;
 }
 
-/** The scheduling loop: it takes one pod at a time from the queue, chooses a node, and binds in the background. */
 export class Scheduler {
   readonly #options: SchedulerOptions;
+  /** Bindings in flight. Invariant: at most `BINDINGS_MAX`. */
   #bindings = 0;
   #wake: () => void = () => undefined;
 
@@ -179,7 +194,7 @@ export class Scheduler {
     // Provisioning can take minutes, so pods that wait for volumes do not use a binding slot.
     const slots = reservations.every(({ isQuick }) => isQuick) ? 1 : 0;
     this.#bindings += slots;
-    // Without the results for each node, which would outlive two collections while the request waits.
+    // The binding gets only these fields, so that the results for each node can be freed while the request waits.
     const { nodeName, row, score, feasible, evaluated } = attempt;
     scope.run('bind', async (signal) => {
       await binder.bind(queued, { nodeName, row, score, feasible, evaluated }, reservations, signal);

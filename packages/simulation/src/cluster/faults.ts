@@ -64,7 +64,7 @@ export class SimulatedFaults implements Faults {
     if (target === undefined) return undefined;
     checkRequest(request);
     const [pod = ''] = request.targets;
-    const refusal = (reason: string) => new Error(`Cannot make the fault "${request.kind}" on ${pod}: ${reason}`);
+    const refusal = (reason: string) => new Error(`Cannot inject the fault "${request.kind}" on ${pod}: ${reason}`);
     const uid = this.#cluster.nodes.uidOf(`${target.namespace}/${target.name}`);
     if (uid === undefined) throw refusal('it must be running, on a node that is not hollow');
     // Ending one of two such faults would end both.

@@ -1,5 +1,6 @@
 import { RowList } from './row-list.ts';
-import { NO_VERSION, type VersionRow, type VersionTable } from './version-table.ts';
+import type { VersionRow } from './rows.ts';
+import { NO_VERSION, type VersionTable } from './version-table.ts';
 
 /** Every change since the last compaction, in order. Unsynced watchers catch up from it. */
 export class History {

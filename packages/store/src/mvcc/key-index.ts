@@ -1,6 +1,7 @@
 import type { ByteString } from '../schema/keys.ts';
 import { hashName, KeyMap } from './key-map.ts';
-import { type KeyRow, type KeyTable, keyColumns, NO_KEY } from './key-table.ts';
+import { type KeyTable, keyColumns, NO_KEY } from './key-table.ts';
+import type { KeyRow } from './rows.ts';
 import type { VersionTable } from './version-table.ts';
 
 /** Keys per page before it is split in two. */

@@ -1,5 +1,6 @@
 import type { ByteString } from '../schema/keys.ts';
-import { type KeyRow, type KeyTable, keyColumns, NO_KEY } from './key-table.ts';
+import { type KeyTable, keyColumns, NO_KEY } from './key-table.ts';
+import type { KeyRow } from './rows.ts';
 
 /** A power of two. */
 const SHARDS = 256;

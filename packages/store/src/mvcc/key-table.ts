@@ -1,12 +1,6 @@
 import type { ByteString } from '../schema/keys.ts';
 import { Slabs } from '../slabs/slabs.ts';
-import { NONE, Rows } from './rows.ts';
-import type { VersionRow } from './version-table.ts';
-
-declare const brand: unique symbol;
-
-/** Row number of a key that exists, or has existed since the last compaction. */
-export type KeyRow = number & { readonly [brand]: 'KeyRow' };
+import { type KeyRow, NONE, Rows, type VersionRow } from './rows.ts';
 
 export const NO_KEY = NONE as KeyRow;
 

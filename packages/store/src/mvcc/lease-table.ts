@@ -1,6 +1,7 @@
 import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId } from '../schema/messages.ts';
-import { type KeyRow, type KeyTable, keyColumns, NO_KEY } from './key-table.ts';
+import { type KeyTable, keyColumns, NO_KEY } from './key-table.ts';
+import type { KeyRow } from './rows.ts';
 
 export interface Lease {
   readonly id: LeaseId;

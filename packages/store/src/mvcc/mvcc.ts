@@ -1,3 +1,20 @@
+// The store's state: every key with its recent versions. Reads are in range.ts, and writes in txn.ts.
+//
+// The problem. A client lists many keys in pages and then follows their changes, while others go on writing. It needs
+// one consistent picture, and then every later change exactly once, also after it lost its connection.
+//
+// The idea. Multi-version concurrency control. One counter, the revision, numbers all changes to all keys, and a write
+// adds a version instead of replacing one. A list reads all its pages at one revision, and a watch starts at the next.
+// Kubernetes shows that number as `resourceVersion`.
+//
+// The invariant. A transaction that changes anything gets exactly one new revision, the same on every member. Any
+// revision from `compactRevision` on can be read.
+//
+// Old versions count against the quota (`wherry lab run store-quota`), so compaction removes them. Then a client that
+// pauses for too long must start again (`wherry lab run list-expired`).
+//
+// Upstream: etcd, server/storage/mvcc/kvstore.go.
+
 import { assert } from '@wherry/formats';
 import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId, Revision } from '../schema/messages.ts';
@@ -5,12 +22,13 @@ import type { SlabFiles } from '../slabs/slab.ts';
 import type { SlabRef } from '../slabs/slabs.ts';
 import { History } from './history.ts';
 import { KeyIndex } from './key-index.ts';
-import { type KeyRow, KeyTable, keyColumns } from './key-table.ts';
+import { KeyTable, keyColumns } from './key-table.ts';
 import { LeaseTable } from './lease-table.ts';
 import type { Refusal } from './refusal.ts';
 import { RowReclaimer } from './row-reclaimer.ts';
+import type { KeyRow, VersionRow } from './rows.ts';
 import { VERSION_OVERHEAD_BYTES, Version } from './version.ts';
-import { NO_VERSION, type VersionMeta, type VersionRow, VersionTable } from './version-table.ts';
+import { NO_VERSION, type VersionMeta, VersionTable } from './version-table.ts';
 import { WatchHub } from './watch-hub.ts';
 
 const NO_LEASE = 0 as LeaseId;
@@ -19,11 +37,7 @@ const EMPTY = Buffer.alloc(0);
 /** Value bytes that one `defragment` call may move. */
 const MOVED_BYTES_MAX = 1 << 20;
 
-/**
- * The replicated state: keys with their history, leases and watches. It is deterministic, so the same calls give the
- * same state on every member. Reads are in `range.ts`, writes in `txn.ts`. Keys and versions are table rows; `Version`
- * objects are created on demand. Upstream's counterpart: etcd, server/storage/mvcc/kvstore.go.
- */
+/** Keys and versions are rows of tables outside the JavaScript heap. `Version` objects are created on demand. */
 export class Mvcc {
   readonly keys = new KeyTable();
   readonly versions: VersionTable;
@@ -32,11 +46,14 @@ export class Mvcc {
   readonly history: History;
   readonly watches: WatchHub = new WatchHub(this);
   readonly #reclaimer: RowReclaimer;
+  /** Never falls. No version is newer, apart from those in `#changes`. */
   #revision: Revision = FIRST_REVISION;
+  /** Invariant: at most `#revision`. */
   #compactRevision = 0;
   #sizeBytes = 0;
   /** Number of changes at the front of `history` whose predecessors are already pruned. */
   #prunedChanges = 0;
+  /** The open change set. Invariant: empty between transactions, so no reader sees a part of one. */
   #changes: VersionRow[] = [];
   /** Number of readers that currently block pruning. */
   #holds = 0;

@@ -1,33 +1,15 @@
 // Upstream: etcd, server/etcdserver/txn (Range).
-import { type ByteString, toByteString } from '../schema/keys.ts';
-import type { KeySelection, KeyValue, RangeRequest, RangeResponse } from '../schema/messages.ts';
-import { type KeyRow, NO_KEY } from './key-table.ts';
+
+import type { KeyValue, RangeRequest, RangeResponse } from '../schema/messages.ts';
+import { NO_KEY } from './key-table.ts';
 import type { Mvcc } from './mvcc.ts';
 import type { Refusal } from './refusal.ts';
+import type { KeyRow, VersionRow } from './rows.ts';
+import { type Span, toSpan } from './span.ts';
 import type { Version } from './version.ts';
-import { NO_VERSION, type VersionRow } from './version-table.ts';
+import { NO_VERSION } from './version-table.ts';
 
 const EMPTY = Buffer.alloc(0);
-
-/** A key selection in the form that the index takes. */
-export interface Span {
-  readonly start: ByteString;
-  /** Exclusive; undefined means to the last key. Ignored if `single`. */
-  readonly end: ByteString | undefined;
-  readonly single: boolean;
-}
-
-export function toSpan(selection: KeySelection): Span {
-  const start = toByteString(selection.key);
-  const { rangeEnd } = selection;
-  if (rangeEnd === undefined || rangeEnd.length === 0) return { start, end: undefined, single: true };
-  const end = toByteString(rangeEnd);
-  return { start, end: end === '\0' ? undefined : end, single: false };
-}
-
-export function spanHolds(span: Span, key: ByteString): boolean {
-  return span.single ? key === span.start : key >= span.start && (span.end === undefined || key < span.end);
-}
 
 /** Rejects a read at a future or compacted revision. 0 means the current revision. */
 export function checkRevision(mvcc: Mvcc, revision: number): Refusal | undefined {

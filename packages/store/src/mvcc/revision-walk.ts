@@ -1,9 +1,9 @@
 import type { ByteString } from '../schema/keys.ts';
-import type { KeyRow } from './key-table.ts';
 import type { Mvcc } from './mvcc.ts';
 import { RowList } from './row-list.ts';
+import type { KeyRow, VersionRow } from './rows.ts';
 import type { Version } from './version.ts';
-import { NO_VERSION, type VersionRow, type VersionTable } from './version-table.ts';
+import { NO_VERSION, type VersionTable } from './version-table.ts';
 
 /**
  * Iterates over the current state in revision order, as etcd's backend stores it: each key's version at the compacted

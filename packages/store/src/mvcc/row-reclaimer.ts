@@ -1,6 +1,7 @@
-import { type KeyRow, type KeyTable, keyColumns } from './key-table.ts';
+import { type KeyTable, keyColumns } from './key-table.ts';
 import { RowList } from './row-list.ts';
-import type { VersionRow, VersionTable } from './version-table.ts';
+import type { KeyRow, VersionRow } from './rows.ts';
+import type { VersionTable } from './version-table.ts';
 
 /** Frees the rows of compacted versions: at once, or when the last reader that pins them is done. */
 export class RowReclaimer {

@@ -1,3 +1,11 @@
+declare const brand: unique symbol;
+
+/** Row number of a key that exists, or has existed since the last compaction. */
+export type KeyRow = number & { readonly [brand]: 'KeyRow' };
+
+/** Row number of a version. It is reused after compaction removes the version. */
+export type VersionRow = number & { readonly [brand]: 'VersionRow' };
+
 const BLOCK_BITS = 10;
 const BLOCK_ROWS = 1 << BLOCK_BITS;
 

@@ -1,17 +1,18 @@
 import type { Revision, WatchEvent } from '../schema/messages.ts';
-import type { Mvcc } from './mvcc.ts';
-import { NO_VERSION, type VersionRow } from './version-table.ts';
+import type { ChangeSource } from './change-source.ts';
+import type { VersionRow } from './rows.ts';
+import { NO_VERSION } from './version-table.ts';
 
 /** A watch event that is built lazily, once, and shared by all watchers. */
 export class SharedEvent {
   readonly kind: 'put' | 'delete';
   readonly revision: Revision;
-  readonly #mvcc: Mvcc;
+  readonly #mvcc: ChangeSource;
   readonly #change: VersionRow;
   #plain: WatchEvent | undefined;
   #withPrevious: WatchEvent | undefined;
 
-  constructor(mvcc: Mvcc, change: VersionRow) {
+  constructor(mvcc: ChangeSource, change: VersionRow) {
     this.kind = mvcc.versions.isDeleted(change) ? 'delete' : 'put';
     this.revision = mvcc.versions.modRevision(change);
     this.#mvcc = mvcc;

@@ -4,7 +4,8 @@ import type { SlabFiles } from '../slabs/slab.ts';
 import type { Lease } from './lease-table.ts';
 import { Mvcc } from './mvcc.ts';
 import { RevisionWalk } from './revision-walk.ts';
-import { NO_VERSION, type VersionRow } from './version-table.ts';
+import type { VersionRow } from './rows.ts';
+import { NO_VERSION } from './version-table.ts';
 
 const HEAD = 1;
 const KEYS = 2;

@@ -15,8 +15,9 @@ import type {
 } from '../schema/messages.ts';
 import { NO_KEY } from './key-table.ts';
 import type { Mvcc } from './mvcc.ts';
-import { checkRevision, collect, range, toSpan } from './range.ts';
+import { checkRevision, collect, range } from './range.ts';
 import { isRefusal, type Refusal } from './refusal.ts';
+import { toSpan } from './span.ts';
 import type { Version } from './version.ts';
 import { NO_VERSION } from './version-table.ts';
 

@@ -1,9 +1,10 @@
 // Request checks that need no state and run before replication. Upstream: etcd, server/etcdserver/api/v3rpc/key.go.
+
 import { toByteString } from '../schema/keys.ts';
 import { NO_OPERATION } from '../schema/kv-codecs.ts';
 import type { Compare, PutRequest, RangeRequest, RequestOp, TxnRequest } from '../schema/messages.ts';
-import { type Span, spanHolds, toSpan } from './range.ts';
 import type { Refusal } from './refusal.ts';
+import { type Span, spanHolds, toSpan } from './span.ts';
 
 /** Operations per branch of a transaction, and comparisons (etcd's --max-txn-ops). */
 export const TXN_OPS_MAX = 128;

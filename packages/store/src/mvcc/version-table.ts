@@ -1,13 +1,7 @@
 import type { LeaseId, Revision } from '../schema/messages.ts';
 import type { Slab, SlabFiles } from '../slabs/slab.ts';
 import { type SlabRef, Slabs } from '../slabs/slabs.ts';
-import type { KeyRow } from './key-table.ts';
-import { NONE, Rows } from './rows.ts';
-
-declare const brand: unique symbol;
-
-/** Row number of a version. It is reused after compaction removes the version. */
-export type VersionRow = number & { readonly [brand]: 'VersionRow' };
+import { type KeyRow, NONE, Rows, type VersionRow } from './rows.ts';
 
 export const NO_VERSION = NONE as VersionRow;
 

@@ -1,7 +1,8 @@
 import type { KeyValue, LeaseId, Revision } from '../schema/messages.ts';
 import type { Slab } from '../slabs/slab.ts';
 import type { KeyTable } from './key-table.ts';
-import type { VersionRow, VersionTable } from './version-table.ts';
+import type { VersionRow } from './rows.ts';
+import type { VersionTable } from './version-table.ts';
 
 /** Bytes that a version costs beyond its key and value: its rows, and its entries in the index and history. */
 export const VERSION_OVERHEAD_BYTES = 128;

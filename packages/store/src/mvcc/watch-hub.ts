@@ -1,11 +1,12 @@
 import { assert } from '@wherry/formats';
 import type { ByteString } from '../schema/keys.ts';
 import type { Revision, WatchBatch, WatchEvent, WatchRequest } from '../schema/messages.ts';
-import type { Mvcc } from './mvcc.ts';
-import { type Span, spanHolds, toSpan } from './range.ts';
+import type { ChangeSource } from './change-source.ts';
 import type { Refusal } from './refusal.ts';
+import type { VersionRow } from './rows.ts';
 import { SharedEvent } from './shared-event.ts';
-import { NO_VERSION, type VersionRow } from './version-table.ts';
+import { type Span, spanHolds, toSpan } from './span.ts';
+import { NO_VERSION } from './version-table.ts';
 
 /** Pending events above which a watcher falls behind and must catch up from history. */
 export const WATCHER_PENDING_MAX = 4096;
@@ -34,12 +35,12 @@ export interface Watcher {
  * never blocks writes and its memory is bounded. Upstream's counterpart: etcd, server/storage/mvcc/watchable_store.go.
  */
 export class WatchHub {
-  readonly #mvcc: Mvcc;
+  readonly #mvcc: ChangeSource;
   readonly #byKey = new Map<ByteString, Set<Watcher>>();
   readonly #ranges = new Set<Watcher>();
   #count = 0;
 
-  constructor(mvcc: Mvcc) {
+  constructor(mvcc: ChangeSource) {
     this.#mvcc = mvcc;
   }
 

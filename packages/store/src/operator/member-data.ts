@@ -8,8 +8,7 @@ import { applyReconfiguration, checkReconfiguration, decodeReconfiguration } fro
 import { recoverMember } from '../replica/recovery.ts';
 import type { State } from '../replica/snapshots.ts';
 import type { Disk, DiskFile } from '../wal/disk.ts';
-import { ForeignData } from '../wal/recovery.ts';
-import type { WalIdentity } from '../wal/wal.ts';
+import { ForeignData, type WalIdentity } from '../wal/recovery.ts';
 import type { OperatorMachine } from './machine.ts';
 
 /** The state in a data directory, with every log entry applied whether or not it was committed. */

@@ -7,7 +7,7 @@ import { hasAppliedConfChanges } from './membership.ts';
 import { Progress } from './progress.ts';
 import { hasQuorum, membersOf, type VoteResult, voteResult, votersOf } from './quorum.ts';
 import { appendOwn } from './replication.ts';
-import { becomeFollower, envelope, isVoter, type RaftState, reset, sendEarly } from './state.ts';
+import { becomeFollower, envelope, isVoter, type RaftState, reset, sendOnceTermIsDurable } from './state.ts';
 import { type MessageOf, NO_MEMBER, type NodeId, type Term } from './types.ts';
 
 /** Delay of an early campaign for each reachable voter with a lower ID. */
@@ -182,7 +182,7 @@ export function onVoteRequest(state: RaftState, message: MessageOf<'preVote' | '
   if (isPreVote) {
     // A grant echoes the requested term, or the candidate would drop it as stale. A rejection carries our term.
     const term = granted ? message.term : state.term;
-    sendEarly(state, { ...head, term, kind: 'preVoteReply', granted });
+    sendOnceTermIsDurable(state, { ...head, term, kind: 'preVoteReply', granted });
     // Unlike etcd: there is no leader, and the candidate's log is too old to win while ours is newer. Campaign now
     // instead of waiting for the timer.
     const isLeaderless = state.role === 'follower' && isVoter(state) && !hasLiveLeader(state);
@@ -270,5 +270,5 @@ function becomeLeader(state: RaftState): void {
  * PreVote enabled.
  */
 export function rejectStaleLeader(state: RaftState, to: NodeId): void {
-  sendEarly(state, { ...envelope(state, to), kind: 'requestVoteReply', granted: false });
+  sendOnceTermIsDurable(state, { ...envelope(state, to), kind: 'requestVoteReply', granted: false });
 }

@@ -5,7 +5,7 @@ import { Progress } from './progress.ts';
 import { membersOf, votersOf } from './quorum.ts';
 import { confirmReads } from './reads.ts';
 import { advanceCommit, broadcast } from './replication.ts';
-import { becomeFollower, envelope, isVoter, type RaftState, sendEarly } from './state.ts';
+import { becomeFollower, envelope, isVoter, type RaftState, sendOnceTermIsDurable } from './state.ts';
 import { type Configuration, type ConfigurationChange, type LogIndex, NO_MEMBER, type RefusalReason } from './types.ts';
 
 /**
@@ -98,14 +98,14 @@ function stepDown(state: RaftState): void {
     (id) => state.progress.get(id)?.match === state.log.lastIndex,
   );
   const [successor] = successors;
-  if (successor !== undefined) sendEarly(state, { ...envelope(state, successor), kind: 'timeoutNow' });
+  if (successor !== undefined) sendOnceTermIsDurable(state, { ...envelope(state, successor), kind: 'timeoutNow' });
   becomeFollower(state, state.term, NO_MEMBER);
 }
 
 function sendCommit(state: RaftState, to: Parameters<typeof envelope>[1]): void {
   const match = state.progress.get(to)?.match ?? 0;
   const commit = Math.min(match, state.log.committed) as LogIndex;
-  sendEarly(state, { ...envelope(state, to), kind: 'heartbeat', commit, round: state.heartbeatRound });
+  sendOnceTermIsDurable(state, { ...envelope(state, to), kind: 'heartbeat', commit, round: state.heartbeatRound });
 }
 
 /** False while a committed configuration change is unapplied (etcd's hasUnappliedConfChanges). */

@@ -1,14 +1,17 @@
 import { next } from './log.ts';
 import type { LogIndex, RaftConfig } from './types.ts';
 
-/**
- * The leader's view of one follower. `probe`: one AppendEntries at a time until the logs match. `replicate`: pipelined
- * AppendEntries. `snapshot`: paused until InstallSnapshot ends. Upstream: etcd-io/raft, tracker/progress.go.
- */
+/** The leader's view of one follower. Upstream: etcd-io/raft, tracker/progress.go. */
 export class Progress {
   readonly #config: RaftConfig;
+  /**
+   * `probe`: one AppendEntries at a time, until the place is found where the logs match. `replicate`: AppendEntries
+   * follow each other without waiting for replies. `installSnapshot`: none are sent until the snapshot has arrived.
+   */
   state: 'probe' | 'replicate' | 'installSnapshot' = 'probe';
+  /** The follower's disk is known to hold the leader's log up to here. It never falls, and commits are counted on it. */
   match = 0 as LogIndex;
+  /** The first entry to send next. It is a guess, which a rejection lowers. Invariant: `match < next`. */
   next: LogIndex;
   /** Whether the follower has answered since the last CheckQuorum. */
   active = false;

@@ -1,3 +1,20 @@
+// One member's Raft state machine. It sorts out terms, and passes each message on to election.ts, replication.ts or
+// reads.ts.
+//
+// The problem. Members must agree on one sequence of writes, although any of them can crash, pause or be cut off. One
+// leader can order the writes, but a leader that was replaced does not know it, and its messages still arrive.
+//
+// The idea. Time is divided into terms, each with at most one leader, and every message carries its sender's term.
+// A member that sees a higher term adopts it and becomes a follower. A message of a lower term is not obeyed.
+// `#onMessage` does that before any other code sees a message.
+//
+// The invariant. The term never falls, and a member votes once in a term. Two majorities always share a member, so an
+// old leader cannot get a majority to accept anything once a new one is elected.
+//
+// `wherry lab run leader-cut-off --simulate` shows an old leader that commits nothing, and steps down.
+//
+// Upstream: etcd-io/raft, raft.go (Step) and rawnode.go. Sections (§) are those of the Raft paper, or of the thesis.
+
 import { assert } from '@wherry/formats';
 import {
   campaign,
@@ -11,6 +28,7 @@ import {
   rejectStaleLeader,
   tickElection,
 } from './election.ts';
+import { broadcastHeartbeat, onHeartbeat } from './heartbeat.ts';
 import { RaftLog } from './log.ts';
 import { configure, leaveIsDue, proposeConfiguration, proposeLeave } from './membership.ts';
 import { votersOf } from './quorum.ts';
@@ -18,12 +36,10 @@ import { confirmReads, onReadIndexReply, requestRead, retryReadIndex } from './r
 import {
   advanceCommit,
   broadcast,
-  broadcastHeartbeat,
   maybeSendTimeoutNow,
   onAppendEntries,
   onAppendEntriesReject,
   onAppendEntriesReply,
-  onHeartbeat,
   onInstallSnapshot,
   propose,
   sendAppendEntries,
@@ -54,9 +70,8 @@ interface UnpersistedOutput {
 }
 
 /**
- * One member's Raft state machine, without clock, disk or network. `step` takes an input; `take` returns the work to do
- * (etcd's Ready). The driver may step several times before it takes, and take again before the last output is
- * persisted, but it must persist outputs in order. Upstream: etcd-io/raft, raft.go and rawnode.go.
+ * `step` takes an input; `take` returns the work to do. The driver may step several times before it takes, and take
+ * again before the last output is persisted, but it must persist outputs in order.
  */
 export class Raft {
   readonly #state: RaftState;
@@ -184,9 +199,11 @@ export class Raft {
     const { outbox, log } = state;
     state.outbox = emptyOutbox();
     const entries = log.takeUnstable();
-    const hardState = this.#changedHardState(
-      entries.length > 0 || outbox.install !== undefined || this.#hasNewlyCommittedConfChange,
-    );
+    // A new commit index can be learned again after a crash, so it is stored only along with a write that is due anyway.
+    const isWriting = entries.length > 0 || outbox.install !== undefined;
+    const storesHardState = this.#mustStoreHardState || (isWriting && log.committed !== this.#lastHardState.commit);
+    const hardState = storesHardState ? log.hardState(state.term, state.vote) : undefined;
+    if (hardState !== undefined) this.#lastHardState = hardState;
     const sequence = ++this.#sequence;
     if (hardState !== undefined || entries.length > 0) {
       const { lastIndex, lastTerm } = log;
@@ -207,7 +224,7 @@ export class Raft {
       log.unstableFrom <= log.lastIndex ||
       (this.#state.configuring === undefined && log.applicableTo(this.#state.durableCommit) > log.applied) ||
       leaveIsDue(this.#state) ||
-      this.#changedHardState(this.#hasNewlyCommittedConfChange, false) !== undefined ||
+      this.#mustStoreHardState ||
       outbox.install !== undefined ||
       outbox.sendNow.length +
         outbox.sendAfterPersist.length +
@@ -218,10 +235,14 @@ export class Raft {
     );
   }
 
-  /** Whether a configuration entry is newly committed. It may be applied only once that commit index is durable. */
-  get #hasNewlyCommittedConfChange(): boolean {
-    const { log } = this.#state;
-    return log.hasConfiguration(this.#lastHardState.commit + 1, log.committed);
+  /**
+   * Whether the term or the vote has changed, or a configuration entry is newly committed. Such an entry may be applied
+   * only once that commit index is durable.
+   */
+  get #mustStoreHardState(): boolean {
+    const { term, vote, log } = this.#state;
+    const last = this.#lastHardState;
+    return term !== last.term || vote !== last.vote || log.hasConfiguration(last.commit + 1, log.committed);
   }
 
   /** A sole voter campaigns at once, which saves an election timeout at each start. */
@@ -230,17 +251,6 @@ export class Raft {
     const [only, ...others] = votersOf(state.configuration);
     if (only !== state.config.id || others.length > 0 || state.role !== 'follower') return;
     if (state.leader === NO_MEMBER) campaign(state, 'election');
-  }
-
-  /** The HardState to persist, if it changed. The commit index can be relearned, so it counts only `withCommit`. */
-  #changedHardState(withCommit: boolean, remember = true): HardState | undefined {
-    const { term, vote, log } = this.#state;
-    const last = this.#lastHardState;
-    const changed = term !== last.term || vote !== last.vote || (withCommit && log.committed !== last.commit);
-    if (!changed) return undefined;
-    const hardState = log.hardState(term, vote);
-    if (remember) this.#lastHardState = hardState;
-    return hardState;
   }
 
   #tick(): void {

@@ -1,6 +1,6 @@
+import { broadcastHeartbeat } from './heartbeat.ts';
 import { hasQuorum, votersOf } from './quorum.ts';
-import { broadcastHeartbeat } from './replication.ts';
-import { envelope, type RaftState, sendEarly } from './state.ts';
+import { envelope, type RaftState, sendOnceTermIsDurable } from './state.ts';
 import { type LogIndex, type MessageOf, NO_MEMBER, type NodeId } from './types.ts';
 
 /** A forwarded ReadIndex is retried this many times before it is dropped. */
@@ -85,7 +85,7 @@ export function onReadIndexReply(state: RaftState, message: MessageOf<'readIndex
 }
 
 function sendReadIndex(state: RaftState, context: number): void {
-  sendEarly(state, { ...envelope(state, state.leader), kind: 'readIndex', context });
+  sendOnceTermIsDurable(state, { ...envelope(state, state.leader), kind: 'readIndex', context });
 }
 
 function startRound(state: RaftState): void {
@@ -95,7 +95,7 @@ function startRound(state: RaftState): void {
 
 function releaseRead(state: RaftState, to: NodeId, context: number, index: LogIndex): void {
   if (to === state.config.id) state.outbox.reads.push({ context, index });
-  else sendEarly(state, { ...envelope(state, to), kind: 'readIndexReply', context, index });
+  else sendOnceTermIsDurable(state, { ...envelope(state, to), kind: 'readIndexReply', context, index });
 }
 
 function refuse(state: RaftState, from: NodeId, context: number): void {

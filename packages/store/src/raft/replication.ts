@@ -1,10 +1,26 @@
-// Log replication: AppendEntries, heartbeats and InstallSnapshot. Upstream: etcd-io/raft, raft.go.
-import { assert } from '@wherry/formats';
+// Log replication: from `propose` over AppendEntries to `advanceCommit`.
+//
+// The problem. A write may be acknowledged only when no crash of a minority can lose it. Followers lag, and may hold
+// entries of an earlier leader that were never committed.
+//
+// The idea. Each AppendEntries names the index and term of the entry before its own. A follower that lacks that entry
+// rejects it, and the leader goes back until the logs match; from there on its entries replace the follower's. An entry
+// is committed once a majority has it on disk. Members vote only for a candidate whose log is as new as their own, so
+// every later leader has it too.
+//
+// The invariant. Two logs that have an entry with the same index and term are equal up to it (Log Matching, §5.3),
+// and a committed entry is never replaced.
+//
+// A leader that counts only its own disk acknowledges writes that the next leader lacks:
+// `wherry lab run leader-cut-off --simulate --bug commit-without-quorum`.
+//
+// Upstream: etcd-io/raft, raft.go (stepLeader, handleAppendEntries).
+
 import { next } from './log.ts';
 import type { Progress } from './progress.ts';
 import { quorumIndex } from './quorum.ts';
 import { releaseEarlyReads } from './reads.ts';
-import { entriesSize, envelope, type RaftState, sendEarly } from './state.ts';
+import { entriesSize, envelope, type RaftState, sendOnceTermIsDurable } from './state.ts';
 import { type LogIndex, type MessageOf, NO_MEMBER, type NodeId, type RefusalReason } from './types.ts';
 
 /** Appends a proposal on the leader, forwards it from a follower, or refuses it. */
@@ -14,7 +30,7 @@ export function propose(state: RaftState, data: readonly Buffer[]): void {
   };
   if (state.role !== 'leader') {
     if (state.leader === NO_MEMBER || state.role !== 'follower') refuse('noLeader');
-    else sendEarly(state, { ...envelope(state, state.leader), kind: 'propose', data });
+    else sendOnceTermIsDurable(state, { ...envelope(state, state.leader), kind: 'propose', data });
   } else if (state.transferee !== NO_MEMBER) refuse('transferring');
   else if (state.uncommittedBytes >= state.config.uncommittedBytesMax) refuse('tooManyUncommitted');
   else appendOwn(state, data);
@@ -65,18 +81,16 @@ export function sendAppendEntries(state: RaftState, to: NodeId, progress: Progre
     const entries = log.slice(progress.next, log.lastIndex, config.appendBytesMax);
     if (entries.length === 0 && !(first && evenEmpty)) return;
     const commit = Math.min(log.advertisedCommit(state.durableCommit), prevIndex + entries.length) as LogIndex;
-    sendEarly(state, { ...envelope(state, to), kind: 'appendEntries', prevIndex, prevTerm, entries, commit });
+    sendOnceTermIsDurable(state, {
+      ...envelope(state, to),
+      kind: 'appendEntries',
+      prevIndex,
+      prevTerm,
+      entries,
+      commit,
+    });
     progress.sent((prevIndex + entries.length) as LogIndex, entries.length, entriesSize(entries));
     if (entries.length === 0) return;
-  }
-}
-
-export function broadcastHeartbeat(state: RaftState): void {
-  state.heartbeatElapsed = 0;
-  for (const [id, progress] of state.progress) {
-    // A heartbeat has no consistency check, so it must not commit beyond the follower's match index.
-    const commit = Math.min(progress.match, state.log.advertisedCommit(state.durableCommit)) as LogIndex;
-    sendEarly(state, { ...envelope(state, id), kind: 'heartbeat', commit, round: state.heartbeatRound });
   }
 }
 
@@ -94,7 +108,13 @@ export function onAppendEntries(state: RaftState, message: MessageOf<'appendEntr
   if (!log.matches(message.prevIndex, message.prevTerm)) {
     const hint = log.findConflictByTerm(Math.min(message.prevIndex, log.lastIndex), message.prevTerm);
     const { prevIndex } = message;
-    sendEarly(state, { ...head, kind: 'appendEntriesReject', prevIndex, hintIndex: hint.index, hintTerm: hint.term });
+    sendOnceTermIsDurable(state, {
+      ...head,
+      kind: 'appendEntriesReject',
+      prevIndex,
+      hintIndex: hint.index,
+      hintTerm: hint.term,
+    });
     return;
   }
   log.merge(message.entries);
@@ -102,17 +122,6 @@ export function onAppendEntries(state: RaftState, message: MessageOf<'appendEntr
   // Entries after `lastNew` are unverified and may still be overwritten.
   log.commitTo(Math.min(message.commit, lastNew) as LogIndex);
   reply(lastNew);
-}
-
-export function onHeartbeat(state: RaftState, message: MessageOf<'heartbeat'>): void {
-  const { lastIndex } = state.log;
-  // A heartbeat's commit index never exceeds what this follower acknowledged, so a shorter log means lost data.
-  assert(
-    message.commit <= lastIndex,
-    () => `Entries ${lastIndex + 1} to ${message.commit} were acknowledged and are lost`,
-  );
-  state.log.commitTo(message.commit);
-  sendEarly(state, { ...envelope(state, message.from), kind: 'heartbeatReply', round: message.round });
 }
 
 /** Follower: handles InstallSnapshot after the driver has received the whole snapshot. */
@@ -158,7 +167,7 @@ export function onAppendEntriesReject(state: RaftState, message: MessageOf<'appe
 export function maybeSendTimeoutNow(state: RaftState): void {
   const { transferee } = state;
   if (transferee === NO_MEMBER || state.progress.get(transferee)?.match !== state.log.lastIndex) return;
-  sendEarly(state, { ...envelope(state, transferee), kind: 'timeoutNow' });
+  sendOnceTermIsDurable(state, { ...envelope(state, transferee), kind: 'timeoutNow' });
 }
 
 function sendSnapshot(state: RaftState, to: NodeId, progress: Progress): void {
@@ -166,5 +175,5 @@ function sendSnapshot(state: RaftState, to: NodeId, progress: Progress): void {
   if (!progress.active) return;
   const { snapshot } = state.log;
   progress.becomeSnapshot(snapshot.index);
-  sendEarly(state, { ...envelope(state, to), kind: 'installSnapshot', snapshot });
+  sendOnceTermIsDurable(state, { ...envelope(state, to), kind: 'installSnapshot', snapshot });
 }

@@ -39,9 +39,12 @@ export interface RaftState {
   readonly config: RaftConfig;
   readonly log: RaftLog;
   configuration: Configuration;
+  /** Never falls, also not across a restart. */
   term: Term;
+  /** Set at most once in a term, and durable before the candidate hears of it. So a term has at most one leader. */
   vote: NodeId;
   role: Role;
+  /** The leader of `term`, or `NO_MEMBER` while none is known. */
   leader: NodeId;
   electionElapsed: number;
   heartbeatElapsed: number;
@@ -103,7 +106,7 @@ export function envelope(state: RaftState, to: NodeId): { from: NodeId; to: Node
  * Sends a message that depends only on the term: at once if the term is durable, otherwise after the next write. Votes
  * and match indexes always go to `sendAfterPersist`.
  */
-export function sendEarly(state: RaftState, message: Message): void {
+export function sendOnceTermIsDurable(state: RaftState, message: Message): void {
   const { sendNow, sendAfterPersist } = state.outbox;
   (state.persistedTerm === state.term ? sendNow : sendAfterPersist).push(message);
 }

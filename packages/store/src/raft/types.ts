@@ -1,3 +1,20 @@
+// The interface of the Raft core: what goes in (`Input`), what members say to each other (`Message`), and what the
+// code around the core must then do (`Output`). Read those three first.
+//
+// The problem. Raft's mistakes show only in rare orders of crashes, lost messages and slow disks. Code that itself
+// waits for sockets and files cannot be put into such an order on purpose.
+//
+// The idea. The core does no I/O and has no clock. Time is a `tick` input, and a finished disk write is a `persisted`
+// input. Its driver, replica/replica.ts, does the work. A test can be the driver, and choose every order.
+//
+// The invariant. A member promises nothing that a crash could make it forget. So an `Output` has two lists of messages:
+// votes and acknowledgements of entries are in `sendAfterPersist`, and wait for the disk.
+//
+// A member that forgets its vote can vote twice in a term, which elects two leaders:
+// `wherry lab run voter-restarts --simulate --bug forget-vote`.
+//
+// Upstream: etcd-io/raft, node.go (Ready) and raftpb/raft.proto.
+
 import type { SlabFiles } from '../slabs/slab.ts';
 
 declare const brand: unique symbol;
@@ -24,6 +41,7 @@ export interface HardState {
   readonly term: Term;
   /** The candidate this member voted for in `term`, or `NO_MEMBER`. */
   readonly vote: NodeId;
+  /** May lag behind the commit index in memory, but never exceeds the stored log. */
   readonly commit: LogIndex;
 }
 

@@ -1,7 +1,6 @@
 import type { NodeId } from '../raft/types.ts';
 import { sha256 } from '../wal/checksums.ts';
-import { ForeignData } from '../wal/recovery.ts';
-import type { WalIdentity } from '../wal/wal.ts';
+import { ForeignData, type WalIdentity } from '../wal/recovery.ts';
 import { ClusterState, type Member } from './cluster-state.ts';
 import type { Bootstrap, RecoveredMember } from './recovery.ts';
 

@@ -1,3 +1,19 @@
+// Writes the Raft core's outputs to the write-ahead log, and holds back the messages that depend on them.
+//
+// The problem. A write is durable only after a sync, which takes from a fraction of a millisecond to many. With one
+// sync for each request, a member could accept only a few hundred or thousand writes a second.
+//
+// The idea. Group commit. While one batch is being synced, further outputs wait, and then form the next batch together.
+// A single client waits for no timer, and the more clients write, the more of them share a sync.
+//
+// The invariant. Outputs become durable in order, and neither `durable` nor a message of `sendAfterPersist` comes
+// before the sync that covers it. After a failed sync the content of the file is unknown, so the member stops.
+//
+// A member that reports a write while it is only in memory loses it with the power:
+// `wherry lab run power-loss --simulate --bug ack-before-fsync`.
+//
+// Upstream: etcd, server/etcdserver/raft.go.
+
 import type { Entry, HardState, Message, Output } from '../raft/types.ts';
 import type { Wal, WalBatch } from '../wal/wal.ts';
 import type { BlockingWrites } from './blocking-writes.ts';
@@ -10,15 +26,13 @@ export interface LogWriterEvents {
   failed(error: unknown): void;
 }
 
-/**
- * Group commit: while one batch is being written, outputs queue for the next. `sendAfterPersist` messages are sent, in
- * order, once their output is durable.
- */
 export class LogWriter {
   readonly #wal: Wal;
   readonly #events: LogWriterEvents;
   readonly #blocking: BlockingWrites | undefined;
+  /** The next batch, in the order of `sequence`. */
   #waiting: Output[] = [];
+  /** Invariant: set whenever `#waiting` is not empty. */
   #running: Promise<void> | undefined;
   #stopped = false;
 

@@ -3,10 +3,10 @@ import { Mvcc } from '../mvcc/mvcc.ts';
 import { type Entry, type LogIndex, type Persisted, type SnapshotMeta, type Term, votersOnly } from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
 import { CorruptFile, type Disk } from '../wal/disk.ts';
-import { type Recovered, recover } from '../wal/recovery.ts';
+import { type Recovered, recover, type WalIdentity } from '../wal/recovery.ts';
 import { removeTemporaryFiles } from '../wal/snapshot-file.ts';
 import { SnapshotReader } from '../wal/snapshot-reader.ts';
-import { Wal, type WalIdentity } from '../wal/wal.ts';
+import { Wal } from '../wal/wal.ts';
 import { ClusterState } from './cluster-state.ts';
 import { StateSink } from './state-chunks.ts';
 

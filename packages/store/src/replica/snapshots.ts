@@ -5,9 +5,10 @@ import { SnapshotSource } from '../mvcc/snapshot.ts';
 import type { LogIndex, SnapshotMeta } from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
 import { type Disk, isDiskFull } from '../wal/disk.ts';
+import type { WalIdentity } from '../wal/recovery.ts';
 import { removeOldSnapshots, SnapshotWriter } from '../wal/snapshot-file.ts';
 import { SnapshotReader } from '../wal/snapshot-reader.ts';
-import type { Wal, WalIdentity } from '../wal/wal.ts';
+import type { Wal } from '../wal/wal.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { clusterChunk, StateSink } from './state-chunks.ts';
 

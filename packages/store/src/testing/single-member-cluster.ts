@@ -1,4 +1,4 @@
-import type { ServiceParts } from '../etcd/server/services.ts';
+import type { ServiceParts } from '../etcd/server/service-parts.ts';
 import type { Refusal } from '../mvcc/refusal.ts';
 import type { Requests } from '../service/requests.ts';
 

@@ -2,7 +2,11 @@ import type { Entry, HardState, LogIndex, Term } from '../raft/types.ts';
 import { NO_MEMBER } from '../raft/types.ts';
 import { CorruptFile, type Disk } from './disk.ts';
 import { type BatchMark, isWhole, laterBatchExists, scanRecord, type WalRecord } from './records.ts';
-import type { WalIdentity } from './wal.ts';
+
+export interface WalIdentity {
+  readonly clusterId: number;
+  readonly memberId: number;
+}
 
 export const FORMAT_VERSION = 1;
 

@@ -4,8 +4,7 @@ import { crc32 } from './checksums.ts';
 import { readConfiguration, readIds, writeConfiguration } from './configuration-codec.ts';
 import { crc32c } from './crc32c.ts';
 import { CorruptFile, type Disk, type DiskFile } from './disk.ts';
-import { ForeignData } from './recovery.ts';
-import type { WalIdentity } from './wal.ts';
+import { ForeignData, type WalIdentity } from './recovery.ts';
 
 /**
  * Version 2 added full Raft configurations. Version 3 checksums all chunks but the first with zlib's native CRC32,

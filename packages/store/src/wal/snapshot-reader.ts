@@ -2,8 +2,8 @@ import type { SnapshotMeta } from '../raft/types.ts';
 import { crc32 } from './checksums.ts';
 import { crc32c } from './crc32c.ts';
 import { CorruptFile, type Disk, type DiskFile } from './disk.ts';
+import type { WalIdentity } from './recovery.ts';
 import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, decodeMeta, snapshotNames } from './snapshot-file.ts';
-import type { WalIdentity } from './wal.ts';
 
 type Checksum = (bytes: Buffer) => number;
 

@@ -2,7 +2,7 @@ import { ByteWriter } from '@wherry/formats';
 import type { Entry, HardState, LogIndex, SnapshotMeta } from '../raft/types.ts';
 import { type Disk, type DiskFile, isDiskFull } from './disk.ts';
 import { encodeRecord, recordBytesMax, type WalRecord } from './records.ts';
-import { FORMAT_VERSION, type Recovered, type SegmentInfo, segmentName } from './recovery.ts';
+import { FORMAT_VERSION, type Recovered, type SegmentInfo, segmentName, type WalIdentity } from './recovery.ts';
 
 /** Segments are preallocated, so appends need no new space. A single larger record extends its segment. */
 const SEGMENT_BYTES = 16 << 20;
@@ -23,11 +23,6 @@ export interface WalBatch {
   readonly hardState: HardState | undefined;
   readonly entries: readonly Entry[];
   readonly install: SnapshotMeta | undefined;
-}
-
-export interface WalIdentity {
-  readonly clusterId: number;
-  readonly memberId: number;
 }
 
 /**

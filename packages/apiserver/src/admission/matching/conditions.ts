@@ -1,6 +1,6 @@
 import { type Condition, type Match, matchAll, type Variables } from '@wherry/cel';
 import type { Clock, Metrics } from '@wherry/daemon';
-import type { Operation } from '../chain.ts';
+import type { Operation } from '../operation.ts';
 
 /** The webhook or policy that the conditions belong to, as metric labels. */
 export interface ConditionOwner {

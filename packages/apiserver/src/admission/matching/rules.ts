@@ -1,7 +1,8 @@
 // Matches requests against the rules of webhooks and policies.
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/rules/rules.go.
+
 import type { NamedRuleWithOperations } from '@wherry/api';
-import type { Operation } from '../chain.ts';
+import type { Operation } from '../operation.ts';
 
 /** The operation and resource version that a rule is matched against. */
 export interface RuleAttributes {

@@ -2,7 +2,7 @@
 import { type CertificateSigningRequest, type ClusterTrustBundle, forbidden, type StatusError } from '@wherry/api';
 import { messageOf, parseRequest } from '@wherry/formats';
 import { semanticEqual } from '@wherry/kinds';
-import { type Authorizer, forResource, settled } from '../../auth/authorizer.ts';
+import { type Authorizer, forResource, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, isCreate, objectName } from '../chain.ts';
 import { changesOnlyGcFields } from './gc-fields.ts';
 
@@ -100,7 +100,10 @@ export function clusterTrustBundleAttest(authorizer: Authorizer): AdmissionPlugi
 
 /** Lets the plugin wait for authorization webhooks. */
 function settling(authorizer: Authorizer, plugin: AdmissionPlugin): AdmissionPlugin {
-  return { ...plugin, validate: (attributes) => settled(authorizer, () => plugin.validate?.(attributes)) };
+  return {
+    ...plugin,
+    validate: (attributes) => retryUntilWebhooksAnswer(authorizer, () => plugin.validate?.(attributes)),
+  };
 }
 
 /** A permission names one signer, or all of a domain as `example.com/*`. */

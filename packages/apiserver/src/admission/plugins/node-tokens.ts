@@ -1,6 +1,6 @@
 // Upstream: plugin/pkg/admission/noderestriction/admission.go, admitServiceAccount.
 import { claimNameOf, notFound, type Pod, resources, type TokenRequest, type Volume } from '@wherry/api';
-import { type Authorizer, forResource, settled } from '../../auth/authorizer.ts';
+import { type Authorizer, forResource, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes } from '../chain.ts';
 
@@ -36,7 +36,9 @@ export function tokenProblem(
   if (pod.spec?.nodeName !== node) {
     return 'node requested token bound to a pod scheduled on a different node';
   }
-  return settled(authorizer, () => audienceProblem(attributes, spec.audiences ?? [], pod, reader, authorizer));
+  return retryUntilWebhooksAnswer(authorizer, () =>
+    audienceProblem(attributes, spec.audiences ?? [], pod, reader, authorizer),
+  );
 }
 
 function audienceProblem(

@@ -1,7 +1,7 @@
 // Upstream: pkg/registry/rbac/escalation_check.go and pkg/registry/rbac/validation/rule.go, ConfirmNoEscalation.
 
 import { type ClusterRole, forbidden, type PolicyRule, type RoleBinding, resources } from '@wherry/api';
-import { type Authorizer, forResource, settled } from '../../auth/authorizer.ts';
+import { type Authorizer, forResource, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
 import { describeRules, permissionCount, quotedList, uncovered } from '../../auth/rbac-rules.ts';
 import { groups } from '../../auth/user.ts';
@@ -29,9 +29,9 @@ export function escalationCheck(rbac: RbacAuthorizer, authorizer: Authorizer, re
         return;
       }
       if (storedKind.resource === 'roles' || storedKind.resource === 'clusterroles') {
-        await settled(authorizer, () => checkRole(attributes, rbac, authorizer));
+        await retryUntilWebhooksAnswer(authorizer, () => checkRole(attributes, rbac, authorizer));
       } else {
-        await settled(authorizer, () => checkBinding(attributes, rbac, authorizer, reader));
+        await retryUntilWebhooksAnswer(authorizer, () => checkBinding(attributes, rbac, authorizer, reader));
       }
     },
   };

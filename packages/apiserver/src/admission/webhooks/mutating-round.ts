@@ -50,7 +50,7 @@ async function mutate(
   const auditKey = `round_${round === 'first' ? 0 : 1}_index_${hook.index}`;
   const source = { configuration: hook.configuration, webhook: hook.webhook.name };
   const annotate = (prefix: string, value: object, level?: 'Request') =>
-    request.context.trail?.annotate(`${prefix}.webhook.admission.k8s.io/${auditKey}`, JSON.stringify(value), level);
+    request.context.audit?.annotate(`${prefix}.webhook.admission.k8s.io/${auditKey}`, JSON.stringify(value), level);
   let mutated = false;
   try {
     const next = await caller.call({ type: 'admit', matched, request, texts, auditKey }, async (outcome) => {

@@ -1,5 +1,5 @@
 import { forbidden } from '@wherry/api';
-import { type Authorizer, settled } from '../../auth/authorizer.ts';
+import { type Authorizer, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { MatchConditions } from '../matching/conditions.ts';
 import { RequestVariables } from '../matching/expression-variables.ts';
@@ -36,7 +36,9 @@ export class WebhookSelection {
       operation: request.attributes.operation,
     } as const;
     const variables = await new RequestVariables(subject, this.#authorizer).in(target);
-    const match = await settled(this.#authorizer, () => this.#conditions.evaluate(owner, hook.conditions, variables));
+    const match = await retryUntilWebhooksAnswer(this.#authorizer, () =>
+      this.#conditions.evaluate(owner, hook.conditions, variables),
+    );
     if ('matches' in match) return match.matches;
     if (failurePolicy === 'Ignore') return false;
     throw forbidden(request.original.served.resource, object?.metadata?.name ?? request.name, match.failure);

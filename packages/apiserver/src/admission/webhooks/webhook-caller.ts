@@ -87,7 +87,7 @@ export class WebhookCaller {
       observe(error.code);
       logger.warn({ err: error, webhook: name }, 'Failed calling webhook, failing open');
       metrics.failedOpen(type, name);
-      request.context.trail?.annotate(`${failedOpenPrefixes[type]}${call.auditKey}`, name);
+      request.context.audit?.annotate(`${failedOpenPrefixes[type]}${call.auditKey}`, name);
       this.#remainingMs(request);
       return undefined;
     }
@@ -116,7 +116,7 @@ export class WebhookCaller {
       verifyResponse(review, version, uid, type === 'admit'),
     );
     for (const [key, value] of Object.entries(outcome.auditAnnotations)) {
-      request.context.trail?.annotate(`${name}/${key}`, value);
+      request.context.audit?.annotate(`${name}/${key}`, value);
     }
     for (const warning of outcome.warnings) request.attributes.warnings.push(warning);
     if (!outcome.allowed) throw denial(name, outcome.status);

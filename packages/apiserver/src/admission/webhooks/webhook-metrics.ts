@@ -1,5 +1,5 @@
 import type { Metrics } from '@wherry/daemon';
-import type { Operation } from '../chain.ts';
+import type { Operation } from '../operation.ts';
 
 export type WebhookType = 'admit' | 'validating';
 

@@ -1,9 +1,10 @@
 // Conversion strategy None: versions differ in apiVersion and in what their schemas prune.
+
 import { type ApiObject, type CustomResourceDefinitionVersion, parseGroupVersion } from '@wherry/api';
 import { getOrInsert, type Json, jsonEqual, privateCopy } from '@wherry/formats';
 import { type CoercionMode, SchemaCoercer, type StructuralSchema } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
-import type { CustomConverter } from '../../resources/custom-conversion.ts';
+import type { CustomConverter } from '../../resources/served-kind.ts';
 
 interface VersionParts {
   readonly version: CustomResourceDefinitionVersion;

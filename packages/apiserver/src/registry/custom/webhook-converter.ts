@@ -1,10 +1,11 @@
 // Conversion strategy Webhook. Each entry is converted once per version, and the result lives as long as the entry.
+
 import type { ApiObject } from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
 import { type CoercionMode, SchemaCoercer, type StructuralSchema } from '@wherry/kinds';
 import type { Encoding } from '../../cache/encoding.ts';
 import type { Entry } from '../../cache/entry.ts';
-import type { CustomConverter } from '../../resources/custom-conversion.ts';
+import type { CustomConverter } from '../../resources/served-kind.ts';
 import type { Convert } from './conversion-webhook.ts';
 
 /** Objects per ConversionReview. */

@@ -1,7 +1,6 @@
 import type { ApiObject, Status } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
-import type { EventType } from '../../cache/event.ts';
-import type { WatchEncoder } from '../../cache/watch-encoder.ts';
+import type { EventType, WatchEncoder } from '../../cache/watch-encoder.ts';
 import { mediaTypes } from '../../codecs/negotiate.ts';
 import { ENVELOPE_END, encodeObject, envelopeStart, watchFrame } from '../../codecs/protobuf/encode.ts';
 import { awaitConversion } from '../../resources/custom-conversion.ts';

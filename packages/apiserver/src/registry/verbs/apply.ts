@@ -1,7 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/patch.go, applyPatcher.
 import { type ApiObject, applyConflict, badRequest, conflict, forbidden } from '@wherry/api';
 import { type Json, privateCopy } from '@wherry/formats';
-import { attributesOf, forbiddenText, settled } from '../../auth/authorizer.ts';
+import { attributesOf, forbiddenText, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { mediaType } from '../../codecs/body.ts';
 import { type Applied, type ApplyRequest, applyConfiguration } from '../../managedfields/apply.ts';
@@ -38,7 +38,7 @@ export async function apply(context: StoredContext): Promise<ApiResponse> {
     options.dryRun,
     (current) => applyToExisting(current, context, applyRequest, expected),
     info.subresource === ''
-      ? () => settled(registry.authorizer, () => applyToMissing(context, applyRequest, expected))
+      ? () => retryUntilWebhooksAnswer(registry.authorizer, () => applyToMissing(context, applyRequest, expected))
       : undefined,
   );
   return entryResponse(context, result.kind === 'created' ? 201 : 200, result.entry);

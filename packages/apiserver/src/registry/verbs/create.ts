@@ -1,5 +1,20 @@
-// Upstream: k8s.io/apiserver/pkg/endpoints/handlers/create.go and k8s.io/apiserver/pkg/registry/rest/create.go,
-// BeforeCreate.
+// The verb `create`, for every kind.
+//
+// The problem. A request's body is incomplete and untrusted, and several parties may change or reject it: defaults,
+// admission plugins, webhooks and the kind's own rules. Controllers later read it without checking it again.
+//
+// The idea. The stages have a fixed order, in which all who change the object come before all who judge it:
+//   decode → defaults → managedFields → mutating admission → uid and name → strategy → validation
+//   → validating admission → a Service's addresses → write
+//
+// The invariant. What is stored has passed validation in the form in which it is stored, apart from the addresses that
+// a Service is given. If a mutating webhook ran after validation, it could store a pod that no client could create.
+//
+// Admission is on the path of every create, so a webhook that hangs stops them all, also that of its own replacement:
+// `wherry lab run webhook-lockout`.
+//
+// Upstream: k8s.io/apiserver/pkg/endpoints/handlers/create.go and pkg/registry/rest/create.go, BeforeCreate.
+
 import {
   type ApiObject,
   applyDefaults,

@@ -13,7 +13,7 @@ import {
   type TokenReview,
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
-import { type Authorizer, settled } from '../../auth/authorizer.ts';
+import { type Authorizer, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { BearerTokens } from '../../auth/bearer-tokens.ts';
 import { apiUserInfo, groups, type UserInfo } from '../../auth/user.ts';
 import { valueResponse } from '../../codecs/respond.ts';
@@ -97,7 +97,7 @@ export class Reviews {
       throw invalid({ group: 'authorization.k8s.io', kind: '' }, '', errors);
     }
     const { attributes, evaluationError: ignored } = reviewAttributes(user, review.spec);
-    const decision = await settled(this.#authorizer, () => this.#authorizer.authorize(attributes));
+    const decision = await retryUntilWebhooksAnswer(this.#authorizer, () => this.#authorizer.authorize(attributes));
     const evaluationError = [decision.error, ignored].filter(Boolean).join('; ');
     const status = {
       allowed: decision.kind === 'allow',

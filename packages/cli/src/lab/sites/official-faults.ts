@@ -18,7 +18,7 @@ export function checkOfficialFault(
     .map((name) => componentOfKind(name.replace(/-(leader|followers?|\d+)$/, ''), official))
     .find((found) => found !== undefined);
   if (component === undefined || fromOutside.includes(kind)) return;
-  const refusal = `Cannot make the fault "${alias ?? kind}" on the official ${officialComponents[component].program}`;
+  const refusal = `Cannot inject the fault "${alias ?? kind}" on the official ${officialComponents[component].program}`;
   if (kind !== 'cut' && kind !== 'drop')
     throw new Failure(
       `${refusal}: only Wherry's daemons can inject it, and from outside there are kill, pause, partition and packet-loss`,

@@ -23,7 +23,7 @@ export async function planOnPod(
   { namespace, name }: { readonly namespace: string; readonly name: string },
   id: string,
 ): Promise<PodStep> {
-  const refusal = (reason: string) => new Failure(`Cannot make the fault "${kind}" on ${pod}: ${reason}`);
+  const refusal = (reason: string) => new Failure(`Cannot inject the fault "${kind}" on ${pod}: ${reason}`);
   const { metadata, spec }: Pod = await withAdminClient(layout, (client) =>
     client.get(resources.pods, name, { namespace, signal: AbortSignal.timeout(REQUEST_MS_MAX) }),
   ).catch((error: unknown) => {
@@ -44,7 +44,7 @@ export async function planOnPod(
   return { act: 'unplugPod', pod, uid, loss: { fault: id, device: 'eth0' } };
 }
 
-/** A container whose limit is lower already keeps it. */
+/** Never raises a limit: a container that has a lower one is left out. */
 function lowerQuotas(uid: string, percent: number) {
   const micros = Math.round(percent * PERCENT_MICROS);
   return containerCgroups(uid).flatMap((folder) => {

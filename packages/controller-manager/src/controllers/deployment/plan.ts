@@ -1,3 +1,18 @@
+// What a Deployment does next. This is a pure function; controller.ts makes the writes.
+//
+// The problem. A new pod template must replace the running pods without an outage, and the user may scale, pause,
+// change the template again or go back at any point, while the controller-manager may be replaced.
+//
+// The idea. A Deployment touches no pod. It has one ReplicaSet for each version of its template, and a rollout moves
+// replicas from the old ones to the newest, a few in each call. The progress is stored nowhere but in those numbers, so
+// each call works it out again. A rollback is a rollout to a template whose ReplicaSet still exists.
+//
+// The invariant. A rolling update asks for at most `replicas + maxSurge` pods, and gives up an available one only while
+// more than `replicas - maxUnavailable` are available (`rollingStep` in scaling.ts).
+//
+// So a rollout whose pods never become ready stops after its first step, and the old pods go on serving:
+// `wherry lab run bad-rollout`.
+//
 // Upstream: pkg/controller/deployment: sync.go, rolling.go and recreate.go.
 
 import {
@@ -72,11 +87,13 @@ export function planDeployment(input: DeploymentInput): DeploymentPlan {
   const deployment = withPauseCondition(input.deployment, input.now);
   const draft = new Draft(deployment, input.replicaSets);
   const newest = findNewest(deployment, input.replicaSets);
+  // While it is being deleted, the garbage collector removes its ReplicaSets, and none may be created.
   if (deployment.metadata?.deletionTimestamp !== undefined) {
     return finish(input, draft, computeStatus(deployment, draft.all, newest, input.now), undefined);
   }
   const old = input.replicaSets.filter((replicaSet) => replicaSet !== newest);
   const paused = deployment.spec?.paused === true;
+  // A change of `replicas` comes before the rollout's next step, and is shared among the ReplicaSets that have pods.
   if (paused || isScalingEvent(deployment, input.replicaSets)) {
     const known = newest === undefined ? undefined : adjustNewest(draft, newest, old, input.now);
     scaleProportionally(draft, known?.newest, old);
@@ -101,6 +118,7 @@ function rejectEmptySelector(deployment: Deployment): DeploymentPlan {
   };
 }
 
+/** The strategy RollingUpdate. */
 function rollOut(
   input: DeploymentInput,
   draft: Draft,
@@ -113,6 +131,7 @@ function rollOut(
   return finish(input, draft, rolloutStatus(deployment, draft.all, draft.current(newest), input), revision);
 }
 
+/** The strategy Recreate: the newest ReplicaSet gets pods only when all old pods have ended. */
 function recreate(
   input: DeploymentInput,
   draft: Draft,

@@ -1,8 +1,8 @@
 import type { Job, JobCondition } from '@wherry/api';
 import { parseApiTime } from '@wherry/formats';
 import { isPodFailed, restartsBeyondLimit } from './failures.ts';
-import type { JobView } from './plan.ts';
 import { matchFailurePolicy, matchSuccessPolicy } from './policies.ts';
+import type { JobView } from './view.ts';
 
 export function newCondition(type: string, reason: string, message: string, now: string): JobCondition {
   return { type, status: 'True', reason, message, lastProbeTime: now, lastTransitionTime: now };

@@ -1,10 +1,11 @@
 // Upstream: pkg/controller/job/job_controller.go, manageJob.
+
 import type { Pod, Stored } from '@wherry/api';
 import { compareForDeletion } from '../../pods/ranking.ts';
 import { backoffLeftMs, indexBackoffLeftMs, replacesOnlyFailed } from './failures.ts';
 import { completionIndex, firstFreeIndexes } from './indexes.ts';
 import { jobPod } from './new-pods.ts';
-import type { JobView } from './plan.ts';
+import type { JobView } from './view.ts';
 
 /** Most pods created or deleted in one reconcile. */
 const BURST_PODS_MAX = 500;

@@ -8,7 +8,6 @@ import {
   type Stored,
 } from '@wherry/api';
 import { parseApiTime } from '@wherry/formats';
-import type { Owner } from '../../pods/ownership.ts';
 import { isPodTerminating } from '../../pods/readiness.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
@@ -18,18 +17,9 @@ import { completionIndex, formatIndexes, parseIndexes } from './indexes.ts';
 import { manage } from './manage.ts';
 import { matchFailurePolicy } from './policies.ts';
 import { isSuccess, isTracked, type Tracking, track } from './tracking.ts';
+import type { JobInput, JobView } from './view.ts';
 
 const OPTIONAL_COUNTS = ['active', 'succeeded', 'failed'] as const;
-
-export interface JobInput {
-  readonly job: Job;
-  readonly owner: Owner;
-  /** The pods that the Job owns. */
-  readonly pods: readonly Stored<Pod>[];
-  readonly nowMs: number;
-  /** `nowMs` in RFC 3339. */
-  readonly now: string;
-}
 
 /** Applied in the order of the fields. */
 export interface JobPlan {
@@ -44,19 +34,6 @@ export interface JobPlan {
   readonly events: readonly PlannedEvent[];
   readonly requeueAfterMs: number | undefined;
   readonly why: string;
-}
-
-/** The input, with the counts that all steps of the plan share. */
-export interface JobView extends JobInput {
-  readonly indexed: boolean;
-  readonly active: readonly Stored<Pod>[];
-  readonly terminating: number;
-  readonly succeeded: number;
-  readonly failed: number;
-  readonly succeededIndexes: ReadonlySet<number>;
-  readonly failedIndexes: ReadonlySet<number> | undefined;
-  /** The last failed pod of each index that awaits a replacement, under backoffLimitPerIndex. */
-  readonly lastFailed: ReadonlyMap<number, Stored<Pod>>;
 }
 
 export const isSuspended = (job: Job): boolean => job.spec?.suspend === true;

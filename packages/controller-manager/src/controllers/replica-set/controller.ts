@@ -1,3 +1,18 @@
+// The ReplicaSet controller: the I/O around plan.ts. Most controllers have this shape, so read `reconcile` first.
+//
+// The problem. The plan is a number, but carrying it out takes many requests, and any of them can fail. If a quota or
+// a webhook rejects the template, all of them will.
+//
+// The idea. Read the caches, plan, write, report. Pods are created in batches of 1, 2, 4 and so on, which end at the
+// first failure. Nothing is rolled back or remembered: the error queues the key again with a back-off, and the next
+// plan starts from the pods that exist then.
+//
+// The invariant. The status is written even if a step failed, and has the failure as a condition. Without that, a user
+// would see a set that stays too small, and no reason.
+//
+// The request for a pod has no name, only a prefix, so repeating one whose answer was lost can create a pod too many.
+// The next plan deletes it. In `wherry lab run guard-gone` every create fails, because a webhook is down.
+//
 // Upstream: pkg/controller/replicaset/replica_set.go, syncReplicaSet.
 
 import {

@@ -1,3 +1,20 @@
+// How many pods a ReplicaSet creates or deletes. This is a pure function; controller.ts makes the writes.
+//
+// The problem. Pods end, are evicted, and are deleted or relabelled by people. A list of "my pods" that the controller
+// kept would be wrong after each of these, and lost with the controller.
+//
+// The idea. Count. A pod belongs to the set if the selector matches it and its ownerReference names the set. A matching
+// pod without a controller is adopted, and an owned one that does not match is released. The difference between the
+// count and `replicas` is the plan.
+//
+// The invariant. Only active pods count: none that has ended or is being deleted. A pod on a dead node stays
+// Terminating until the node returns, so a set that counted it would never replace it (`wherry lab run node-dies`). In
+// return, a ReplicaSet does not promise that at most `replicas` pods run; a StatefulSet does.
+//
+// `wherry lab run label-lost` shows adoption and release.
+//
+// Upstream: pkg/controller/replicaset/replica_set.go, manageReplicas.
+
 import type { Stored } from '@wherry/api';
 import {
   isPodActive,

@@ -1,4 +1,20 @@
+// `apply`: makes the objects in the cluster match the user's files.
+//
+// The problem. A live object has fields from three sources: the user's file, the server's defaults, and other writers,
+// such as an autoscaler that sets `replicas`. Replacing the object would erase the last two. Merging the file into it
+// would never remove a field that the user has deleted from the file.
+//
+// The idea. Each apply records the file in an annotation. The next one compares three versions: that record, the new
+// file and the live object. It sends one patch, which sets what differs between the file and the live object, and
+// deletes what the record has and the file lacks. With --server-side the API server keeps such records instead.
+//
+// The invariant. A field that neither the file nor the record names is left alone, so applying twice changes nothing.
+//
+// An object that was created without the annotation shows what happens without it: fields that are removed from the
+// file stay, which is why `applyOne` warns. `applyOne` is the place to start reading.
+//
 // Upstream: k8s.io/kubectl/pkg/cmd/apply/apply.go.
+
 import type { ApiObject } from '@wherry/api';
 import { isConflict, statusErrorOf } from '@wherry/api';
 import { unlessNotFound } from '@wherry/client';

@@ -6,7 +6,12 @@ import type { Clock, Random, Timer } from '@wherry/daemon';
 import type { PodSource } from '../../apiclient/pod-source.ts';
 import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import type { ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
-import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../../runtime/plan/runtime-state.ts';
+import {
+  KILLED_EXIT_CODE,
+  type RuntimeContainer,
+  type RuntimePod,
+  type RuntimeSandbox,
+} from '../../runtime/plan/runtime-state.ts';
 import {
   type ContainerDisk,
   type ContainerSpec,
@@ -45,7 +50,6 @@ interface HollowPod {
 }
 
 const builtInDefaults: HollowDefaults = { pullMs: 0, startMs: 20, stopMs: 10 };
-const killedExitCode = 137;
 
 export class HollowRuntime implements Runtime {
   readonly name = 'hollow' as const;
@@ -199,7 +203,7 @@ export class HollowRuntime implements Runtime {
     pod.sandboxes.set(id, { ...rest, ready: false });
     this.#hint(pod.identity.uid, id, 'die');
     for (const container of pod.containers.values()) {
-      if (container.sandboxId === id && container.phase === 'running') this.exit(container.id, killedExitCode);
+      if (container.sandboxId === id && container.phase === 'running') this.exit(container.id, KILLED_EXIT_CODE);
     }
   }
 
@@ -260,7 +264,7 @@ export class HollowRuntime implements Runtime {
     if (found === undefined || found.container.phase !== 'running') return;
     const { stopMs } = this.#behaviour(found.pod.identity, found.container.name);
     await this.#options.clock.sleep(Math.min(graceMs, stopMs));
-    this.exit(id, stopMs > graceMs ? killedExitCode : 0);
+    this.exit(id, stopMs > graceMs ? KILLED_EXIT_CODE : 0);
   }
 
   /** Ends a container as if its process had exited. */

@@ -6,7 +6,7 @@ import { type Container, isSidecar, type Pod } from '@wherry/api';
 import { containerHash } from '../../podspec/container-hash.ts';
 import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
 import { latestContainer, type RuntimeContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
-import type { ContainerKill, ContainerUpdate, KillReason } from './pod-actions.ts';
+import { type ContainerKill, type ContainerUpdate, containerKill } from './container-actions.ts';
 import { containerResize } from './resize.ts';
 import { initContainerRestartsAfter } from './restart.ts';
 
@@ -28,26 +28,6 @@ interface Step {
   readonly update?: ContainerUpdate;
   readonly podFailed?: boolean;
   readonly why: string;
-}
-
-const killCauses: Readonly<Record<Exclude<KillReason, 'unknown-state'>, string>> = {
-  'definition-changed': 'definition changed',
-  'liveness-probe': 'failed liveness probe',
-  'startup-probe': 'failed startup probe',
-  resize: 'resize requires restart',
-};
-
-/** A kill with upstream's message. */
-export function containerKill(
-  subject: 'Container' | 'Init container',
-  { id, name }: RuntimeContainer,
-  reason: KillReason,
-): ContainerKill {
-  const cause =
-    reason === 'unknown-state'
-      ? 'is in "Unknown" state, try killing it before restart'
-      : `${name} ${killCauses[reason]}`;
-  return { id, name, reason, message: `${subject} ${cause}` };
 }
 
 function restart(kill: ContainerKill, startNext: boolean): Step {

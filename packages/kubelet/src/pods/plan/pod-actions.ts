@@ -1,33 +1,29 @@
-// Decides what to do next for a pod, from its spec, its runtime state and its probes. sync-pod.ts executes the result.
+// Which containers of a pod to stop and start. This is a pure function, `computePodActions`; sync-pod.ts executes it.
+//
+// The problem. Containers exit, fail probes and change their image; init containers come first; the sandbox that holds
+// the pod's network can die. And the kubelet may restart at any time, while its containers go on running.
+//
+// The idea. Keep no progress in memory. Compare the spec with what the runtime reports: each container's labels say which
+// pod, which run and which version of the spec it belongs to. The sandbox is decided first, since all containers depend
+// on it, then the init containers, then each of the others.
+//
+// The invariant. A container that runs, matches its spec and passes its probes is left alone while its sandbox is ready.
+// So restarting or upgrading a kubelet restarts no container.
+//
+// A container that keeps exiting is planned again each time, and only its start is delayed: `wherry lab run crash-loop`.
+//
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
 
 import type { Container, Pod } from '@wherry/api';
-import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import { type PodResize, podCgroup, podResize } from '../../cgroups/plan/pod-cgroup.ts';
 import { containerHash } from '../../podspec/container-hash.ts';
 import { ephemeralContainers } from '../../podspec/pod-containers.ts';
 import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
-import { latestContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
-import { computeInitActions, containerKill } from './init-actions.ts';
+import { KILLED_EXIT_CODE, latestContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
+import { type ContainerKill, type ContainerUpdate, containerKill, type KillReason } from './container-actions.ts';
+import { computeInitActions } from './init-actions.ts';
 import { containerResize } from './resize.ts';
 import { restartsAfterExit, shouldContainerBeStarted, shouldRestartOnFailure } from './restart.ts';
-
-export type KillReason = 'definition-changed' | 'resize' | 'liveness-probe' | 'startup-probe' | 'unknown-state';
-
-export interface ContainerKill {
-  readonly id: string;
-  readonly name: string;
-  readonly reason: KillReason;
-  /** Text of the `Killing` event. */
-  readonly message: string;
-}
-
-/** New limits for a running container. */
-export interface ContainerUpdate {
-  readonly id: string;
-  readonly name: string;
-  readonly cgroup: CgroupSettings;
-}
 
 export interface PodActions {
   /** One sentence for the plan's log line. */
@@ -70,11 +66,11 @@ export function decideSandbox(pod: Pod, runtime: RuntimePod): SandboxDecision {
   return { create: false, attempt: latest.attempt, sandboxId: latest.id, why: 'the sandbox is ready' };
 }
 
-/** Whether a pod whose sandbox is gone starts anew: one container that would be restarted is enough. */
+/** Whether a pod whose sandbox is gone starts again: one container that would be restarted is enough. */
 function mayRunAgain(pod: Pod, runtime: RuntimePod): boolean {
   if (shouldRestartOnFailure(pod)) return true;
   return (pod.spec?.containers ?? []).some((container) =>
-    restartsAfterExit(pod, container, latestContainer(runtime, container.name)?.exitCode ?? killedExitCode),
+    restartsAfterExit(pod, container, latestContainer(runtime, container.name)?.exitCode ?? KILLED_EXIT_CODE),
   );
 }
 
@@ -117,9 +113,6 @@ type ContainerDecision =
   | { readonly kind: 'kill'; readonly kill: ContainerKill; readonly restart: boolean }
   | { readonly kind: 'leave' };
 
-/** The exit code of a killed container. It matters only to restart rules on exit codes. */
-const killedExitCode = 137;
-
 function decideContainer(
   pod: Pod,
   container: Container,
@@ -133,7 +126,7 @@ function decideContainer(
     return { kind: 'start', kill: containerKill('Container', latest, 'unknown-state') };
   }
   const name = container.name;
-  const restart = restartsAfterExit(pod, container, killedExitCode);
+  const restart = restartsAfterExit(pod, container, KILLED_EXIT_CODE);
   const kill = (reason: KillReason) => containerKill('Container', latest, reason);
   if (latest.specHash !== containerHash(container)) {
     return { kind: 'kill', kill: kill('definition-changed'), restart: true };

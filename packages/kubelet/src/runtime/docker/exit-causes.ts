@@ -1,15 +1,15 @@
 // Determines whether a container was OOM-killed. The engine sets OOMKilled at the exit, but may learn of the kill later
 // or never. Its events or the pod's cgroup then give the answer.
+
 import type { Clock } from '@wherry/daemon';
 import type { ContainerInspectInfo } from 'dockerode';
 import type { OomKills } from '../../cgroups/oom-kills.ts';
+import { KILLED_EXIT_CODE } from '../plan/runtime-state.ts';
 
 /** How long the engine may take to report the cause of a recent exit. */
 const lateMs = 1_000;
 const justNowMs = 10_000;
 const checkMs = 20;
-/** Exit code after SIGKILL. */
-const killedExitCode = 137;
 
 export class ExitCauses {
   readonly #clock: Clock;
@@ -37,8 +37,8 @@ export class ExitCauses {
   async settled(info: ContainerInspectInfo): Promise<ContainerInspectInfo> {
     const { State: state, Id: id } = info;
     if (state.Running) return info;
-    const oomKilled = { ...info, State: { ...state, OOMKilled: true, ExitCode: killedExitCode } };
-    if (state.ExitCode !== killedExitCode) {
+    const oomKilled = { ...info, State: { ...state, OOMKilled: true, ExitCode: KILLED_EXIT_CODE } };
+    if (state.ExitCode !== KILLED_EXIT_CODE) {
       // The container survived a killed child because memory.oom.group was not set yet. A privileged one is exempt: it
       // may have nested cgroups, whose kills the engine counts too.
       const isOom = state.OOMKilled || this.#causes.get(id) === 'oom';

@@ -3,6 +3,9 @@ import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
 import type { CgroupState } from '../../cgroups/plan/pod-cgroup.ts';
 import type { ProcessUser } from '../../podspec/process-user.ts';
 
+/** 128 + SIGKILL. */
+export const KILLED_EXIT_CODE = 137;
+
 export type ContainerPhase = 'created' | 'running' | 'exited' | 'unknown';
 
 export interface RuntimeContainer {

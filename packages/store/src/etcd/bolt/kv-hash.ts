@@ -3,7 +3,8 @@ import type { Mvcc } from '../../mvcc/mvcc.ts';
 import { checkRevision } from '../../mvcc/range.ts';
 import type { Refusal } from '../../mvcc/refusal.ts';
 import { RevisionWalk } from '../../mvcc/revision-walk.ts';
-import { NO_VERSION, type VersionRow } from '../../mvcc/version-table.ts';
+import type { VersionRow } from '../../mvcc/rows.ts';
+import { NO_VERSION } from '../../mvcc/version-table.ts';
 import { crc32c } from '../../wal/crc32c.ts';
 import { KEY_BUCKET, keyOf, storedForm } from './etcd-layout.ts';
 

@@ -1,6 +1,12 @@
-import type { Connection } from './connection.ts';
+import type { FrameWriter } from './frame-writer.ts';
 import { errorCodes, FRAME_BYTES_MAX, frameTypes } from './frames.ts';
 import type { Headers } from './hpack.ts';
+
+interface Connection {
+  readonly out: FrameWriter;
+  sendWindow: number;
+  forget(stream: Stream): void;
+}
 
 /** Callbacks of the code that serves a stream. */
 export interface StreamEvents {

@@ -1,7 +1,7 @@
 import type { StoreErrorKind } from '../../schema/errors.ts';
 import { authStatus, type Empty, empty, named, nothing } from '../protocol/codecs.ts';
 import { type GrpcMethod, unary } from './method.ts';
-import type { ServiceParts } from './services.ts';
+import type { ServiceParts } from './service-parts.ts';
 
 /**
  * The errors that etcd returns with authentication disabled and no users or roles. This store authenticates by client

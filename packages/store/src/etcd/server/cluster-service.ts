@@ -10,7 +10,7 @@ import {
   memberUpdateRequest,
 } from '../protocol/codecs.ts';
 import { type GrpcMethod, settle, unary } from './method.ts';
-import type { ServiceParts } from './services.ts';
+import type { ServiceParts } from './service-parts.ts';
 
 export function clusterMethods(parts: ServiceParts): Readonly<Record<string, GrpcMethod>> {
   const { cluster, context, logger, replica } = parts;

@@ -1,6 +1,7 @@
 import { NO_MEMBER } from '../../raft/types.ts';
 import type { GrpcServerParts } from './grpc-server.ts';
-import { etcdMethods, type ServiceParts } from './services.ts';
+import type { ServiceParts } from './service-parts.ts';
+import { etcdMethods } from './services.ts';
 
 /** etcd's request timeout. */
 const REQUEST_MS_MAX = 7_000;

@@ -7,7 +7,7 @@ import type { Stream } from '../http2/stream.ts';
 import { GrpcCall } from './call.ts';
 import type { GrpcMethod } from './method.ts';
 import { PingPolicy } from './ping-policy.ts';
-import type { ServiceParts } from './services.ts';
+import type { ServiceParts } from './service-parts.ts';
 import { grpcCodes, toGrpcStatus } from './status.ts';
 import { lacksLeader } from './watch-service.ts';
 

@@ -1,4 +1,5 @@
 // Upstream: etcd, server/etcdserver/api/v3rpc/key.go.
+
 import type { Command, CommandResponse } from '../../replica/command.ts';
 import type { Answer } from '../../replica/waiters.ts';
 import type { Codec } from '../../schema/codec.ts';
@@ -15,7 +16,7 @@ import {
   txnResponse,
 } from '../../schema/kv-codecs.ts';
 import { type GrpcMethod, unary } from './method.ts';
-import type { ServiceParts } from './services.ts';
+import type { ServiceParts } from './service-parts.ts';
 
 /** Steps of a physical compaction per event loop iteration: about a millisecond. */
 const PRUNE_STEPS = 10_000;

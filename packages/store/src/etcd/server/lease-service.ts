@@ -16,7 +16,7 @@ import {
 import type { LeaseId, LeaseKeepAliveResponse } from '../../schema/messages.ts';
 import { leaseList, nothing } from '../protocol/codecs.ts';
 import { type GrpcMethod, unary } from './method.ts';
-import type { ServiceParts } from './services.ts';
+import type { ServiceParts } from './service-parts.ts';
 import { OK, toGrpcStatus } from './status.ts';
 
 export function leaseMethods(parts: ServiceParts): Readonly<Record<string, GrpcMethod>> {

@@ -23,7 +23,7 @@ import {
   nothing,
 } from '../protocol/codecs.ts';
 import { type GrpcMethod, settle, unary } from './method.ts';
-import type { ServiceParts } from './services.ts';
+import type { ServiceParts } from './service-parts.ts';
 import { snapshotMethod } from './snapshot-method.ts';
 
 const VERSIONS_PER_SLICE = 2000;

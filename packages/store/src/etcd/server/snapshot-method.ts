@@ -5,7 +5,7 @@ import type { Backup, BackupMeta } from '../bolt/backup.ts';
 import { snapshotResponse } from '../protocol/codecs.ts';
 import type { Call, CallHandler } from './call.ts';
 import type { GrpcMethod } from './method.ts';
-import type { ServiceParts } from './services.ts';
+import type { ServiceParts } from './service-parts.ts';
 import { grpcCodes, OK, toGrpcStatus } from './status.ts';
 
 /** Unsent bytes at which the stream pauses. */

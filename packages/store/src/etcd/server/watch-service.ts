@@ -19,7 +19,7 @@ import {
 } from '../protocol/codecs.ts';
 import type { Call, CallHandler } from './call.ts';
 import type { GrpcMethod } from './method.ts';
-import type { ServiceParts } from './services.ts';
+import type { ServiceParts } from './service-parts.ts';
 import { toGrpcStatus } from './status.ts';
 
 /** etcd's InvalidWatchID: no watch, or all watches of the stream. */

@@ -3,7 +3,7 @@ import type { ApiObject } from '@wherry/api';
 import { applyJsonPatch, FailedTest, PatchError } from '@wherry/api';
 import { Misnamed, NotJson, OutOfBudget, run, toJson, type Value, type Variables } from '@wherry/cel';
 import { type Json, jsonEqual, parseJson } from '@wherry/formats';
-import { type Authorizer, settled } from '../../../auth/authorizer.ts';
+import { type Authorizer, retryUntilWebhooksAnswer } from '../../../auth/authorizer.ts';
 import { atomicParts } from '../../../managedfields/atomic-parts.ts';
 import { mergeObjects } from '../../../managedfields/merge.ts';
 import { shapeOfKind } from '../../../managedfields/shape.ts';
@@ -35,7 +35,7 @@ export async function applyMutation(
 ): Promise<ApiObject> {
   const text = await subject.next.text(target);
   const object = subject.object as ApiObject;
-  const patchValue = await settled(authorizer, () => evaluate(policy, mutation, variables));
+  const patchValue = await retryUntilWebhooksAnswer(authorizer, () => evaluate(policy, mutation, variables));
   const before = parseJson(text) as Json;
   const after = mutation.type === 'JSONPatch' ? patchedBy(patchValue, before) : mergedWith(patchValue, before, target);
   if (jsonEqual(before, after)) return object;

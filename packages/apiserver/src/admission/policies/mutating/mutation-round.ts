@@ -1,7 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/policy/mutating/dispatcher.go.
 import { type ApiObject, forbidden, StatusError } from '@wherry/api';
 import type { Variables } from '@wherry/cel';
-import { settled } from '../../../auth/authorizer.ts';
+import { retryUntilWebhooksAnswer } from '../../../auth/authorizer.ts';
 import { displayName, type Round } from '../../chain.ts';
 import type { AdmissionRequest } from '../../matching/admission-request.ts';
 import { namespaceVariable, parameterVariable, RequestVariables } from '../../matching/expression-variables.ts';
@@ -56,7 +56,7 @@ export class MutationRound {
     const { operation } = this.#request.attributes;
     const owner = { name: policy.name, kind: 'policy', type: 'admit', operation } as const;
     const variables = await this.#variables(invocation);
-    const match = await settled(dependencies.authorizer, () =>
+    const match = await retryUntilWebhooksAnswer(dependencies.authorizer, () =>
       dependencies.conditions.evaluate(owner, policy.conditions, variables),
     );
     if ('failure' in match) this.#deny(invocation, match.failure);

@@ -110,6 +110,6 @@ export class PolicyDecisions {
   }
 
   #audit(key: string, value: string): void {
-    this.#request.context.trail?.annotate(key, value);
+    this.#request.context.audit?.annotate(key, value);
   }
 }

@@ -1,6 +1,6 @@
 import { resources } from '@wherry/api';
 import type { Variables } from '@wherry/cel';
-import { settled } from '../../../auth/authorizer.ts';
+import { retryUntilWebhooksAnswer } from '../../../auth/authorizer.ts';
 import type { UniversalPlugin } from '../../chain.ts';
 import { namespaceVariable, parameterVariable, RequestVariables } from '../../matching/expression-variables.ts';
 import { subjectOf } from '../../matching/versioned-object.ts';
@@ -41,7 +41,8 @@ export function validatingAdmissionPolicy(dependencies: PolicyDependencies, metr
     };
     for (const item of found) {
       if ('problem' in item) decisions.misconfigured(item);
-      else await variables.in(item.target).then((base) => settled(authorizer, () => invoke(item, base)));
+      else
+        await variables.in(item.target).then((base) => retryUntilWebhooksAnswer(authorizer, () => invoke(item, base)));
     }
     decisions.conclude();
   }

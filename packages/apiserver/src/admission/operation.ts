@@ -1,0 +1,1 @@
+export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';

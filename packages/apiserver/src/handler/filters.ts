@@ -1,0 +1,114 @@
+// The filters that handler.ts lists. Upstream: k8s.io/apiserver/pkg/endpoints/filters and pkg/server/filters.
+import { forbidden } from '@wherry/api';
+import { attributesOf, forbiddenText, retryUntilWebhooksAnswer } from '../auth/authorizer.ts';
+import { impersonated } from '../auth/impersonate.ts';
+import { textResponse, warningHeaders } from '../codecs/respond.ts';
+import { unlimited } from '../flowcontrol/max-in-flight.ts';
+import { isLongRunning, isMutating } from '../request/request-info.ts';
+import type { Filter } from './call.ts';
+import { deadlineMs } from './deadline.ts';
+import { FilterError } from './error-responses.ts';
+import { forMetrics } from './request-labels.ts';
+
+export const withMetrics: Filter = async ({ clock, metrics, kinds }, { request, info, latency, signal }, next) => {
+  const startedMs = clock.monotonicMs();
+  const response = await next();
+  const known = forMetrics(info, kinds);
+  const observed = {
+    info: known.info,
+    deprecation: known.deprecation,
+    request,
+    elapsedMs: () => clock.monotonicMs() - startedMs,
+    delayedMs: () => latency.totalMs,
+  };
+  return metrics.observe(observed, response, signal);
+};
+
+export const withCompression: Filter = async ({ compress, disabledGates }, { request }, next) => {
+  const response = await next();
+  return compress === undefined || disabledGates?.has('APIResponseCompression')
+    ? response
+    : compress(request, response);
+};
+
+/** Upstream's WithAuditInit, WithCacheControl and WithWarningRecorder. */
+export const withResponseHeaders: Filter = async (_server, { headers, warnings }, next) => {
+  const response = await next();
+  Object.assign(response.headers, headers);
+  response.headers['cache-control'] ??= 'no-cache, private';
+  if (warnings.length > 0) response.headers['warning'] = warningHeaders(warnings);
+  return response;
+};
+
+/** Stands before authentication, so that a request which fails it is recorded too. */
+export const withAuditOfResponse: Filter = async (_server, { audit }, next) => {
+  const response = await next();
+  audit?.finish(response);
+  await audit?.flushed();
+  return response;
+};
+
+export const withRequestDeadline: Filter = (_server, call, next) => {
+  const { verb, subresource } = call.info;
+  if (!isLongRunning(verb, subresource)) call.timeoutMs = deadlineMs(call.query, verb);
+  return next();
+};
+
+export const withAuthentication: Filter = async ({ authenticator, authMetrics, clock }, call, next) => {
+  try {
+    call.user = await authenticator.authenticate(call.request);
+  } catch (error) {
+    authMetrics.authenticationFailed();
+    throw error;
+  }
+  authMetrics.authenticated(call.request.peer, clock.now());
+  return next();
+};
+
+/** With `--audit-webhook-mode blocking-strict`, a request that cannot be recorded is not served. */
+export const withAuditOfRequest: Filter = async (_server, call, next) => {
+  const { audit } = call;
+  if (audit === undefined) return next();
+  call.request = audit.setCaller(call.user);
+  if (await audit.flushed()) return next();
+  audit.abandon();
+  throw new FilterError('failed to store audit event');
+};
+
+export const withImpersonation: Filter = async ({ authorizer }, call, next) => {
+  call.user = await retryUntilWebhooksAnswer(authorizer, () => impersonated(call.request, call.user, authorizer));
+  call.audit?.setImpersonatedUser(call.user);
+  return next();
+};
+
+/** A watch holds its seats only until it is established. Other long-running requests take none. */
+export const withFlowControl: Filter = async ({ limits, metrics, kinds, clock }, call, next) => {
+  const { user, info, query, signal } = call;
+  const takesSeats = info.verb === 'watch' || !isLongRunning(info.verb, info.subresource);
+  const arrivedMs = clock.monotonicMs();
+  const permit = takesSeats ? await limits.enter(user, info, query, signal) : unlimited;
+  call.latency.add(clock.monotonicMs() - arrivedMs);
+  Object.assign(call.headers, permit.headers);
+  if (!permit.admitted) {
+    metrics.terminated(forMetrics(info, kinds).info, call.request, 429);
+    return textResponse(429, 'Too many requests, please try again later.\n', { 'retry-after': '1' });
+  }
+  const ended = metrics.begin(isMutating(info.verb));
+  try {
+    return await next();
+  } finally {
+    ended();
+    permit.leave();
+  }
+};
+
+export const withAuthorization: Filter = async ({ authorizer, authMetrics }, { user, info, query }, next) => {
+  const labelSelector = query.get('labelSelector');
+  const attributes = labelSelector ? { ...attributesOf(user, info), labelSelector } : attributesOf(user, info);
+  const decision = await retryUntilWebhooksAnswer(authorizer, () => authorizer.authorize(attributes));
+  authMetrics.decided(decision);
+  if (decision.error !== undefined) throw new FilterError(decision.error);
+  if (decision.kind === 'allow') return next();
+  const groupResource = info.isResourceRequest ? { group: info.group, resource: info.resource } : undefined;
+  throw forbidden(groupResource, info.name, forbiddenText(attributes, decision.reason));
+};

@@ -1,0 +1,101 @@
+// What serves a request that has passed the filters: an extension server, a path such as /healthz, or a resource's verb.
+import {
+  isPretty,
+  negotiate,
+  negotiateStream,
+  type ObjectForm,
+  plainJson,
+  type Representation,
+} from '../codecs/negotiate.ts';
+import { messageOf } from '../codecs/protobuf/messages.ts';
+import { statusResponse, textResponse } from '../codecs/respond.ts';
+import { refuseWatchList } from '../registry/options.ts';
+import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
+import { isLongRunning, isTrue, type RequestInfo } from '../request/request-info.ts';
+import { pageNotFound } from '../request/router-errors.ts';
+import type { ServedKind } from '../resources/served-kind.ts';
+import type { Call, HandlerOptions } from './call.ts';
+import { withDeadline } from './deadline.ts';
+import { errorRepresentation } from './error-responses.ts';
+import { forMetrics } from './request-labels.ts';
+
+const allForms: readonly ObjectForm[] = ['object', 'table', 'partial'];
+const objectOnly: readonly ObjectForm[] = ['object'];
+const withoutTable: readonly ObjectForm[] = ['object', 'partial'];
+
+export async function route(server: HandlerOptions, call: Call): Promise<ApiResponse> {
+  const { extensions, routes, metrics, kinds, clock } = server;
+  const { request, info, timeoutMs } = call;
+  const extensionServer = extensions.serverOf(info.path);
+  if (extensionServer !== undefined) return extensions.serve(extensionServer, request, call.user, call.signal);
+  if (!info.isResourceRequest)
+    return (await routes.answer(request, call.query)) ?? textResponse(404, '404 page not found\n');
+  const response = serveResource(server, call);
+  if (timeoutMs === Number.POSITIVE_INFINITY) return response;
+  return withDeadline(response, clock, timeoutMs, () => metrics.terminated(forMetrics(info, kinds).info, request, 504));
+}
+
+async function serveResource(server: HandlerOptions, call: Call): Promise<ApiResponse> {
+  const { kinds, customKinds, registry } = server;
+  const { request, info, query, user, warnings, signal, latency, audit } = call;
+  const { group, version, resource } = info;
+  const endsAtMs = server.clock.monotonicMs() + call.timeoutMs;
+  const kind = kinds.find(group, version, resource) ?? (await customKinds.find(group, version, resource));
+  if (kind === undefined) {
+    // As upstream, only built-in groups answer with a Status.
+    return kinds.hasGroup(group) && !kinds.isCustomGroup(group)
+      ? statusResponse(pageNotFound(), errorRepresentation(request, query))
+      : textResponse(404, '404 page not found\n');
+  }
+  if (info.verb === 'watch' && server.disabledGates?.has('WatchList')) refuseWatchList(query);
+  const representation = negotiateRepresentation(request, info, query, kind);
+  return server.dispatcher.dispatch({
+    request,
+    info,
+    query,
+    user,
+    warnings,
+    signal,
+    latency,
+    audit,
+    endsAtMs,
+    registry,
+    kind,
+    representation,
+  });
+}
+
+function negotiateRepresentation(
+  request: ApiRequest,
+  info: RequestInfo,
+  query: URLSearchParams,
+  kind: ServedKind,
+): Representation {
+  if (isLongRunning('', info.subresource)) {
+    // Proxied responses keep the content type that the node or pod gave them.
+    return plainJson;
+  }
+  const supportsTable = tableSubresources.has(info.subresource);
+  const forms = !supportsTable || !hasTable(kind) ? objectOnly : isWatchList(info, query) ? withoutTable : allForms;
+  const accept = request.header('accept');
+  const offer = {
+    hasMessage: messageOf(kind.apiVersion, kind.resource.kind) !== undefined,
+    isCollection: info.verb === 'list',
+  };
+  return info.verb === 'watch'
+    ? negotiateStream(accept, forms, offer)
+    : negotiate(accept, isPretty(request, query), forms, offer);
+}
+
+/** A WatchList request (KEP-3157), for which upstream offers no Table. */
+function isWatchList({ verb }: RequestInfo, query: URLSearchParams): boolean {
+  return verb === 'watch' && isTrue(query.get('sendInitialEvents')) && isTrue(query.get('allowWatchBookmarks'));
+}
+
+/** The subresources that can be shown as a Table; '' is the object itself. */
+const tableSubresources: ReadonlySet<string> = new Set(['', 'status', 'scale']);
+
+/** Reviews and bindings are not stored, so they have no Table. */
+function hasTable({ storedKind, resource: { verbs } }: ServedKind): boolean {
+  return storedKind !== undefined || verbs.includes('list');
+}

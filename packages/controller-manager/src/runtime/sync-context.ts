@@ -1,0 +1,24 @@
+import type { ApiClient, QueueMetrics } from '@wherry/client';
+import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { Caches } from './caches.ts';
+import type { Cryptography } from './cryptography.ts';
+import type { RunHostCommand } from './host-commands.ts';
+import type { ListMachines } from './machines.ts';
+import type { Options } from './options.ts';
+
+/** What a reconcile can use. */
+export interface SyncContext {
+  readonly client: ApiClient;
+  readonly caches: Caches;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+  readonly queues: QueueMetrics;
+  /** Closes when this process stops leading. */
+  readonly scope: Scope;
+  readonly options: Options;
+  readonly cryptography: Cryptography;
+  readonly runHostCommand: RunHostCommand;
+  readonly listMachines: ListMachines;
+}
