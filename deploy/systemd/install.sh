@@ -3,6 +3,7 @@
 # runs the wherry that this script is part of, an installed package or a checkout. Nothing else is installed or removed.
 #   HOSTS='host-1=192.0.2.11 host-2=192.0.2.12 host-3=192.0.2.13' sh deploy/systemd/install.sh host-2 store kubelet proxy
 # HOSTS are all hosts with a store. With two addresses each (192.0.2.11,2001:db8::11) the cluster has both IP families.
+# POD_NETWORK=vxlan tunnels the pods' traffic, for networks that drop packets with pod addresses.
 # Environment files that are there already are kept: they may have been changed by hand. The unit is always written.
 # On a host without a store ADDRESS is enough, and JOINED=1 says that "wherry join --out" has let it in:
 #   JOINED=1 ADDRESS=192.0.2.14 sh deploy/systemd/install.sh host-4 kubelet proxy
@@ -11,6 +12,7 @@ set -eu
 ETC=${ETC:-/etc/wherry}
 STATE=${STATE:-/var/lib/wherry}
 UNITS=${UNITS:-/etc/systemd/system}
+POD_NETWORK=${POD_NETWORK:-auto}
 
 fail() {
   echo "install.sh: $1" >&2
@@ -19,6 +21,10 @@ fail() {
 
 [ $# -ge 2 ] || fail 'give the name of this host and its daemons'
 [ -n "${HOSTS:-}${ADDRESS:-}" ] || fail 'set HOSTS to name=address of each host with a store'
+case $POD_NETWORK in
+  auto | vxlan) ;;
+  *) fail "POD_NETWORK is \"$POD_NETWORK\": choose auto or vxlan" ;;
+esac
 name=$1
 shift
 
@@ -65,7 +71,7 @@ for daemon in "$@"; do
     continue
   fi
   sed -e "s|@NAME@|$name|g" -e "s|@ADDRESS@|${address%%,*}|g" -e "s|@ADDRESSES@|$address|g" \
-    -e "s|@PODS@|$pods|g" -e "s|@SERVICES@|$services|g" \
+    -e "s|@PODS@|$pods|g" -e "s|@SERVICES@|$services|g" -e "s|@POD_NETWORK@|$POD_NETWORK|g" \
     -e "s|@MEMBERS@|$members|g" -e "s|@STORE_URLS@|$store_urls|g" -e "s|@ETC@|$ETC|g" -e "s|@STATE@|$STATE|g" \
     "$template" >"$ETC/$daemon.env.new"
   mv "$ETC/$daemon.env.new" "$ETC/$daemon.env"

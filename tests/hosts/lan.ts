@@ -13,6 +13,8 @@ export interface HostPlace {
   readonly address: string;
   readonly ipv6: string;
   readonly namespace: string;
+  /** The parent of its cgroup, for a host of another network than this LAN. */
+  readonly parentGroup?: string;
 }
 
 const switchNamespace = 'wherry-lan';

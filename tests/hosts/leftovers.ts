@@ -5,7 +5,7 @@ import { balancerPlace, type HostPlace, places, removeLan } from './lan.ts';
 const groupOfAll = '/wherry-hosts';
 
 /** The cgroup that identifies a host's containers, even after their engine has died. */
-export const controlGroup = ({ name }: HostPlace): string => `${groupOfAll}/${name}`;
+export const controlGroup = ({ name, parentGroup = groupOfAll }: HostPlace): string => `${parentGroup}/${name}`;
 
 /** Kills every process of a host at once, containers and engine included, like a power cut. */
 export const cutPower = (place: HostPlace): Promise<void> =>

@@ -71,6 +71,12 @@ export const kubeletFlags = {
     optional: true,
     help: 'CIDR of all pods, or one for each IP family; traffic to it is not masqueraded',
   },
+  'pod-network': {
+    kind: 'string',
+    default: 'auto',
+    choices: ['auto', 'vxlan'],
+    help: 'vxlan: all nodes tunnel pod traffic (UDP 8472); auto: only to nodes on other links, unless a node has vxlan',
+  },
   'network-policy-wait': {
     kind: 'duration',
     default: 0,

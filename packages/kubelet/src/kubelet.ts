@@ -120,7 +120,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     nodeStatus.checkNow();
     workers.wakeAll();
   };
-  syncRoutes({ nodeName: config.nodeName, network, nodes: informers.nodes, podCidrs, onReady, clock, logger, scope });
+  syncRoutes({ ...config, network, nodes: informers.nodes, client, podCidrs, onReady, clock, logger, scope });
   const lease = { nodeName: config.nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node status', (signal) => nodeStatus.run(signal));
   scope.run('node lease', async (signal) => {

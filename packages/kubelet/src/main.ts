@@ -94,11 +94,12 @@ async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): 
     return { ...common, ...hollowAdapters(runtime, common), onNode: simulateDevices(common) };
   }
   const runtime = await connectRuntime(flags, config, machine, host);
+  const firewall = new NodeFirewall(commandRunner(), logger);
   return {
     ...common,
     ...realMachine(config, { ...common, runtime, run: runCommand }),
     runtime,
-    networkPlugin: waitForPolicies(new KernelNetworkPlugin(runCommand, new NodeFirewall(commandRunner(), logger)), {
+    networkPlugin: waitForPolicies(new KernelNetworkPlugin(runCommand, firewall, config.nodeIps), {
       run: commandRunner(),
       waitMs: flags['network-policy-wait'],
       clock,

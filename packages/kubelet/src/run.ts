@@ -64,6 +64,7 @@ export function configOf(flags: Flags): KubeletConfig {
     clusterDomain: flags['cluster-domain'],
     clusterCidrs: listOf(flags['cluster-cidr']),
     podCidrs: listOf(flags['pod-cidr']),
+    asksForOverlay: flags['pod-network'] === 'vxlan',
     podsMax: flags['max-pods'],
     cpu: flags.cpu,
     memory: flags.memory,

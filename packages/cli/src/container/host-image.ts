@@ -18,7 +18,7 @@ const required = words(`
 /** Without these NetworkPolicies are not enforced, UDP flows outlive their endpoints and the sample images have no shell. */
 const recommended = words('nft conntrack busybox docker');
 const optional = [
-  ...words('docker-init docker-proxy blkid env head hostname ps tail tar timeout unpigz unshare xz'),
+  ...words('docker-init docker-proxy blkid bridge env head hostname ipvsadm ps tail tar timeout unpigz unshare xz'),
   ...['iptables', 'ip6tables'].flatMap((name) =>
     ['', '-nft', '-legacy'].flatMap((variant) => ['', '-save', '-restore'].map((use) => name + variant + use)),
   ),

@@ -5,6 +5,7 @@ import { commandRunner, removeIptablesChains, removeNftTables } from '@wherry/da
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
+import { NODE_CHAIN_PREFIX, NODE_TABLE, ROUTE_PROTOCOL, TUNNEL_DEVICES } from '../nodes/kernel-names.ts';
 
 /** The API server address given to `wherry join`. */
 export interface Endpoint {
@@ -45,16 +46,15 @@ export function checkNodeName(name: string): string {
   return name;
 }
 
-/** The names and the routing protocol number that the kubelet uses for its rules and routes. */
-const NODE_TABLE = 'wherry-node';
-const NODE_CHAIN_PREFIX = 'WHERRY-NODE-';
-const ROUTE_PROTOCOL = '87';
-
-/** Removes the rules and routes that the kubelet and the proxy created on this host, and no others. */
+/** Removes the rules, routes and tunnels that the kubelet and the proxy created on this host, and no others. */
 export async function removeNetworkTraces(context: Context, proxyProgram: string): Promise<void> {
   await runProgram(context.node, [proxyProgram, '--cleanup'], context);
   const run = commandRunner();
   await removeNftTables(run, [`ip ${NODE_TABLE}`, `ip6 ${NODE_TABLE}`]);
   await removeIptablesChains(run, NODE_CHAIN_PREFIX);
   for (const flag of ['-4', '-6']) await runProgram('ip', [flag, 'route', 'flush', 'proto', ROUTE_PROTOCOL], context);
+  for (const device of TUNNEL_DEVICES) {
+    if ((await run(['ip', 'link', 'show', device])).code === 0)
+      await runProgram('ip', ['link', 'del', device], context);
+  }
 }

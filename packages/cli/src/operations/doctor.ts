@@ -2,6 +2,7 @@ import { Exit } from '@wherry/kubectl/failure';
 import { type Check, describeCheck, fail, ok, skip, warn } from '../checks/check.ts';
 import * as checks from '../checks/machine-checks.ts';
 import * as facts from '../checks/machine-facts.ts';
+import { checkPodNetwork } from '../checks/pod-network.ts';
 import { checkApiReachable } from '../checks/preflight.ts';
 import { ClusterContainer } from '../container/cluster-container.ts';
 import { type ContainerRecord, hostPorts, readContainerRecord } from '../container/record.ts';
@@ -62,12 +63,17 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   const isRunning = config !== undefined && observeDaemons(layout).length > 0;
   const isOnHost = host.platform === 'linux' && decision.kind !== 'container' && record === undefined;
   const running = isRunning && hasRealNodes && info !== undefined ? { config, host: endpoint.host } : undefined;
+  const node = isOnHost && running !== undefined ? await firstNode(running.config, running.host) : undefined;
+  // Without a cluster of `up`, this host itself may be a node.
+  const enter = node === undefined ? [] : ['nsenter', `--net=/proc/${node.anchor}/ns/net`, '--'];
+  const network = isOnHost ? await checkPodNetwork(context, enter) : undefined;
   const nodeChecks = isOnHost
     ? [
         checks.checkKernel(host.kernel),
         checks.checkPacketFilters(await facts.readPacketFilters(context), await readDataPlane(layout)),
         checks.checkCgroups(facts.readCgroups()),
-        await checkFirewall(context, running),
+        await checkFirewall(context, node),
+        ...(network === undefined ? [] : [network]),
         checks.checkResolver(facts.readResolver()),
       ]
     : checksFromEngineInfo(info);
@@ -114,17 +120,24 @@ function checksFromEngineInfo(info: EngineInfo | undefined): readonly Check[] {
   ];
 }
 
-/** Tests the connection from a node to the API if both are running; otherwise inspects the firewall rules. */
-async function checkFirewall(
-  context: Context,
-  running: { config: ClusterConfig; host: string } | undefined,
-): Promise<Check> {
-  if (running !== undefined && (await accepts(running.config.ports.apiserver))) {
-    for (const node of nodeNames(running.config)) {
-      const anchor = await anchorPid(dockerAt(running.host), running.config.name, node);
-      if (anchor !== undefined) return checkApiReachable(context, running.config, anchor);
-    }
+interface RunningNode {
+  readonly config: ClusterConfig;
+  /** PID of its anchor. */
+  readonly anchor: number;
+}
+
+async function firstNode(config: ClusterConfig, engineHost: string): Promise<RunningNode | undefined> {
+  for (const node of nodeNames(config)) {
+    const anchor = await anchorPid(dockerAt(engineHost), config.name, node);
+    if (anchor !== undefined) return { config, anchor };
   }
+  return undefined;
+}
+
+/** Tests the connection from a node to the API if both are running; otherwise inspects the firewall rules. */
+async function checkFirewall(context: Context, node: RunningNode | undefined): Promise<Check> {
+  if (node !== undefined && (await accepts(node.config.ports.apiserver)))
+    return checkApiReachable(context, node.config, node.anchor);
   return checks.checkFirewall(await facts.readFirewall(context));
 }
 

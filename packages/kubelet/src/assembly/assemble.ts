@@ -71,6 +71,7 @@ export async function assemble(
     cni,
     nodeName: config.nodeName,
     clusterCidrs: config.clusterCidrs,
+    asksForOverlay: config.asksForOverlay,
     stateFile: lastAddress,
   });
   const probes = new ProbeManager({ run: adapters.prober, events, clock, random, logger, scope, onStatusChange: wake });

@@ -24,6 +24,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly clusterCidrs: readonly string[];
   /** CIDRs of this node's pods. If empty, they come from the Node object. */
   readonly podCidrs: readonly string[];
+  /** `--pod-network=vxlan`. */
+  readonly asksForOverlay?: boolean;
   readonly podsMax: number;
   readonly cpu: string | undefined;
   readonly memory: string | undefined;

@@ -6,17 +6,17 @@ import { messageOf } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
 import { type AttachedSandbox, type NetworkPlugin, PeerRouteError } from './network-plugin.ts';
 import { NodeFirewall } from './node-firewall.ts';
-import { ipv4, ipv6, type KernelFamily } from './plan/ip-family.ts';
+import { ipv4, ipv6, type KernelFamily, kernelFamilyOf } from './plan/ip-family.ts';
+import { type Link, parseLinks } from './plan/ip-output.ts';
 import type { PodRange } from './plan/ipam.ts';
 import { type NodeRoute, ownRange, parseRoutes, routeChanges } from './plan/node-routes.ts';
 import type { NodeRules } from './plan/node-ruleset.ts';
-import { connectedNetworks, overlayLink, overlayPeers, throughOverlay } from './plan/overlay.ts';
+import { connectedNetworks, overlayLinkChanges, overlayPeerChanges, podMtu, throughOverlay } from './plan/overlay.ts';
 import {
   attachInPod,
   attachOnNode,
   defaultLink,
   defaultMtu,
-  linkMtu,
   linkNames,
   restoreOnNode,
   routedLinks,
@@ -25,6 +25,9 @@ import {
 
 /** `$1` node's batch, `$2` pod's batch, `$3` pid in the pod's namespace. */
 const attachScript = 'printf %s "$1" | ip -batch - && printf %s "$2" | nsenter --net=/proc/"$3"/ns/net ip -batch -';
+
+/** `$1` node's end of the veth, `$2` pid in the pod's namespace, `$3` MTU. The node's end shows that both are set. */
+const mtuScript = 'nsenter --net=/proc/"$2"/ns/net ip link set eth0 mtu "$3" && ip link set "$1" mtu "$3"';
 
 /** `$1` is the link. It may have disappeared with its namespace, before or during the call. */
 const detachScript = 'ip link del "$1" 2>/dev/null || ! ip link show "$1" >/dev/null 2>&1';
@@ -48,14 +51,22 @@ const forwardScript = `cd /proc/sys/net/ipv6/conf && [ "$(cat all/forwarding)" =
 export class KernelNetworkPlugin implements NetworkPlugin {
   readonly #run: RunCommand;
   readonly #firewall: NodeFirewall;
-  #mtu = defaultMtu;
+  readonly #nodeIps: readonly string[];
+  #defaultLinkMtu = defaultMtu;
+  #podMtu = defaultMtu;
   #forwardsIpv6 = false;
-  /** The peers of each family's tunnel. Unset until the first sync, since a previous kubelet may have left a tunnel. */
-  readonly #overlays = new Map<KernelFamily, string>();
+  /** The nodes behind each family's tunnel. Unset until the first sync, since a previous kubelet may have left a tunnel. */
+  readonly #farNodes = new Map<KernelFamily, readonly string[]>();
 
-  constructor(run: RunCommand, firewall = new NodeFirewall(commandRunner(), silentLogger)) {
+  /** @param nodeIps the link that has them carries the tunnels; by default that of the default route */
+  constructor(
+    run: RunCommand,
+    firewall = new NodeFirewall(commandRunner(), silentLogger),
+    nodeIps: readonly string[] = [],
+  ) {
     this.#run = run;
     this.#firewall = firewall;
+    this.#nodeIps = nodeIps;
   }
 
   async prepare(): Promise<void> {
@@ -66,18 +77,15 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     const showDefault = async ({ flag }: KernelFamily) =>
       defaultLink(await this.#run('ip', ['-json', flag, 'route', 'show', 'default']));
     const link = (await showDefault(ipv4)) ?? (await showDefault(ipv6));
-    if (link !== undefined) this.#mtu = linkMtu(await this.#run('ip', ['-json', 'link', 'show', 'dev', link]));
+    const links = await this.#links();
+    this.#defaultLinkMtu = links.find(({ name }) => name === link)?.mtu ?? defaultMtu;
+    this.#podMtu = podMtu(links, this.#defaultLinkMtu);
   }
 
   async attach(sandbox: AttachedSandbox, ranges: readonly PodRange[]): Promise<void> {
     const onNode = attachOnNode(vethName(sandbox.id), sandbox.pid, sandbox.ips, ranges, this.#podMtu);
     const inPod = attachInPod(sandbox.ips, ranges);
     await this.#run('sh', ['-c', attachScript, 'attach', onNode, inPod, String(sandbox.pid)]);
-  }
-
-  get #podMtu(): number {
-    const inUse = [...this.#overlays].filter(([, leadsTo]) => leadsTo !== '');
-    return this.#mtu - Math.max(0, ...inUse.map(([{ overlayBytes }]) => overlayBytes));
   }
 
   async reattach(sandboxes: readonly AttachedSandbox[], ranges: readonly PodRange[]): Promise<void> {
@@ -102,12 +110,11 @@ export class KernelNetworkPlugin implements NetworkPlugin {
       await this.#run('sh', ['-c', forwardScript]);
       this.#forwardsIpv6 = true;
     }
-    const routesJson = await this.#run('ip', ['-json', own.family.flag, 'route', 'show']);
-    const range = ownRange(own, routesJson);
-    if (range !== '') await this.#run('ip', ['-batch', '-'], { stdin: `${range}\n` });
+    const routesJson = await this.#routes(own.family);
+    await this.#batch('ip', ownRange(own, routesJson));
     await this.#restorePodRoutes(pods, own, routesJson);
     try {
-      await this.#setPeerRoutes(routes, own, routesJson);
+      await this.#setPeerRoutes(routes, own, pods, routesJson);
     } catch (cause) {
       throw new PeerRouteError(`Cannot route to other nodes: ${messageOf(cause)}`, { cause });
     }
@@ -122,38 +129,76 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     const commands = unrouted.flatMap(({ id, ips }) =>
       links.has(vethName(id)) ? restoreOnNode(vethName(id), ips, [own]) : [],
     );
-    if (commands.length > 0) await this.#run('ip', ['-force', '-batch', '-'], { stdin: `${commands.join('\n')}\n` });
+    await this.#batch('ip', commands.join('\n'));
   }
 
-  async #setPeerRoutes(routes: readonly NodeRoute[], own: PodRange, routesJson: string): Promise<void> {
+  async #setPeerRoutes(
+    routes: readonly NodeRoute[],
+    own: PodRange,
+    pods: readonly AttachedSandbox[],
+    routesJson: string,
+  ): Promise<void> {
+    const { family } = own;
     const wanted = throughOverlay(routes, connectedNetworks(routesJson));
     const far = wanted.filter((route) => route.far === true);
-    const changes = routeChanges(parseRoutes(routesJson), wanted);
-    // Routes depend on the tunnel device, so it is created before them and deleted after them. Missing routes suggest
-    // that the device is missing too.
-    if (far.length > 0) await this.#setOverlay(far, own, changes !== '');
-    // -force: a route that fails (its node's link is down) must not block the others.
-    if (changes !== '') await this.#run('ip', ['-force', '-batch', '-'], { stdin: `${changes}\n` });
-    if (far.length === 0) await this.#setOverlay(far, own, false);
+    const setRoutes = (json: string) => this.#batch('ip', routeChanges(parseRoutes(json), wanted));
+    if (far.length === 0 && this.#farNodes.get(family)?.length === 0) return setRoutes(routesJson);
+    // A tunnel that cannot be made must not block the routes to nodes on this link.
+    const [tunnel] = await Promise.allSettled([this.#setOverlay(far, own, pods)]);
+    // Routes go with a device that is deleted, so they are read again.
+    const [routed] = await Promise.allSettled([this.#routes(family).then(setRoutes)]);
+    for (const outcome of [tunnel, routed]) if (outcome.status === 'rejected') throw outcome.reason;
   }
 
   /** The tunnel exists only while a node needs it, because it lowers the pods' MTU. */
-  async #setOverlay(far: readonly NodeRoute[], own: PodRange, mayBeGone: boolean): Promise<void> {
-    const { family } = own;
-    const { neighbours, forwarding } = overlayPeers(far, family);
-    if (!mayBeGone && forwarding === this.#overlays.get(family)) return;
-    if (far.length === 0) await this.#run('sh', ['-c', detachScript, 'detach', family.overlayDevice]);
-    else {
-      await this.#run('sh', ['-c', overlayLink(own, this.#mtu)]);
-      await this.#run('ip', ['-batch', '-'], { stdin: `${neighbours}\n` });
-      await this.#run('bridge', ['-batch', '-'], { stdin: `${forwarding}\n` });
+  async #setOverlay(far: readonly NodeRoute[], own: PodRange, pods: readonly AttachedSandbox[]): Promise<void> {
+    const { flag, overlayDevice: device } = own.family;
+    const nodeIp = this.#nodeIps.find((address) => kernelFamilyOf(address) === own.family) ?? '';
+    let links = await this.#links();
+    const linkMtu = links.find(({ addresses }) => addresses.includes(nodeIp))?.mtu ?? this.#defaultLinkMtu;
+    const changes = overlayLinkChanges(links, own, far.length === 0 ? undefined : linkMtu);
+    if (changes !== '') {
+      // The flag decides the family of the tunnel's socket.
+      await this.#run('ip', [flag, '-batch', '-'], { stdin: `${changes}\n` });
+      links = await this.#links();
     }
-    this.#overlays.set(family, forwarding);
+    if (far.length > 0) {
+      const present = {
+        neighbours: await this.#run('ip', ['-json', flag, 'neigh', 'show', 'dev', device]),
+        forwarding: await this.#run('bridge', ['-json', 'fdb', 'show', 'dev', device]),
+      };
+      const { neighbours, forwarding } = overlayPeerChanges(present, far, own.family);
+      await this.#batch('ip', neighbours);
+      await this.#batch('bridge', forwarding);
+    }
+    this.#podMtu = podMtu(links, this.#defaultLinkMtu);
+    this.#farNodes.set(
+      own.family,
+      far.map(({ via }) => via),
+    );
+    const outdated = new Set(links.filter(({ mtu }) => mtu !== this.#podMtu).map(({ name }) => name));
+    for (const { id, pid } of pods.filter((pod) => outdated.has(vethName(pod.id))))
+      await this.#run('sh', ['-c', mtuScript, 'mtu', vethName(id), String(pid), String(this.#podMtu)]);
+  }
+
+  #routes({ flag }: KernelFamily): Promise<string> {
+    return this.#run('ip', ['-json', flag, 'route', 'show']);
+  }
+
+  async #links(): Promise<readonly Link[]> {
+    return parseLinks(await this.#run('ip', ['-json', 'addr', 'show']));
+  }
+
+  /** With -force, since a command that fails for one node or pod must not block the others. */
+  async #batch(program: 'ip' | 'bridge', commands: string): Promise<void> {
+    if (commands !== '') await this.#run(program, ['-force', '-batch', '-'], { stdin: `${commands}\n` });
   }
 
   async setRules(rules: readonly NodeRules[], check = false): Promise<void> {
     if (check) await this.#firewall.check();
-    await this.#firewall.set(rules);
+    // Packets to a node's own address do not take the tunnel. The network between would drop them with a pod's address.
+    const far = new Set([...this.#farNodes.values()].flat());
+    await this.#firewall.set(rules.map((all) => ({ ...all, cluster: all.cluster.filter((to) => !far.has(to)) })));
   }
 
   noHostPorts(): string | undefined {

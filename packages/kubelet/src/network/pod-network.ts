@@ -13,6 +13,7 @@ import { kernelFamilyOf } from './plan/ip-family.ts';
 import { nextAddresses, type PodRange, podRange } from './plan/ipam.ts';
 import { routesToNodes } from './plan/node-routes.ts';
 import type { HostPort, NodeRules } from './plan/node-ruleset.ts';
+import { asksForOverlay } from './plan/overlay.ts';
 
 /** Upstream's kubelet learns of a CNI failure from the runtime, with this gRPC code. */
 const UNKNOWN = 2;
@@ -29,6 +30,8 @@ export interface PodNetworkOptions {
   readonly nodeName: string;
   /** The cluster's pod CIDRs, if known. Traffic to them is not masqueraded. */
   readonly clusterCidrs: readonly string[];
+  /** Whether this node asks for VXLAN among all nodes. */
+  readonly asksForOverlay?: boolean | undefined;
   /** Stores the last allocated address. Losing the file is harmless. */
   readonly stateFile: StateFile | undefined;
 }
@@ -294,8 +297,11 @@ export class PodNetwork {
     if (ranges.length === 0 || nodes === undefined) return [];
     const { networkPlugin, nodeName } = this.#options;
     const failures: unknown[] = [];
+    const isAskedByOthers = nodes.some((node) => node.metadata?.name !== nodeName && asksForOverlay(node));
+    const isOverlay = this.#options.asksForOverlay === true || isAskedByOthers;
     for (const range of ranges) {
-      const routes = routesToNodes(nodes, nodeName, range.family);
+      const direct = routesToNodes(nodes, nodeName, range.family);
+      const routes = isOverlay ? direct.map((route) => ({ ...route, far: true })) : direct;
       try {
         await networkPlugin.setRoutes(routes, range, [...this.#attached.values()]);
       } catch (error) {

@@ -1,14 +1,18 @@
 // Keeps routes and firewall rules in sync with the Node objects. One sync runs at a time, always with the latest state.
-import type { Node } from '@wherry/api';
-import type { Informer } from '@wherry/client';
+import { type Node, resources } from '@wherry/api';
+import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { isLoopbackNode } from './plan/node-routes.ts';
+import { asksForOverlay, podNetworkAnnotation } from './plan/overlay.ts';
 import type { PodNetwork } from './pod-network.ts';
 
 export interface SyncRoutesOptions {
   readonly nodeName: string;
   readonly network: PodNetwork;
   readonly nodes: Informer<Node>;
+  readonly client: ApiClient;
+  /** Whether this node asks for VXLAN among all nodes. Its Node tells the others. */
+  readonly asksForOverlay?: boolean | undefined;
   /** This node's pod CIDRs; empty until it has one. */
   readonly podCidrs: () => readonly string[];
   /** Called when the network becomes ready or not ready. */
@@ -41,6 +45,12 @@ export function syncRoutes(options: SyncRoutesOptions): void {
       problem = network.problem;
     }
   };
+  const announce = async (signal: AbortSignal): Promise<void> => {
+    const [own, isAsked] = [nodes.get(nodeName), options.asksForOverlay === true];
+    if (own === undefined || asksForOverlay(own) === isAsked) return;
+    const annotations = { [podNetworkAnnotation]: isAsked ? 'vxlan' : null };
+    await options.client.patch(resources.nodes, nodeName, { metadata: { annotations } }, { signal });
+  };
   const onChange = () => {
     dirty = true;
     // Before the first list all other nodes would look deleted, and the previous kubelet's routes would be removed.
@@ -51,7 +61,8 @@ export function syncRoutes(options: SyncRoutesOptions): void {
       while (dirty) {
         dirty = false;
         try {
-          await apply();
+          // A route that cannot be set must not keep the choice from the other nodes, nor the reverse.
+          await apply().finally(() => announce(signal));
         } catch (error) {
           logger.warn({ err: error, retryMs }, 'cannot bring routes and rules up to date, trying again');
           dirty = await pause(clock, retryMs, signal);

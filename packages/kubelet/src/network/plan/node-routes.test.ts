@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ipv4, ipv6 } from './ip-family.ts';
 import { podRange } from './ipam.ts';
 import { ownRange, parseRoutes, routeChanges, routesToNodes } from './node-routes.ts';
-import { connectedNetworks, overlayLink, overlayPeers, throughOverlay } from './overlay.ts';
+import { connectedNetworks, overlayLinkChanges, overlayPeerChanges, podMtu, throughOverlay } from './overlay.ts';
 
 const range = (cidr: string) => podRange(cidr) ?? expect.unreachable(cidr);
 
@@ -88,19 +88,55 @@ describe('overlay', () => {
     expect(routeChanges([{ cidr: '10.244.2.0/24', via: '10.244.2.0' }], wanted.slice(1))).toBe('');
   });
 
+  const none = { neighbours: '', forwarding: '' };
+  const mac = '02:57:0a:f4:02:00';
+
   it('derives the other end’s addresses from its pod CIDR', () => {
-    expect(overlayPeers(routes.slice(1), ipv4)).toEqual({
-      neighbours: 'neigh replace 10.244.2.0 lladdr 02:57:0a:f4:02:00 dev wherry-vxlan nud permanent',
-      forwarding: 'fdb replace 02:57:0a:f4:02:00 dev wherry-vxlan dst 192.0.2.9',
+    expect(overlayPeerChanges(none, routes.slice(1), ipv4)).toEqual({
+      neighbours: `neigh replace 10.244.2.0 lladdr ${mac} dev wherry-vxlan nud permanent`,
+      forwarding: `fdb replace ${mac} dev wherry-vxlan dst 192.0.2.9`,
     });
-    expect(overlayLink(range('10.244.2.0/24'), 1500)).toContain('address 02:57:0a:f4:02:00 mtu 1450 up');
+  });
+
+  it('forgets a node that has left, and follows one to its new address', () => {
+    const present = {
+      neighbours: JSON.stringify([{ dst: '10.244.2.0', lladdr: mac, state: ['PERMANENT'] }]),
+      forwarding: JSON.stringify([{ mac, dst: '192.0.2.9' }]),
+    };
+    expect(overlayPeerChanges(present, routes.slice(1), ipv4)).toEqual(none);
+    expect(overlayPeerChanges(present, [], ipv4)).toEqual({
+      neighbours: `neigh del 10.244.2.0 lladdr ${mac} dev wherry-vxlan nud permanent`,
+      forwarding: `fdb del ${mac} dev wherry-vxlan dst 192.0.2.9`,
+    });
+    expect(overlayPeerChanges(present, [{ cidr: '10.244.2.0/24', via: '192.0.2.77' }], ipv4)).toEqual({
+      neighbours: '',
+      forwarding: `fdb del ${mac} dev wherry-vxlan dst 192.0.2.9\nfdb replace ${mac} dev wherry-vxlan dst 192.0.2.77`,
+    });
+  });
+
+  const device = { name: 'wherry-vxlan', mtu: 1450, isUp: true, hardwareAddress: mac, addresses: ['10.244.2.0'] };
+
+  it.each([
+    ['keeps a device that is right', {}, 1500, /^$/],
+    ['follows the MTU of the link', {}, 9001, /^link set wherry-vxlan mtu 8951$/],
+    ['deletes a device that no node needs', {}, undefined, /^link del wherry-vxlan$/],
+    ['replaces one that is down', { isUp: false }, 1500, /^link del .*\nlink add .*mtu 1450 up/s],
+    ['replaces one with another MAC address', { hardwareAddress: '02:00:00:00:00:01' }, 1500, /^link del .*\nlink add/],
+    ['replaces one without its address', { addresses: [] }, 1500, /^link del .*\nlink add/],
+  ])('%s', (_, change, linkMtu, commands) => {
+    expect(overlayLinkChanges([{ ...device, ...change }], range('10.244.2.0/24'), linkMtu)).toMatch(commands);
+  });
+
+  it('gives pods the least MTU of the default route and the tunnels', () => {
+    const other = { ...device, name: 'wg0', mtu: 1280 };
+    expect([podMtu([other], 1500), podMtu([device, other], 1500), podMtu([device], 1400)]).toEqual([1500, 1450, 1400]);
   });
 
   it('is separate for IPv6, with ends that differ as their networks do', () => {
     const far = [1, 2, 256].map((number) => ({ cidr: `fd00:10:244:${number.toString(16)}::/64`, via: '2001:db8::9' }));
-    const { forwarding } = overlayPeers(far, ipv6);
+    const { forwarding } = overlayPeerChanges(none, far, ipv6);
     expect(forwarding.split('\n')[0]).toMatch(/^fdb replace 02:57:\S+ dev wherry-vxlan6 dst 2001:db8::9$/);
     expect(new Set(forwarding.split('\n')).size).toBe(3);
-    expect(overlayLink(range('fd00:10:244:2::/64'), 1500)).toContain('mtu 1430 up');
+    expect(overlayLinkChanges([], range('fd00:10:244:2::/64'), 1500)).toContain('mtu 1430 up');
   });
 });

@@ -8,7 +8,7 @@ import { tunnelAddress } from './overlay.ts';
 export interface NodeRoute {
   readonly cidr: string;
   readonly via: string;
-  /** The gateway shares no link with this node, so the route goes through the overlay. */
+  /** The route goes through the overlay: the cluster has chosen so, or the gateway shares no link with this node. */
   readonly far?: boolean;
 }
 

@@ -1,8 +1,9 @@
-// A VXLAN overlay for nodes that share no link. The IP and MAC addresses of a tunnel's ends are derived from the pod
-// CIDR, so nodes need to publish nothing.
+// A VXLAN overlay, as pkg/backend/vxlan of flannel-io/flannel: one route, one neighbour and one FDB entry for each node.
+// Flannel publishes each device's MAC address on the Node. Here it is derived from the pod CIDR, so it never goes stale.
+import type { Node } from '@wherry/api';
 import { isInCidr, parseIp } from '@wherry/formats';
-import type { KernelFamily } from './ip-family.ts';
-import { entriesOf } from './ip-output.ts';
+import { ipv4, ipv6, type KernelFamily } from './ip-family.ts';
+import { entriesOf, type Link } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
 import type { NodeRoute } from './node-routes.ts';
 
@@ -10,6 +11,12 @@ import type { NodeRoute } from './node-routes.ts';
 const port = 8472;
 /** Differs from the VNIs of other overlays on the same hosts. */
 const vni = 87;
+
+/** `vxlan` on the Node of a kubelet with `--pod-network=vxlan`. */
+export const podNetworkAnnotation = 'wherry.io/pod-network';
+
+/** A tunnel needs both of its ends, so one node's choice holds for all, and a node that joins needs no flag. */
+export const asksForOverlay = (node: Node): boolean => node.metadata?.annotations?.[podNetworkAnnotation] === 'vxlan';
 
 /** Networks that the node reaches without a gateway. @param json `ip -json route show` for one IP family */
 export function connectedNetworks(json: string): readonly string[] {
@@ -24,31 +31,69 @@ export function throughOverlay(routes: readonly NodeRoute[], connected: readonly
   return routes.map((route) => (connected.some((cidr) => contains(cidr, route.via)) ? route : { ...route, far: true }));
 }
 
-/** Idempotent commands that create this node's end of the tunnel. */
-export function overlayLink(own: PodRange, mtu: number): string {
-  const address = tunnelAddress(own.cidr);
-  const { overlayDevice: device, overlayBytes, flag, bits } = own.family;
+/**
+ * Input for `ip -batch` that leaves this node's end of the tunnel as it should be; empty if it is.
+ * @param linkMtu of the link that carries the tunnel; undefined if there should be no tunnel
+ */
+export function overlayLinkChanges(links: readonly Link[], own: PodRange, linkMtu: number | undefined): string {
+  const { overlayDevice: device, overlayBytes, bits } = own.family;
+  const present = links.find(({ name }) => name === device);
+  const removal = present === undefined ? [] : [`link del ${device}`];
+  if (linkMtu === undefined) return removal.join();
+  const [address, mtu] = [tunnelAddress(own.cidr), linkMtu - overlayBytes];
+  const mac = hardwareAddress(address);
+  if (present?.isUp && present.hardwareAddress === mac && present.addresses.includes(address))
+    return present.mtu === mtu ? '' : `link set ${device} mtu ${mtu}`;
   return [
-    `ip link show dev ${device} >/dev/null 2>&1 || ip ${flag} link add ${device} type vxlan id ${vni} dstport ${port} nolearning`,
-    `ip link set ${device} address ${hardwareAddress(address)} mtu ${mtu - overlayBytes} up`,
-    `ip addr replace ${address}/${bits} dev ${device}`,
-  ].join(' && ');
+    ...removal,
+    `link add ${device} address ${mac} type vxlan id ${vni} dstport ${port} nolearning`,
+    `link set ${device} mtu ${mtu} up`,
+    `addr add ${address}/${bits} dev ${device}${own.family === ipv6 ? ' nodad' : ''}`,
+  ].join('\n');
 }
 
-/** The tunnel's peers, as input for `ip -batch` and `bridge -batch`. */
-export function overlayPeers(
+/** The MTU of pods: their packets must fit the node's default route and each tunnel. */
+export function podMtu(links: readonly Link[], defaultLinkMtu: number): number {
+  const tunnels = links.filter(({ name }) => name === ipv4.overlayDevice || name === ipv6.overlayDevice);
+  return Math.min(defaultLinkMtu, ...tunnels.map(({ mtu }) => mtu));
+}
+
+/** The tunnel's two tables: as `-json … show` of `ip neigh` and `bridge fdb` print them, or as input for `-batch`. */
+export interface OverlayPeers {
+  readonly neighbours: string;
+  readonly forwarding: string;
+}
+
+/** The commands that leave entries for exactly these nodes. */
+export function overlayPeerChanges(
+  present: OverlayPeers,
   far: readonly NodeRoute[],
   { overlayDevice: device }: KernelFamily,
-): { readonly neighbours: string; readonly forwarding: string } {
+): OverlayPeers {
   const ends = far.map(({ cidr, via }) => ({ address: tunnelAddress(cidr), via }));
+  const neighbour = (address: unknown, mac: unknown) => `${address} lladdr ${mac} dev ${device} nud permanent`;
+  const forwarding = (mac: unknown, via: unknown) => `${mac} dev ${device} dst ${via}`;
+  const permanent = entriesOf(present.neighbours).filter(({ state }) => String(state) === 'PERMANENT');
   return {
-    neighbours: ends
-      .map(({ address }) => `neigh replace ${address} lladdr ${hardwareAddress(address)} dev ${device} nud permanent`)
-      .join('\n'),
-    forwarding: ends
-      .map(({ address, via }) => `fdb replace ${hardwareAddress(address)} dev ${device} dst ${via}`)
-      .join('\n'),
+    neighbours: entryChanges(
+      'neigh',
+      permanent.map(({ dst, lladdr }) => neighbour(dst, lladdr)),
+      ends.map(({ address }) => neighbour(address, hardwareAddress(address))),
+    ),
+    forwarding: entryChanges(
+      'fdb',
+      entriesOf(present.forwarding).flatMap(({ mac, dst }) => (dst === undefined ? [] : [forwarding(mac, dst)])),
+      ends.map(({ address, via }) => forwarding(hardwareAddress(address), via)),
+    ),
   };
+}
+
+function entryChanges(table: string, present: readonly string[], wanted: readonly string[]): string {
+  const [old, next] = [new Set(present), new Set(wanted)];
+  return [
+    ...present.filter((entry) => !next.has(entry)).map((entry) => `${table} del ${entry}`),
+    ...wanted.filter((entry) => !old.has(entry)).map((entry) => `${table} replace ${entry}`),
+  ].join('\n');
 }
 
 /** The network's own address, which no pod has. */

@@ -1,15 +1,13 @@
 import { expect, it } from 'vitest';
 import { podRange } from './ipam.ts';
-import { attachInPod, attachOnNode, defaultLink, linkMtu, vethName } from './pod-links.ts';
+import { attachInPod, attachOnNode, defaultLink, vethName } from './pod-links.ts';
 
 const range = (cidr: string) => podRange(cidr) ?? expect.unreachable(cidr);
 const both = [range('10.1.2.0/24'), range('fd00:1:2::/64')];
 
-it('links have the node’s MTU', () => {
+it('defaultLink names the link of the default route, if there is one', () => {
   expect(defaultLink('[{"dst":"default","gateway":"1.2.3.4","dev":"eth0"}]')).toBe('eth0');
   expect(defaultLink('')).toBeUndefined();
-  expect(linkMtu('[{"ifname":"eth0","mtu":1400}]')).toBe(1400);
-  expect(linkMtu('[]')).toBe(1500);
 });
 
 it('attachOnNode creates a veth pair and a route to the pod', () => {

@@ -83,12 +83,6 @@ export function defaultLink(json: string): string | undefined {
   return typeof device === 'string' ? device : undefined;
 }
 
-/** The link's MTU, from `ip -json link show dev NAME`. */
-export function linkMtu(json: string): number {
-  const mtu = entriesOf(json)[0]?.['mtu'];
-  return typeof mtu === 'number' ? mtu : defaultMtu;
-}
-
 /** From `ip -json link show`. */
 export function linkNames(json: string): ReadonlySet<string> {
   return new Set(entriesOf(json).map(({ ifname }) => String(ifname)));

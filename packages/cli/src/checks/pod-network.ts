@@ -1,0 +1,84 @@
+// Whether packets with pod addresses pass between a node and the others. It needs no API: the kubelet's routes name them.
+import { commandRunner, type RunCommand } from '@wherry/daemon';
+import { familyOf, formatIpNumber, parseIpBlock } from '@wherry/formats';
+import type { Context } from '../context/context.ts';
+import { ROUTE_PROTOCOL, TUNNEL_DEVICES, TUNNEL_PORT } from '../nodes/kernel-names.ts';
+import { KUBELET_PORT } from '../specs/node-specs.ts';
+import { type Check, fail, ok, warn } from './check.ts';
+import { connectArguments } from './connect-script.ts';
+
+/** Each probe is a process. */
+const PEERS_MAX = 10;
+const CONNECT_MS_MAX = 3000;
+
+interface Peer {
+  readonly node: string;
+  /** An address of its pod CIDR that the node itself answers for. */
+  readonly podAddress: string;
+  readonly isTunnelled: boolean;
+}
+
+/**
+ * @param enter a command prefix that enters the node's network namespace
+ * @returns undefined where no kubelet has routes to other nodes
+ */
+export async function checkPodNetwork(context: Context, enter: readonly string[] = []): Promise<Check | undefined> {
+  const run = commandRunner(enter);
+  const connect = async (host: string): Promise<string> =>
+    (await run([context.node, ...connectArguments(context.root, host, KUBELET_PORT, CONNECT_MS_MAX)])).stdout;
+  const peers = (await readPeers(run)).slice(0, PEERS_MAX);
+  if (peers.length === 0) return undefined;
+  const outcomes = await Promise.all(
+    peers.map(async (peer) => {
+      const [node, pods] = await Promise.all([connect(peer.node), connect(peer.podAddress)]);
+      if (!hasAnswered(node)) return 'down';
+      // A node without pods has no gateway address, and reports its pod CIDR as unreachable.
+      if (hasAnswered(pods) || (!peer.isTunnelled && /E(HOST|NET)UNREACH/.test(pods))) return 'ok';
+      return peer.isTunnelled ? 'blocked' : 'dropped';
+    }),
+  );
+  const those = (outcome: string) =>
+    peers.flatMap(({ node }, at) => (outcomes[at] === outcome ? [node] : [])).join(', ');
+  if (those('dropped') !== '')
+    return fail(
+      'network',
+      `the network drops packets with pod addresses on the way to or from ${those('dropped')}`,
+      'give a kubelet --pod-network=vxlan (WHERRY_POD_NETWORK=vxlan in kubelet.env) and restart it; the other nodes follow',
+    );
+  if (those('blocked') !== '')
+    return fail(
+      'network',
+      `VXLAN packets do not pass to or from ${those('blocked')}`,
+      `open UDP port ${TUNNEL_PORT} among the hosts, in their firewalls and the cloud's, and see that their kubelets run`,
+    );
+  if (those('down') !== '')
+    return warn('network', `no answer from ${those('down')}`, `start the node, or open TCP port ${KUBELET_PORT}`);
+  const ways = new Set(peers.map(({ isTunnelled }) => (isTunnelled ? 'VXLAN' : 'routes')));
+  return ok('network', `pod addresses pass to ${those('ok')}, by ${[...ways].join(' and ')}`);
+}
+
+/** A refusal is an answer too. @param problem the output of deploy/connect.cjs */
+const hasAnswered = (problem: string): boolean => problem === '' || problem.includes('ECONNREFUSED');
+
+async function readPeers(run: RunCommand): Promise<readonly Peer[]> {
+  // A table that cannot be listed is empty: the machine has no `ip`, no IPv6 or no tunnel.
+  const list = async (program: string, ...words: readonly string[]): Promise<readonly Record<string, string>[]> =>
+    JSON.parse((await run([program, '-json', ...words])).stdout || '[]');
+  const peers: Peer[] = [];
+  for (const flag of ['-4', '-6']) {
+    const routes = await list('ip', flag, 'route', 'show', 'proto', ROUTE_PROTOCOL);
+    const tunnel = routes.find(({ dev = '' }) => TUNNEL_DEVICES.includes(dev))?.['dev'];
+    const neighbours = tunnel === undefined ? [] : await list('ip', flag, 'neigh', 'show', 'dev', tunnel);
+    const forwarding = tunnel === undefined ? [] : await list('bridge', 'fdb', 'show', 'dev', tunnel);
+    for (const { dst = '', gateway, dev } of routes) {
+      const first = parseIpBlock(dst)?.first;
+      if (gateway === undefined || first === undefined) continue;
+      const end = neighbours.find((neighbour) => neighbour['dst'] === gateway)?.['lladdr'];
+      const isTunnelled = dev === tunnel;
+      const node = isTunnelled ? forwarding.find(({ mac }) => mac === end)?.['dst'] : gateway;
+      const podAddress = isTunnelled ? gateway : formatIpNumber(familyOf(dst), first + 1n);
+      if (node !== undefined) peers.push({ node, podAddress, isTunnelled });
+    }
+  }
+  return peers;
+}
