@@ -16,7 +16,7 @@ RUN missing= && \
       # Newer releases have the engine's command line in a package of its own.
       cli=$(apt-cache --names-only search '^docker-cli$' | cut -d' ' -f1) && \
       DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends \
-        docker.io $cli nftables iptables iproute2 conntrack util-linux busybox ca-certificates && \
+        docker.io $cli nftables iptables ipvsadm iproute2 conntrack util-linux busybox ca-certificates && \
       rm -rf /var/lib/apt/lists/*; \
     fi && \
     # A new volume takes over the owner of the folder it is mounted on.

@@ -24,6 +24,10 @@ case " $* " in
 esac`;
 
 const NO_NUMGEN = refusing('\\b(numgen|fib)\\b', 'Could not process rule: No such file or directory');
+const NO_RECENT = `[ "$1" != --version ] || exec xtables-nft-multi iptables-restore --version
+input=$(cat)
+case $input in *'-m recent'*) echo 'Extension recent revision 0 not supported, missing kernel module?' >&2; exit 4 ;; esac
+printf '%s\\n' "$input" | xtables-nft-multi iptables-restore "$@"`;
 const NOT_PERMITTED = `echo 'Operation not permitted' >&2; exit 1`;
 
 /** `wherry up` would install what seems to be missing. */
@@ -56,6 +60,13 @@ exec "$nft" "$@"`,
   /** The kernel of Docker Desktop. */
   'no-numgen': { nft: NO_NUMGEN },
   'no-numgen-no-iptables': { nft: NO_NUMGEN, without: /^ip6?tables/ },
+  /** WSL's kernel lacks xt_recent. Here nftables mode is refused too. */
+  'no-recent': {
+    nft: NO_NUMGEN,
+    without: /^ip6?tables-(nft|legacy)/,
+    others: { 'iptables-restore': NO_RECENT },
+  },
+  'no-ipvs': { others: { ipvsadm: `echo "Can't initialize ipvs: Protocol not available" >&2; exit 2` } },
   'no-nft': { without: /^nft$/ },
   'iptables-legacy-only': { without: /^(nft$|ip6?tables(?!-legacy))/ },
   'no-firewall': { without: ANY_FIREWALL },

@@ -33,6 +33,7 @@ function traces(table, prefix) {
 }
 
 describe('the proxy', () => {
+  const runner = new URL('../../packages/proxy/src/testing/netns-runner.mjs', import.meta.url).pathname;
   const to = (pod) => ruleTo({ kind: 'forward', endpoints: [{ ip: IPv4[pod], port: 8080 }] });
   const answering = async () => (await world.probe('pod3', 'tcp', '10.96.0.5', 80, 1, 5_000))[0]?.split(' ')[0];
 
@@ -60,12 +61,21 @@ describe('the proxy', () => {
     expect(traces('wherry-proxy', 'WHERRY-SVC')).toEqual([place]);
   });
 
+  it('without xt_recent keeps iptables mode, warns, and serves a Service with affinity without it', async () => {
+    const rule = { ...to('pod2'), affinitySeconds: 60 };
+    const input = `${JSON.stringify({ call: 'resync', argument: [rule] })}\n`;
+    const { stdout, stderr } = await runWith('no-recent')([process.execPath, runner, 'auto'], input);
+    expect(stderr).toMatch(/session affinity has no effect.*using proxy mode iptables/s);
+    expect(JSON.parse(stdout).error).toBeUndefined();
+    expect(await answering()).toBe('pod2');
+  });
+
   it.each([
+    ['no-ipvs', 'ipvs', 'Cannot use --proxy-mode=ipvs: this kernel has no IPVS'],
     ['no-nft', 'nftables', 'Cannot use --proxy-mode=nftables: nft is not installed'],
     ['no-numgen', 'nftables', 'Cannot use --proxy-mode=nftables: nft refused: Error: Could not process rule'],
     ['refusing', 'iptables', 'Cannot use --proxy-mode=iptables: iptables-save refused: Operation not permitted'],
   ])('on %s, --proxy-mode=%s fails and leaves the rules alone', async (machine, wanted, message) => {
-    const runner = new URL('../../packages/proxy/src/testing/netns-runner.mjs', import.meta.url).pathname;
     const { code, stderr } = await runWith(machine)([process.execPath, runner, wanted]);
     expect([code, stderr]).toEqual([1, expect.stringContaining(message)]);
     expect(await answering()).toBe('pod2');

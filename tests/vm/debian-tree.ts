@@ -12,7 +12,7 @@ const release = 'trixie';
 
 const packages = [
   ...['linux-image-cloud-amd64', 'systemd', 'systemd-sysv', 'systemd-resolved', 'udev', 'dbus', 'kmod', 'apparmor'],
-  ...['docker.io', 'docker-cli', 'nftables', 'iptables', 'conntrack', 'iproute2', 'busybox-static'],
+  ...['docker.io', 'docker-cli', 'nftables', 'iptables', 'ipvsadm', 'conntrack', 'iproute2', 'busybox-static'],
   ...['nodejs', 'sudo', 'openssh-server', 'libpam-systemd', 'dnsmasq-base', 'curl', 'procps'],
 ];
 

@@ -39,8 +39,8 @@ export class Machine implements AsyncDisposable {
     this.folder = join(parent, this.name);
   }
 
-  /** @param linkPort machine 1 listens there, machine 2 connects */
-  async start(disk: Disk, linkPort: number): Promise<void> {
+  /** @param linkPort machine 1 listens there, machine 2 connects @param extraImage a second disk, which stays unchanged */
+  async start(disk: Disk, linkPort: number, extraImage?: string): Promise<void> {
     mkdirSync(this.folder, { recursive: true });
     const [overlay, sshPort] = [join(this.folder, 'root.qcow2'), await freePort()];
     await succeed('qemu-img', ['create', '-q', '-f', 'qcow2', '-F', 'raw', '-b', disk.image, overlay]);
@@ -64,6 +64,8 @@ export class Machine implements AsyncDisposable {
       ['-kernel', disk.kernel, '-append', [...kernelFlags, `systemd.hostname=${this.name}`].join(' ')],
       // The cloud kernel has NVMe built in, so it needs no initrd.
       ['-drive', `id=root,if=none,file=${overlay},cache=unsafe`, '-device', 'nvme,drive=root,serial=root'],
+      // Not NVMe: the two disks could swap their names.
+      extraImage === undefined ? [] : ['-drive', `if=virtio,format=raw,snapshot=on,file=${extraImage}`],
       ['-device', 'virtio-rng-pci'],
       ['-netdev', `user,id=user,restrict=on,ipv6=off,hostfwd=tcp:127.0.0.1:${sshPort}-:22`],
       ['-device', 'virtio-net-pci,netdev=user,romfile='],

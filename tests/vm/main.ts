@@ -9,6 +9,8 @@ import { vmCache } from './debian-tree.ts';
 import { type Disk, makeDisk } from './disk.ts';
 import { GuestCluster } from './guest-cluster.ts';
 import * as hosts from './hosts.ts';
+import { ipvsCluster } from './ipvs-cluster.ts';
+import { checkoutImage, runInGuest } from './kernel-tests.ts';
 import { freePort, Machine, type User } from './machine.ts';
 import { Report } from './report.ts';
 import { down, reboot, tour, up } from './tour.ts';
@@ -18,7 +20,9 @@ interface Scenario {
   readonly name: string;
   readonly user: User;
   readonly kubeconfig?: string;
-  readonly setUp: (cluster: GuestCluster) => Promise<void>;
+  /** Whether the machine gets the checkout as a second disk. */
+  readonly hasCheckout?: true;
+  readonly setUp?: (cluster: GuestCluster) => Promise<void>;
   readonly parts: Record<
     string,
     (cluster: GuestCluster, report: Report, second: () => Promise<Machine>) => Promise<void>
@@ -37,6 +41,19 @@ const scenarios: readonly Scenario[] = [
     parts: {
       systemd: hosts.systemd,
       join: async (cluster, report, second) => hosts.join(cluster, await second(), report),
+    },
+  },
+  {
+    name: 'ipvs',
+    user: 'root',
+    hasCheckout: true,
+    parts: {
+      ipvs: async ({ machine }, report) => {
+        await report.step('the cases of all data planes pass, and those of IPVS', () =>
+          runInGuest(machine, 'tests/vm/ipvs/vitest.config.ts'),
+        );
+      },
+      'ipvs-cluster': ipvsCluster,
     },
   },
 ];
@@ -71,14 +88,15 @@ async function findProblem(): Promise<string | undefined> {
   return undefined;
 }
 
-async function play({ name, user, kubeconfig, setUp, parts, tearDown }: Scenario, disk: Disk): Promise<void> {
+async function play(scenario: Scenario, disk: Disk): Promise<void> {
+  const { name, user, kubeconfig, hasCheckout, setUp, parts, tearDown } = scenario;
   const [folder, linkPort, failedBefore] = [join(vmCache, 'runs', name), await freePort(), report.failed.length];
   const hasFailed = () => report.failed.length > failedBefore;
   rmSync(folder, { recursive: true, force: true });
   await using stack = new AsyncDisposableStack();
   const started: Machine[] = [];
   const start = async (machine: Machine) => {
-    await machine.start(disk, linkPort);
+    await machine.start(disk, linkPort, hasCheckout && (await checkoutImage()));
     started.push(machine);
     return machine;
   };
@@ -86,7 +104,7 @@ async function play({ name, user, kubeconfig, setUp, parts, tearDown }: Scenario
   console.log(`\nA machine for "${name}"`);
   const isUp =
     (await report.step('it boots', () => start(cluster.machine))) &&
-    (await report.step('the cluster starts', () => setUp(cluster)));
+    (setUp === undefined || (await report.step('the cluster starts', () => setUp(cluster))));
   for (const [part, work] of Object.entries(isUp ? parts : {})) {
     if (!wanted.includes(part)) continue;
     console.log(part);

@@ -5,12 +5,12 @@ import { installed } from './disk.ts';
 import { fetchCommand, fetchInPod, type GuestCluster, nameOf, namespace } from './guest-cluster.ts';
 import type { Report } from './report.ts';
 
-export async function up(cluster: GuestCluster): Promise<void> {
+export async function up(cluster: GuestCluster, flags = ''): Promise<void> {
   const isRoot = cluster.user === 'root';
   await cluster.machine.startDocker();
   const packages = await cluster.sh('dpkg-query -W');
   const command = isRoot ? 'sudo wherry up' : 'wherry up --publish 30080';
-  const said = await cluster.machine.ok(`${command} --nodes 2 --timeout 20m 2>&1`, 'member');
+  const said = await cluster.machine.ok(`${command} ${flags} --nodes 2 --timeout 20m 2>&1`, 'member');
   assert.match(said, /Cluster "default" is up/);
   // Also after sudo, the kubeconfig is the caller's.
   await cluster.machine.ok(`test -O ${/export KUBECONFIG=(\S+)/.exec(said)?.[1]}`, 'member');

@@ -46,7 +46,7 @@ export {
   nftTables,
   removeNftTables,
 } from './netfilter/nft.ts';
-export { commandRunner, type Refusal, type RunCommand } from './netfilter/run-command.ts';
+export { commandRunner, type Refusal, type RunCommand, refusalOf } from './netfilter/run-command.ts';
 export { openExtraListeners } from './ops/extra-listeners.ts';
 export { Health, type HealthCheck } from './ops/health.ts';
 export { closerOf, listenHost, listenOn, parseBindAddress } from './ops/listen.ts';

@@ -15,13 +15,13 @@ it("the proxy's file wins over its flags, except for the node's name", async () 
     'clusterCIDR: 10.244.0.0/16,fd00::/56',
     'hostnameOverride: other',
     'iptables: { syncPeriod: 30s, masqueradeBit: null }',
-    'ipvs: { scheduler: rr }',
+    'ipvs: { scheduler: rr, strictARP: true }',
   ];
   writeFileSync(join(folder, 'config.yaml'), lines.join('\n'));
   const flags = [`--config=${folder}/config.yaml`, '--hostname-override=n', '--cluster-cidr=invalid', '--check-flags'];
   const { stdout } = await promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...flags]);
   expect(stdout.trim().split('\n')).toEqual([
-    'kube-proxy: field "ipvs" has no effect: it is unknown or not supported',
+    'kube-proxy: field "ipvs.strictARP" has no effect: it is unknown or not supported',
     'kube-proxy: field "hostnameOverride" has no effect: --hostname-override=n overrides it',
   ]);
 });

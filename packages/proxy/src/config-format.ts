@@ -19,6 +19,8 @@ export const proxyConfigFormat: ConfigFormat = {
     metricsBindAddress: { flag: 'metrics-bind-address' },
     'nftables.syncPeriod': { flag: 'nftables-sync-period' },
     'iptables.syncPeriod': { flag: 'iptables-sync-period' },
+    'ipvs.syncPeriod': { flag: 'ipvs-sync-period' },
+    'ipvs.scheduler': { flag: 'ipvs-scheduler' },
     'logging.verbosity': { flag: 'v' },
     featureGates: featureGatesField,
     detectLocalMode: { always: 'ClusterCIDR' },

@@ -9,8 +9,13 @@ export const proxyFlags = {
   'proxy-mode': {
     kind: 'string',
     default: 'auto',
-    choices: ['auto', 'nftables', 'iptables', 'userspace'],
+    choices: ['auto', 'nftables', 'iptables', 'ipvs', 'userspace'],
     help: 'data plane; auto: the first of nftables, iptables and userspace that works on this machine',
+  },
+  'ipvs-scheduler': {
+    kind: 'string',
+    default: 'rr',
+    help: 'in ipvs mode: rr (round robin), lc (least connections), sh (source hashing) or another that the kernel has',
   },
   'cluster-cidr': {
     kind: 'list',
@@ -37,6 +42,11 @@ export const proxyFlags = {
     kind: 'duration',
     default: CHECK_PERIOD_MS,
     help: 'how often iptables rules are checked, and restored if they were flushed',
+  },
+  'ipvs-sync-period': {
+    kind: 'duration',
+    default: CHECK_PERIOD_MS,
+    help: 'how often IPVS rules are checked and restored, and endpoints without connections are deleted',
   },
   'network-policy': {
     kind: 'boolean',

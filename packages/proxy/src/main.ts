@@ -27,6 +27,8 @@ import { ServiceHealth } from './server/service-health.ts';
 runDaemon({ name: 'kube-proxy', flags: proxyFlags, configFormat: proxyConfigFormat, check, start });
 
 function check(flags: Flags): readonly string[] {
+  if (flags['proxy-mode'] === 'ipvs' && !/^[a-z]+$/.test(flags['ipvs-scheduler']))
+    throw new Error(`--ipvs-scheduler is "${flags['ipvs-scheduler']}", which is not a name such as rr, lc or sh`);
   checkCidrs('cluster-cidr', flags['cluster-cidr']);
   checkCidrs(
     'nodeport-addresses',
@@ -55,6 +57,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     dataplane: (ranges) =>
       chooseDataplane(flags['proxy-mode'] as ProxyMode | 'auto', {
         ranges,
+        ipvsScheduler: flags['ipvs-scheduler'],
         run,
         localAddresses,
         clock,

@@ -68,7 +68,7 @@ export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform
     dataplane,
     healthChecks,
     nodeName,
-    checkPeriodMs: flags[dataplane.mode === 'iptables' ? 'iptables-sync-period' : 'nftables-sync-period'],
+    checkPeriodMs: flags[`${dataplane.mode === 'userspace' ? 'nftables' : dataplane.mode}-sync-period`],
     clock,
     logger,
     metrics: createSyncMetrics(metrics, dataplane.mode),

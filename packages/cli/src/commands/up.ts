@@ -56,6 +56,23 @@ export const upCommand: CommandDefinition = (parent, context) => {
       ).choices(['bridge', 'ptp', 'none']),
     )
     .addOption(
+      new Option(
+        '--pod-network <kind>',
+        'vxlan tunnels pod traffic among all nodes, auto only to nodes on other links (default: auto)',
+      ).choices(['auto', 'vxlan']),
+    )
+    .addOption(
+      new Option('--proxy-mode <mode>', 'data plane of Services (default: auto)').choices(
+        'auto nftables iptables ipvs userspace'.split(' '),
+      ),
+    )
+    .addOption(
+      new Option(
+        '--ipvs-scheduler <name>',
+        'in ipvs mode: round robin, least connections or source hashing (default: rr)',
+      ).choices(['rr', 'lc', 'sh']),
+    )
+    .addOption(
       new Option('--profile <name>', 'timing profile, see below (default: upstream)').choices(['upstream', 'fast']),
     )
     .addOption(

@@ -1,4 +1,4 @@
-// What `up --runtime containerd` and `up --cni` need besides daemons: Debian's packages, and a CNI configuration.
+// What `up` needs besides daemons for `--runtime containerd`, `--cni` and IPVS: Debian's packages, and a CNI configuration.
 
 import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
@@ -21,7 +21,9 @@ export async function ensureNodePrograms(
     throw new Failure(`Cannot use --cni ${cni}: no node of cluster "${config.name}" runs containers`);
   const lacks = (program: string) => findSystemProgram(program, context.environment) === undefined;
   const hasPlugin = ['/opt/cni/bin', '/usr/lib/cni'].some((folder) => existsSync(join(folder, cni)));
+  const usesIpvs = nodeNetwork(config) !== undefined && config.extraFlags?.['proxy']?.['proxy-mode'] === 'ipvs';
   const packages = [
+    ...(usesIpvs && lacks('ipvsadm') ? ['ipvsadm'] : []),
     ...(config.runtime === 'containerd' && ['containerd', 'ctr'].some(lacks) ? ['containerd'] : []),
     ...(cni === 'none' || hasPlugin ? [] : ['containernetworking-plugins']),
   ];

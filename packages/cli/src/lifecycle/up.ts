@@ -38,7 +38,7 @@ import { readCheckedConfig } from '../state/config-schema.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { ensureEncryptionConfig, newEncryptionKey, usesEncryption } from '../state/encryption-config.ts';
-import { changedKinds } from '../state/extra-flags.ts';
+import { changedKinds, expandShorthands } from '../state/extra-flags.ts';
 import { hasClusterData, hasRecord, membersWithData, namesIn, readRemains } from '../state/folder-contents.ts';
 import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -128,7 +128,7 @@ class Startup {
     if (await finishDataSwitch(this.#layout)) this.#progress.note('finished an interrupted restore or recovery');
     const recorded = readCheckedConfig(this.#layout);
     const remains = recorded === undefined && hasClusterData(this.#layout) ? readRemains(this.#layout) : undefined;
-    const flags = remains === undefined ? given : flagsFromRemains(this.#layout, remains, given);
+    const flags = expandShorthands(remains === undefined ? given : flagsFromRemains(this.#layout, remains, given));
     const running = observeDaemons(this.#layout).filter(({ state }) => state !== 'gone');
     const held = new Set(running.map(({ record }) => record.spec.name));
     const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0, layout: this.#layout };

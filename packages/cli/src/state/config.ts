@@ -132,8 +132,15 @@ export const defaultPorts: Ports = {
   hollowNodes: 11250,
 };
 
+/** Flags of `up` that stand for an extra flag of the same name, of each kubelet or proxy. */
+export interface Shorthands {
+  readonly podNetwork?: string;
+  readonly proxyMode?: string;
+  readonly ipvsScheduler?: string;
+}
+
 /** The flags of `up`. An omitted flag keeps its previous value, or takes its default on the first `up`. */
-export interface UpFlags extends EtcdFlags, ExtraFlagChanges, OfficialFlags {
+export interface UpFlags extends EtcdFlags, ExtraFlagChanges, Shorthands, OfficialFlags {
   readonly stores?: number;
   readonly apiservers?: number;
   readonly schedulers?: number;

@@ -1,4 +1,5 @@
 import { configFlags, type ExtraFlagChanges, type ExtraFlags, extraFlagOptions, replaceFlags } from '@wherry/presets';
+import type { UpFlags } from './config.ts';
 import type { DaemonKind, DaemonSpec } from './daemon-spec.ts';
 
 /** Flags of a kubelet that `up` and `join` set as defaults. The others connect it to its cluster. */
@@ -15,6 +16,20 @@ const kubeletDefaults = [
 export function configOverrides(own: readonly string[]): readonly string[] {
   if (!own.some((name) => configFlags.includes(name))) return [];
   return [`--config-overrides=${kubeletDefaults.filter((name) => !own.includes(name)).join()}`];
+}
+
+/** Turns `--proxy-mode ipvs` into `--kube-proxy-arg proxy-mode=ipvs`, and likewise the other `Shorthands`. */
+export function expandShorthands({ podNetwork, proxyMode, ipvsScheduler, ...flags }: UpFlags): UpFlags {
+  const change = (name: string, value?: string) => (value === undefined ? [] : [`${name}=${value}`]);
+  const [kubelet, proxy] = [
+    change('pod-network', podNetwork),
+    [...change('proxy-mode', proxyMode), ...change('ipvs-scheduler', ipvsScheduler)],
+  ];
+  return {
+    ...flags,
+    ...(kubelet.length > 0 && { kubeletArg: [...(flags.kubeletArg ?? []), ...kubelet] }),
+    ...(proxy.length > 0 && { kubeProxyArg: [...(flags.kubeProxyArg ?? []), ...proxy] }),
+  };
 }
 
 /** The kinds of daemons whose flags are set or removed. */

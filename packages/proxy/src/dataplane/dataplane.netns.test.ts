@@ -3,8 +3,13 @@ import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { endpointsOf, ruleChanges } from '../plan/difference.ts';
 import type { ServiceRule, Target } from '../plan/service-rules.ts';
-import { ADDRESSES, DATAPLANES, NetnsWorld, type Place, type Pod } from '../testing/netns-world.ts';
+import { ADDRESSES, NetnsWorld, type Place, type Pod } from '../testing/netns-world.ts';
 import { ruleTo } from '../testing/service-rule.ts';
+
+/** Every variant of the data plane but `ipvs`, which `npm run test:vm -- ipvs` asks for in a kernel that has it. */
+const DATAPLANES = (
+  process.env['WHERRY_TEST_DATAPLANES'] ?? 'nftables nftables-1.0.2 iptables-nft iptables-legacy userspace'
+).split(' ');
 
 /** The addresses of the Services in these tests. */
 const SERVED = {
@@ -303,6 +308,7 @@ const FLUSHES: Readonly<Record<string, readonly string[]>> = {
   ],
   'iptables-nft': ['nft flush ruleset', 'iptables-nft -F', 'iptables-nft -t nat -F PREROUTING'],
   'iptables-legacy': ['iptables-legacy -t nat -F', 'ip6tables-legacy -F'],
+  ipvs: ['nft flush ruleset', 'ipvsadm --clear', 'ip addr flush dev kube-ipvs0', 'ip link del kube-ipvs0'],
   userspace: ['ip addr flush dev lo scope global'],
 };
 
@@ -484,6 +490,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
     for (const list of ['nft list ruleset', 'iptables-legacy-save', 'ip6tables-legacy-save']) {
       expect(world.run('node', ...list.split(' '))).not.toMatch(/wherry/i);
     }
-    expect(world.run('node', 'ip', '-o', 'addr', 'show', 'dev', 'lo')).not.toMatch(/10[.:]96/);
+    expect(world.run('node', 'ip', 'addr')).not.toMatch(/10[.:]96|kube-ipvs0/);
+    if (mode === 'ipvs') expect(world.run('node', 'ipvsadm', '--save', '--numeric')).toBe('');
   });
 });

@@ -7,7 +7,7 @@ export interface Unserved {
   readonly why: string;
 }
 
-export type ProxyMode = 'nftables' | 'iptables' | 'userspace';
+export type ProxyMode = 'nftables' | 'iptables' | 'ipvs' | 'userspace';
 
 /** Forwards Service traffic. The caller makes one call at a time. */
 export interface Dataplane {

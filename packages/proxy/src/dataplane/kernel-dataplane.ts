@@ -16,9 +16,9 @@ export interface KernelDataplaneOptions {
   readonly logger: Logger;
 }
 
-/** Programs rules with nftables or iptables. It receives only rules of address families that the node has. */
+/** Programs rules with nftables, iptables or IPVS. It receives only rules of address families that the node has. */
 export interface KernelRules {
-  readonly mode: 'nftables' | 'iptables';
+  readonly mode: 'nftables' | 'iptables' | 'ipvs';
   /** Replaces all rules. @param families those that a rule or a ServiceCIDR uses */
   resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void>;
   apply(changes: readonly RuleChange[]): Promise<void>;
@@ -27,7 +27,7 @@ export interface KernelRules {
   cleanUp(): Promise<void>;
 }
 
-/** The part that nftables and iptables modes share: filtering by the node's address families, and conntrack cleanup. */
+/** The part that the kernel's modes share: filtering by the node's address families, and conntrack cleanup. */
 export class KernelDataplane implements Dataplane {
   readonly mode: KernelRules['mode'];
   readonly #kernel: KernelRules;

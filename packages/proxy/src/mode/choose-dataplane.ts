@@ -2,14 +2,19 @@ import { findIptables, type IptablesVariant, type RunCommand, removeIptablesChai
 import { IP_FAMILIES } from '@wherry/formats';
 import type { Dataplane, ProxyMode } from '../dataplane/dataplane.ts';
 import { IptablesRules } from '../dataplane/iptables/iptables-rules.ts';
+import { IpvsRules, probeIpvs, removeIpvsRules } from '../dataplane/ipvs/ipvs-rules.ts';
 import { KernelDataplane, type KernelDataplaneOptions } from '../dataplane/kernel-dataplane.ts';
 import { NftablesRules, probeNftables, removeNftablesRules } from '../dataplane/nftables/nftables-rules.ts';
 import { LoopbackAddresses } from '../dataplane/userspace/loopback-addresses.ts';
 import { UserspaceDataplane, type UserspaceDataplaneOptions } from '../dataplane/userspace/userspace-dataplane.ts';
 import { familiesOf } from '../plan/addresses.ts';
-import { CHAIN_PREFIX, SAMPLE_RULES } from '../plan/iptables-rules.ts';
+import { CHAIN_PREFIX, sampleRules } from '../plan/iptables-rules.ts';
 
-export type DataplaneOptions = KernelDataplaneOptions & UserspaceDataplaneOptions;
+export type DataplaneOptions = KernelDataplaneOptions & UserspaceDataplaneOptions & { readonly ipvsScheduler: string };
+
+/** Upstream's words. */
+const IPVS_DEPRECATION =
+  "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.";
 
 /**
  * Creates the requested data plane. `auto` takes the first of nftables, iptables and userspace that works on this
@@ -21,6 +26,7 @@ export async function chooseDataplane(wanted: ProxyMode | 'auto', options: Datap
   const { dataplane, iptables, passedOver } = await probe(wanted, options);
   const fields = { mode: dataplane.mode, program: iptables, passedOver };
   logger[passedOver.length === 0 ? 'info' : 'warn'](fields, `using proxy mode ${dataplane.mode}`);
+  if (dataplane.mode === 'ipvs') logger.warn({ scheduler: options.ipvsScheduler }, IPVS_DEPRECATION);
   for (const error of await removeRules(run, dataplane.mode, iptables)) {
     logger.warn({ err: error }, 'cannot remove the rules of another proxy mode');
   }
@@ -47,10 +53,27 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
     }
     passedOver.push(found.reason);
   }
-  if (wanted === 'auto' || wanted === 'iptables') {
-    const found = await findIptables(run, families, CHAIN_PREFIX, SAMPLE_RULES);
+  if (wanted === 'ipvs') {
+    const found = (await probeIpvs(run, options.ipvsScheduler)) ?? (await probeNftables(run, families));
     if (typeof found === 'string') {
-      const dataplane = new KernelDataplane(new IptablesRules(options, found), options);
+      const rules = new IpvsRules(options, new NftablesRules(options, found), options.ipvsScheduler);
+      return { dataplane: new KernelDataplane(rules, options), passedOver };
+    }
+    passedOver.push(found.reason);
+  }
+  if (wanted === 'auto' || wanted === 'iptables') {
+    const withAffinity = await findIptables(run, families, CHAIN_PREFIX, sampleRules({ hasAffinity: true }));
+    const hasAffinity = typeof withAffinity === 'string';
+    const found = hasAffinity
+      ? withAffinity
+      : await findIptables(run, families, CHAIN_PREFIX, sampleRules({ hasAffinity }));
+    if (typeof found === 'string') {
+      if (!hasAffinity)
+        options.logger.warn(
+          { reason: withAffinity.reason },
+          'session affinity has no effect: the kernel lacks xt_recent',
+        );
+      const dataplane = new KernelDataplane(new IptablesRules(options, found, hasAffinity), options);
       return { dataplane, iptables: found, passedOver };
     }
     passedOver.push(found.reason);
@@ -64,7 +87,8 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
  */
 export async function removeRules(run: RunCommand, inUse?: ProxyMode, iptables?: IptablesVariant): Promise<Error[]> {
   const outcomes = await Promise.allSettled([
-    inUse === 'nftables' || removeNftablesRules(run),
+    inUse === 'nftables' || inUse === 'ipvs' || removeNftablesRules(run),
+    inUse === 'ipvs' || removeIpvsRules(run),
     removeIptablesChains(run, CHAIN_PREFIX, iptables),
     inUse === 'userspace' || new LoopbackAddresses(run).removeAll(),
   ]);

@@ -1,6 +1,7 @@
 import { fnv1a64 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { type Endpoint, endpointKey, placeEndpoints } from './endpoints.ts';
+import { boundAddresses } from './ipvs-table.ts';
 import { NFT_SYNTAX, type NftSyntax } from './nft-syntax.ts';
 import { externalAddresses, type ServiceRule, type Target } from './service-rules.ts';
 import {
@@ -93,6 +94,8 @@ class Builder {
     for (const { ip } of [...slots.internal, ...slots.external, ...slots.shortcut]) {
       this.#element('hairpins', `${ip} . ${ip}`, '');
     }
+    if (options.ipvs === undefined) return;
+    for (const ip of boundAddresses(rule, options.ipvs.nodeAddresses)) this.#element('ipvs-ips', ip, '');
   }
 
   clusterIp(): void {
@@ -154,8 +157,9 @@ class Builder {
     first: number,
   ): string {
     const { affinitySeconds, protocol } = this.#rule;
-    const endpoints = this.#slots[slots];
-    if (affinitySeconds > 0) return this.#affinityChain(name, before, endpoints);
+    const isLeftToIpvs = this.#options.ipvs !== undefined && slots !== 'shortcut';
+    const endpoints = isLeftToIpvs ? [] : this.#slots[slots];
+    if (affinitySeconds > 0 && !isLeftToIpvs) return this.#affinityChain(name, before, endpoints);
     endpoints.forEach(({ ip, port }, index) => {
       this.#element(endpointMap(frontend.kind, protocol), `${frontend.slotKey} . ${first + index}`, `${ip} . ${port}`);
     });

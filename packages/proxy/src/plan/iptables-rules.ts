@@ -25,15 +25,15 @@ const MARK = `-j MARK --or-mark ${MASQUERADE_MARK}`;
 const IS_NEW = '-m conntrack --ctstate NEW';
 
 /** Uses every match and target that the rules need, to probe the machine's iptables. */
-export const SAMPLE_RULES = {
+export const sampleRules = ({ hasAffinity }: { readonly hasAffinity: boolean }) => ({
   nat: [
     `-m addrtype --dst-type LOCAL -m statistic --mode random --probability 0.5 ${MARK}`,
-    `-m recent --name ${CHAIN_PREFIX}PROBE --set`,
+    ...(hasAffinity ? [`-m recent --name ${CHAIN_PREFIX}PROBE --set`] : []),
     '-p tcp --dport 80 -j DNAT --to-destination :8080',
     `-m mark --mark ${MASQUERADE_MARK} -j MASQUERADE --random-fully`,
   ],
   filter: [`${IS_NEW} -j REJECT`],
-} as const;
+});
 
 /** What one Service port adds to the tables. */
 export interface ServiceChains {

@@ -12,6 +12,9 @@ export function tableName(family: IpFamily): string {
 /** The packet mark that requests masquerading; kube-proxy's default. */
 export const MASQUERADE_MARK = '0x4000';
 
+/** A priority in the input hook that sees only the packets which IPVS, at 99, did not take. */
+export const AFTER_IPVS = 110;
+
 /**
  * First slot of the short-circuit range in the endpoint maps. It holds all endpoints of a Service whose first range
  * holds only local ones.
@@ -38,6 +41,11 @@ export interface TableOptions extends Ranges {
   readonly family: IpFamily;
   /** @default 'numgen' */
   readonly slotSource?: SlotSource;
+  /**
+   * Set in IPVS mode, where the table marks, refuses and masquerades, and translates only short-circuited traffic.
+   * Service addresses other than `nodeAddresses` are local then.
+   */
+  readonly ipvs?: { readonly nodeAddresses: ReadonlySet<string> } | undefined;
 }
 
 /**
@@ -68,6 +76,7 @@ export function skeleton(options: TableOptions): readonly string[] {
     ...options.nodePortCidrs.slice(0, 1).map(() => `set node-port-ips { type ${address}; flags interval; }`),
     ...options.serviceCidrs.slice(0, 1).map(() => `set service-cidrs { type ${address}; flags interval; auto-merge; }`),
     `set cluster-ips { type ${address}; }`,
+    ...(options.ipvs === undefined ? [] : [`set ipvs-ips { type ${address}; }`]),
     `set hairpins { type ${address} . ${address}; }`,
     `map services { type ${destination} : verdict; }`,
     `map service-shortcuts { type ${destination} : verdict; }`,
@@ -114,6 +123,8 @@ function translationChains(t: string, options: TableOptions): readonly string[] 
   const fromElsewhere = options.clusterCidrs.map(
     (cidr) => `${ip} daddr @cluster-ips ${ip} saddr != ${cidr} jump mark-for-masquerade`,
   );
+  // IPVS does not set the status of a conntrack entry.
+  const isTranslated = options.ipvs === undefined ? 'ct status dnat' : 'oifname != "lo"';
   return [
     ...chain(t, 'mark-for-masquerade', [`meta mark set meta mark or ${MASQUERADE_MARK}`]),
     ...chain(t, 'reject-traffic', [...(options.family === 'IPv6' ? [TCP_REFUSAL] : []), 'reject']),
@@ -128,7 +139,9 @@ function translationChains(t: string, options: TableOptions): readonly string[] 
       `meta mark and ${MASQUERADE_MARK} != 0 meta mark set meta mark xor ${MASQUERADE_MARK} masquerade fully-random`,
       // Hairpin: without masquerading, a pod that reaches itself through its Service would see its own address as the
       // source.
-      `ct status dnat ${ip} saddr . ${ip} daddr @hairpins masquerade fully-random`,
+      `${isTranslated} ${ip} saddr . ${ip} daddr @hairpins masquerade fully-random`,
+      // The node's own packets to a local Service address have it as their source too.
+      ...(options.ipvs === undefined ? [] : [`${ip} saddr @ipvs-ips masquerade fully-random`]),
     ]),
   ];
 }
@@ -157,6 +170,12 @@ function filterChains(t: string, options: TableOptions): readonly string[] {
     ]),
     ...hook(t, 'filter-output', 'type filter hook output priority -110', [refused]),
     ...hook(t, 'filter-output-translated', 'type filter hook output priority -90', [unknownPort, ...unallocated]),
+    // What IPVS did not take would otherwise reach the node's own ports.
+    ...(options.ipvs === undefined
+      ? []
+      : hook(t, 'filter-input-untranslated', `type filter hook input priority ${AFTER_IPVS}`, [
+          `ct state new ${ip} daddr @ipvs-ips goto reject-traffic`,
+        ])),
   ];
 }
 

@@ -36,7 +36,7 @@ export async function startEnforcement(
   if (mode === 'userspace') reason = "in userspace mode endpoints see the node's address instead of the client's";
   if (!isWanted) reason = '--network-policy=false';
   if (reason === undefined) {
-    const policies = new NetworkPolicies({ ...options, tables });
+    const policies = new NetworkPolicies({ ...options, tables, hasIpvs: mode === 'ipvs' });
     policies.run(scope);
     return {
       status: { enforced: true },

@@ -34,6 +34,8 @@ export interface NetworkPoliciesOptions {
   readonly tables: { apply(wanted: ReadonlyMap<string, TableContent>): Promise<number>; isIntact(): Promise<boolean> };
   /** The node's address families. */
   readonly families: () => ReadonlySet<IpFamily>;
+  /** Whether IPVS forwards the traffic of Services. */
+  readonly hasIpvs?: boolean;
   /** How often to check that the tables were not flushed. */
   readonly checkPeriodMs: number;
   readonly clock: Clock;
@@ -189,6 +191,7 @@ export class NetworkPolicies {
       namespaceLabels: (name) => namespaceLabels(peers?.namespaces.get(name)),
       podCidrs: podCidrsOf(nodes.get(nodeName)),
       families: families(),
+      hasIpvs: this.#options.hasIpvs,
     });
     const commands = await tables.apply(wanted);
     if (commands === 0 || policies.length === 0) return;

@@ -1,5 +1,5 @@
 // Runs a data plane inside a node's network namespace, for tests and benchmarks. Each input line is a call, as JSON.
-// Arguments: the mode, then the Service CIDRs.
+// Arguments: the mode (`ipvs:lc` names a scheduler), then the Service CIDRs.
 import { networkInterfaces } from 'node:os';
 import { createInterface } from 'node:readline';
 import { commandRunner, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
@@ -13,10 +13,11 @@ const logger = { ...silentLogger, warn: log, error: log };
 const addresses = () =>
   Object.values(networkInterfaces()).flatMap((list) => (list ?? []).map(({ address }) => address));
 const common = { run: commandRunner(), localAddresses: () => new Set(addresses()), clock: systemClock, logger };
-const [mode, ...serviceCidrs] = process.argv.slice(2);
+const [choice, ...serviceCidrs] = process.argv.slice(2);
+const [mode, ipvsScheduler = 'rr'] = choice.split(':');
 const ranges = { clusterCidrs: ['10.244.0.0/16', 'fd00:10:244::/56'], nodePortCidrs: [], serviceCidrs };
 const scope = new Scope('test', logger);
-const options = { ...common, ranges, random: systemRandom, scope };
+const options = { ...common, ranges, ipvsScheduler, random: systemRandom, scope };
 /** Modes that a machine with a recent nft and iptables would not choose by itself. */
 const forced = {
   'nftables-1.0.2': () => new NftablesRules(options, 'priority'),

@@ -25,8 +25,6 @@ export const ADDRESSES = {
     pod3: 'fd00:10:244:1::13',
   },
 } as const satisfies Record<IpFamily, object>;
-/** Every variant of the data plane. */
-export const DATAPLANES = ['nftables', 'nftables-1.0.2', 'iptables-nft', 'iptables-legacy', 'userspace'] as const;
 export const PODS = ['pod1', 'pod2', 'pod3'] as const;
 export type Pod = (typeof PODS)[number];
 export type Place = Pod | 'node' | 'outside';
@@ -96,7 +94,7 @@ export class NetnsWorld {
 
   /**
    * Starts a data plane on the node and kills the previous one, whose rules stay.
-   * @param mode one of `DATAPLANES`, or a value of `--proxy-mode`
+   * @param mode a value of `--proxy-mode`, or a variant that netns-runner.mjs knows
    * @param path its PATH
    */
   startRunner(mode: string, serviceCidrs: readonly string[] = ['10.96.0.0/12'], path?: string): void {

@@ -17,11 +17,14 @@ export class IptablesRules implements KernelRules {
   readonly mode = 'iptables';
   readonly #options: KernelDataplaneOptions;
   readonly #variant: IptablesVariant;
+  readonly #hasAffinity: boolean;
   readonly #families = new Map<IpFamily, FamilyRules>();
 
-  constructor(options: KernelDataplaneOptions, variant: IptablesVariant) {
+  /** @param hasAffinity false on a kernel without the match `recent`, such as WSL's */
+  constructor(options: KernelDataplaneOptions, variant: IptablesVariant, hasAffinity = true) {
     this.#options = options;
     this.#variant = variant;
+    this.#hasAffinity = hasAffinity;
   }
 
   async resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void> {
@@ -55,7 +58,8 @@ export class IptablesRules implements KernelRules {
 
   #put(rule: ServiceRule): FamilyRules {
     const rules = this.#rulesOf(familyOf(rule.clusterIp));
-    rules.services.set(rule.key, serviceChains(rule, rules.options));
+    const served = this.#hasAffinity ? rule : { ...rule, affinitySeconds: 0 };
+    rules.services.set(rule.key, serviceChains(served, rules.options));
     return rules;
   }
 

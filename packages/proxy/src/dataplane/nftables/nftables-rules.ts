@@ -13,7 +13,7 @@ import type { RuleChange } from '../../plan/difference.ts';
 import { RuleTable, removeTable } from '../../plan/rule-table.ts';
 import { sampleTable } from '../../plan/sample-table.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
-import { type SlotSource, tableName, tableOptions } from '../../plan/skeleton.ts';
+import { type SlotSource, type TableOptions, tableName, tableOptions } from '../../plan/skeleton.ts';
 import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts';
 import { NftSession } from './nft-session.ts';
 
@@ -31,6 +31,8 @@ export function removeNftablesRules(run: RunCommand): Promise<void> {
 /** Programs Services into one nftables table for each address family in use. Each change is one transaction. */
 export class NftablesRules implements KernelRules {
   readonly mode = 'nftables';
+  /** IPVS mode sets this before each resync. */
+  ipvs: TableOptions['ipvs'];
   readonly #options: KernelDataplaneOptions;
   readonly #slotSource: SlotSource;
   readonly #session: NftSession;
@@ -89,7 +91,7 @@ export class NftablesRules implements KernelRules {
     const { ranges, clock } = this.#options;
     const table =
       this.#tables.get(family) ??
-      new RuleTable({ ...tableOptions(family, ranges), slotSource: this.#slotSource }, clock);
+      new RuleTable({ ...tableOptions(family, ranges), slotSource: this.#slotSource, ipvs: this.ipvs }, clock);
     this.#tables.set(family, table);
     return table;
   }

@@ -2,6 +2,7 @@ import { type NetworkPolicy, objectKey } from '@wherry/api';
 import { fnv1a64, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { cidrsOf } from '../../plan/addresses.ts';
 import { NFT_SYNTAX } from '../../plan/nft-syntax.ts';
+import { AFTER_IPVS } from '../../plan/skeleton.ts';
 import { type Direction, governs, policyRules, selectsPod } from './policy-rules.ts';
 import type { PolicyPod, PolicyView } from './policy-view.ts';
 import type { ChainContent, SetContent, TableContent } from './table-content.ts';
@@ -91,7 +92,7 @@ function planFamily(view: PolicyView, family: IpFamily, local: readonly PolicyPo
   const selves = [...isolated].flatMap(({ ips }) => ips[family] ?? []).map((ip) => `${ip} . ${ip}`);
   sets.set('selves', { kind: 'set', declaration: `{ type ${address} . ${address}; }`, elements: asElements(selves) });
   const closedCidrs = allowsUnknownAddresses(local, isolated) ? [] : cidrsOf(family, view.podCidrs);
-  return { sets, chains: new Map([...chains, ...baseChains(family, closedCidrs)]) };
+  return { sets, chains: new Map([...chains, ...baseChains(family, closedCidrs, view.hasIpvs)]) };
 }
 
 /**
@@ -118,7 +119,11 @@ function asElements(keys: readonly string[]): ReadonlyMap<string, string> {
  * replies skip the rules, so a new policy also cuts established connections that it forbids.
  * @param closedCidrs CIDRs in which new connections of unknown addresses are dropped, except on the loopback interface
  */
-function baseChains(family: IpFamily, closedCidrs: readonly string[]): readonly (readonly [string, ChainContent])[] {
+function baseChains(
+  family: IpFamily,
+  closedCidrs: readonly string[],
+  hasIpvs = false,
+): readonly (readonly [string, ChainContent])[] {
   const { ip } = NFT_SYNTAX[family];
   const rules = (direction: Direction): readonly string[] => {
     const own = `${ip} ${POD_ADDRESS_FIELD[direction]}`;
@@ -130,13 +135,22 @@ function baseChains(family: IpFamily, closedCidrs: readonly string[]): readonly 
       ...closedCidrs.map((cidr) => `iifname != "lo" ct state new ${own} ${cidr} ${own} != @own-pods drop`),
     ];
   };
+  // IPVS takes a packet in the input hook, still addressed to the Service, and sends it on through the output hook.
+  const sentByIpvs = (direction: Direction, priority: number): readonly [string, ChainContent] => [
+    `output-${direction}`,
+    {
+      hook: `type filter hook output priority ${priority}`,
+      rules: ['fib saddr type local accept', ...rules(direction)],
+    },
+  ];
   return [
+    ...(hasIpvs ? [sentByIpvs('egress', -20), sentByIpvs('ingress', -10)] : []),
     ['forward-egress', { hook: 'type filter hook forward priority -20', rules: rules('egress') }],
     ['forward-ingress', { hook: 'type filter hook forward priority -10', rules: rules('ingress') }],
     [
       'input-egress',
       {
-        hook: 'type filter hook input priority -20',
+        hook: `type filter hook input priority ${hasIpvs ? AFTER_IPVS : -20}`,
         rules: [...(family === 'IPv6' ? LINK_LOCAL_RULES : []), ...rules('egress')],
       },
     ],

@@ -20,6 +20,8 @@ export interface PolicyView {
   readonly podCidrs: readonly string[];
   /** This node's address families. */
   readonly families: ReadonlySet<IpFamily>;
+  /** Whether IPVS forwards the traffic of Services. */
+  readonly hasIpvs?: boolean | undefined;
 }
 
 /** One address of each family at most. */

@@ -1,0 +1,140 @@
+// Upstream: pkg/proxy/ipvs/proxier.go. What that does with iptables and ipset is left to the table of nftables mode.
+import { type Refusal, type RunCommand, refusalOf } from '@wherry/daemon';
+import { bitsOf, familyOf, type IpFamily } from '@wherry/formats';
+import type { RuleChange } from '../../plan/difference.ts';
+import {
+  boundAddresses,
+  IPVS_DEVICE,
+  ipvsChanges,
+  parseIpvs,
+  serverOptions,
+  stableAddresses,
+  virtualServers,
+} from '../../plan/ipvs-table.ts';
+import type { ServiceRule } from '../../plan/service-rules.ts';
+import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts';
+import type { NftablesRules } from '../nftables/nftables-rules.ts';
+
+/** Masquerading needs conntrack entries; the other two move flows and affinity away from a removed endpoint. */
+const SETTINGS = ['conntrack', 'expire_nodest_conn', 'expire_quiescent_template'];
+const SWITCH_ON = 'cd /proc/sys/net/ipv4/vs && for name; do echo 1 >"$name" || exit; done';
+
+/** Tries the scheduler on a virtual server at an address for documentation, as upstream's CanUseIPVSProxier does. */
+export async function probeIpvs(run: RunCommand, scheduler: string): Promise<Refusal | undefined> {
+  const listed = await run(['ipvsadm', '--list', '--numeric']);
+  if (listed.stderr.includes("Can't initialize ipvs"))
+    return { isInstalled: true, reason: 'this kernel has no IPVS, or its module ip_vs is not loaded' };
+  if (listed.code !== 0) return refusalOf('ipvsadm', listed);
+  const sample = ['--tcp-service', '198.51.100.0:20000'];
+  const added = await run(['ipvsadm', '-A', ...sample, ...serverOptions({ scheduler, affinitySeconds: 0 }).split(' ')]);
+  await run(['ipvsadm', '-D', ...sample]);
+  return added.code === 0 ? undefined : refusalOf(`ipvsadm -s ${scheduler}`, added);
+}
+
+/** Without the device ipvsadm is not called, since it would load the kernel's module. */
+export async function removeIpvsRules(run: RunCommand): Promise<void> {
+  if ((await readBound(run)) === undefined) return;
+  await restore(run, ipvsChanges(await readServers(run), new Map()).changes);
+  await call(run, ['ip', 'link', 'del', IPVS_DEVICE]);
+}
+
+/** Programs Services as IPVS virtual servers. Each change compares all of them with the kernel's. */
+export class IpvsRules implements KernelRules {
+  readonly mode = 'ipvs';
+  readonly #options: KernelDataplaneOptions;
+  readonly #nftables: NftablesRules;
+  readonly #scheduler: string;
+  readonly #rules = new Map<string, ServiceRule>();
+  #nodeAddresses: ReadonlySet<string> = new Set();
+
+  constructor(options: KernelDataplaneOptions, nftables: NftablesRules, scheduler: string) {
+    this.#options = options;
+    this.#nftables = nftables;
+    this.#scheduler = scheduler;
+  }
+
+  async resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void> {
+    const { run } = this.#options;
+    // It stays down, so that `localAddresses` does not list the addresses of Services.
+    if ((await readBound(run)) === undefined) await call(run, ['ip', 'link', 'add', IPVS_DEVICE, 'type', 'dummy']);
+    await call(run, ['sh', '-c', SWITCH_ON, 'sh', ...SETTINGS]);
+    this.#nodeAddresses = this.#currentAddresses();
+    this.#nftables.ipvs = { nodeAddresses: this.#nodeAddresses };
+    this.#rules.clear();
+    for (const rule of rules) this.#rules.set(rule.key, rule);
+    await this.#nftables.resync(rules, families);
+    await this.#write();
+  }
+
+  async apply(changes: readonly RuleChange[]): Promise<void> {
+    for (const change of changes) {
+      if (change.kind === 'remove') this.#rules.delete(change.previous.key);
+      else this.#rules.set(change.rule.key, change.rule);
+    }
+    // The table first: it must masquerade for an endpoint before IPVS chooses that.
+    await this.#nftables.apply(changes);
+    await this.#write();
+  }
+
+  /** Also deletes the endpoints whose last connection has ended. */
+  async isIntact(): Promise<boolean> {
+    const { changes, drained, addresses } = await this.#plan();
+    await restore(this.#options.run, drained);
+    const isSameNode = `${[...this.#currentAddresses()]}` === `${[...this.#nodeAddresses]}`;
+    return isSameNode && changes.length + addresses.length === 0 && this.#nftables.isIntact();
+  }
+
+  close(): void {
+    this.#nftables.close();
+  }
+
+  async cleanUp(): Promise<void> {
+    await removeIpvsRules(this.#options.run);
+    await this.#nftables.cleanUp();
+  }
+
+  #currentAddresses(): ReadonlySet<string> {
+    return stableAddresses(this.#options.localAddresses(), this.#options.ranges);
+  }
+
+  async #write(): Promise<void> {
+    const { run } = this.#options;
+    const { changes, drained, addresses } = await this.#plan();
+    await restore(run, [...changes, ...drained]);
+    if (addresses.length > 0) await call(run, ['ip', '-batch', '-'], addresses);
+  }
+
+  async #plan(): Promise<Record<'changes' | 'drained' | 'addresses', readonly string[]>> {
+    const { run, ranges } = this.#options;
+    const rules = [...this.#rules.values()];
+    const [servers, bound = new Set<string>()] = await Promise.all([readServers(run), readBound(run)]);
+    const wanted = new Set(rules.flatMap((rule) => boundAddresses(rule, this.#nodeAddresses)));
+    const place = (ip: string) => `${ip}/${bitsOf(familyOf(ip))} dev ${IPVS_DEVICE}`;
+    return {
+      ...ipvsChanges(servers, virtualServers(rules, this.#scheduler, this.#nodeAddresses, ranges)),
+      addresses: [
+        ...[...bound].filter((ip) => !wanted.has(ip)).map((ip) => `addr del ${place(ip)}`),
+        ...[...wanted].filter((ip) => !bound.has(ip)).map((ip) => `addr add ${place(ip)}`),
+      ],
+    };
+  }
+}
+
+const readServers = async (run: RunCommand) => parseIpvs(await call(run, ['ipvsadm', '--list', '--numeric']));
+
+/** The addresses of the dummy device; undefined if there is none. */
+async function readBound(run: RunCommand): Promise<ReadonlySet<string> | undefined> {
+  const { code, stdout } = await run(['ip', '-o', 'addr', 'show', 'dev', IPVS_DEVICE, 'scope', 'global']);
+  return code === 0 ? new Set([...stdout.matchAll(/ inet6? ([^/]+)/g)].map(([, ip = '']) => ip)) : undefined;
+}
+
+async function restore(run: RunCommand, commands: readonly string[]): Promise<void> {
+  if (commands.length > 0) await call(run, ['ipvsadm', '--restore'], commands);
+}
+
+/** @throws also for a message on standard error: the exit code of `ipvsadm --restore` is only that of its last line */
+async function call(run: RunCommand, argv: readonly string[], lines?: readonly string[]): Promise<string> {
+  const result = await run(argv, lines && `${lines.join('\n')}\n`);
+  if (result.code !== 0 || result.stderr !== '') throw new Error(refusalOf(argv.slice(0, 2).join(' '), result).reason);
+  return result.stdout;
+}
