@@ -10,7 +10,16 @@ import { eventually } from '../harness/eventually.ts';
 import { KubectlUser } from '../harness/kubectl-user.ts';
 import { removeControlGroup, unmountBelow } from '../harness/leftover-processes.ts';
 import { longTimersOf } from '../harness/long-timers.ts';
-import { buildCloud, CLOUD_GROUP, cloudPlaces, inRouter, LINK_MTU, placeAt, removeCloud, setAddresses } from './cloud-network.ts';
+import {
+  buildCloud,
+  CLOUD_GROUP,
+  cloudPlaces,
+  inRouter,
+  LINK_MTU,
+  placeAt,
+  removeCloud,
+  setAddresses,
+} from './cloud-network.ts';
 import { Host } from './host.ts';
 import { joinArguments } from './hosts-cluster.ts';
 import { cutPower } from './leftovers.ts';
@@ -73,8 +82,13 @@ const mtuOf = async (pod) => Number(await inPod(pod, 'cat', '/sys/class/net/eth0
 /** The request fills several packets. */
 const ask = (from, host: string) =>
   fetchInPod(cluster, namespace, from.metadata.name, `http://${host}/?${'x'.repeat(9000)}`);
-const hostsOf = (addresses: string[], port: number) => addresses.map((ip) => `${ip.includes(':') ? `[${ip}]` : ip}:${port}`);
-const podHosts = (pod) => hostsOf(pod.status.podIPs.map(({ ip }) => ip), 8080);
+const hostsOf = (addresses: string[], port: number) =>
+  addresses.map((ip) => `${ip.includes(':') ? `[${ip}]` : ip}:${port}`);
+const podHosts = (pod) =>
+  hostsOf(
+    pod.status.podIPs.map(({ ip }) => ip),
+    8080,
+  );
 
 async function reaches(from, to): Promise<void> {
   expect(podHosts(to)).toHaveLength(2);
@@ -175,9 +189,14 @@ it('pods reach DNS, the API server and Services, and each NodePort reaches each 
   const { spec } = await cluster.get(['service', 'echo']);
   const connect = `require('net').connect(443, 'kubernetes.default', () => process.exit()).setTimeout(9000, () => process.exit(1))`;
   await inPod(pods[2], 'node', '-e', connect);
-  for (const host of ['echo', ...hostsOf(spec.clusterIPs, 80)]) expect(await ask(pods[2], host)).toContain('Hello from');
+  for (const host of ['echo', ...hostsOf(spec.clusterIPs, 80)])
+    expect(await ask(pods[2], host)).toContain('Hello from');
   for (const host of hostsOf([third.place.address, third.place.ipv6], 30080)) {
-    const answers = await second.run('sh', '-c', `for i in $(seq 60); do busybox wget -qO- http://${host}/ || exit; done`);
+    const answers = await second.run(
+      'sh',
+      '-c',
+      `for i in $(seq 60); do busybox wget -qO- http://${host}/ || exit; done`,
+    );
     expect(new Set(answers.match(/(?<=from )\S+/g))).toEqual(new Set(pods.map(({ metadata }) => metadata.name)));
   }
 });
