@@ -108,6 +108,7 @@ const full: Queue = [
   { name: 'compose', packages: nodes, needsKubectl: true },
   { name: 'containers', packages: nodes },
   { name: 'hosts', packages: nodes, needsKubectl: true },
+  { name: 'vxlan', ...among('hosts', ['vxlan']), packages: nodes, needsKubectl: true },
   { name: 'haproxy', ...among('hosts', ['haproxy']), packages: [...nodes, 'haproxy'], needsKubectl: true },
   { name: 'rolling-upgrade', ...among('hosts', ['rolling-upgrade']), packages: nodes, needsKubectl: true },
   { name: 'faults', inside: ['tests/faults/inside.ts'], packages: nodes, needsKubectl: true },
