@@ -7,11 +7,13 @@ export class Load {
   readonly versions = new Set<string>();
   #running = true;
   readonly #timeoutMs: number;
+  readonly #pauseMs: number;
   readonly #agents: readonly Agent[];
   readonly #loops: Promise<void>[];
 
   /** @param timeoutMs a request that is not answered within this time has failed */
-  constructor(url: string, clients: number, timeoutMs = 5_000) {
+  constructor(url: string, clients: number, timeoutMs = 5_000, pauseMs = 5) {
+    this.#pauseMs = pauseMs;
     this.#timeoutMs = timeoutMs;
     this.#agents = [
       new Agent({ keepAlive: false }),
@@ -35,7 +37,7 @@ export class Load {
         this.failures.push(`${new Date().toISOString()} ${error instanceof Error ? error.message : String(error)}`);
       }
       this.requests++;
-      await new Promise((resolve) => setTimeout(resolve, 5));
+      await new Promise((resolve) => setTimeout(resolve, this.#pauseMs));
     }
   }
 }

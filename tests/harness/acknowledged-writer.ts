@@ -17,12 +17,14 @@ export class AcknowledgedWriter {
   readonly failures: string[] = [];
   readonly #client: ApiClient;
   readonly #prefix: string;
+  readonly #pauseMs: number;
   readonly #stop = new AbortController();
   readonly #done: Promise<unknown>;
   #lastMs = performance.now();
   #longestGapMs = 0;
 
-  constructor(client: ApiClient, prefix: string, writers = 3) {
+  constructor(client: ApiClient, prefix: string, writers = 3, pauseMs = 0) {
+    this.#pauseMs = pauseMs;
     this.#client = client;
     this.#prefix = prefix;
     this.#done = Promise.all(Array.from({ length: writers }, (_, writer) => this.#write(writer)));
@@ -61,6 +63,7 @@ export class AcknowledgedWriter {
         const nowMs = performance.now();
         this.#longestGapMs = Math.max(this.#longestGapMs, nowMs - this.#lastMs);
         this.#lastMs = nowMs;
+        if (this.#pauseMs > 0) await sleep(this.#pauseMs);
       } catch (error) {
         this.failures.push(error instanceof Error ? error.message : String(error));
         await sleep(10);

@@ -30,7 +30,7 @@ const podsAreSentTo = (hosts) =>
 
 function startWriter(prefix) {
   const client = clientOf(cluster.kubeconfig);
-  const writer = new AcknowledgedWriter(client, prefix, 1);
+  const writer = new AcknowledgedWriter(client, prefix, 1, 20);
   onTestFinished(() => Promise.all([writer.stop(), client.close()]));
   return writer;
 }
@@ -57,7 +57,7 @@ it('tells hosts to join through the balancer', async () => {
 });
 
 it('serves writes, a rollout, exec and logs while each API server in turn is killed', async () => {
-  const load = new Load(`http://${cluster.first.place.address}:30080/`, 1, 30_000);
+  const load = new Load(`http://${cluster.first.place.address}:30080/`, 1, 30_000, 50);
   onTestFinished(() => load.stop());
   const writer = startWriter('killed');
   for (const host of cluster.hosts) {

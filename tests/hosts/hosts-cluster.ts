@@ -168,10 +168,10 @@ export class HostsCluster extends KubectlUser {
 
   /** `wherry store …` against all members, as an operator on the first host. */
   store(args: readonly string[]): Promise<string> {
-    const pki = (file: string) => join(this.first.etc, 'pki/etcd', file);
+    const pki = (file: string) => join(this.first.etc, 'pki', file);
     const endpoints = this.hosts.map(({ place }) => `https://${place.address}:2379`).join(',');
-    const connection = ['--endpoints', endpoints, '--cacert', pki('ca.crt')];
-    const identity = ['--cert', pki('healthcheck-client.crt'), '--key', pki('healthcheck-client.key')];
+    const connection = ['--endpoints', endpoints, '--cacert', pki('etcd/ca.crt')];
+    const identity = ['--cert', pki('apiserver-etcd-client.crt'), '--key', pki('apiserver-etcd-client.key')];
     return this.#wherry(['store', ...args, ...connection, ...identity]);
   }
 

@@ -1,6 +1,6 @@
 // "Several hosts" of docs/operate/upgrading.md, from the package of a release to that of the checkout.
 import { join } from 'node:path';
-import { resources } from '@wherry/api';
+import { getCondition, resources } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { deployEcho, echoPods, fetchInPod, rolledOut } from '../docker/echo-app.ts';
 import { Load } from '../docker/load.ts';
@@ -22,6 +22,12 @@ const identities = async () =>
     containers: containerStatuses.map(({ containerID, restartCount }) => ({ containerID, restartCount })),
   }));
 
+/** When each node and pod last became Ready. */
+async function readySince() {
+  const objects = [...(await client.list(resources.nodes)).items, ...(await echoPods(cluster, namespace))];
+  return objects.map(({ metadata, status }) => [metadata.name, getCondition(status.conditions, 'Ready').lastTransitionTime]);
+}
+
 beforeAll(async () => {
   await cluster.build(await tarballOf(RELEASE));
   tarball = await pack(repository, cluster.home);
@@ -31,8 +37,8 @@ beforeAll(async () => {
   before = await identities();
   expect(new Set(before.map(({ node }) => node)).size).toBe(3);
   client = clientOf(cluster.kubeconfig);
-  writer = new AcknowledgedWriter(client, 'upgrade', 1);
-  loads = places.map(({ address }) => new Load(`http://${address}:30080/`, 1, 30_000));
+  writer = new AcknowledgedWriter(client, 'upgrade', 1, 20);
+  loads = places.map(({ address }) => new Load(`http://${address}:30080/`, 1, 30_000, 50));
   await cluster.store(['snapshot', 'save', join(cluster.home, 'before-upgrade.db')]);
 }, 30 * 60_000);
 afterEach(({ task }) => {
@@ -85,7 +91,11 @@ it.each([0, 1, 2])('upgrades host %$ without a lost write, a failed request or a
   const host = cluster.host(index);
   await writer.progress(20);
   writer.takeLongestGapMs();
+  const since = await readySince();
   await upgrade(host);
+  for (const port of [10_248, 10_256])
+    await eventually(`port ${port} is healthy`, () => host.run('busybox', 'wget', '-qO-', `127.0.0.1:${port}/healthz`));
+  await cluster.wherry(['addons', 'apply']);
   await eventually('every member answers', async () =>
     expect((await cluster.storeStatus()).members.map(({ error }) => error)).toEqual([undefined, undefined, undefined]),
   );
@@ -94,15 +104,15 @@ it.each([0, 1, 2])('upgrades host %$ without a lost write, a failed request or a
   process.stdout.write(`rolling-upgrade: ${host.place.name}, writes paused for ${writer.takeLongestGapMs()} ms\n`);
   await expectNewWorkRuns(`after-${host.place.name}`);
   expect(await identities()).toEqual(before);
+  expect.soft(await readySince()).toEqual(since);
   expect(loads.flatMap(({ failures }) => failures)).toEqual([]);
 });
 
-it('ends with the new add-ons, every acknowledged write, and members that hold the same data', async () => {
-  await cluster.wherry(['addons', 'apply']);
+it('ends with every acknowledged write, and members that hold the same data', async () => {
   await writer.stop();
   expect(await writer.lost()).toEqual([]);
-  const { members } = JSON.parse(await cluster.store(['hashkv', '-o', 'json']));
-  expect(members.map(({ hash }) => hash)).toEqual(Array(3).fill(members[0].hash ?? 'a hash'));
+  const hashes = [...(await cluster.store(['hashkv'])).matchAll(/^https:\S+ +(\d+) /gm)].map(([, hash]) => hash);
+  expect([hashes.length, new Set(hashes).size]).toEqual([3, 1]);
   // The new kubelets stop the containers that the old ones made.
   await cluster.kubectlOk(['set', 'image', 'deployment/echo', '-n', namespace, 'echo=wherry/echo:2']);
   await rolledOut(cluster, namespace);
