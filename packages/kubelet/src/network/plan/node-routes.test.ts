@@ -14,6 +14,14 @@ const node = (name: string, podCIDRs: readonly string[], ips: readonly string[])
 });
 
 describe('routesToNodes', () => {
+  it('spells an address as the kernel does, and skips a node whose address is none', () => {
+    const nodes = ['FD00:0::04', 'fd00::5\nlink del eth0'].map((address) => ({
+      spec: { podCIDR: 'fd44::/64' },
+      status: { addresses: [{ type: 'InternalIP', address }] },
+    }));
+    expect(routesToNodes(nodes, 'own', ipv6)).toEqual([{ cidr: 'fd44::/64', via: 'fd00::4' }]);
+  });
+
   const nodes: readonly Node[] = [
     node('a', ['10.244.0.0/24', 'fd00:10:244::/64'], ['172.18.0.2', 'fd00::2']),
     node('c', ['10.244.2.0/24', 'fd00:10:244:2::/64'], ['172.18.0.4', 'fd00::4']),

@@ -1,5 +1,6 @@
 // Routes to the pods of other nodes, as text for `ip -batch`.
 import { type Node, podCidrsOf } from '@wherry/api';
+import { formatIp, parseIp } from '@wherry/formats';
 import { ipv4, type KernelFamily, kernelFamilyOf } from './ip-family.ts';
 import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
@@ -20,10 +21,13 @@ function hop({ cidr, via, far }: NodeRoute): string {
 /** Hollow nodes have loopback addresses and no real pods, so they get no routes. */
 const loopback = '127.';
 
+/** In the kernel's spelling. The API accepts any text there, which must not become a command. */
 function internalIp(node: Node, family: KernelFamily): string | undefined {
-  return node.status?.addresses?.find(
+  const given = node.status?.addresses?.find(
     ({ type, address }) => type === 'InternalIP' && kernelFamilyOf(address) === family,
-  )?.address;
+  );
+  const bytes = parseIp(given?.address ?? '');
+  return bytes && formatIp(bytes);
 }
 
 /** Whether the node has a loopback address. */
