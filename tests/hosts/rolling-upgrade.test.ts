@@ -25,7 +25,10 @@ const identities = async () =>
 /** When each node and pod last became Ready. */
 async function readySince() {
   const objects = [...(await client.list(resources.nodes)).items, ...(await echoPods(cluster, namespace))];
-  return objects.map(({ metadata, status }) => [metadata.name, getCondition(status.conditions, 'Ready').lastTransitionTime]);
+  return objects.map(({ metadata, status }) => [
+    metadata.name,
+    getCondition(status.conditions, 'Ready').lastTransitionTime,
+  ]);
 }
 
 beforeAll(async () => {

@@ -88,10 +88,7 @@ describe.skipIf(!canRun)('kubelets with --cloud-provider=external (cgroup v1 onl
     await eventually('node-1 is deleted', async () => expect(await node('node-1')).toBeUndefined());
     await cluster.wherryOk(['node', 'start', 'node-1']);
     await eventually('the new node-1 takes pods', async () => expect(await taintsOf('node-1')).toEqual([]));
-    expect(await taintsOf('node-2')).toEqual([
-      UNINITIALIZED,
-      'node.kubernetes.io/unreachable',
-      'node.kubernetes.io/unreachable',
-    ]);
+    // Whether it also has the NoExecute taint depends on which of the two nodes failed first.
+    expect([...new Set(await taintsOf('node-2'))]).toEqual([UNINITIALIZED, 'node.kubernetes.io/unreachable']);
   });
 });

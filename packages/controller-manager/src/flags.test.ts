@@ -25,8 +25,15 @@ describe('optionsOf', () => {
     ['a renew deadline beyond the lease', ['--leader-elect-renew-deadline=20s'], /must be shorter/],
     ['ranges for nodes out of nothing', ['--allocate-node-cidrs'], /needs --cluster-cidr/],
     ['a controller that does not exist', ['--controllers=*,-nonsense'], /names "-nonsense"/],
+    ['a built-in cloud provider', ['--cloud-provider=aws'], /must be external or empty/],
+    ['machines that cannot be listed', ['--local-machines=ssh://host'], /--local-machines is "ssh:/],
   ])('refuses %s', (_, argv, message) => {
     expect(() => read(...argv)).toThrow(message);
+  });
+  it('turns the local provider off for an external one', () => {
+    const local = ['--local-machines=/data', '--load-balancer-cidrs=192.0.2.8/30'];
+    expect(read(...local)).toMatchObject({ localMachines: '/data', loadBalancerCidrs: ['192.0.2.8/30'] });
+    expect(read(...local, '--cloud-provider=external')).toMatchObject({ localMachines: undefined, loadBalancerCidrs: [] });
   });
   it('reports all problems at once', () => {
     expect(() => read('--node-eviction-rate=x', '--allocate-node-cidrs')).toThrow(

@@ -41,6 +41,12 @@ test('daemonSpecs names every process once, in order', () => {
   expect(specs.map((spec) => spec.order)).toEqual([...specs.map((spec) => spec.order)].sort((a, b) => a - b));
 });
 
+test('a kubelet suggests "image load" only if its images are not those of the user’s engine', () => {
+  const suggests = (specs) => specs.some(({ flags }) => flags.includes('--suggest-image-load=true'));
+  const inContainer = daemonSpecs(config, layout, { ...host, isInContainer: true });
+  expect([specsOf(), specsOf({ runtime: 'containerd' }), inContainer].map(suggests)).toEqual([false, true, true]);
+});
+
 test('only the API server gets the store’s address and credentials', () => {
   for (const spec of specsOf()) {
     const text = spec.flags.join(' ');

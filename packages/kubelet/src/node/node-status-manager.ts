@@ -15,7 +15,7 @@ import {
 } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import { jsonEqual, omit } from '@wherry/formats';
+import { jsonEqual } from '@wherry/formats';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { waitAtMost } from '../concurrency/deadline.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
@@ -229,7 +229,7 @@ export class NodeStatusManager {
     try {
       const options = { subresource: 'status', type: 'strategic' } as const;
       const metadata = { labels, annotations: { [PROVIDED_NODE_IP]: provided ?? null } };
-      const status = setsAddresses ? { ...patch, addresses } : omit(patch, 'addresses');
+      const status = { ...patch, addresses: setsAddresses ? addresses : undefined };
       const body = { ...(!(hasLabels && isAnnotated) && { metadata }), status };
       this.#registered = await this.#limited(() => client.patch(resources.nodes, description.name, body, options));
     } catch (error) {

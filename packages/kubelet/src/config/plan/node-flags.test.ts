@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { hollowAddress } from '../../hollow/plan/address.ts';
-import { parseLabels, parseNodeIps, parseTaint } from './node-flags.ts';
+import { isExternalProvider, parseLabels, parseNodeIps, parseTaint } from './node-flags.ts';
 
 it('parseLabels keeps everything after the first equals sign as the value', () => {
   expect(parseLabels(['type=hollow', 'empty='])).toEqual({ type: 'hollow', empty: '' });
@@ -42,4 +42,9 @@ it.each([
   ['host-1', 'could not parse "host-1"'],
 ])('parseNodeIps refuses "%s"', (flag, why) => {
   expect(() => parseNodeIps(flag)).toThrow(`bad --node-ip "${flag}": ${why}`);
+});
+
+it('the only cloud provider is "external"', () => {
+  expect([undefined, '', 'external'].map((flag) => isExternalProvider(flag))).toEqual([false, false, true]);
+  expect(() => isExternalProvider('aws')).toThrow('"aws" was specified, but built-in cloud providers are disabled');
 });
