@@ -31,6 +31,8 @@ export function ensureInstalled() {
     ['ci', ...ownFlags, '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'],
     {
       cwd: root,
+      // npm refuses --allow-scripts in a project, and `npm install --global <git URL>` may have been given it.
+      env: { ...process.env, npm_config_allow_scripts: undefined },
       stdio: ['ignore', 2, 2],
     },
   );

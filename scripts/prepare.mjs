@@ -1,41 +1,53 @@
-// npm's "prepare" script: builds lib/ for `npm pack` and for an installation from a git URL. Runs under Node 20.
+// npm's "prepack", "postpack" and "prepare" scripts. They build lib/ for `npm pack` and for an installation from a git
+// URL. Runs under Node 20.
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, renameSync, unlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { ensureInstalled } from './install.mjs';
 import { node24, root } from './node24.mjs';
 
-const { npm_command: command, INIT_CWD: calledIn = root, npm_config_global_prefix: prefix = '' } = process.env;
+const { npm_command: command, npm_lifecycle_event: event, INIT_CWD: calledIn = root } = process.env;
+const isTemporaryClone = /\/_cacache\/tmp\/git-clone[^/]*$/.test(root);
 
-// npm also runs this after installing a checkout's own dependencies. A checkout does not use lib/.
+// npm also runs "prepare" after installing a checkout's own dependencies. A checkout does not use lib/.
 const isForOthers =
   ['pack', 'publish', 'link', 'run', 'run-script'].includes(command) || process.env.npm_config_install_links === 'true';
 const isOwnInstall = !isForOthers && realpathSync(calledIn) === root;
 
-if (!isOwnInstall) {
-  const destination = restoreGlobalDestination();
+if (event === 'postpack') {
+  markGitFields('');
+} else if (!isOwnInstall) {
+  if (isTemporaryClone) restoreGlobalDestination();
   ensureInstalled();
   // Standard output is npm's: scripts read the tarball's name from it.
   const done = spawnSync(node24(), [join(root, 'scripts/build-lib.ts')], { stdio: ['ignore', 2, 2] });
   if (done.error !== undefined) throw done.error;
   if (done.status !== 0) process.exit(done.status ?? 1);
-  const node = relative(root, dirname(dirname(node24())));
-  if (destination !== undefined && node.startsWith('node_modules'))
-    cpSync(join(root, node), join(destination, node), { recursive: true });
+  // In a clone this also saves the second build that npm would start.
+  if (event === 'prepack' || isTemporaryClone) markGitFields('//');
 }
 
 /**
- * For `npm install --global <git URL>`, npm (10 and 11) runs `npm install` in a temporary clone and lets it inherit
- * --global. That replaces the package's folder, with the Node that was unpacked into it, by a link to the clone, which
- * is deleted in the end. This puts a folder there again.
- * @returns the folder; undefined for every other kind of installation
+ * Only a git URL needs these two fields of package.json, so the packed file has them as comments ("//prepare").
+ * Otherwise npm would ask whoever installs the tarball to allow a script that it never runs.
+ */
+function markGitFields(mark) {
+  const path = join(root, 'package.json');
+  const text = readFileSync(path, 'utf8').replace(/"(?:\/\/)?(prepare|bundleDependencies)":/g, `"${mark}$1":`);
+  writeFileSync(`${path}.tmp`, text);
+  renameSync(`${path}.tmp`, path);
+}
+
+/**
+ * For `npm install --global <git URL>`, npm 10 and 11 run `npm install` in a temporary clone and let it inherit --global.
+ * That replaces the package's folder by a link to the clone, which is deleted in the end. This puts a folder there again.
+ *
+ * npm must not unpack Node.js into that folder meanwhile, or every file fails with TAR_ENTRY_ERROR. It finishes a
+ * package that has "bundleDependencies" before it starts on the others, so package.json has such a list, of no package.
  */
 function restoreGlobalDestination() {
-  const destination = join(prefix, 'lib/node_modules/wherry');
-  const isTemporaryClone = /\/_cacache\/tmp\/git-clone[^/]*$/.test(root);
-  if (!isTemporaryClone || !existsSync(destination)) return undefined;
-  if (!lstatSync(destination).isSymbolicLink() || realpathSync(destination) !== root) return undefined;
+  const destination = join(process.env.npm_config_global_prefix ?? '', 'lib/node_modules/wherry');
+  if (!existsSync(destination) || !lstatSync(destination).isSymbolicLink() || realpathSync(destination) !== root) return;
   unlinkSync(destination);
   mkdirSync(destination);
-  return destination;
 }
