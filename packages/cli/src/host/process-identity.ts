@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { listProcesses, psEnvironment } from './process-list.ts';
+import { type ProcessInfo, psEnvironment, readProcess, readProcStat } from '@wherry/daemon';
+import { listProcesses } from './process-list.ts';
 import { unlessCode } from './unless-code.ts';
 
 /** Identifies a process uniquely: PIDs are reused, and after a reboot even the start time can repeat. */
@@ -50,7 +51,7 @@ function listParents(): readonly (readonly [pid: number, parent: number])[] {
     const text = execFileSync('ps', ['-A', '-o', 'pid=', '-o', 'ppid='], { encoding: 'utf8', env: psEnvironment });
     return [...text.matchAll(/(\d+) +(\d+)/g)].map(([, pid, parent]) => [Number(pid), Number(parent)]);
   }
-  const parentOf = (pid: number) => Number(unlessCode(['EACCES', 'EPERM'], () => readStat(`/proc/${pid}`))?.[1]);
+  const parentOf = (pid: number) => Number(unlessCode(['EACCES', 'EPERM'], () => readProcStat(`/proc/${pid}`))?.[1]);
   return listProcesses().map(({ pid }) => [pid, parentOf(pid)]);
 }
 
@@ -64,60 +65,18 @@ export interface ProcessActivity {
 /** @returns undefined if the process has exited */
 export function activityOf(identity: ProcessIdentity, platform = process.platform): ProcessActivity | undefined {
   const { pid } = identity;
-  const found = platform === 'linux' ? readProc(pid) : readPs(pid);
+  const found = readProcess(pid, platform);
   if (found === undefined || stateOf(identity) === 'gone') return undefined;
   const states = platform === 'linux' ? threadStates(pid) : found.state;
   // Uninterruptible sleep is D on Linux and U on macOS.
   return { state: isPaused(found) ? 'paused' : /[RDU]/.test(states) ? 'busy' : 'sleeping', cpuTime: found.cpuTime };
 }
 
-interface ProcessInfo {
-  readonly startTime: string;
-  /** The letter that `ps` shows. */
-  readonly state: string;
-  readonly cpuTime: string;
-}
-
 const isPaused = ({ state }: ProcessInfo): boolean => state === 'T' || state === 't';
-
-function readProcess(pid: number): ProcessInfo | undefined {
-  return process.platform === 'linux' ? readProc(pid) : readPs(pid);
-}
-
-function readStat(folder: string): readonly string[] | undefined {
-  const text = unlessCode(['ENOENT', 'ESRCH'], () => readFileSync(`${folder}/stat`, 'utf8'));
-  // The second field is the command name in parentheses and may contain anything, so parse after the last `)`.
-  return text?.slice(text.lastIndexOf(')') + 2).split(' ');
-}
 
 function threadStates(pid: number): string {
   const threads = unlessCode(['ENOENT', 'ESRCH'], () => readdirSync(`/proc/${pid}/task`)) ?? [];
-  return threads.map((thread) => readStat(`/proc/${pid}/task/${thread}`)?.[0]).join('');
-}
-
-function readProc(pid: number): ProcessInfo | undefined {
-  const fields = readStat(`/proc/${pid}`);
-  if (fields === undefined) return undefined;
-  const state = fields[0] ?? '';
-  const startTime = fields[19] ?? '';
-  const threads = Number(fields[17]);
-  // The state is the main thread's. The process keeps its sockets and locks until the other threads have exited too.
-  const hasExited = (state === 'Z' || state === 'X') && threads <= 1;
-  return hasExited ? undefined : { startTime, state, cpuTime: `${fields[11]}+${fields[12]}` };
-}
-
-function readPs(pid: number): ProcessInfo | undefined {
-  try {
-    const text = execFileSync('ps', ['-o', 'stat=', '-o', 'time=', '-o', 'lstart=', '-p', String(pid)], {
-      encoding: 'utf8',
-      env: psEnvironment,
-    }).trim();
-    const [, state = 'Z', cpuTime = '', startTime = ''] = /^(\S)\S*\s+(\S+)\s+(.*)$/.exec(text) ?? [];
-    return state === 'Z' ? undefined : { startTime, state, cpuTime };
-  } catch (error) {
-    if (error instanceof Error && 'status' in error && error.status === 1) return undefined;
-    throw error;
-  }
+  return threads.map((thread) => readProcStat(`/proc/${pid}/task/${thread}`)?.[0]).join('');
 }
 
 let knownBootId: string | undefined;

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
+import { psEnvironment } from '@wherry/daemon';
 import { unlessCode } from './unless-code.ts';
 
 export interface ListedProcess {
@@ -8,9 +9,6 @@ export interface ListedProcess {
 }
 
 const PS_BYTES_MAX = 64 << 20;
-
-/** A fixed locale and time zone for `ps`, so that start times stay comparable. */
-export const psEnvironment = { PATH: '/bin:/usr/bin', LC_ALL: 'C', TZ: 'UTC0' };
 
 /**
  * Lists this machine's processes. Without /proc, `ps` returns each command line as one string, which is split before

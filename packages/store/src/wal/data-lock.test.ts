@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdtemp, readFile, readlink, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, readlink, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
@@ -11,7 +11,6 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
-/** Only Linux has /proc, which tells a process's start time and whether it is a zombie. */
 const isLinux = process.platform === 'linux';
 const holder = async (): Promise<string> => readlink(join(folder, 'LOCK'));
 
@@ -20,7 +19,21 @@ test('a running holder excludes others, and can release the lock', async () => {
   await expect(lockDirectory(folder, process.pid)).rejects.toThrow(`process ${process.ppid} is using it`);
   await release();
   await lockDirectory(folder, process.pid);
-  expect(await holder()).toMatch(new RegExp(`^${process.pid} ${isLinux ? '\\d+' : ''}$`));
+  expect(await holder()).toMatch(new RegExp(`^${process.pid} ${isLinux ? '\\d+' : '.+'}$`));
+});
+
+test('without /proc, ps tells the holder from a later process with its pid', async () => {
+  const lockedBy = async (text: string) => {
+    await rm(join(folder, 'LOCK'));
+    await symlink(text, join(folder, 'LOCK'));
+    await lockDirectory(folder, process.pid, 'darwin');
+  };
+  await lockDirectory(folder, process.ppid, 'darwin');
+  expect(await holder()).toMatch(/^\d+ \w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}$/);
+  await expect(lockedBy(await holder())).rejects.toThrow('is using it');
+  await expect(lockedBy(`${process.ppid} `)).rejects.toThrow('is using it');
+  await lockedBy(`${process.ppid} Thu Jan  1 00:00:00 1970`);
+  expect(await holder()).toMatch(new RegExp(`^${process.pid} `));
 });
 
 test.runIf(isLinux)('a holder that has exited is replaced, even as a zombie', async () => {

@@ -1,5 +1,6 @@
 import { link, mkdir, readFile, readlink, rename, symlink, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
+import { readProcess } from '@wherry/daemon';
 
 const ATTEMPTS_MAX = 5;
 
@@ -10,10 +11,14 @@ const ATTEMPTS_MAX = 5;
  * @returns a function that releases the lock
  * @throws Error naming the holder
  */
-export async function lockDirectory(path: string, pid: number): Promise<() => Promise<void>> {
+export async function lockDirectory(
+  path: string,
+  pid: number,
+  platform = process.platform,
+): Promise<() => Promise<void>> {
   await mkdir(path, { recursive: true, mode: 0o700 });
   const lock = join(path, 'LOCK');
-  const own = `${pid} ${(await readStartTime(pid)) ?? ''}`;
+  const own = `${pid} ${readProcess(pid, platform)?.startTime ?? ''}`;
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     const taken = await symlink(own, lock).then(
       () => true,
@@ -25,8 +30,10 @@ export async function lockDirectory(path: string, pid: number): Promise<() => Pr
     if (taken) return async () => unlink(lock);
     const holder = await readHolder(lock);
     if (holder === undefined) continue;
-    const [holderPid = '', startTime = ''] = holder.split(' ');
-    if (holder !== own && (await readStartTime(Number(holderPid))) === startTime) {
+    const [, holderPid, startTime] = /^(\d+) (.*)$/.exec(holder) ?? [];
+    const running = holderPid === undefined ? undefined : readProcess(Number(holderPid), platform);
+    // On macOS earlier versions wrote no start time.
+    if (holder !== own && running !== undefined && (startTime === running.startTime || startTime === '')) {
       throw new Error(`Cannot use ${path}: process ${holderPid} is using it`);
     }
     await removeStaleLock(lock, holder, join(path, `LOCK.${pid}.stale`));
@@ -59,33 +66,11 @@ async function readHolder(lock: string): Promise<string | undefined> {
   }
 }
 
-/** A process's start time in clock ticks; undefined if it does not exist or is a zombie. */
-async function readStartTime(pid: number): Promise<string | undefined> {
-  const stat = await readIfExists(`/proc/${pid}/stat`);
-  if (stat !== undefined) {
-    // The command name in parentheses may contain spaces. The start time is the 20th field after it.
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    // A zombie holds no files, and a container's PID 1 may reap it late or never.
-    return fields[0] === 'Z' || fields[0] === 'X' ? undefined : fields[19];
-  }
-  return isAlive(pid) ? '' : undefined;
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
-  }
-}
-
 async function readIfExists(path: string): Promise<string | undefined> {
   try {
     return await readFile(path, 'utf8');
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' || code === 'ESRCH') return undefined;
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;
   }
 }
