@@ -73,7 +73,7 @@ describe('a member of group docker', () => {
 
   test('doctor prints a line for each check, and why shows scheduler decisions and logs', async () => {
     const lines = (await wherry('doctor')).trim().split('\n');
-    const names = 'engine kernel nft cgroups firewall network resolver ports disk daemons nodes service'.split(' ');
+    const names = 'engine kernel nft cgroups inotify firewall network resolver ports disk daemons nodes service'.split(' ');
     expect(lines.map((line) => line.split(/ +/)[1])).toEqual(names);
     expect(lines.at(-1)).toMatch(/^✓ service +a pod on node-\d reaches/);
     const pod = (await wherry('get pods -o name')).split('\n')[0];
@@ -218,6 +218,15 @@ test('the engine of a remote context is reached over ssh, and its ports through 
   await member.ok('down --delete', environment);
   expect(processesOf(installed.project)).toEqual([]);
   expect(await leftOnEngine('far')).toBe('');
+});
+
+test.each(['instances', 'watches'])("doctor says when the user's inotify %s are used up", async (limit) => {
+  // A user namespace has limits of its own.
+  const script = `echo 0 >/proc/sys/user/max_inotify_${limit}; exec "$0" doctor`;
+  const { stdout } = await run('unshare', ['--map-root-user', 'sh', '-ec', script, installed.command], {
+    environment: { WHERRY_HOME: join(installed.folder, 'root') },
+  });
+  expect(stdout).toMatch(new RegExp(`^! inotify .*fs.inotify.max_user_${limit}=`, 'm'));
 });
 
 test('DOCKER_HOST may name an engine by TCP', async () => {

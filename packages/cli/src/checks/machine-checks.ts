@@ -78,6 +78,17 @@ export function checkCgroups({ version, controllers }: Cgroups): Check {
   return warn('cgroups', `v${version} without ${missing.join(', ')}: such limits of pods do not hold`, cure);
 }
 
+/** @param problem the error code with which a watch failed */
+export function checkInotify(problem: 'EMFILE' | 'ENOSPC' | undefined): Check {
+  if (problem === undefined) return ok('inotify', 'files can be watched');
+  const limit = problem === 'EMFILE' ? 'instances' : 'watches';
+  return warn(
+    'inotify',
+    `this user's ${limit} are used up: kubelets poll, but containerd and pods that watch files may fail`,
+    `raise the limit with "sysctl fs.inotify.max_user_${limit}=${problem === 'EMFILE' ? 512 : 524_288}"`,
+  );
+}
+
 export interface Firewall {
   readonly hasUfw: boolean;
   /** Whether a chain on the input hook drops by default; undefined when the rules were not read. */

@@ -1,4 +1,4 @@
-import { accessSync, constants, existsSync, readdirSync, readFileSync, statfsSync } from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync, readFileSync, statfsSync, watch } from 'node:fs';
 import { dirname } from 'node:path';
 import { findSystemProgram } from '@wherry/daemon';
 import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
@@ -13,6 +13,18 @@ export function readCgroups(): Cgroups {
   const unified = `${CGROUP}/cgroup.controllers`;
   if (existsSync(unified)) return { version: 2, controllers: readOrEmpty(unified).trim().split(' ') };
   return { version: 1, controllers: existsSync(CGROUP) ? readdirSync(CGROUP).flatMap((name) => name.split(',')) : [] };
+}
+
+/** @returns why no file can be watched, if so */
+export function probeInotify(): 'EMFILE' | 'ENOSPC' | undefined {
+  try {
+    watch('/').close();
+    return undefined;
+  } catch (error) {
+    if (hasCode(error, 'EMFILE')) return 'EMFILE';
+    if (hasCode(error, 'ENOSPC')) return 'ENOSPC';
+    throw error;
+  }
 }
 
 export function readResolver(): Resolver {

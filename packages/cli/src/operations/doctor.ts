@@ -72,6 +72,7 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
         checks.checkKernel(host.kernel),
         checks.checkPacketFilters(await facts.readPacketFilters(context), await readDataPlane(layout)),
         checks.checkCgroups(facts.readCgroups()),
+        checks.checkInotify(facts.probeInotify()),
         await checkFirewall(context, node),
         ...(network === undefined ? [] : [network]),
         checks.checkResolver(facts.readResolver()),
@@ -115,6 +116,7 @@ function checksFromEngineInfo(info: EngineInfo | undefined): readonly Check[] {
     info?.CgroupVersion === undefined
       ? skipped('cgroups')
       : ok('cgroups', `v${info.CgroupVersion}, driver ${info.CgroupDriver}`),
+    skipped('inotify'),
     skipped('firewall'),
     skipped('resolver'),
   ];
