@@ -204,7 +204,8 @@ delegate_cgroups() {
   mkdir -p $group/init
   controllers=$(sed 's/[^ ][^ ]*/+&/g' $group/cgroup.controllers)
   # A "docker exec" may enter the group between the two steps, and the second then fails with EBUSY.
-  for _ in $(seq 100); do
+  tries=100
+  while [ $((tries -= 1)) -ge 0 ]; do
     while read -r process; do
       echo "$process" >$group/init/cgroup.procs 2>/dev/null || : # it has ended meanwhile
     done <$group/cgroup.procs
@@ -220,9 +221,28 @@ prepare_for_engine() {
   delegate_cgroups
 }
 
+# iptables_works PROGRAM: whether this kernel takes a rule like Docker's from it. iptables-nft needs nft_compat for that.
+iptables_works() {
+  unshare --net "$1" -t nat -A PREROUTING -m addrtype --dst-type LOCAL -j ACCEPT 2>/dev/null
+}
+
+# Puts the other back end first on the PATH if the image's does not work, as kind and docker:dind do.
+select_iptables() {
+  rm -f "$home"/bin/ip*tables*
+  if iptables_works iptables; then return 0; fi
+  for backend in legacy nft; do
+    iptables_works iptables-$backend || continue
+    for name in iptables ip6tables; do
+      for use in '' -save -restore; do ln -s "$(command -v $name-$backend$use)" "$home/bin/$name$use"; done
+    done
+    return 0
+  done
+}
+
 # Hosts a whole cluster, for a user who is not root on the engine's host: `wherry up` runs in this container.
 cluster() {
   prepare_for_engine
+  select_iptables
   # Docker switches IPv6 off in a container whose network has none; a dual-stack cluster makes its own.
   for setting in /proc/sys/net/ipv6/conf/all/disable_ipv6 /proc/sys/net/ipv6/conf/default/disable_ipv6; do
     if [ -f $setting ]; then echo 0 >$setting; fi

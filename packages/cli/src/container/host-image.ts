@@ -12,13 +12,13 @@ import { linkedLibraries } from '../images/linked-libraries.ts';
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
 /** Programs that the engine, the kubelet and the scripts in deploy/ run. */
-const required = words(`
-  dockerd containerd containerd-shim-runc-v2 runc iptables ip nsenter mount umount
-  sh bash ldd cat chmod chown cp cut dirname du find grep id ls mkdir mkfifo mv readlink rm sed sleep stat wc`);
+export const requiredPrograms = words(`
+  dockerd containerd containerd-shim-runc-v2 runc iptables ip nsenter unshare mount umount
+  sh bash ldd cat chmod chown cp cut dirname du find grep id ln ls mkdir mkfifo mv readlink rm sed sleep stat wc`);
 /** Without these NetworkPolicies are not enforced, UDP flows outlive their endpoints and the sample images have no shell. */
 const recommended = words('nft conntrack busybox docker');
 const optional = [
-  ...words('docker-init docker-proxy blkid bridge env head hostname ipvsadm ps tail tar timeout unpigz unshare xz'),
+  ...words('docker-init docker-proxy blkid bridge env head hostname ipvsadm ps tail tar timeout unpigz xz'),
   ...['iptables', 'ip6tables'].flatMap((name) =>
     ['', '-nft', '-legacy'].flatMap((variant) => ['', '-save', '-restore'].map((use) => name + variant + use)),
   ),
@@ -40,13 +40,13 @@ export interface HostImage {
 export function hostImage(context: Pick<Context, 'environment' | 'node' | 'signal'>): HostImage {
   const path = `${SYSTEM_PATH}:${context.environment['PATH'] ?? ''}`;
   const programs = new Map([['node', context.node]]);
-  for (const name of [...required, ...recommended, ...optional]) {
+  for (const name of [...requiredPrograms, ...recommended, ...optional]) {
     const found = findSystemProgram(name, { PATH: path });
     if (found !== undefined) programs.set(name, realpathSync(found));
   }
   return {
-    lacking: required.filter((name) => !programs.has(name)),
-    isComplete: [...required, ...recommended].every((name) => programs.has(name)),
+    lacking: requiredPrograms.filter((name) => !programs.has(name)),
+    isComplete: [...requiredPrograms, ...recommended].every((name) => programs.has(name)),
     source: () => buildSource(context, programs),
   };
 }
