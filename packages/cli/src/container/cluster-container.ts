@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
 import { writeAtomically } from '@wherry/daemon';
 import { createRequest } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
@@ -71,7 +72,7 @@ export class ClusterContainer {
     const found = await this.inspect();
     // A container that was never started may not have received the release.
     if (found?.Config.Labels[digestLabel] !== digest || found.State.Status === 'created') {
-      const image = await ensureClusterImage(this.#context, this.docker, progress);
+      const image = await ensureClusterImage(this.#context, this.record.engine, progress);
       if (found !== undefined) {
         progress.note('replacing the container for another release or other ports: all pods restart, data stay');
         await this.stop();
@@ -142,8 +143,9 @@ export class ClusterContainer {
     return (await this.shell('if [ -e "$1" ]; then echo yes; fi', [path])) !== '';
   }
 
-  async copyIn(path: string): Promise<void> {
-    await this.shell('mkdir -p "$(dirname "$1")"; cat >"$1"', [path], { input: createReadStream(path) });
+  /** Writes a file in the container; by default the one that the host has at this path. */
+  async copyIn(path: string, input: Readable = createReadStream(path)): Promise<void> {
+    await this.shell('mkdir -p "$(dirname "$1")"; cat >"$1"', [path], { input });
   }
 
   /** Copies a file out of the container atomically, with mode 0600. */
@@ -161,7 +163,7 @@ export class ClusterContainer {
       await docker.createNetwork({
         Name: prefix,
         Labels: labels,
-        Options: await mtuOption(docker),
+        Options: await mtuOption(this.#context, docker),
         CheckDuplicate: true,
       });
     // On a remote engine, published ports would be unreachable from here, and might be in use.

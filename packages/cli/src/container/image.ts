@@ -2,14 +2,16 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { findProgram } from '@wherry/daemon';
 import { architectureOf, ensureImages, type LayerEntry, readProgress, tarPieces } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { releaseFiles } from '../bundles/release.ts';
 import type { Context } from '../context/context.ts';
-import { unlessMissing } from '../engine/docker.ts';
-import { containerProxies, findEndpoint } from '../engine/endpoint.ts';
+import { connectEngine, unlessMissing } from '../engine/docker.ts';
+import { containerProxies, type Endpoint } from '../engine/endpoint.ts';
+import { runProgram } from '../host/run-program.ts';
 import { type HostImage, hostImage } from './host-image.ts';
 
 /** Debian with a Node.js for the engine's architecture. */
@@ -21,8 +23,9 @@ const REGISTRY_BASE = 'node:24-trixie-slim';
  * image from the registry; and if that fails, whichever programs this machine has.
  * @returns the image's reference
  */
-export async function ensureClusterImage(context: Context, docker: Docker, progress: Progress): Promise<string> {
-  const build = (base: string): Promise<string> => buildOn(context, docker, base, progress);
+export async function ensureClusterImage(context: Context, engine: Endpoint, progress: Progress): Promise<string> {
+  const docker = connectEngine(engine);
+  const build = (base: string): Promise<string> => buildOn(context, engine, base, progress);
   const buildOnHost = async (host: HostImage): Promise<string> => {
     const source = await host.source();
     await progress.step(
@@ -68,7 +71,8 @@ async function canRunHostPrograms({ platform }: Context, docker: Docker): Promis
 const tarStream = (entries: readonly LayerEntry[]): Readable =>
   Readable.from(tarPieces(entries), { objectMode: false });
 
-async function buildOn(context: Context, docker: Docker, base: string, progress: Progress): Promise<string> {
+async function buildOn(context: Context, engine: Endpoint, base: string, progress: Progress): Promise<string> {
+  const docker = connectEngine(engine);
   const hash = createHash('sha256').update(base);
   const files: LayerEntry[] = [];
   for (const path of ['deploy/Dockerfile', 'deploy/entrypoint.sh', 'deploy/worker.sh']) {
@@ -80,7 +84,9 @@ async function buildOn(context: Context, docker: Docker, base: string, progress:
   if ((await unlessMissing(docker.getImage(reference).inspect())) !== undefined) return reference;
   const options = { t: reference, dockerfile: 'deploy/Dockerfile', target: 'base', forcerm: true };
   const build = async (): Promise<void> => {
-    const buildargs = { ...containerProxies(context, findEndpoint(context).host), BASE_IMAGE: base };
+    if ((await unlessMissing(docker.getImage(base).inspect())) === undefined)
+      await pullAsUser(context, engine, base, progress);
+    const buildargs = { ...containerProxies(context, engine.host), BASE_IMAGE: base };
     const output = await docker.buildImage(tarStream(files), { ...options, buildargs, abortSignal: context.signal });
     await readProgress(output, ({ stream, status }) => {
       const line = (stream ?? status ?? '').replace(/\p{Cc}+/gu, ' ').trim();
@@ -93,4 +99,14 @@ async function buildOn(context: Context, docker: Docker, base: string, progress:
     throw new Failure(`Cannot build the cluster's image on ${base}`, { cause });
   }
   return reference;
+}
+
+/** Only the `docker` command has the user's logins and credential helpers. Failing that, the build pulls anonymously. */
+async function pullAsUser(context: Context, engine: Endpoint, image: string, progress: Progress): Promise<void> {
+  if (findProgram('docker', context.environment) === undefined) return;
+  const target = engine.context === undefined ? ['--host', engine.host] : ['--context', engine.context];
+  await runProgram('docker', [...target, 'pull', '--quiet', '--', image], context).catch((error: unknown) => {
+    if (!(error instanceof Failure)) throw error;
+    progress.note(`${error.message}. Trying without credentials`);
+  });
 }

@@ -32,6 +32,7 @@ import {
   resourcePrefix,
   writeContainerRecord,
 } from './record.ts';
+import { copyRegistrySettings } from './registry-settings.ts';
 import { accepts, startTunnel } from './tunnel.ts';
 
 /** Creates or starts the container and runs `up` in it. If a first `up` fails and leaves no cluster, all is removed. */
@@ -64,6 +65,7 @@ export async function upInContainer(
       () => container.ensure(progress),
       () => `container ${wanted.container} runs`,
     );
+    await copyRegistrySettings(context, container);
     const hasNodes = (flags.nodes ?? (isNew ? NODES_DEFAULT : 0)) > 0;
     const officialDir = join(container.folder, 'official');
     for (const program of programs) {

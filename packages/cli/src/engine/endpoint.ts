@@ -34,16 +34,18 @@ export function findEndpoint({ environment }: Pick<Context, 'environment'>): End
   return !context || context === 'default' ? { host: defaultDockerHost } : contextEndpoint(folder, context);
 }
 
-const dockerFolder = (environment: Context['environment']): string =>
+export const dockerFolder = (environment: Context['environment']): string =>
   environment['DOCKER_CONFIG'] || join(environment['HOME'] ?? '/', '.docker');
 
-const LOOPBACK_PROXY = /(^|\/\/|@)(localhost|127\.[\d.]+|\[::1\])(:\d+)?\/?$/;
+/** Inside a container such a server would mean the container. */
+export const isOnLoopback = (url: string): boolean =>
+  /(^|\/\/|@)(localhost|127\.[\d.]+|\[::1\])(:\d+)?(\/|$)/.test(url);
 
 type Proxies = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 /**
  * The proxy variables for a build or a container, in both cases: this process's, or else those of Docker's config.json,
- * which only the `docker` command applies. A proxy on loopback is left out, because there it would mean the container.
+ * which only the `docker` command applies. A proxy on loopback is left out.
  */
 export function containerProxies({ environment }: Pick<Context, 'environment'>, host: string): Record<string, string> {
   const proxies = readJson<{ proxies?: Proxies }>(join(dockerFolder(environment), 'config.json'))?.proxies;
@@ -51,7 +53,7 @@ export function containerProxies({ environment }: Pick<Context, 'environment'>, 
   const variables = ['http', 'https', 'no'].flatMap((kind) => {
     const [lower, upper] = [`${kind}_proxy`, `${kind.toUpperCase()}_PROXY`];
     const value = [environment[upper], environment[lower], configured?.[`${kind}Proxy`]].find(
-      (each) => each && (kind === 'no' || !LOOPBACK_PROXY.test(each)),
+      (each) => each && (kind === 'no' || !isOnLoopback(each)),
     );
     return value ? [lower, upper].map((name) => [name, value]) : [];
   });

@@ -1,5 +1,6 @@
 import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
+import type { Context } from '../context/context.ts';
 import { ensureAnchor } from '../nodes/anchors.ts';
 import { removeContainersAndNetwork } from '../nodes/containers.ts';
 import { claimIpv6Gateway, ensureNetwork } from '../nodes/network.ts';
@@ -14,6 +15,7 @@ export type AnchorPids = ReadonlyMap<string, number>;
 
 /** Creates the cluster's Docker network and the nodes' anchor containers, if missing. */
 export async function startNodes(
+  context: Context,
   docker: Docker,
   config: ClusterConfig,
   layout: ClusterLayout,
@@ -21,7 +23,7 @@ export async function startNodes(
 ): Promise<AnchorPids> {
   const prepareNetwork = async (): Promise<void> => {
     const networks = nodeNetworks(config);
-    const created = await ensureNetwork(docker, layout, networks, config.bindAddress !== LOOPBACK);
+    const created = await ensureNetwork(context, docker, layout, networks, config.bindAddress !== LOOPBACK);
     if (created) undo.add('containers and network', () => removeContainersAndNetwork(docker, layout.name));
     if (networks.length > 1) await claimIpv6Gateway(docker, layout.name);
   };

@@ -289,7 +289,7 @@ class Startup {
     if (networks.length === 0 || host === undefined) return Promise.resolve(new Map());
     return this.#progress.step(
       'starting virtual nodes',
-      () => startNodes(dockerAt(host), config, this.#layout, this.#undo),
+      () => startNodes(this.#context, dockerAt(host), config, this.#layout, this.#undo),
       (pids) => `${pids.size} virtual nodes on Docker network ${networks.join(' and ')}`,
     );
   }

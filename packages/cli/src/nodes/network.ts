@@ -1,9 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
+import { findSystemProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
+import type { Context } from '../context/context.ts';
 import { unlessMissing } from '../engine/docker.ts';
+import { runProgram } from '../host/run-program.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import type { Subnet } from '../state/subnet.ts';
 
@@ -14,6 +17,8 @@ export const roleLabel = 'io.wherry.role';
 export const homeLabel = 'io.wherry.home';
 
 const MTU_OPTION = 'com.docker.network.driver.mtu';
+const ETHERNET_MTU = 1500;
+const IPV6_MTU_MIN = 1280;
 const GATEWAY_MODE = 'com.docker.network.bridge.gateway_mode';
 
 export const networkName = (cluster: string): string => `wherry-${cluster}`;
@@ -57,6 +62,7 @@ export function routes(table: string): readonly string[] {
  * @throws Failure if a network of that name belongs to something else
  */
 export async function ensureNetwork(
+  context: Context,
   docker: Docker,
   layout: ClusterLayout,
   subnets: readonly Subnet[],
@@ -82,7 +88,7 @@ export async function ensureNetwork(
       },
       Labels: { [clusterLabel]: layout.name, [homeLabel]: layout.folder },
       Options: {
-        ...(await mtuOption(docker)),
+        ...(await mtuOption(context, docker)),
         // In any other mode, Docker 28 and later drop packets that other machines route to the bridge.
         ...(routed && { [`${GATEWAY_MODE}_ipv4`]: 'nat-unprotected', [`${GATEWAY_MODE}_ipv6`]: 'nat-unprotected' }),
       },
@@ -97,10 +103,29 @@ export async function ensureNetwork(
   return true;
 }
 
-/** An engine with a configured MTU, as behind a VPN, applies it only to its default bridge, so copy it from there. */
-export async function mtuOption(docker: Docker): Promise<Record<string, string>> {
-  const mtu = (await unlessMissing(docker.getNetwork('bridge').inspect()))?.Options?.[MTU_OPTION];
-  return mtu === undefined ? {} : { [MTU_OPTION]: mtu };
+/**
+ * Docker gives a new network an MTU of 1500, whatever its default bridge or the machine's link has. Where a VPN drops
+ * larger packets silently, pods' connections would hang, so take the lower of those two.
+ */
+export async function mtuOption(context: Context, docker: Docker): Promise<Record<string, string>> {
+  const configured = (await unlessMissing(docker.getNetwork('bridge').inspect()))?.Options?.[MTU_OPTION];
+  const uplink = Math.max(IPV6_MTU_MIN, await uplinkMtu(context));
+  return { [MTU_OPTION]: String(Math.min(Number(configured ?? ETHERNET_MTU), uplink)) };
+}
+
+/** The MTU of the link to the Internet; infinite if there is none, or no `ip` to ask. */
+async function uplinkMtu(context: Context): Promise<number> {
+  const ip = context.platform === 'linux' ? findSystemProgram('ip', context.environment) : undefined;
+  if (ip === undefined) return Infinity;
+  try {
+    // A lookup also follows the policy rules of WireGuard. It sends nothing; the address is one of RFC 5737.
+    const link = / dev (\S+)/.exec(await runProgram(ip, ['route', 'get', '198.51.100.1'], context))?.[1] ?? 'lo';
+    return Number(/ mtu (\d+)/.exec(await runProgram(ip, ['link', 'show', 'dev', link], context))?.[1] ?? Infinity);
+  } catch (error) {
+    // "Network is unreachable".
+    if (error instanceof Failure) return Infinity;
+    throw error;
+  }
 }
 
 /** The subnets of the cluster's network, IPv4 first; none if it has no network. */
