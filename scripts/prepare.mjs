@@ -1,7 +1,16 @@
 // npm's "prepack", "postpack" and "prepare" scripts. They build lib/ for `npm pack` and for an installation from a git
 // URL. Runs under Node 20.
 import { spawnSync } from 'node:child_process';
-import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, renameSync, unlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { ensureInstalled } from './install.mjs';
 import { node24, root } from './node24.mjs';
@@ -47,7 +56,8 @@ function markGitFields(mark) {
  */
 function restoreGlobalDestination() {
   const destination = join(process.env.npm_config_global_prefix ?? '', 'lib/node_modules/wherry');
-  if (!existsSync(destination) || !lstatSync(destination).isSymbolicLink() || realpathSync(destination) !== root) return;
+  if (!existsSync(destination) || !lstatSync(destination).isSymbolicLink() || realpathSync(destination) !== root)
+    return;
   unlinkSync(destination);
   mkdirSync(destination);
 }

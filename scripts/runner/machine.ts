@@ -22,7 +22,7 @@ export class Machine {
   }
 
   /** Installs packages, fetches kubectl and starts the engine. @returns why the suite cannot run here, if it cannot */
-  async prepare({ packages = [], needsKubectl }: Suite): Promise<string | undefined> {
+  async prepare({ packages = [], needsKubectl, fetch }: Suite): Promise<string | undefined> {
     if (packages.length > 0) {
       this.#missing ??= installPackages(this.#wanted);
       const lacking = (await this.#missing).filter((name) => packages.includes(name));
@@ -31,6 +31,11 @@ export class Machine {
     if (needsKubectl) {
       this.#kubectl ??= findKubectl();
       if ((await this.#kubectl) === undefined) return NO_KUBECTL;
+    }
+    try {
+      await fetch?.();
+    } catch (error) {
+      return `its programs cannot be fetched: ${String(error).trim()}`;
     }
     if (!packages.includes('docker.io')) return undefined;
     this.#engine ??= engine('start').then((text) => void process.stdout.write(text));

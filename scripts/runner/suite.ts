@@ -20,6 +20,8 @@ export interface Suite {
   readonly program?: readonly string[];
   /** A script and its first arguments. It runs vitest, given as the others, in namespaces that it makes and removes. */
   readonly inside?: readonly string[];
+  /** Fetches its programs into `.cache` first, because those namespaces have no network. If that fails it is skipped. */
+  readonly fetch?: () => Promise<unknown>;
   /** The suite is skipped where kubectl is unavailable. */
   readonly needsKubectl?: boolean;
   /** Debian packages that are installed for it, as root. With `docker.io` among them the engine is started, too. */

@@ -1,4 +1,5 @@
 // The table of suites. To add one, write tests/<name>/vitest.config.ts and a row here; suite.ts explains the columns.
+import { containerd2, registryProgram, tiltFolder } from '../../tests/harness/fetched-programs.ts';
 import type { Queue, Sets, Suite } from './suite.ts';
 
 const nodes = ['docker.io', 'nftables', 'iptables', 'iproute2', 'conntrack', 'busybox-static'];
@@ -92,6 +93,20 @@ const full: Queue = [
     needsKubectl: true,
   },
   {
+    name: 'containerd-2',
+    ...among('runtimes', ['containerd-2']),
+    inside: ownEngine('containerd-2'),
+    fetch: containerd2,
+    packages: [...nodes, 'containernetworking-plugins'],
+    needsKubectl: true,
+  },
+  {
+    name: 'tilt',
+    inside: ownEngine('tilt'),
+    fetch: () => Promise.all([tiltFolder(), registryProgram()]),
+    packages: [...nodes, 'containerd'],
+  },
+  {
     name: 'kubelet-changes',
     ...among('kubelet-oracle', ['changes']),
     packages: [...nodes, 'containerd', 'openssl'],
@@ -107,6 +122,13 @@ const full: Queue = [
   { name: 'firewalls', packages: nodes, needsKubectl: true },
   { name: 'compose', packages: nodes, needsKubectl: true },
   { name: 'containers', packages: nodes },
+  {
+    name: 'restricted-network',
+    ...among('containers', ['restricted-network']),
+    inside: ownEngine('restricted-network'),
+    fetch: registryProgram,
+    packages: [...nodes, 'openssl'],
+  },
   { name: 'hosts', packages: nodes, needsKubectl: true },
   { name: 'vxlan', ...among('hosts', ['vxlan']), packages: nodes, needsKubectl: true },
   { name: 'haproxy', ...among('hosts', ['haproxy']), packages: [...nodes, 'haproxy'], needsKubectl: true },

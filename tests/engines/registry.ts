@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
 import { architectureOf, pauseElf } from '../../packages/images/src/index.ts';
 import { tarPieces } from '../../packages/images/src/tar.ts';
 import { eventually } from '../harness/eventually.ts';
-import { unpackedPackage } from '../harness/unpacked-package.ts';
+import { registryProgram } from '../harness/fetched-programs.ts';
 
 export const account = { username: 'reader', password: 'first-password' };
 /** bcrypt, the only kind that the registry takes. */
@@ -18,7 +18,7 @@ const digestOf = (bytes: Uint8Array) => `sha256:${createHash('sha256').update(by
 
 /** Debian's docker-registry on a free port of 127.0.0.1, where engines accept plain HTTP. It requires `account`. */
 export async function startRegistry() {
-  const program = join(await unpackedPackage('docker-registry', 'bookworm'), 'usr/bin/docker-registry');
+  const program = await registryProgram();
   const folder = mkdtempSync(join(tmpdir(), 'wherry-registry-'));
   writeFileSync(join(folder, 'htpasswd'), htpasswd);
   const config = {

@@ -37,6 +37,12 @@ test('the package is the release of the checkout, with licences and without sour
     expect(notices).toContain(readFileSync(join(repository, 'node_modules', library, 'LICENSE'), 'utf8').trim());
 });
 
+test('only the checkout has what a git URL needs, so npm finds no script in the tarball to warn about', () => {
+  const [packed, checkout] = [root, repository].map((at) => JSON.parse(readFileSync(join(at, 'package.json'), 'utf8')));
+  expect([packed.scripts.prepare, packed.bundleDependencies]).toEqual([undefined, undefined]);
+  expect(checkout).toMatchObject({ scripts: { prepare: 'node scripts/prepare.mjs' }, bundleDependencies: [''] });
+});
+
 test('a cluster and an experiment run from the read-only package, and write only to the home and the cache', async () => {
   const user = newUser();
   const wherry = (...args: string[]) => succeed(command, args, user);
