@@ -42,7 +42,7 @@ async function standIn(address, server) {
 }
 
 beforeAll(async () => {
-  if ((await shell('ip route show default')) !== '') throw new Error('this is not a network namespace of its own');
+  if (!readFileSync('/proc/1/cmdline', 'utf8').includes('wherry-test-')) throw new Error('not in an OwnMachine');
   await shell(
     `ip link add uplink mtu ${MTU} type veth peer name gateway; ip address add ${HOST}/24 dev uplink
     ip link set gateway up; ip link set uplink up; ip route add default via 10.251.9.2
@@ -62,7 +62,7 @@ beforeAll(async () => {
   const settings = { 'registry-mirrors': ['http://127.0.0.1:1', `http://${mirror}`], 'insecure-registries': [plain] };
   writeFileSync('/etc/docker/daemon.json', JSON.stringify(settings));
   await shell('kill -HUP "$(cat /run/docker.pid)"');
-  await expect.poll(() => shell('docker info')).toContain(mirror);
+  await eventually('the engine has reloaded', async () => expect(await shell('docker info')).toContain(mirror));
 });
 
 afterAll(() => {
