@@ -265,14 +265,19 @@ describe.skipIf(program === undefined)('as the official programs', () => {
     ).toEqual([]);
   });
 
-  test('a webhook is trusted, or refused with the same words', async () => {
-    const chains = drawn((choose) => oddChain(choose, Date.now())).filter(isUsable);
+  test('a webhook is trusted and called at the same path, or refused with the same words', async () => {
+    // controller-runtime's envtest trusts the serving certificate in the place of its CA, and doubles the first slash.
+    const envtest = oddChain({ one: (values) => values[2] ?? values.at(-1), chance: () => false }, Date.now());
+    const chains = [
+      ...['//validate', '/a/b/', '/a//b/../c', ''].map((path) => ({ ...envtest, path })),
+      ...drawn((choose) => oddChain(choose, Date.now())).filter(isUsable),
+    ];
     const webhooks = await inTurn(chains.entries(), async ([index, chain]) => {
       const server = createServer(contextOptions(chain), async (request, response) => {
         const { request: review, ...type } = await json(request);
         response.setHeader('content-type', 'application/json');
         response.end(
-          JSON.stringify({ ...type, response: { uid: review.uid, allowed: false, status: { message: 'reached' } } }),
+          JSON.stringify({ ...type, response: { uid: review.uid, allowed: false, status: { message: `reached ${request.url}` } } }),
         );
       });
       onTestFinished(() => server.close().closeAllConnections());
@@ -282,7 +287,7 @@ describe.skipIf(program === undefined)('as the official programs', () => {
         objectSelector: { matchLabels: { case: String(index) } },
         rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] }],
         clientConfig: {
-          url: `https://127.0.0.1:${server.address().port}/`,
+          url: `https://127.0.0.1:${server.address().port}${chain.path ?? '/'}`,
           caBundle: Buffer.from(chain.bundle).toString('base64'),
         },
       };
@@ -303,6 +308,6 @@ describe.skipIf(program === undefined)('as the official programs', () => {
           `${about}: ${(await call(index)).body.message.replace(/current time \S+|failed to (?:verify|parse) certificate(?: from server)?/g, '…')}`,
       );
     });
-    expect(lines).toContainEqual(expect.stringMatching(/reached$/));
+    expect(lines[0]).toMatch(/trusted: 1, .* reached \/validate\?/);
   });
 });

@@ -21,13 +21,19 @@ export function addressOf({ url, service }: WebhookClientConfig): WebhookAddress
   if (service !== undefined) {
     const { namespace, name, path = '/', port = defaultServicePort } = service;
     const host = `${name}.${namespace}.svc`;
-    return { origin: `https://${host}:${port}`, path, host, port, service: { namespace, name } };
+    return { origin: `https://${host}:${port}`, path: cleanPath(path), host, port, service: { namespace, name } };
   }
   if (url === undefined) throw new Error('webhook configuration must have either service or URL');
   const { origin, pathname, hostname, port } = new URL(url);
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
-  return { origin, path: pathname, host, port: Number(port || defaultServicePort), service: undefined };
+  return { origin, path: cleanPath(pathname), host, port: Number(port || defaultServicePort), service: undefined };
 }
+
+/**
+ * Drops empty segments, as `NewRequest` of client-go does. controller-runtime's envtest registers `https://host//path`,
+ * which its own server would answer with a redirect.
+ */
+export const cleanPath = (path: string): string => `/${path.split('/').filter(Boolean).join('/')}`;
 
 /**
  * The endpoints that may be called. As for extension API servers, the cluster IP is not used.

@@ -1,5 +1,6 @@
 // HTTP calls to servers that the administrator configured: OIDC issuers, and webhooks that a kubeconfig describes.
 // Upstream: k8s.io/apiserver/pkg/util/webhook/webhook.go.
+import { cleanPath } from './address.ts';
 import { readFileSync } from 'node:fs';
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
@@ -75,6 +76,7 @@ export class Endpoint {
   async post(body: string, options: PostOptions = {}): Promise<JsonObject> {
     const { timeoutMs = WEBHOOK_TIMEOUT_MS, backoffMs = 500, isDelivery = false } = options;
     const url = new URL(this.#url);
+    url.pathname = cleanPath(url.pathname);
     url.searchParams.set('timeout', formatDuration(timeoutMs));
     const endsAtMs = this.#clock.monotonicMs() + timeoutMs;
     const remainingMs = () => (isDelivery ? timeoutMs : endsAtMs - this.#clock.monotonicMs());

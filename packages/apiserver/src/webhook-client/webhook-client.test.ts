@@ -89,6 +89,10 @@ const ask = (path: string, about: Partial<WebhookCall> = {}) =>
   );
 
 describe('WebhookClient', () => {
+  it.each(['//check', '/check/'])('cleans the path %s', async (path) => {
+    expect(await ask(path)).toEqual({ kind: 'AdmissionReview' });
+  });
+
   it('calls a URL over a keep-alive connection', async () => {
     expect(await ask('/check')).toEqual({ kind: 'AdmissionReview' });
     const { url, headers, body } = seen.at(-1) ?? {};
