@@ -7,10 +7,13 @@ import { succeed } from './run.ts';
 const packages = { '@dot-i/k8s-operator': '1.3.9', 'kubernetes-fluent-client': '3.11.6' };
 
 /** A folder below `.cache` in which scripts can import them. */
-export function npmClients(): Promise<string> {
-  return cachedFolder('npm-clients', async (tree) => {
+export const npmClients = (): Promise<string> => npmPackages('npm-clients', packages);
+
+/** A folder of this name below `.cache`, in which these packages are installed. */
+export function npmPackages(name: string, dependencies: Readonly<Record<string, string>>): Promise<string> {
+  return cachedFolder(name, async (tree) => {
     mkdirSync(tree);
-    writeFileSync(join(tree, 'package.json'), JSON.stringify({ private: true, dependencies: packages }));
+    writeFileSync(join(tree, 'package.json'), JSON.stringify({ private: true, dependencies }));
     await succeed('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts'], { cwd: tree, timeoutMs: 900_000 });
   });
 }

@@ -14,7 +14,7 @@ export const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
  * this machine may use another version, or none.
  * @returns the folder that holds its files
  */
-export function unpackedPackage(name: string, release: Release): Promise<string> {
+export function unpackedPackage(name: string, release: Release, withDependencies = false): Promise<string> {
   return cachedFolder(`${name}-${release}`, async (tree, scratch) => {
     mkdirSync(join(scratch, 'lists', 'partial'), { recursive: true });
     writeFileSync(join(scratch, 'sources.list'), `deb [signed-by=${KEYRING}] ${debianMirror()} ${release} main\n`);
@@ -30,9 +30,11 @@ export function unpackedPackage(name: string, release: Release): Promise<string>
       'APT::Sandbox::User=root',
     ].flatMap((option) => ['-o', option]);
     await succeed('apt-get', [...options, '-q', 'update'], { timeoutMs: 300_000 });
-    await succeed('apt-get', [...options, '-q', 'download', name], { timeoutMs: 300_000, cwd: scratch });
-    const archive = readdirSync(scratch).find((file) => file.endsWith('.deb'));
-    if (archive === undefined) throw new Error(`apt-get downloaded no package ${name}`);
-    await succeed('dpkg', ['-x', join(scratch, archive), tree]);
+    const install = ['-o', `Dir::Cache::archives=${scratch}`, '-y', '--download-only', '--no-install-recommends', 'install'];
+    const verb = withDependencies ? install : ['download'];
+    await succeed('apt-get', [...options, '-q', ...verb, name], { timeoutMs: 900_000, cwd: scratch });
+    const archives = readdirSync(scratch).filter((file) => file.endsWith('.deb'));
+    if (archives.length === 0) throw new Error(`apt-get downloaded no package ${name}`);
+    for (const archive of archives) await succeed('dpkg', ['-x', join(scratch, archive), tree]);
   });
 }
