@@ -84,6 +84,7 @@ const full: Queue = [
     needsKubectl: true,
   },
   { name: 'docker', packages: nodes, needsKubectl: true },
+  { name: 'add-ons', packages: nodes, needsKubectl: true },
   { name: 'kubelet', inside: ownEngine('kubelet'), packages: nodes },
   { name: 'engines', packages: nodes },
   {
@@ -153,6 +154,7 @@ const full: Queue = [
   },
   { name: 'official', ...among('integration', ['official-programs']), packages: ['etcd-server'], needsKubectl: true },
   { name: 'logind', ...among('integration', ['node-shutdown']), packages: ['dbus', 'systemd', 'python3-dbusmock'] },
+  { name: 'with-cluster', packages: ['python3-kubernetes', 'openssl'] },
   {
     name: 'more-clients',
     ...among('clients', ['debian-kubectl', 'other-languages', 'go-programs', 'operator-frameworks']),

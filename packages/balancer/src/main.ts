@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
-import { parseBundle } from '@wherry/formats';
+import { parseBundle, type HostPort } from '@wherry/formats';
 import { flags, readConfig } from './config/config.ts';
 import { assemble } from './server/assemble.ts';
 
@@ -11,9 +11,15 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
   const config = readConfig(values);
   const { 'health-check-cert-file': cert, 'health-check-key-file': key } = values;
   const client = cert && key ? { cert: readFileSync(cert, 'utf8'), key: readFileSync(key, 'utf8') } : undefined;
-  const { pool, balancer } = assemble(config, values, readAuthority(values['backend-ca-file']), host, client);
+  const { pool, replace, balancer } = assemble(config, values, readAuthority(values['backend-ca-file']), host, client);
   const health = new Health();
-  health.addReady('backends', () => pool.problem);
+  if (values.kubeconfig === undefined) health.addReady('backends', () => pool.problem);
+  else {
+    // Ready also without a backend, which the user installs later.
+    const { followService } = await import('./discovery/follow-service.ts');
+    const onChange = (service: HostPort | undefined) => replace(service ? [service] : config.backends);
+    health.addReady('informer-sync', followService(host, values.kubeconfig, values['health-check-tcp-port'], onChange));
+  }
   health.addReady('shutdown', () => (scope.signal.aborted ? 'process is shutting down' : undefined));
   const ops = await startOpsServer({ host: config.health.host, port: config.health.port, health, metrics });
   scope.onClose(() => ops.close());

@@ -16,6 +16,11 @@ const CHECK_INTERVAL_MS_MIN = 10;
 export const flags = {
   listen: { kind: 'list', help: 'HOST:PORT to accept clients on; may be repeated' },
   backend: { kind: 'list', help: `HOST:PORT of an API server; repeated for each, at most ${BACKENDS_MAX}` },
+  kubeconfig: {
+    kind: 'string',
+    optional: true,
+    help: 'while this cluster has a Service of type LoadBalancer with --health-check-tcp-port, use it in the place of --backend',
+  },
   'backend-ca-file': {
     kind: 'string',
     optional: true,
@@ -155,6 +160,8 @@ function problemsOf(config: Config, values: FlagValues<typeof flags>): string[] 
     problems.push('--health-check-cert-file and --health-check-key-file must be given together');
   if (values['backend-ca-file'] === undefined && values['health-check-tcp-port'] === 0)
     problems.push('--backend-ca-file is required without --health-check-tcp-port');
+  if (values.kubeconfig !== undefined && values['health-check-tcp-port'] === 0)
+    problems.push('--kubeconfig needs --health-check-tcp-port');
   if (config.backends.length > BACKENDS_MAX) {
     problems.push(`--backend is given ${config.backends.length} times, at most ${BACKENDS_MAX} are served`);
   }

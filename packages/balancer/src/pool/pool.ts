@@ -41,20 +41,23 @@ export interface PoolOptions {
 /** The backends, with their health and their connections. */
 export class Pool {
   readonly #options: PoolOptions;
-  readonly backends: readonly Backend[];
+  #backends: readonly Backend[] = [];
 
   constructor(options: PoolOptions) {
     this.#options = options;
-    this.backends = options.backends.map((address) => ({
-      address,
-      streams: new Set(),
-      health: unknownHealth,
-      responds: false,
-    }));
-    for (const { address } of this.backends) {
-      options.metrics.up.set({ backend: address.text }, 0);
-      options.metrics.open.set({ backend: address.text }, 0);
-    }
+    this.replace(options.backends);
+  }
+
+  get backends(): readonly Backend[] {
+    return this.#backends;
+  }
+
+  /** New clients go to these from now on. Connections to the earlier backends stay. */
+  replace(addresses: readonly HostPort[]): void {
+    const { up, open } = this.#options.metrics;
+    for (const { address } of this.#backends) up.set({ backend: address.text }, 0);
+    this.#backends = addresses.map((address) => ({ address, streams: new Set(), health: unknownHealth, responds: false }));
+    for (const { text } of addresses) for (const gauge of [up, open]) gauge.set({ backend: text }, 0);
   }
 
   /** Why no backend is ready; undefined when one is. */

@@ -1,10 +1,9 @@
 import type { FlagValues, Host } from '@wherry/daemon';
 import type { Config, flags } from '../config/config.ts';
-import type { Pool } from '../pool/pool.ts';
 import { HttpsChecker, type HttpsCheckerOptions } from '../probe/https-checker.ts';
 import { tcpChecker } from '../probe/tcp-checker.ts';
 import { Balancer } from './balancer.ts';
-import { startCheckedPool } from './checked-pool.ts';
+import { startCheckedPool, type CheckedPool } from './checked-pool.ts';
 
 /** Creates the pool and the balancer and starts the health checks. The caller calls `balancer.listen()`. */
 export function assemble(
@@ -13,10 +12,10 @@ export function assemble(
   authority: string,
   host: Pick<Host, 'clock' | 'random' | 'logger' | 'metrics' | 'scope'>,
   client?: HttpsCheckerOptions['client'],
-): { readonly pool: Pool; readonly balancer: Balancer } {
+): Pick<CheckedPool, 'pool' | 'replace'> & { readonly balancer: Balancer } {
   const { clock, logger } = host;
   const { 'health-check-tcp-port': tcpPort, 'backend-server-name': serverName } = values;
-  const { pool, metrics, suspect } = startCheckedPool(config, values, host, (address, onLost) =>
+  const { pool, metrics, suspect, replace } = startCheckedPool(config, values, host, (address, onLost) =>
     tcpPort === 0
       ? new HttpsChecker({ address, authority, client, serverName, onLost })
       : tcpChecker(address.host, tcpPort),
@@ -32,5 +31,5 @@ export function assemble(
     keepAliveMs: values['tcp-keepalive'],
     onSuspicion: suspect,
   });
-  return { pool, balancer };
+  return { pool, replace, balancer };
 }

@@ -1,4 +1,4 @@
-import type { FlagValues, Host } from '@wherry/daemon';
+import type { FlagValues, Host, Scope } from '@wherry/daemon';
 import type { HostPort } from '@wherry/formats';
 import type { Config, flags } from '../config/config.ts';
 import { type BalancerMetrics, createBalancerMetrics } from '../pool/balancer-metrics.ts';
@@ -12,6 +12,8 @@ export interface CheckedPool {
   readonly metrics: BalancerMetrics;
   /** Checks a backend at once, because a connection to it has failed. */
   readonly suspect: (backend: Backend) => void;
+  /** Changes to other backends, and checks those. */
+  readonly replace: (addresses: readonly HostPort[]) => void;
 }
 
 /** Creates the pool of backends and starts their health checks. */
@@ -21,7 +23,7 @@ export function startCheckedPool(
   host: Pick<Host, 'clock' | 'random' | 'logger' | 'metrics' | 'scope'>,
   checkerOf: (address: HostPort, onLost: () => void) => Checker,
 ): CheckedPool {
-  const { clock, random, logger, scope } = host;
+  const { clock, random, logger } = host;
   const metrics = createBalancerMetrics(host.metrics);
   const pool = new Pool({
     backends: config.backends,
@@ -34,6 +36,9 @@ export function startCheckedPool(
   });
   const probers = new Map<Backend, Prober>();
   const suspect = (backend: Backend) => probers.get(backend)?.suspect();
+  const startChecks = (): Scope => {
+ const scope = host.scope.child('checks');
+ probers.clear();
   for (const backend of pool.backends) {
     const checker = checkerOf(backend.address, () => suspect(backend));
     scope.onClose(() => checker.close());
@@ -57,5 +62,14 @@ export function startCheckedPool(
     probers.set(backend, prober);
     prober.run(scope);
   }
-  return { pool, metrics, suspect };
+return scope;
+};
+  let checks = startChecks();
+  const replace = (addresses: readonly HostPort[]): void => {
+ const earlier = checks;
+ host.scope.run('ending checks', () => earlier.close());
+ pool.replace(addresses);
+ checks = startChecks();
+};
+  return { pool, metrics, suspect, replace };
 }

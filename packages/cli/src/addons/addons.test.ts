@@ -1,3 +1,4 @@
+import { optionalAddons } from '../state/disabled-addons.ts';
 import { resolve } from 'node:path';
 import { alreadyExists, notFound } from '@wherry/api';
 import { ensureHollowRbac } from '@wherry/presets/addons';
@@ -26,6 +27,11 @@ function fakeApi() {
       objects.set(`${resource.resource}/${object.metadata.name}`, object);
       return object;
     },
+    async delete(resource, name) {
+      await client.get(resource, name);
+      return objects.delete(`${resource.resource}/${name}`);
+    },
+    async deleteCollection() {},
     async patch(resource, name, patch) {
       Object.assign(await client.get(resource, name), patch);
       writes.push(`patch ${resource.resource}/${name}`);
@@ -55,6 +61,24 @@ it('creates the same objects in a new cluster, and can be repeated there', async
   await ensureAddons(context, known.client, info);
   for (const _ of [1, 2]) await ensureAddons({ ...context, isNewCluster: true }, fresh.client, info);
   expect(fresh.writes.sort()).toEqual(known.writes.sort());
+});
+
+it('removes a disabled add-on once, and no object that the user has applied or creates later', async () => {
+  const [changed, fresh] = [fakeApi(), fakeApi()];
+  await ensureAddons(context, changed.client, info);
+  const own = { metadata: { name: 'standard', managedFields: [{ operation: 'Apply' }] } };
+  for (const { client, objects } of [changed, fresh]) {
+    objects.set('storageclasses/standard', own);
+    await ensureAddons(context, client, info, optionalAddons);
+    expect(objects.has('services/kube-dns')).toBe(false);
+    for (const name of ['kube-dns', 'metrics-server']) objects.set(`services/${name}`, { metadata: { name } });
+    await ensureAddons(context, client, info, optionalAddons);
+    expect([...objects.keys()].filter((key) => /dns|ingress|gateway|local-path|metrics|standard/.test(key)).sort()).toEqual([
+      'services/kube-dns',
+      'services/metrics-server',
+      'storageclasses/standard',
+    ]);
+  }
 });
 
 it("reads the autoscaler's mode Off as a string, not as a YAML 1.1 boolean", async () => {

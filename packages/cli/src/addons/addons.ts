@@ -1,19 +1,27 @@
+import { removeAddon } from './remove-addon.ts';
+import { type OptionalAddon, optionalAddons } from '../state/disabled-addons.ts';
 import { type ConfigMap, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { getOrCreate } from '@wherry/presets/addons';
 import { CLUSTER_INFO, type ClusterInfo, CONTENT_KEY, renderClusterInfo } from './cluster-info.ts';
 import { type AddonContext, ensureAddon } from './manifests.ts';
 
-/** The add-ons of every cluster. The other files in deploy/addons depend on flags of `up`. */
-const standardAddons = ['dns', 'network', 'ingress', 'local-path', 'metrics-server', 'node-bootstrap'];
+/** The add-ons of every cluster, besides the optional ones. The other files in deploy/addons depend on flags of `up`. */
+const standardAddons = ['network', 'node-bootstrap'];
 
 /**
- * Creates the objects that every cluster has beyond those of the API server. Existing objects are not changed, except
- * for the cluster-info ConfigMap, which follows the server's address and CA.
+ * Creates the objects that every cluster has beyond those of the API server, and removes those of disabled add-ons.
+ * Existing objects are not changed, except for the cluster-info ConfigMap, which follows the server's address and CA.
  */
-export async function ensureAddons(context: AddonContext, client: ApiClient, info: ClusterInfo): Promise<void> {
+export async function ensureAddons(
+  context: AddonContext,
+  client: ApiClient,
+  info: ClusterInfo,
+  disabled: readonly OptionalAddon[] = [],
+): Promise<void> {
   await Promise.all([
     ...standardAddons.map((name) => ensureAddon(context, client, name)),
+    ...optionalAddons.map((name) => (disabled.includes(name) ? removeAddon : ensureAddon)(context, client, name)),
     publishClusterInfo(client, info, context.signal),
   ]);
 }

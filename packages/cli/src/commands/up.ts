@@ -85,6 +85,11 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--bug <name>', 'switch on one of "wherry lab bugs"; "name-" switches it off', collectArray)
     .addOption(official)
     .addOption(officialDir)
+    .option(
+      '--disable <add-ons>',
+      'do not run these, to bring your own: some of ingress,metrics-server,local-path,dns; "dns-" enables one again',
+      collectArray,
+    )
     .option('--vertical-pod-autoscaler', 'run the vertical pod autoscaler')
     .option('--no-vertical-pod-autoscaler', 'do not run it, or stop it (default)')
     .option('--secrets-encryption', 'encrypt Secrets at rest from now on; see "wherry secrets-encrypt"')

@@ -5,7 +5,7 @@ import type { ManifestSource, StartRequest } from './protocol.ts';
 import type { ClusterOptions, FaultOptions } from './types.ts';
 
 const counts = ['nodes', 'hollowNodes', 'stores', 'apiservers', 'schedulers', 'controllerManagers'] as const;
-const clusterOptions = [...counts, 'profile', 'manifests', 'upArgs', 'signal', 'clock', 'seed'];
+const clusterOptions = [...counts, 'profile', 'disable', 'manifests', 'upArgs', 'signal', 'clock', 'seed'];
 const durations = ['for', 'delay', 'jitter', 'skew'];
 const faultOptions = [...durations, 'percent', 'rate', 'oneWay', 'field'];
 
@@ -18,7 +18,7 @@ const ownFlags = [...[...counts, 'profile'].map(toFlag), '--name', '--bind-addre
  */
 export function startRequest(options: ClusterOptions, cwd: string): StartRequest {
   checkNames('startCluster', options, clusterOptions);
-  const { nodes = 0, profile = 'upstream', manifests = [], upArgs = [], signal, clock = 'real', seed } = options;
+  const { nodes = 0, profile = 'upstream', disable = [], manifests = [], upArgs = [], signal, clock = 'real', seed } = options;
   const countArgs = counts.flatMap((name) => {
     const count = options[name];
     if (count === undefined) return [];
@@ -31,6 +31,8 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
   const own = checkedStrings('upArgs', upArgs).find((word) => ownFlags.includes(word.split('=')[0] ?? ''));
   if (own !== undefined) throw new TypeError(`upArgs cannot have ${own}: startCluster and its options decide that`);
   if (!['real', 'virtual'].includes(clock)) throw badValue('clock', "'real' or 'virtual'", clock);
+  const disableArgs = checkedStrings('disable', disable).map((name) => `--disable=${name}`);
+  if (disableArgs.length > 0 && clock === 'virtual') throw new TypeError("disable needs clock: 'real'");
   if (seed !== undefined && clock === 'real') throw new TypeError("seed needs clock: 'virtual'");
   if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0))
     throw badValue('seed', 'a whole number, 0 or more', seed);
@@ -43,7 +45,7 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
   }
   return {
     ...common,
-    upArgs: [...isolatingArgs(nodes), ...countArgs, `--profile=${profile}`, ...upArgs],
+    upArgs: [...isolatingArgs(nodes), ...countArgs, `--profile=${profile}`, ...disableArgs, ...upArgs],
     hasRealNodes: nodes > 0,
   };
 }

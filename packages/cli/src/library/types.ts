@@ -21,6 +21,8 @@ export interface ClusterOptions {
   readonly controllerManagers?: number | undefined;
   /** `fast` notices dead nodes and leaders within seconds. @default 'upstream' */
   readonly profile?: 'upstream' | 'fast' | undefined;
+  /** Add-ons that the cluster goes without, so that the test can bring its own. */
+  readonly disable?: readonly ('dns' | 'ingress' | 'local-path' | 'metrics-server')[] | undefined;
   /** Applied before the cluster is returned, see `Cluster.apply`. */
   readonly manifests?: Manifest | readonly Manifest[] | undefined;
   /** Extra arguments for `wherry up`, for example `['--kube-apiserver-arg', 'max-requests-inflight=10']`. */

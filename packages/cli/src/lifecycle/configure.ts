@@ -1,3 +1,4 @@
+import { changeDisabled } from '../state/disabled-addons.ts';
 import { resolve } from 'node:path';
 import type { Random } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
@@ -82,6 +83,7 @@ export async function configure(
   const hollowNodes = flags.hollowNodes ?? recorded?.hollowNodes ?? 0;
   const storeQuotaBytes = hollowNodes > LARGE_QUOTA.aboveHollowNodes ? LARGE_QUOTA.bytes : recorded?.storeQuotaBytes;
   const verticalPodAutoscaler = flags.verticalPodAutoscaler ?? recorded?.verticalPodAutoscaler ?? false;
+  const disabled = changeDisabled(recorded?.disabled, flags.disable);
   const hadNodes = recorded !== undefined && recorded.nodes > 0;
   const { runtime, hollowReason } =
     nodes === 0
@@ -146,6 +148,7 @@ export async function configure(
     profile: flags.profile ?? recorded?.profile ?? 'upstream',
     ...(faultInjection ? { faultInjection } : {}),
     ...(bugs.length === 0 ? {} : { bugs }),
+    ...(disabled.length === 0 ? {} : { disabled }),
     ...(verticalPodAutoscaler ? { verticalPodAutoscaler } : {}),
     ...(extraFlags === undefined ? {} : { extraFlags }),
     ...(bindAddress === ALL_ADDRESSES ? {} : { bindAddress }),

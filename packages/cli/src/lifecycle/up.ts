@@ -328,7 +328,7 @@ class Startup {
   async #addons(client: ApiClient, config: ClusterConfig, isNewCluster: boolean, signal: AbortSignal): Promise<void> {
     const context = { ...this.#context, signal };
     const info = await this.#clusterInfo(config);
-    await ensureAddons({ ...context, isNewCluster }, client, info);
+    await ensureAddons({ ...context, isNewCluster }, client, info, config.disabled);
     if (config.official?.apiserver !== undefined) await ensureAddon(context, client, 'official-apiserver');
     else if (!isNewCluster)
       await deleteIfExists(client, resources.clusterrolebindings, 'wherry:controllers-on-kube-apiserver', signal);
@@ -336,8 +336,8 @@ class Startup {
       ({ kind }) => kind === 'metrics-server',
     );
     const local = metrics?.probe.host === LOOPBACK ? { loopbackPort: metrics.probe.port } : {};
-    // A new cluster has nothing to remove.
-    if (metrics !== undefined || !isNewCluster)
+    // A new cluster has nothing to remove, and with the add-on disabled the APIService is the user's.
+    if (metrics !== undefined || !(isNewCluster || config.disabled?.includes('metrics-server')))
       await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, signal);
     if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(context, client);
     else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, signal);

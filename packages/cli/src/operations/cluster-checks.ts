@@ -1,3 +1,4 @@
+import { readConfig } from '../state/stored-config.ts';
 import { getCondition, type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
@@ -9,7 +10,7 @@ import { isStandby } from '../daemons/health.ts';
 import { damagedRecords, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
 import { diagnoseDaemon, isStoreAlarm, notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
-import { clusterDomain } from '../state/config.ts';
+import { clusterDomain, serviceIp } from '../state/config.ts';
 import { encryptionConfigInForce } from '../state/encryption-config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
@@ -36,6 +37,10 @@ export async function checkCluster(
   hasRealNodes: boolean,
 ): Promise<readonly Check[]> {
   const daemons = await checkDaemons(context, layout);
+  const disabled = readConfig(layout)?.disabled ?? [];
+  const addons = disabled.length === 0 ? [] : [skip('add-ons', `disabled: ${disabled.join(', ')}`)];
+  // Whether the user has a DNS server is not ours to check.
+  const target = disabled.includes('dns') ? serviceIp : SERVICE;
   const withTimeout = (name: string, msMax: number, check: (signal: AbortSignal) => Promise<Check>): Promise<Check> =>
     check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
       context.signal.throwIfAborted();
@@ -48,7 +53,7 @@ export async function checkCluster(
     const podMsMax = waitLimitMs(context, POD_MS_MAX);
     const service = hasRealNodes
       ? await withTimeout('service', podMsMax + REQUEST_MS_MAX, (signal) =>
-          checkService(context, client, podMsMax, signal),
+          checkService(context, client, target, podMsMax, signal),
         )
       : skip('service', 'no node runs containers');
     const secrets = await withTimeout('secrets', waitLimitMs(context, REQUEST_MS_MAX), async (signal) => {
@@ -58,7 +63,7 @@ export async function checkCluster(
     // The line is of interest only with encryption, or when something is wrong with it.
     const isShown =
       encryptionConfigInForce(layout) !== undefined || (secrets.verdict === 'fail' && nodes.verdict !== 'fail');
-    return [daemons, nodes, service, ...(isShown ? [secrets] : [])];
+    return [daemons, ...addons, nodes, service, ...(isShown ? [secrets] : [])];
   });
 }
 
@@ -116,7 +121,7 @@ const NAMESPACE = 'kube-system';
 
 const CONNECT_MS_MAX = 20_000;
 
-const probePod = (root: string): Pod => ({
+const probePod = (root: string, target: string): Pod => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { generateName: 'wherry-doctor-', namespace: NAMESPACE },
@@ -137,7 +142,7 @@ const probePod = (root: string): Pod => ({
         image: 'wherry/echo:1',
         imagePullPolicy: 'Never',
         // The trailing dot prevents lookups with the host's search domains.
-        command: ['/bin/node', ...connectArguments(root, `${SERVICE}.`, 443, CONNECT_MS_MAX)],
+        command: ['/bin/node', ...connectArguments(root, target === SERVICE ? `${SERVICE}.` : target, 443, CONNECT_MS_MAX)],
         terminationMessagePolicy: 'FallbackToLogsOnError',
       },
     ],
@@ -147,29 +152,30 @@ const probePod = (root: string): Pod => ({
 async function checkService(
   { clock, root }: Context,
   client: ApiClient,
+  target: string,
   msMax: number,
   signal: AbortSignal,
 ): Promise<Check> {
   const deadlineMs = clock.monotonicMs() + msMax;
-  let pod = await client.create(resources.pods, probePod(root), { namespace: NAMESPACE, signal });
+  let pod = await client.create(resources.pods, probePod(root, target), { namespace: NAMESPACE, signal });
   const name = pod.metadata.name;
   try {
     while (!['Succeeded', 'Failed'].includes(pod.status?.phase ?? '') && clock.monotonicMs() < deadlineMs) {
       await clock.sleep(POLL_MS, signal);
       pod = await client.get(resources.pods, name, { namespace: NAMESPACE, signal });
     }
-    return checkProbeResult(pod);
+    return checkProbeResult(pod, target);
   } finally {
     await client.delete(resources.pods, name, { namespace: NAMESPACE, signal: AbortSignal.timeout(REQUEST_MS_MAX) });
   }
 }
 
-function checkProbeResult({ spec, status }: Pod): Check {
-  if (status?.phase === 'Succeeded') return ok('service', `a pod on ${spec?.nodeName} reaches ${SERVICE}`);
+function checkProbeResult({ spec, status }: Pod, target: string): Check {
+  if (status?.phase === 'Succeeded') return ok('service', `a pod on ${spec?.nodeName} reaches ${target}`);
   const { terminated, waiting } = status?.containerStatuses?.[0]?.state ?? {};
   if (terminated !== undefined) {
-    const logs = `see "wherry daemon logs proxy-${spec?.nodeName}" and "wherry daemon logs dns"`;
-    return fail('service', `a pod on ${spec?.nodeName} cannot reach ${SERVICE}: ${terminated.message?.trim()}`, logs);
+    const logs = `see "wherry daemon logs proxy-${spec?.nodeName}"${target === SERVICE ? ' and "wherry daemon logs dns"' : ''}`;
+    return fail('service', `a pod on ${spec?.nodeName} cannot reach ${target}: ${terminated.message?.trim()}`, logs);
   }
   const why =
     waiting?.message ??

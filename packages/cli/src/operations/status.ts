@@ -37,14 +37,14 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
     }
   }
   const daemons = await daemonStatuses(observeDaemons(layout));
-  const etcd = readConfig(layout)?.etcd;
+  const { etcd, disabled } = readConfig(layout) ?? {};
   const damaged = damagedRecords(layout);
   for (const daemon of damaged)
     context.terminal.err(
       `Warning: the record of ${daemon} is damaged: "${commandFor(layout, 'up')}" restarts that daemon`,
     );
   const healthy = damaged.length === 0 && daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
-  if (output === 'json') return out(JSON.stringify({ healthy, daemons, ...(etcd && { etcd }) }, undefined, 2));
+  if (output === 'json') return out(JSON.stringify({ healthy, daemons, etcd, disabled }, undefined, 2));
   const rows = daemons.map(({ name, kind, pid, addresses, healthy, leader }) => [
     name,
     kind,
@@ -59,6 +59,7 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
   if (official.length > 0) out(`\n${table(['OFFICIAL', 'VERSION', 'PROGRAM'], official)}`);
   if (etcd !== undefined && rows.length > 0)
     out(`\nObjects are kept below ${etcd.prefix ?? '/registry'} in etcd at ${etcd.servers.join(', ')}`);
+  if (disabled !== undefined) out(`\nDisabled add-ons: ${disabled.join(', ')}`);
   for (const note of await dataPlaneNotes(layout)) out(`\n${note}`);
   if (!healthy) throw new Exit(NOT_HEALTHY);
 }

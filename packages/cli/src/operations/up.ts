@@ -44,6 +44,7 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   terminal.err(`Cluster "${name}" is up (${seconds} s)\n`);
   if (summary.config.hollowReason !== undefined) terminal.err(hollowWarning(summary.config.hollowReason));
   for (const bug of summary.config.bugs ?? []) terminal.err(`Warning: the bug ${bug} is switched on`);
+  if (summary.config.disabled !== undefined) terminal.err(`Disabled add-ons: ${summary.config.disabled.join(', ')}`);
   for (const [program, version] of Object.entries(officialVersions(summary.config.official)))
     terminal.err(`Official: ${program} ${version}`);
   showSummary(context, summary, kubeconfig, readContainerRecord(layout)?.container);

@@ -1,7 +1,8 @@
+import { type ClusterLayout } from '../state/layout.ts';
 import { Failure } from '@wherry/kubectl/failure';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork, type PublishedPort } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { LOOPBACK, localAddresses } from './addresses.ts';
+import { LOOPBACK, localAddresses, kubeconfigFile } from './addresses.ts';
 import { PROXY_HEALTH_PORT } from './node-specs.ts';
 
 /** Each published port needs its own balancer process. */
@@ -36,14 +37,23 @@ export function changePublished<T extends PublishedPort>(
   return [...ports.values()];
 }
 
-/** One balancer per published port: in front of all nodes for a NodePort, otherwise of the ingress controller. */
-export function publisherSpecs(config: ClusterConfig): readonly DaemonSpec[] {
+/**
+ * One balancer per published port: in front of all nodes for a NodePort, otherwise of the ingress controller. With ours
+ * disabled, that is a Service of type LoadBalancer with this port, as on k3d, or else a `hostPort`, as on kind.
+ */
+export function publisherSpecs(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const gateway = nodeNetwork(config)?.gateway;
   if (gateway === undefined) return [];
   const nodes = nodeNames(config).flatMap((_, index) => nodeAddresses(config, index).slice(0, 1));
+  const { ingress } = config.ports;
   return (config.ports.published ?? []).map(({ port, target, health }, index) => {
     const isNodePort = target >= nodePorts.from && target <= nodePorts.to;
-    const backends = isNodePort ? nodes.slice(0, BACKENDS_MAX) : [gateway];
+    const isUsers = !isNodePort && config.disabled?.includes('ingress') === true;
+    const backends = isNodePort || isUsers ? nodes.slice(0, BACKENDS_MAX) : [gateway];
+    // Our controller has other ports if a server of this host has taken these.
+    const backendPort = (isUsers ? undefined : { 80: ingress?.http, 443: ingress?.https }[target]) ?? target;
+    // The proxy's identity may watch Services, and little else.
+    const files = isUsers ? [kubeconfigFile(layout, 'proxy')] : [];
     const addresses = localAddresses(config).map((address) => `${address}:${port}`);
     return {
       name: publisherName(port),
@@ -51,12 +61,13 @@ export function publisherSpecs(config: ClusterConfig): readonly DaemonSpec[] {
       order: 80 + index / PUBLISHED_MAX,
       flags: [
         `--listen=${addresses.join()}`,
-        ...backends.map((address) => `--backend=${address}:${target}`),
+        ...backends.map((address) => `--backend=${address}:${backendPort}`),
+        ...files.map((kubeconfig) => `--kubeconfig=${kubeconfig}`),
         // Check the proxy's health port, as a cloud load balancer does; checking the NodePort would reach the pods.
-        `--health-check-tcp-port=${isNodePort ? PROXY_HEALTH_PORT : target}`,
+        `--health-check-tcp-port=${isNodePort ? PROXY_HEALTH_PORT : backendPort}`,
         // The kernel answers these checks however busy a daemon is, and a failed one ends no connection. So they can
-        // be short, and new clients avoid a dead node within a second.
-        '--health-check-interval=250ms',
+        // be short, and new clients avoid a dead node within a second. The user's pods see each check, and get fewer.
+        `--health-check-interval=${isUsers ? '2s' : '250ms'}`,
         '--health-check-timeout=650ms',
         '--connect-timeout=2s',
         '--unhealthy-threshold=1',
@@ -64,7 +75,7 @@ export function publisherSpecs(config: ClusterConfig): readonly DaemonSpec[] {
         '--end-streams-when-down=false',
         `--healthz-bind-address=${LOOPBACK}:${health}`,
       ],
-      files: [],
+      files,
       addresses,
       probe: { scheme: 'http', host: LOOPBACK, port: health },
     };

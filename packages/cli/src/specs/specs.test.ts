@@ -91,6 +91,17 @@ test('several name servers have ports and endpoints of their own', () => {
   expect(specsOf({ ports }).filter(({ kind }) => kind === 'dns')).toHaveLength(1);
 });
 
+test('a published port leads to the port that our ingress controller has, or without it to the nodes and Services', () => {
+  const ingress = { http: 20_080, https: 443, health: 20_254 };
+  const ports = { ...config.ports, ingress, published: [{ port: 8080, target: 80, health: 20_001 }] };
+  const targets = (disabled) =>
+    daemonSpecs({ ...config, nodes: 1, ports, disabled }, layout, host)
+      .find(({ name }) => name === 'publish-8080')
+      .flags.filter((flag) => /^--(backend|kubeconfig)=/.test(flag));
+  expect(targets(['dns'])).toEqual(['--backend=172.30.4.1:20080']);
+  expect(targets(['ingress'])).toEqual(['--backend=172.30.4.11:80', expect.stringMatching(/^--kubeconfig=.*proxy/)]);
+});
+
 test('all hollow nodes are one process, whose certificates name the address of each', () => {
   const hollow = { ...config, hollowNodes: 300, ports: { ...config.ports, hollowProcess: 20_500 } };
   const spec = daemonSpecs(hollow, layout, host).find(({ kind }) => kind === 'hollow-nodes');

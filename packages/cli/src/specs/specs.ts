@@ -34,10 +34,11 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
     ...localPath(config, layout),
     ...ingress(config, layout),
     ...verticalPodAutoscaler(config, layout),
-    ...publisherSpecs(config),
+    ...publisherSpecs(config, layout),
     ...nodeSpecs(config, layout, host),
     ...hollowSpecs(config, layout, host),
   ]
+    .filter(({ kind }) => !config.disabled?.some((addon) => addon === kind))
     .flatMap((spec) => withOfficialProgram(spec, config, layout))
     .map((spec) => withExtraFlags(spec, config.extraFlags));
   if (config.faultInjection !== true) return specs;

@@ -1,3 +1,4 @@
+import { optionalAddons } from './disabled-addons.ts';
 import { Failure } from '@wherry/kubectl/failure';
 import { Ajv, type JSONSchemaType } from 'ajv';
 import {
@@ -147,6 +148,7 @@ const schema: JSONSchemaType<
       },
       required: [],
     },
+    disabled: { type: 'array', items: { type: 'string', enum: optionalAddons }, nullable: true },
     verticalPodAutoscaler: { type: 'boolean', nullable: true },
     extraFlags: {
       type: 'object',

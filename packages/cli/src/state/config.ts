@@ -1,3 +1,4 @@
+import { changeDisabled, type OptionalAddon } from './disabled-addons.ts';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ExtraFlagChanges, ExtraFlags, Profile } from '@wherry/presets';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
@@ -40,6 +41,8 @@ export interface ClusterConfig {
   readonly bugs?: readonly string[];
   /** Upstream's programs that run in the place of Wherry's; see docs/learn/official-programs.md. */
   readonly official?: OfficialPrograms;
+  /** Add-ons that have neither a daemon nor objects; see docs/use/add-ons.md. */
+  readonly disabled?: readonly OptionalAddon[];
   /** Whether the vertical pod autoscaler runs; see docs/use/vertical-pod-autoscaling.md. */
   readonly verticalPodAutoscaler?: boolean;
   /** Whether Secrets are encrypted at rest; see docs/operate/encryption.md. */
@@ -155,6 +158,8 @@ export interface UpFlags extends EtcdFlags, ExtraFlagChanges, Shorthands, Offici
   readonly ipFamily?: IpFamily;
   readonly enableFaultInjection?: boolean;
   readonly bug?: readonly string[];
+  /** Lists of add-ons; `name-` enables one again. */
+  readonly disable?: readonly string[];
   readonly verticalPodAutoscaler?: boolean;
   readonly secretsEncryption?: boolean;
   readonly port?: number;
@@ -191,6 +196,8 @@ export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined):
     if (count > REPLICAS_MAX)
       throw new Failure(`Cannot start ${count} ${component}s: at most ${REPLICAS_MAX} (--${flag} ${REPLICAS_MAX})`);
   }
+  if (changeDisabled(recorded?.disabled, flags.disable).includes('dns') && flags.dns !== undefined)
+    throw new Failure('Cannot use --dns while the add-on is disabled: "--disable dns-" enables it');
   checkStores(flags.stores, recorded);
   const { nodes, hollowNodes } = flags;
   if (hollowNodes !== undefined && hollowNodes > HOLLOW_NODES_MAX)

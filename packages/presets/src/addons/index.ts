@@ -1,3 +1,3 @@
 export { ensureHollowRbac } from './hollow-rbac.ts';
-export { ensureMetricsApi } from './metrics-api.ts';
-export { deleteIfExists, type EnsureOptions, ensureObjects, getOrCreate } from './objects.ts';
+export { ensureMetricsApi, metricsApiName } from './metrics-api.ts';
+export { deleteIfExists, type EnsureOptions, ensureObjects, findResource, getOrCreate, scopeOf } from './objects.ts';

@@ -2,6 +2,7 @@ import { type APIService, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
 import { deleteIfExists } from './objects.ts';
 
+export const metricsApiName = 'v1beta1.metrics.k8s.io';
 const NAME = 'metrics-server';
 const NAMESPACE = 'kube-system';
 
@@ -15,7 +16,7 @@ export async function ensureMetricsApi(
   daemon: { readonly authority: string; readonly loopbackPort?: number } | undefined,
   signal: AbortSignal,
 ): Promise<void> {
-  const name = 'v1beta1.metrics.k8s.io';
+  const name = metricsApiName;
   if (daemon === undefined) {
     await deleteIfExists(client, resources.apiservices, name, signal);
     return;

@@ -23,7 +23,7 @@ export async function ensureObjects(
   await Promise.all(objects.map(ensure));
 }
 
-function scopeOf({ metadata }: ApiObject, signal: AbortSignal): { namespace?: string; signal: AbortSignal } {
+export function scopeOf({ metadata }: ApiObject, signal: AbortSignal): { namespace?: string; signal: AbortSignal } {
   return metadata?.namespace === undefined ? { signal } : { namespace: metadata.namespace, signal };
 }
 
@@ -49,7 +49,7 @@ export async function deleteIfExists<T extends ApiObject>(
   return (await unlessNotFound(client.delete(resource, name, { signal }))) !== undefined;
 }
 
-function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {
+export function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {
   const all: readonly Resource<ApiObject>[] = Object.values(resources);
   const found = all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
   if (found === undefined) throw new Error(`An add-on has the unknown kind ${kind} of ${apiVersion}`);

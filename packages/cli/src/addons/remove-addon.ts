@@ -1,0 +1,36 @@
+import { type ApiObject, resources } from '@wherry/api';
+import { type ApiClient, unlessNotFound } from '@wherry/client';
+import { findResource, metricsApiName, scopeOf } from '@wherry/presets/addons';
+import type { OptionalAddon } from '../state/disabled-addons.ts';
+import { type AddonContext, readAddon } from './manifests.ts';
+
+const metricsApi = { apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name: metricsApiName } };
+
+/**
+ * Removes the objects of a disabled add-on, once: what replaces it has objects of the same names, such as the Service
+ * kube-dns. The add-on's first role is one that only Wherry has. It is deleted last, and without it nothing is.
+ */
+export async function removeAddon({ root, signal }: AddonContext, client: ApiClient, name: OptionalAddon): Promise<void> {
+  const objects = [...(name === 'metrics-server' ? [metricsApi] : []), ...readAddon(root, name)];
+  const marker = objects.find(({ kind }) => kind === 'Role' || kind === 'ClusterRole');
+  const call = (verb: 'get' | 'delete', object: ApiObject) =>
+    unlessNotFound<unknown>(client[verb](findResource(object), object.metadata?.name ?? '', scopeOf(object, signal)));
+  if (marker === undefined || (await call('get', marker)) === undefined) return;
+  // A daemon that was killed has not withdrawn its endpoint, which would get a share of its successor's traffic.
+  const labelSelector = `endpointslice.kubernetes.io/managed-by=wherry-${name}`;
+  await client.deleteCollection(resources.endpointslices, { namespace: 'kube-system', labelSelector, signal });
+  for (const object of objects.filter((each) => each !== marker)) {
+    const found = (await call('get', object)) as ApiObject | undefined;
+    if (found !== undefined && !wasApplied(found)) await call('delete', object);
+  }
+  await call('delete', marker);
+}
+
+/** `up` never applies. So such an object is the user's, whose manifest has taken the place of ours. */
+function wasApplied({ metadata }: ApiObject): boolean {
+  return (
+    metadata?.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] !== undefined ||
+    metadata?.labels?.['app.kubernetes.io/managed-by'] !== undefined ||
+    metadata?.managedFields?.some(({ operation }) => operation === 'Apply') === true
+  );
+}
