@@ -37,13 +37,13 @@ beforeAll(async () => {
 
 test('a ConfigMap is changed, and Pepr stores that in a custom resource', async () => {
   expect((await configMap('example-1')).metadata?.labels).toEqual({ pepr: 'was-here' });
-  const stores = K8s(kind.GenericKind, { group: 'pepr.dev', version: 'v1', kind: 'PeprStore' });
+  const stores = K8s(kind.GenericKind, { kindOverride: { group: 'pepr.dev', version: 'v1', kind: 'PeprStore' } });
   await expect.poll(async () => JSON.stringify(await stores.Get()), patience).toContain('example-1":"was-here"');
 });
 
 test('a ConfigMap is refused', async () => {
   await expect(configMap('bad', { evil: 'true' })).rejects.toMatchObject({
-    data: { code: 400, message: expect.stringContaining('No evil CM annotations allowed.') },
+    data: { code: 422, message: expect.stringContaining('No evil CM annotations allowed.') },
   });
 });
 

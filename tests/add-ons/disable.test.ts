@@ -13,8 +13,16 @@ const programs = await condaPrograms(['coredns=1.8.4', 'traefik=3.7.1']);
 const flags = ['--bind-address=127.0.0.1', `--publish=${PUBLISHED}:80`, ...longTimers];
 const cluster = new Cluster({ name: 'add-ons', nodes: 2, port: 18_780, flags });
 
-const curl = (path = '/', host = 'web.test') => ['-sf', '-m', '5', '-H', `Host: ${host}`, `http://127.0.0.1:${PUBLISHED}${path}`];
-const served = () => eventually('the Ingress is served', async () => expect(await succeed('curl', curl())).toContain('echo-'));
+const curl = (path = '/', host = 'web.test') => [
+  '-sf',
+  '-m',
+  '5',
+  '-H',
+  `Host: ${host}`,
+  `http://127.0.0.1:${PUBLISHED}${path}`,
+];
+const served = () =>
+  eventually('the Ingress is served', async () => expect(await succeed('curl', curl())).toContain('echo-'));
 const isTraefik = async () => (await run('curl', curl('/ping', 'traefik'))).stdout === 'OK';
 const daemonKinds = async () => (await cluster.daemons()).map(({ kind }) => kind).filter((kind) => ALL.includes(kind));
 

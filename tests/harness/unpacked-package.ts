@@ -30,7 +30,14 @@ export function unpackedPackage(name: string, release: Release, withDependencies
       'APT::Sandbox::User=root',
     ].flatMap((option) => ['-o', option]);
     await succeed('apt-get', [...options, '-q', 'update'], { timeoutMs: 300_000 });
-    const install = ['-o', `Dir::Cache::archives=${scratch}`, '-y', '--download-only', '--no-install-recommends', 'install'];
+    const install = [
+      '-o',
+      `Dir::Cache::archives=${scratch}`,
+      '-y',
+      '--download-only',
+      '--no-install-recommends',
+      'install',
+    ];
     const verb = withDependencies ? install : ['download'];
     await succeed('apt-get', [...options, '-q', ...verb, name], { timeoutMs: 900_000, cwd: scratch });
     const archives = readdirSync(scratch).filter((file) => file.endsWith('.deb'));

@@ -277,7 +277,10 @@ describe.skipIf(program === undefined)('as the official programs', () => {
         const { request: review, ...type } = await json(request);
         response.setHeader('content-type', 'application/json');
         response.end(
-          JSON.stringify({ ...type, response: { uid: review.uid, allowed: false, status: { message: `reached ${request.url}` } } }),
+          JSON.stringify({
+            ...type,
+            response: { uid: review.uid, allowed: false, status: { message: `reached ${request.url}` } },
+          }),
         );
       });
       onTestFinished(() => server.close().closeAllConnections());

@@ -12,7 +12,11 @@ const SLOW_MS = 1_800_000;
 const folder = testFolder('with-cluster');
 const wherry = join(repository, 'wherry');
 const example = (path: string) => join(repository, 'examples', path);
-const options = (cwd: string, more = {}) => ({ cwd, timeoutMs: SLOW_MS, environment: { WHERRY_HOME: folder, ...more } });
+const options = (cwd: string, more = {}) => ({
+  cwd,
+  timeoutMs: SLOW_MS,
+  environment: { WHERRY_HOME: folder, ...more },
+});
 
 const removeFolder = () => rmSync(folder, { recursive: true, force: true });
 beforeAll(removeFolder);
@@ -51,7 +55,12 @@ test("TypeScript, with Pepr's sample module", { timeout: SLOW_MS }, async () => 
   symlinkSync(packages, join(project, 'node_modules'));
   mkdirSync(join(project, 'test'));
   copyFileSync(example('pepr-test/pepr.test.mts'), join(project, 'test/pepr.test.mts'));
-  const vitest = [join(repository, 'node_modules/vitest/vitest.mjs'), 'run', '--reporter=json', '--outputFile=out.json'];
+  const vitest = [
+    join(repository, 'node_modules/vitest/vitest.mjs'),
+    'run',
+    '--reporter=json',
+    '--outputFile=out.json',
+  ];
   await succeed(wherry, ['with-cluster', '--', process.execPath, ...vitest, '--reporter=default'], options(project));
   expect(JSON.parse(readFileSync(join(project, 'out.json'), 'utf8'))).toMatchObject({ numPassedTests: 3 });
 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
-import { parseBundle, type HostPort } from '@wherry/formats';
+import { type HostPort, parseBundle } from '@wherry/formats';
 import { flags, readConfig } from './config/config.ts';
 import { assemble } from './server/assemble.ts';
 

@@ -35,7 +35,7 @@ function rejectUnknownFormat(context: Context, action: Command): void {
  * If nodes fell back to the hollow runtime, every command warns, so that simulated containers are not taken for real.
  */
 function warnAboutHollowNodes(context: Context, action: Command): void {
-  const isChange = ['up', 'down'].includes(action.name()) && action.parent?.parent === null;
+  const isChange = ['up', 'down', 'with-cluster'].includes(action.name()) && action.parent?.parent === null;
   if (isChange) return;
   const layout = namedCluster(context, action) ?? clusterLayout(context.home, 'default');
   const config =

@@ -1,12 +1,13 @@
 // HTTP calls to servers that the administrator configured: OIDC issuers, and webhooks that a kubeconfig describes.
 // Upstream: k8s.io/apiserver/pkg/util/webhook/webhook.go.
-import { cleanPath } from './address.ts';
+
 import { readFileSync } from 'node:fs';
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { readConnection, readYaml, type ServerConnection } from '@wherry/client';
 import { type Clock, pause, TlsAgent, TlsClient } from '@wherry/daemon';
 import { formatDuration, HEADER_BYTES_MAX, isObject, type JsonObject, messageOf } from '@wherry/formats';
+import { cleanPath } from './address.ts';
 import { goErrorText } from './go-error-text.ts';
 import { ResponseError, readResponse } from './response.ts';
 

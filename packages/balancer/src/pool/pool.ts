@@ -56,7 +56,12 @@ export class Pool {
   replace(addresses: readonly HostPort[]): void {
     const { up, open } = this.#options.metrics;
     for (const { address } of this.#backends) up.set({ backend: address.text }, 0);
-    this.#backends = addresses.map((address) => ({ address, streams: new Set(), health: unknownHealth, responds: false }));
+    this.#backends = addresses.map((address) => ({
+      address,
+      streams: new Set(),
+      health: unknownHealth,
+      responds: false,
+    }));
     for (const { text } of addresses) for (const gauge of [up, open]) gauge.set({ backend: text }, 0);
   }
 

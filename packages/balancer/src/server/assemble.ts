@@ -3,7 +3,7 @@ import type { Config, flags } from '../config/config.ts';
 import { HttpsChecker, type HttpsCheckerOptions } from '../probe/https-checker.ts';
 import { tcpChecker } from '../probe/tcp-checker.ts';
 import { Balancer } from './balancer.ts';
-import { startCheckedPool, type CheckedPool } from './checked-pool.ts';
+import { type CheckedPool, startCheckedPool } from './checked-pool.ts';
 
 /** Creates the pool and the balancer and starts the health checks. The caller calls `balancer.listen()`. */
 export function assemble(

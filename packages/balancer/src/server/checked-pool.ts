@@ -37,39 +37,39 @@ export function startCheckedPool(
   const probers = new Map<Backend, Prober>();
   const suspect = (backend: Backend) => probers.get(backend)?.suspect();
   const startChecks = (): Scope => {
- const scope = host.scope.child('checks');
- probers.clear();
-  for (const backend of pool.backends) {
-    const checker = checkerOf(backend.address, () => suspect(backend));
-    scope.onClose(() => checker.close());
-    const { intervalMs, timeoutMs } = config.check;
-    const options = {
-      checker,
-      clock,
-      readyPath: values['health-check-path'],
-      livePath: values['liveness-check-path'],
-      timeoutMs,
-      livenessAfterMs: Math.min(intervalMs, Math.floor(timeoutMs / 2)),
-    };
-    const prober = new Prober({
-      name: backend.address.text,
-      clock,
-      intervalMs,
-      isHealthy: () => backend.health.state === 'ready' && backend.health.run === undefined,
-      check: (signal) => check(options, signal),
-      onResult: (result) => pool.observe(backend, result),
-    });
-    probers.set(backend, prober);
-    prober.run(scope);
-  }
-return scope;
-};
+    const scope = host.scope.child('checks');
+    probers.clear();
+    for (const backend of pool.backends) {
+      const checker = checkerOf(backend.address, () => suspect(backend));
+      scope.onClose(() => checker.close());
+      const { intervalMs, timeoutMs } = config.check;
+      const options = {
+        checker,
+        clock,
+        readyPath: values['health-check-path'],
+        livePath: values['liveness-check-path'],
+        timeoutMs,
+        livenessAfterMs: Math.min(intervalMs, Math.floor(timeoutMs / 2)),
+      };
+      const prober = new Prober({
+        name: backend.address.text,
+        clock,
+        intervalMs,
+        isHealthy: () => backend.health.state === 'ready' && backend.health.run === undefined,
+        check: (signal) => check(options, signal),
+        onResult: (result) => pool.observe(backend, result),
+      });
+      probers.set(backend, prober);
+      prober.run(scope);
+    }
+    return scope;
+  };
   let checks = startChecks();
   const replace = (addresses: readonly HostPort[]): void => {
- const earlier = checks;
- host.scope.run('ending checks', () => earlier.close());
- pool.replace(addresses);
- checks = startChecks();
-};
+    const earlier = checks;
+    host.scope.run('ending checks', () => earlier.close());
+    pool.replace(addresses);
+    checks = startChecks();
+  };
   return { pool, metrics, suspect, replace };
 }

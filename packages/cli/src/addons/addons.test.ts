@@ -1,9 +1,9 @@
-import { optionalAddons } from '../state/disabled-addons.ts';
 import { resolve } from 'node:path';
 import { alreadyExists, notFound } from '@wherry/api';
 import { ensureHollowRbac } from '@wherry/presets/addons';
 import { expect, it } from 'vitest';
 import { dnsIp } from '../state/config.ts';
+import { optionalAddons } from '../state/disabled-addons.ts';
 import { ensureAddons } from './addons.ts';
 import { readAddon } from './manifests.ts';
 import { ensureVerticalPodAutoscaler } from './vertical-pod-autoscaler.ts';
@@ -73,11 +73,9 @@ it('removes a disabled add-on once, and no object that the user has applied or c
     expect(objects.has('services/kube-dns')).toBe(false);
     for (const name of ['kube-dns', 'metrics-server']) objects.set(`services/${name}`, { metadata: { name } });
     await ensureAddons(context, client, info, optionalAddons);
-    expect([...objects.keys()].filter((key) => /dns|ingress|gateway|local-path|metrics|standard/.test(key)).sort()).toEqual([
-      'services/kube-dns',
-      'services/metrics-server',
-      'storageclasses/standard',
-    ]);
+    expect(
+      [...objects.keys()].filter((key) => /dns|ingress|gateway|local-path|metrics|standard/.test(key)).sort(),
+    ).toEqual(['services/kube-dns', 'services/metrics-server', 'storageclasses/standard']);
   }
 });
 

@@ -1,10 +1,10 @@
-import { removeAddon } from './remove-addon.ts';
-import { type OptionalAddon, optionalAddons } from '../state/disabled-addons.ts';
 import { type ConfigMap, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { getOrCreate } from '@wherry/presets/addons';
+import { type OptionalAddon, optionalAddons } from '../state/disabled-addons.ts';
 import { CLUSTER_INFO, type ClusterInfo, CONTENT_KEY, renderClusterInfo } from './cluster-info.ts';
 import { type AddonContext, ensureAddon } from './manifests.ts';
+import { removeAddon } from './remove-addon.ts';
 
 /** The add-ons of every cluster, besides the optional ones. The other files in deploy/addons depend on flags of `up`. */
 const standardAddons = ['network', 'node-bootstrap'];

@@ -10,7 +10,11 @@ const metricsApi = { apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService'
  * Removes the objects of a disabled add-on, once: what replaces it has objects of the same names, such as the Service
  * kube-dns. The add-on's first role is one that only Wherry has. It is deleted last, and without it nothing is.
  */
-export async function removeAddon({ root, signal }: AddonContext, client: ApiClient, name: OptionalAddon): Promise<void> {
+export async function removeAddon(
+  { root, signal }: AddonContext,
+  client: ApiClient,
+  name: OptionalAddon,
+): Promise<void> {
   const objects = [...(name === 'metrics-server' ? [metricsApi] : []), ...readAddon(root, name)];
   const marker = objects.find(({ kind }) => kind === 'Role' || kind === 'ClusterRole');
   const call = (verb: 'get' | 'delete', object: ApiObject) =>

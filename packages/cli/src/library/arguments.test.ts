@@ -21,7 +21,10 @@ test('a cluster is on loopback and has no real nodes by default', () => {
 });
 
 test('add-ons can be disabled, on a real clock', () => {
-  expect(startRequest({ disable: ['dns', 'ingress'] }, '/p').upArgs.slice(-2)).toEqual(['--disable=dns', '--disable=ingress']);
+  expect(startRequest({ disable: ['dns', 'ingress'] }, '/p').upArgs.slice(-2)).toEqual([
+    '--disable=dns',
+    '--disable=ingress',
+  ]);
   expect(() => startRequest({ disable: 'dns' }, '/p')).toThrow('disable must be a list of strings');
   expect(() => startRequest({ disable: ['dns'], clock: 'virtual' }, '/p')).toThrow("disable needs clock: 'real'");
 });

@@ -18,7 +18,16 @@ const ownFlags = [...[...counts, 'profile'].map(toFlag), '--name', '--bind-addre
  */
 export function startRequest(options: ClusterOptions, cwd: string): StartRequest {
   checkNames('startCluster', options, clusterOptions);
-  const { nodes = 0, profile = 'upstream', disable = [], manifests = [], upArgs = [], signal, clock = 'real', seed } = options;
+  const {
+    nodes = 0,
+    profile = 'upstream',
+    disable = [],
+    manifests = [],
+    upArgs = [],
+    signal,
+    clock = 'real',
+    seed,
+  } = options;
   const countArgs = counts.flatMap((name) => {
     const count = options[name];
     if (count === undefined) return [];

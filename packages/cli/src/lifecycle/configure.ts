@@ -1,4 +1,3 @@
-import { changeDisabled } from '../state/disabled-addons.ts';
 import { resolve } from 'node:path';
 import type { Random } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
@@ -22,6 +21,7 @@ import {
   type UpFlags,
   wideClusterCidr,
 } from '../state/config.ts';
+import { changeDisabled } from '../state/disabled-addons.ts';
 import { chooseEtcd } from '../state/external-etcd.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import {

@@ -1,4 +1,3 @@
-import { readConfig } from '../state/stored-config.ts';
 import { getCondition, type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
@@ -13,6 +12,7 @@ import { diagnoseDaemon, isStoreAlarm, notReadyReason, withAdminClient } from '.
 import { clusterDomain, serviceIp } from '../state/config.ts';
 import { encryptionConfigInForce } from '../state/encryption-config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import { readConfig } from '../state/stored-config.ts';
 
 const NAMED_MAX = 3;
 const REQUEST_MS_MAX = 10_000;
@@ -142,7 +142,10 @@ const probePod = (root: string, target: string): Pod => ({
         image: 'wherry/echo:1',
         imagePullPolicy: 'Never',
         // The trailing dot prevents lookups with the host's search domains.
-        command: ['/bin/node', ...connectArguments(root, target === SERVICE ? `${SERVICE}.` : target, 443, CONNECT_MS_MAX)],
+        command: [
+          '/bin/node',
+          ...connectArguments(root, target === SERVICE ? `${SERVICE}.` : target, 443, CONNECT_MS_MAX),
+        ],
         terminationMessagePolicy: 'FallbackToLogsOnError',
       },
     ],

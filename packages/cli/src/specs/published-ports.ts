@@ -1,8 +1,8 @@
-import { type ClusterLayout } from '../state/layout.ts';
 import { Failure } from '@wherry/kubectl/failure';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork, type PublishedPort } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { LOOPBACK, localAddresses, kubeconfigFile } from './addresses.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { kubeconfigFile, LOOPBACK, localAddresses } from './addresses.ts';
 import { PROXY_HEALTH_PORT } from './node-specs.ts';
 
 /** Each published port needs its own balancer process. */

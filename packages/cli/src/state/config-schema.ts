@@ -1,4 +1,3 @@
-import { optionalAddons } from './disabled-addons.ts';
 import { Failure } from '@wherry/kubectl/failure';
 import { Ajv, type JSONSchemaType } from 'ajv';
 import {
@@ -10,6 +9,7 @@ import {
   type Ports,
   REPLICAS_MAX,
 } from './config.ts';
+import { optionalAddons } from './disabled-addons.ts';
 import type { ExternalEtcd } from './external-etcd.ts';
 import { unlessDamaged } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';

@@ -1,6 +1,6 @@
-import { changeDisabled, type OptionalAddon } from './disabled-addons.ts';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ExtraFlagChanges, ExtraFlags, Profile } from '@wherry/presets';
+import { changeDisabled, type OptionalAddon } from './disabled-addons.ts';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
 import type { OfficialFlags, OfficialPrograms } from './official.ts';
 import { nodeAddress, type Subnet } from './subnet.ts';
