@@ -65,6 +65,7 @@ const full: Queue = [
   { name: 'browser', packages: ['chromium'] },
   { name: 'playground', ...among('playground', ['page']), packages: ['chromium'] },
   { name: 'course', packages: ['chromium'] },
+  { name: 'exercises' },
   { name: 'integration', needsKubectl: true },
   { name: 'hollow', ...among('integration', ['hollow']), needsKubectl: true },
   { name: 'robustness' },

@@ -1,12 +1,17 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { bugs } from '@wherry/presets';
 import { expect, it } from 'vitest';
+import { exercises, patched } from '../exercises/copy.ts';
 import { root } from './sources.ts';
 
 const DESIGN_WORDS_MAX = 1_000;
+const CHAPTER_WORDS_MAX = 1_500;
 
 const pages = globSync(['*.md', '{docs,deploy,examples,tests}/**/*.md', 'packages/*/*.md'], { cwd: root });
-const proseOf = (page) => readFileSync(join(root, page), 'utf8').replace(/^```[\s\S]*?^```/gm, '');
+const read = (path) => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '');
+const countWords = (text) => text.match(/\S*[\p{L}\p{N}]\S*/gu).length;
+const proseOf = (page) => read(page).replace(/^```[\s\S]*?^```/gm, '');
 
 /** The anchors that GitHub gives a page's headings. */
 const anchorsOf = (page) =>
@@ -30,7 +35,25 @@ it('has no link to a missing file or heading', () => {
 });
 
 it(`keeps each DESIGN.md within ${DESIGN_WORDS_MAX} words`, () => {
-  const wordsOf = (page) => proseOf(page).match(/\S*[\p{L}\p{N}]\S*/gu).length;
   const designs = pages.filter((page) => page.endsWith('DESIGN.md'));
-  expect(designs.filter((page) => wordsOf(page) > DESIGN_WORDS_MAX)).toEqual([]);
+  expect(designs.filter((page) => countWords(proseOf(page)) > DESIGN_WORDS_MAX)).toEqual([]);
+});
+
+it.each(exercises)('keeps chapter %s short, and the patches of its exercise current', (exercise) => {
+  expect(countWords(read(`docs/learn/${exercise}.md`))).toBeLessThanOrEqual(CHAPTER_WORDS_MAX);
+  const started = new Map(patched(exercise, 'start', read));
+  expect(patched(exercise, 'solution', (path) => started.get(path) ?? read(path))).not.toEqual([]);
+});
+
+const guide = read('docs/learn/reading-guide.md').split('## Where to go next')[0];
+
+it.each(guide.match(/packages\/[\w/-]+\.ts/g))('opens %s with its problem, idea and invariant', (path) => {
+  const [head] = /^(\/\/.*\n)*/.exec(read(path));
+  expect(head).toMatch(/The problem\..*The idea\..*The invariant\..*Upstream: /s);
+  expect(head.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
+  for (const [, experiment] of head.matchAll(/wherry lab run ([\w-]+)/g))
+    expect(globSync(`packages/lab/experiments/[0-9][0-9]-${experiment}.yaml`, { cwd: root }), experiment).toHaveLength(
+      1,
+    );
+  for (const [, bug] of head.matchAll(/--bug ([\w-]+)/g)) expect(bugs.map(({ name }) => name)).toContain(bug);
 });

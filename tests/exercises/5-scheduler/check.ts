@@ -1,0 +1,32 @@
+import { beforeAll, expect, test } from 'vitest';
+import { simulatedCluster } from '../cluster.ts';
+
+let run;
+beforeAll(async () => {
+  ({ run } = await simulatedCluster({ nodes: 2 }));
+  await run('kubectl label node node-1 example.com/team=red && kubectl label node node-2 example.com/team=blue');
+});
+
+const start = (name, team) => run(`kubectl run ${name} --image wherry/echo:1 --labels example.com/team=${team}`);
+/** The pod's node 15 seconds later; '' if it has none. */
+const nodeOf = (name) => run(`sleep 15 && kubectl get pod ${name} -o jsonpath={.spec.nodeName}`);
+
+test("a team's pods run on its node, although the other is emptier", async () => {
+  for (const name of ['red-1', 'red-2', 'red-3', 'red-4']) {
+    await start(name, 'red');
+    expect(await nodeOf(name)).toBe('node-1');
+  }
+});
+
+test('a pod of no team waits, and is told why', async () => {
+  await run('kubectl run plain --image wherry/echo:1');
+  expect(await nodeOf('plain')).toBe('');
+  expect(await run('kubectl events --for pod/plain')).toContain('2 node(s) belong to another team');
+});
+
+test('a waiting pod is scheduled soon after a node loses its label', async () => {
+  await start('green-1', 'green');
+  expect(await nodeOf('green-1')).toBe('');
+  await run('kubectl label node node-2 example.com/team-');
+  expect(await nodeOf('green-1')).toBe('node-2');
+});
