@@ -21,7 +21,9 @@ export function debianMirror(): string {
 /** The program by which a package counts as present, however it was installed. For the others dpkg is asked. */
 const programOf: Readonly<Record<string, string>> = {
   'busybox-static': 'busybox',
+  chromium: 'chromium',
   conntrack: 'conntrack',
+  containerd: 'containerd',
   dbus: 'dbus-daemon',
   debootstrap: 'debootstrap',
   'docker.io': 'dockerd',

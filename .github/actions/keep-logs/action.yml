@@ -1,0 +1,12 @@
+name: Keep the logs
+description: Uploads the output of each suite, and the daemons' logs of those that failed.
+runs:
+  using: composite
+  steps:
+    - run: sudo chmod -R a+rX .cache/test-results
+      shell: bash
+    - uses: actions/upload-artifact@v4
+      with:
+        name: logs-${{ github.job }}
+        path: .cache/test-results
+        include-hidden-files: true

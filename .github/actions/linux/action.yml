@@ -1,0 +1,13 @@
+name: Prepare Linux
+description: Node.js, micromamba for the official programs, and the programs of a node. The suites install the rest.
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-node@v4
+      with:
+        node-version: 20
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
+    - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends nftables conntrack busybox-static
+      shell: bash

@@ -1,0 +1,43 @@
+name: nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  full:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # The rolling upgrade builds an earlier release from its commit.
+          fetch-depth: 0
+      - uses: ./.github/actions/linux
+      - run: sudo env "PATH=$PATH" CI=true npm run test:full
+      - uses: ./.github/actions/keep-logs
+        if: failure()
+
+  conformance:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/linux
+      - name: Take the suite and its kubectl from upstream's image
+        run: |
+          container=$(docker create registry.k8s.io/conformance:v1.35.0)
+          docker cp "$container:/usr/local/bin" "$RUNNER_TEMP/e2e"
+          docker rm "$container"
+      - run: npm ci
+      - run: sudo env "PATH=$PATH" npm run conformance -- --e2e "$RUNNER_TEMP/e2e/e2e.test"
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: conformance
+          path: .cache/conformance/reports
+          include-hidden-files: true
