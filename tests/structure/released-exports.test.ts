@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { exportedNames } from './exported-names.ts';
 import { root } from './sources.ts';
 
-// A paragraph for each entry point of release 2d6f076: the package and its subpath, then the names that it exported.
+// A paragraph for each entry point of a release: the package and its subpath, then the names that any release exported.
 const released = readFileSync(join(import.meta.dirname, 'released-exports.txt'), 'utf8')
   .trim()
   .split('\n\n')
