@@ -11,7 +11,9 @@ export async function flagsOfSuite(program: string): Promise<readonly string[]> 
   const { stdout, stderr } = await run(program, ['--help']);
   const help = stdout + stderr;
   if (!help.includes('ginkgo.focus') || !help.includes('report-dir'))
-    throw new Error(`${program} is not a build of Kubernetes' e2e.test: its --help lacks --ginkgo.focus or --report-dir`);
+    throw new Error(
+      `${program} is not a build of Kubernetes' e2e.test: its --help lacks --ginkgo.focus or --report-dir`,
+    );
   // Ginkgo 2 ends a suite after an hour, and the conformance tests take longer.
   return help.includes('ginkgo.timeout') ? ['--ginkgo.timeout=24h'] : [];
 }
@@ -30,7 +32,9 @@ export async function runGivenSuite(program: string, flags: readonly string[], k
 
 const entities = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
 const unescaped = (text: string): string =>
-  text.replace(/&(?:#(\d+)|(\w+));/g, (whole, code, name) => (code ? String.fromCodePoint(code) : (entities[name] ?? whole)));
+  text.replace(/&(?:#(\d+)|(\w+));/g, (whole, code, name) =>
+    code ? String.fromCodePoint(code) : (entities[name] ?? whole),
+  );
 
 /** A run that ended badly, or in which no test ran, has a failure even if its report has none. */
 export function readReport(junit: string, exit: number | string): { passed: number; failed: string[] } {

@@ -30,7 +30,11 @@ async function onCluster(name, flags, test) {
 }
 
 async function runGiven(program) {
-  const flags = [...(await flagsOfSuite(program)), `--ginkgo.focus=${wanted}.*\\[Conformance\\]`, ...words.slice(end + 1)];
+  const flags = [
+    ...(await flagsOfSuite(program)),
+    `--ginkgo.focus=${wanted}.*\\[Conformance\\]`,
+    ...words.slice(end + 1),
+  ];
   const reports = join(folder, 'reports');
   return onCluster('conformance', [], async (kubeconfig) => [await runGivenSuite(program, flags, kubeconfig, reports)]);
 }

@@ -9,13 +9,32 @@ import { exercises } from './copy.ts';
 /** What each chapter says that its commands show, in order. A line fails just if its comment says so. */
 const shows = {
   '1-store': [/ leader /, /configmap\/note labeled/, /ECONNREFUSED/],
-  '2-api-server': [/kubernetes-admin/, /Forbidden/, /dnsPolicy.*tolerations.*kube-api-access/s, /is invalid/, /Conflict/, /FailedCreate +ReplicaSet.*exceeded quota/],
+  '2-api-server': [
+    /kubernetes-admin/,
+    /Forbidden/,
+    /dnsPolicy.*tolerations.*kube-api-access/s,
+    /is invalid/,
+    /Conflict/,
+    /FailedCreate +ReplicaSet.*exceeded quota/,
+  ],
   '3-watches': [/"name":"a"/, /"type":"ADDED"/, /ADDED.*Pending.*MODIFIED/s],
-  '4-controllers': [/successfully rolled out/, /deployment-controller echo/, / 3 +3 +3 /, /(echo\S+ +1\/1 +Running.*){3}/s, / 3 +3 +3 /],
+  '4-controllers': [
+    /successfully rolled out/,
+    /deployment-controller echo/,
+    / 3 +3 +3 /,
+    /(echo\S+ +1\/1 +Running.*){3}/s,
+    / 3 +3 +3 /,
+  ],
   '5-scheduler': [/Pending/, /1 node\(s\) were unschedulable, 2 Insufficient cpu/, /big\S+ +1\/1 .* node-3/],
   '6-kubelet': [/CrashLoopBackOff/, /Back-off restarting/, /Running +0 .* node-1/, /Running +1 .* node-1/],
   '7-services': [/8080/, /Hello from/, /Hello from/, /Failed to connect/, /Hello from/],
-  '8-failures': [/ECONNREFUSED/, /Hello from/, /node-2 +NotReady.*Running[^\n]* node-2/s, /Terminating.* node-2/, /no heartbeat/],
+  '8-failures': [
+    /ECONNREFUSED/,
+    /Hello from/,
+    /node-2 +NotReady.*Running[^\n]* node-2/s,
+    /Terminating.* node-2/,
+    /no heartbeat/,
+  ],
 };
 
 test.each(exercises)('the commands of chapter %s show what it says', async (chapter) => {

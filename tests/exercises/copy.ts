@@ -1,6 +1,6 @@
 // An exercise is solved in a copy of the checkout, into which its start.patch may plant a bug.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { applyPatch, parsePatch } from 'diff';
 import { repository } from '../harness/repository.ts';
 
@@ -28,7 +28,10 @@ export function startExercise(exercise, folder) {
 
 export function applyPatchFile(exercise, kind, folder) {
   const read = (path) => (existsSync(join(folder, path)) ? readFileSync(join(folder, path), 'utf8') : '');
-  for (const [path, text] of patched(exercise, kind, read)) writeFileSync(join(folder, path), text);
+  for (const [path, text] of patched(exercise, kind, read)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
 }
 
 /**

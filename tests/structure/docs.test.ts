@@ -1,5 +1,5 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { join, basename } from 'node:path';
+import { basename, join } from 'node:path';
 import { bugs } from '@wherry/presets';
 import { expect, it } from 'vitest';
 import { exercises, patched } from '../exercises/copy.ts';
