@@ -48,6 +48,7 @@ it('lc avoids the endpoint that has an open connection', async () => {
 it('sh keeps a client on one endpoint, and moves it when that terminates', async () => {
   const before = to(['pod1', 'pod2']);
   await start('ipvs:sh', before);
+  expect(await world.ask('isIntact')).toBe(true);
   const first = await hold();
   expect(new Set(await answering('pod3', 6))).toEqual(new Set([first]));
   const other = first === 'pod1' ? 'pod2' : 'pod1';

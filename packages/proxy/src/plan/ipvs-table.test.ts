@@ -91,8 +91,10 @@ describe('ipvsChanges', () => {
 
   it.each([
     ['lc', `-E ${web} -s lc -b flag-3`],
-    ['sh', `-E ${web} -s sh -b sh-fallback,flag-3`],
-  ])('changes the scheduler to %s', (scheduler, change) => {
+    ['sh', `-E ${web} -s sh -b sh-fallback`],
+  ])('changes the scheduler to %s, once', (scheduler, change) => {
     expect(plan([server], [ruleTo(to())], scheduler).changes).toEqual([change]);
+    const changed = `TCP  10.96.0.5:80 ${scheduler} (${change.split(' ').at(-1)})`;
+    expect(plan([changed], [ruleTo(to())], scheduler).changes).toEqual([]);
   });
 });

@@ -9,8 +9,11 @@ import type { Ranges } from './skeleton.ts';
 /** IPVS sees only packets for local addresses, so those of Services are bound to this dummy device. */
 export const IPVS_DEVICE = 'kube-ipvs0';
 
-/** A scheduler flag that no scheduler reads. It tells the proxy's virtual servers from those of other programs. */
-const OWN_FLAG = 'flag-3';
+/**
+ * The scheduler flag that tells the proxy's virtual servers from those of other programs. No scheduler reads flag-3,
+ * but ipvsadm does not print it for those that hash. They need a fallback anyway, for endpoints with weight 0.
+ */
+const ownFlag = (scheduler: string): string => (['sh', 'mh'].includes(scheduler) ? `${scheduler}-fallback` : 'flag-3');
 
 /** Virtual servers are keyed as ipvsadm names them: `--tcp-service 10.96.0.1:443`. */
 export type IpvsTable<Server> = ReadonlyMap<string, Server>;
@@ -85,7 +88,8 @@ export function parseIpvs(text: string): IpvsTable<PresentServer> {
     endpoints = new Map();
     if (!['TCP', 'UDP', 'SCTP'].includes(kind)) continue;
     const affinitySeconds = Number(/ persistent (\d+)/.exec(line)?.[1] ?? 0);
-    const server = { scheduler: rest[0] ?? '', affinitySeconds, isOwn: line.includes(OWN_FLAG), endpoints };
+    const [scheduler = '', flags] = rest;
+    const server = { scheduler, affinitySeconds, isOwn: flags === `(${ownFlag(scheduler)})`, endpoints };
     servers.set(`--${kind.toLowerCase()}-service ${address}`, server);
   }
   return servers;
@@ -93,9 +97,7 @@ export function parseIpvs(text: string): IpvsTable<PresentServer> {
 
 /** The options of ipvsadm for a virtual server. */
 export function serverOptions({ scheduler, affinitySeconds }: Settings): string {
-  // Without a fallback, a hashing scheduler refuses the clients whose endpoint has weight 0.
-  const flags = [...(['sh', 'mh'].includes(scheduler) ? [`${scheduler}-fallback`] : []), OWN_FLAG];
-  return `-s ${scheduler} -b ${flags.join()}${affinitySeconds > 0 ? ` -p ${affinitySeconds}` : ''}`;
+  return `-s ${scheduler} -b ${ownFlag(scheduler)}${affinitySeconds > 0 ? ` -p ${affinitySeconds}` : ''}`;
 }
 
 /**
